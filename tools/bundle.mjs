@@ -7,6 +7,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { enclose } from './enclose.mjs';
 import { exportedModules, manifest } from './exports.mjs';
 
 /** Packages that others load if they are there. */
@@ -106,8 +107,22 @@ function licenseOf(folder) {
   return `${name} ${version}\n\n${text}\n`;
 }
 
-const results = await Promise.all(
-  [programs, diskThread, modules, library, page].map((options) => build(options)),
-);
+/** The folders whose code runs for every command. */
+const hotFolders = /^src\/(base|raft|kv|replica|codec|resp|server|storage|transport|node)\//;
+
+/** Builds files in which a node runs. */
+async function buildEnclosed(options) {
+  const result = await build(options);
+  for (const [file, { inputs }] of Object.entries(result.metafile.outputs)) {
+    const isHot = Object.keys(inputs).some((input) => hotFolders.test(input));
+    if (isHot) writeFileSync(file, enclose(readFileSync(file, 'utf8')));
+  }
+  return result;
+}
+
+const results = await Promise.all([
+  ...[programs, diskThread].map(buildEnclosed),
+  ...[modules, library, page].map((options) => build(options)),
+]);
 const licenses = packagesIn(results).map(licenseOf);
 writeFileSync('dist/app/LICENSES.txt', licenses.join(`\n${'-'.repeat(80)}\n\n`));

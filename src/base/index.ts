@@ -2,6 +2,7 @@
 export { assert, assertPresent } from './assert.js';
 export { type ByteString, printable } from './bytes.js';
 export { crc32c, crc32cOfString } from './crc.js';
+export { encodeNumber } from './encode-number.js';
 export { ErrorCode, type ErrorData, fromErrorData, LetoError, toErrorData } from './errors.js';
 export { Fifo } from './fifo.js';
 export { isWithin } from './is-within.js';

@@ -32,6 +32,8 @@ export class ClusterClock {
   /** Counts what disturbs time and leaves the numbers as they are. */
   readonly #disturbances: Int32Array;
   readonly #realNowMs: () => number;
+  /** The numbers as they were last read, and their version. */
+  #known: { readonly version: number; readonly state: ClockState } | null = null;
   #latestMs = 0;
 
   /** @param realNowMs A clock in ms that all threads share, and that never goes back. */
@@ -97,17 +99,14 @@ export class ClusterClock {
     this.#shared.write([speed, realMs, virtualMs, state.changes + 1]);
   }
 
-  /** Reads again when a change came in between. */
+  /** The numbers change rarely, and a node asks for them several times in each turn. */
   #read(): ClockState {
-    const numbers = this.#numbers;
-    while (this.#shared.read(numbers) === null);
-    // By index, since this runs several times in each turn, and an iterator is slow.
-    return {
-      speed: numbers[0] ?? 0,
-      realMs: numbers[1] ?? 0,
-      virtualMs: numbers[2] ?? 0,
-      changes: numbers[3] ?? 0,
-    };
+    while (this.#known?.version !== this.#shared.version) {
+      const version = this.#shared.read(this.#numbers);
+      const [speed = 0, realMs = 0, virtualMs = 0, changes = 0] = this.#numbers;
+      if (version !== null) this.#known = { version, state: { speed, realMs, virtualMs, changes } };
+    }
+    return this.#known.state;
   }
 }
 

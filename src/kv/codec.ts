@@ -3,11 +3,11 @@
  * never changes: a new one gets a new version byte. For snapshots see state-machine-snapshot.ts.
  */
 
-import { assert, type ByteString, printable } from '../base/index.js';
+import { assert, type ByteString, encodeNumber, printable } from '../base/index.js';
 import type { Command, CommandSpec } from './command.js';
 import type { CommandReader } from './command-reader.js';
 import { EntryReader } from './entry-reader.js';
-import { encodeBytes, encodeNumber, isEncodable } from './leb128.js';
+import { encodeBytes, isEncodable } from './leb128.js';
 import { newerVersion } from './newer-version.js';
 import { PiecesReader } from './pieces-reader.js';
 import { type SessionSerial, sessionIdBytesMax } from './sessions.js';
@@ -46,9 +46,15 @@ const nameCharsMax = 64;
 
 /** @throws {LetoError} LETO_ASSERTION when the metadata cannot be encoded */
 export function encodeCommand(command: Command, metadata: CommandMetadata): ByteString {
-  let data = encodeHeader(command, metadata);
-  for (const arg of command.args) data += encodeBytes(arg);
-  return data;
+  const { args } = command;
+  const pieces = new Array<ByteString>(1 + 2 * args.length);
+  pieces[0] = encodeHeader(command, metadata);
+  args.forEach((arg, at) => {
+    pieces[1 + 2 * at] = encodeNumber(arg.length);
+    pieces[2 + 2 * at] = arg;
+  });
+  // Unlike `+`, this leaves the garbage collector a single string.
+  return pieces.join('');
 }
 
 /** Arguments up to this size are joined to pieces, since a piece for each of them takes longer. */
@@ -74,13 +80,25 @@ export function encodeInPieces(command: Command, metadata: CommandMetadata): Byt
   return pieces;
 }
 
+/** A cache, since many consecutive entries begin alike. */
+let latestHeader: (Header & { readonly spec: CommandSpec; readonly bytes: ByteString }) | null =
+  null;
+
 function encodeHeader(
   { spec, args, database = 0 }: Command,
-  metadata: CommandMetadata,
+  { logTimeMs, session, dateMs }: CommandMetadata,
 ): ByteString {
-  const times = encodeLogTime(metadata.logTimeMs) + encodeSession(metadata.session);
-  const version = encodeVersion(database, metadata.dateMs);
-  return version + times + encodeNumber(args.length) + encodeBytes(spec.name);
+  const latest = latestHeader;
+  const argCount = args.length;
+  const isPlain = session === null && dateMs === undefined;
+  const isAlike =
+    latest?.spec === spec && latest.argCount === argCount && latest.database === database;
+  if (isPlain && isAlike && latest.logTimeMs === logTimeMs) return latest.bytes;
+  assert(isEncodable(logTimeMs), 'log time is not in whole milliseconds', logTimeMs);
+  const start = encodeVersion(database, dateMs) + encodeNumber(logTimeMs) + encodeSession(session);
+  const bytes = start + encodeNumber(argCount) + encodeBytes(spec.name);
+  if (isPlain) latestHeader = { spec, argCount, database, logTimeMs, session, bytes };
+  return bytes;
 }
 
 /** Returns the version byte with the numbers that only this version has. */
@@ -99,22 +117,11 @@ export function encodeTime(logTimeMs: number): ByteString {
 
 /** Returns the log time in ms of an entry that holds nothing else. Null when it holds a command. */
 export function decodeTime(data: ByteString): number | null {
-  if (!data.startsWith(timeVersion)) return null;
+  if (data[0] !== timeVersion) return null;
   const reader = new EntryReader(data, timeVersion.length);
   const logTimeMs = reader.takeNumber();
   reader.checkEnd();
   return logTimeMs;
-}
-
-/** A cache, since many consecutive entries have the same log time. */
-let latestLogTime = { ms: 0, bytes: encodeNumber(0) };
-
-function encodeLogTime(ms: number): ByteString {
-  if (ms !== latestLogTime.ms) {
-    assert(isEncodable(ms), 'log time is not in whole milliseconds', ms);
-    latestLogTime = { ms, bytes: encodeNumber(ms) };
-  }
-  return latestLogTime.bytes;
 }
 
 function encodeSession(session: SessionSerial | null): ByteString {
@@ -180,9 +187,16 @@ function readStart(version: number, reader: CommandReader, argCountMax: number):
   const header = readHeader(version, reader);
   const name = reader.takeBytes();
   const args = takeArgs(reader, Math.min(header.argCount, argCountMax));
-  const spec = findCommand(name);
-  if (!spec) throw newerVersion(`the log holds the command ${printable(name, nameCharsMax)}`);
-  return withCommand(header, spec, args);
+  return withCommand(header, specOf(name), args);
+}
+
+/** A cache, since many consecutive entries have the same command, and a name is compared faster than hashed. */
+let latestSpec: CommandSpec | undefined;
+
+function specOf(name: ByteString): CommandSpec {
+  if (latestSpec?.name !== name) latestSpec = findCommand(name);
+  if (!latestSpec) throw newerVersion(`the log holds the command ${printable(name, nameCharsMax)}`);
+  return latestSpec;
 }
 
 function readHeader(version: number, reader: CommandReader): Header {

@@ -3,9 +3,9 @@
  * node long to encode, write, send or receive. What a command contains is the matter of codec.ts.
  */
 
-import { assert, type ByteString } from '../base/index.js';
+import { assert, type ByteString, encodeNumber } from '../base/index.js';
+import { copiedSlice } from './detached-slice.js';
 import { EntryReader } from './entry-reader.js';
-import { encodeNumber } from './leb128.js';
 
 /** One part of a command, as a log entry holds it. */
 interface CommandPart {
@@ -26,7 +26,7 @@ export function encodePart({ logTimeMs, number, count, bytes }: CommandPart): By
 
 /** Returns the part that an entry holds. Null when it holds something else. */
 export function decodePart(data: ByteString): CommandPart | null {
-  if (!data.startsWith(partVersion)) return null;
+  if (data[0] !== partVersion) return null;
   const reader = new EntryReader(data, partVersion.length);
   const logTimeMs = reader.takeNumber();
   const number = reader.takeNumber();
@@ -103,7 +103,8 @@ export class CommandParts {
   take({ number, count, bytes }: CommandPart): readonly ByteString[] | null {
     if (number === 0) this.clear();
     assert(number === this.#parts.length, 'a part of a command is missing', number, count);
-    this.#parts.push(bytes);
+    // A value keeps its parts, which must not keep the messages that brought them.
+    this.#parts.push(copiedSlice(bytes, 0, bytes.length));
     if (number < count - 1) return null;
     const parts = this.#parts;
     this.#parts = [];

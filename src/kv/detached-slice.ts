@@ -13,7 +13,13 @@ const wasteShareMax = 1 / 8;
  */
 export function detachedSlice(whole: ByteString, from: number, to: number): ByteString {
   const length = to - from;
-  const isView = length >= viewCharsMin && whole.length - length > length * wasteShareMax;
+  const isWasteful = whole.length - length > length * wasteShareMax;
+  return isWasteful ? copiedSlice(whole, from, to) : whole.slice(from, to);
+}
+
+/** Returns a copy of a slice, for a string that may itself be a view of a much longer one. */
+export function copiedSlice(whole: ByteString, from: number, to: number): ByteString {
+  if (to - from < viewCharsMin) return whole.slice(from, to);
   // `join` writes its result to a new string, which no other operation does without a buffer.
-  return isView ? ['', whole.slice(from + 1, to)].join(whole[from]) : whole.slice(from, to);
+  return [whole[from], whole.slice(from + 1, to)].join('');
 }

@@ -5,7 +5,7 @@
 
 import { assert, type ByteString } from '../base/index.js';
 import type { CommandReader } from './command-reader.js';
-import { detachedSlice } from './detached-slice.js';
+import { copiedSlice } from './detached-slice.js';
 import { decodeNumber } from './leb128.js';
 
 /** @throws {LetoError} LETO_ASSERTION from any call, when the entry is malformed */
@@ -19,22 +19,23 @@ export class EntryReader implements CommandReader {
   }
 
   takeNumber(): number {
-    const byte = this.#takeByte();
+    const byte = this.takeByte();
     // Most numbers are small.
-    return byte < 0x80 ? byte : decodeNumber(byte, () => this.#takeByte());
+    return byte < 0x80 ? byte : decodeNumber(byte, this);
   }
 
-  #takeByte(): number {
+  takeByte(): number {
     const byte = this.#data.charCodeAt(this.#at);
     this.#at += 1;
     return byte;
   }
 
+  /** Returns a copy, since an entry may be a view of the whole message that brought it. */
   takeBytes(): ByteString {
     const length = this.takeNumber();
     const end = this.#at + length;
     assert(end <= this.#data.length, 'a command is truncated', this.#at, length);
-    const bytes = detachedSlice(this.#data, this.#at, end);
+    const bytes = copiedSlice(this.#data, this.#at, end);
     this.#at = end;
     return bytes;
   }

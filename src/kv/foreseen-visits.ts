@@ -5,7 +5,6 @@
  */
 
 import type { ByteString } from '../base/index.js';
-import type { CommandSpec } from './command.js';
 import { findDatabase } from './database-number.js';
 import { foreseenSearches } from './geo/search-commands.js';
 import { refusalIn } from './refusal.js';
@@ -159,11 +158,6 @@ const foreseeing: ReadonlyMap<string, Foresee> = new Map([
   ...each('scan', scan),
   ...each('keys', ({ size }) => size),
 ]);
-
-/** Returns whether a command may look at more than its arguments. */
-export function mayBeLong({ name, group }: CommandSpec): boolean {
-  return foreseeing.has(name) || group === 'transactions';
-}
 
 /** Returns how many parts of the store a command will look at, besides its arguments. */
 export function foreseenVisits(name: string, store: Store, args: Args): number {

@@ -1,31 +1,23 @@
 /** The numbers and bytes of log entries and snapshots. For decoding bytes see entry-reader.ts. */
 
-import { assert, type ByteString } from '../base/index.js';
-
-/** Encodes an integer as LEB128: seven bits a byte, the lowest first; the top bit means "more". */
-export function encodeNumber(value: number): ByteString {
-  if (value < 0x80) return String.fromCharCode(value);
-  let bytes = '';
-  let rest = value;
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
-    bytes += String.fromCharCode((rest % 0x80) | 0x80);
-  }
-  return bytes + String.fromCharCode(rest);
-}
+import { assert, type ByteString, encodeNumber } from '../base/index.js';
 
 /**
- * Decodes a number from its first byte on. `takeByte` returns the next byte. NaN stands for the end.
+ * Decodes a number from its first byte on. `rest.takeByte` returns the next byte. NaN stands for the end.
  * @throws {LetoError} LETO_ASSERTION when the number has no end or is too large
  */
-export function decodeNumber(first: number, takeByte: () => number): number {
+export function decodeNumber(first: number, rest: { takeByte(): number }): number {
   let value = 0;
-  for (let factor = 1, byte = first; ; factor *= 0x80, byte = takeByte()) {
-    assert(byte <= 0xff, 'a command ends inside a number', factor);
+  let factor = 1;
+  let byte = first;
+  for (; byte >= 0x80 && byte <= 0xff; byte = rest.takeByte()) {
     value += (byte & 0x7f) * factor;
-    if (byte >= 0x80) continue;
-    assert(isEncodable(value), 'a command holds a number that is too large', value);
-    return value;
+    factor *= 0x80;
   }
+  assert(byte < 0x80, 'a command ends inside a number', factor);
+  value += byte * factor;
+  assert(isEncodable(value), 'a command holds a number that is too large', value);
+  return value;
 }
 
 /** Encodes the length and then the bytes. */

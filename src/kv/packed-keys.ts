@@ -1,13 +1,12 @@
 /**
  * Keys of a large store in the form in which its snapshot holds them, until they are first used. So a
- * node with millions of keys starts soon, and keys that nobody uses take little memory. store.ts unpacks
+ * node with millions of keys starts soon, and keys that nobody uses take little memory. key-maps.ts unpacks
  * them.
  */
 
-import { assert, type ByteString } from '../base/index.js';
+import { assert, type ByteString, encodeNumber } from '../base/index.js';
 import { EntryReader } from './entry-reader.js';
-import { encodeNumber } from './leb128.js';
-import { keyHash } from './shards.js';
+import { placeHash } from './shards.js';
 
 /** About how many keys a group holds. They are unpacked together, which must not take long. */
 const keysInGroup = 32;
@@ -70,7 +69,7 @@ export function groupCountFor(keys: number): number {
 }
 
 export function groupOf(key: ByteString, groupCount: number): number {
-  return keyHash(key, key.length) & (groupCount - 1);
+  return placeHash(key) & (groupCount - 1);
 }
 
 /**

@@ -25,7 +25,7 @@ export class PiecesReader implements CommandReader {
   }
 
   takeNumber(): number {
-    return decodeNumber(this.#takeByte(), () => this.#takeByte());
+    return decodeNumber(this.takeByte(), this);
   }
 
   takeBytes(): ByteString {
@@ -44,7 +44,7 @@ export class PiecesReader implements CommandReader {
     assert(this.#piece === this.#pieces.length, 'bytes follow the end of a command', this.#piece);
   }
 
-  #takeByte(): number {
+  takeByte(): number {
     const piece = this.#currentPiece();
     const byte = piece.charCodeAt(this.#at);
     this.#advance(piece, 1);

@@ -1,4 +1,4 @@
-/** How the keys of a large store are spread over many maps; store.ts holds the maps. */
+/** How the keys of a large store are spread over many maps; key-maps.ts holds the maps. */
 
 import type { ByteString } from '../base/index.js';
 
@@ -9,13 +9,18 @@ export const shardCount = 1024;
 const endCharsMax = 64;
 
 /**
- * Returns the number of the map that holds a key, out of `count` maps: 1 or shardCount.
+ * Returns the number of the map that holds the keys with a hash, out of `count` maps: 1 or shardCount.
  *
  * The last map gets twice the keys of the first. With equal shares all maps would be full, and copied,
  * at the same time; so they grow one after the other while the number of keys doubles.
  */
-export function shardOf(key: ByteString, count: number): number {
-  return count === 1 ? 0 : Math.floor(count * Math.log2(1 + keyHash(key, key.length) / 2 ** 32));
+export function shardOf(hash: number, count: number): number {
+  return count === 1 ? 0 : Math.floor(count * Math.log2(1 + (hash >>> 0) / 2 ** 32));
+}
+
+/** Returns the hash that decides where a key is kept. It has a sign, since V8 would allocate larger numbers. */
+export function placeHash(key: ByteString): number {
+  return keyHash(key, key.length) | 0;
 }
 
 /** Returns 32 bits that depend on the ends of a key and on the seed. */

@@ -3,9 +3,9 @@
  * transfer are Raft's (chapter 5); state-machine-restorer.ts reads it.
  */
 
-import { assert, assertPresent, type ByteString } from '../base/index.js';
+import { assert, assertPresent, type ByteString, encodeNumber } from '../base/index.js';
 import type { DatabaseSnapshot, Keyspace } from './keyspace.js';
-import { encodeBytes, encodeNumber } from './leb128.js';
+import { encodeBytes } from './leb128.js';
 import { encodeSessionReply } from './reply-codec.js';
 import type { FunctionLibrary } from './scripts/function-libraries.js';
 import type { Session, Sessions } from './sessions.js';

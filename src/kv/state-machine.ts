@@ -9,12 +9,11 @@ import {
   decodeCommand,
   decodeMetadata,
   decodePieces,
-  decodeStart,
   decodeTime,
 } from './codec.js';
 import type { Command } from './command.js';
 import { CommandParts, decodePart } from './command-parts.js';
-import { foreseenInTransaction, foreseenVisits, mayBeLong } from './foreseen-visits.js';
+import { foreseenInTransaction, foreseenVisits } from './foreseen-visits.js';
 import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
 import { Sessions } from './sessions.js';
@@ -34,6 +33,9 @@ export class StateMachine {
   readonly parts: CommandParts;
   /** Lets reads within a millisecond draw other random numbers. It is no part of the state. */
   #readCount = 0;
+  /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
+  #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
+    null;
 
   constructor(keyspace = new Keyspace(), sessions = new Sessions(), parts = new CommandParts()) {
     this.keyspace = keyspace;
@@ -61,6 +63,9 @@ export class StateMachine {
    */
   apply(data: ByteString, known: Command | null = null): Reply {
     this.keyspace.dateAheadMs = null;
+    const foreseen = this.#foreseen;
+    this.#foreseen = null;
+    if (foreseen?.data === data) return this.#applyCommand(foreseen.command, foreseen.command);
     const timeMs = decodeTime(data);
     if (timeMs !== null) return this.#applyTime(timeMs);
     const part = decodePart(data);
@@ -140,8 +145,9 @@ export class StateMachine {
   ): number {
     if (known) return this.foresee(known);
     const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;
-    // Most entries need not be read any further, since each of them is read again when it is applied.
-    return isWhole && mayBeLong(decodeStart(data, 0).spec) ? this.foresee(decodeCommand(data)) : 0;
+    if (!isWhole) return 0;
+    this.#foreseen = { data, command: decodeCommand(data) };
+    return this.foresee(this.#foreseen.command);
   }
 
   /**

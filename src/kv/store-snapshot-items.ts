@@ -3,9 +3,9 @@
  * state-machine-snapshot.ts.
  */
 
-import type { ByteString } from '../base/index.js';
+import { type ByteString, encodeNumber } from '../base/index.js';
 import type { Collection } from './collections/collection.js';
-import { encodeBytes, encodeNumber } from './leb128.js';
+import { encodeBytes } from './leb128.js';
 import { groupCountFor, groupOf, type PackedKey, packGroup } from './packed-keys.js';
 import type { KeyValue, ShardContent, StoreSnapshot } from './store-snapshot.js';
 

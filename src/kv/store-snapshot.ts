@@ -3,6 +3,7 @@
 import type { ByteString } from '../base/index.js';
 import type { Collection } from './collections/collection.js';
 import type { Deadline } from './deadlines.js';
+import type { KeyMap } from './key-table.js';
 import type { PackedKeys } from './packed-keys.js';
 import { shardOf } from './shards.js';
 
@@ -18,7 +19,7 @@ export interface StoredObject {
 }
 
 /** The maps of the store by number, as `shardOf` gives it, and the keys that are not in them yet. */
-type Shards = readonly ReadonlyMap<ByteString, StoredValue>[];
+type Shards = readonly KeyMap<StoredValue>[];
 type PackedShards = readonly (PackedKeys | null)[];
 
 /** A key as it was when the snapshot began. */
@@ -65,8 +66,8 @@ export class StoreSnapshot {
    * The store must call this before it changes a key, and after it unpacked the key's group; `stored` is
    * undefined for a new one.
    */
-  keep(key: ByteString, stored: StoredValue | undefined): void {
-    const shard = shardOf(key, this.#shards.length);
+  keep(key: ByteString, hash: number, stored: StoredValue | undefined): void {
+    const shard = shardOf(hash, this.#shards.length);
     if (shard < this.#returnedShards) return;
     this.#kept[shard] ??= new Map();
     const kept = this.#kept[shard];

@@ -9,12 +9,13 @@ import type { Collection } from './collections/collection.js';
 import type { Ownership } from './collections/ownership.js';
 import { Deadlines } from './deadlines.js';
 import type { KeyEvents } from './key-events.js';
-import type { PackedKey, PackedKeys } from './packed-keys.js';
+import { KeyMaps } from './key-maps.js';
+import type { PackedKeys } from './packed-keys.js';
 import type { Draws } from './random.js';
 import { refuseCommand } from './refusal.js';
 import type { ScriptCache } from './scripts/script-cache.js';
-import { keyHash, shardCount, shardOf } from './shards.js';
-import { type StoredValue, StoreSnapshot, type Value } from './store-snapshot.js';
+import { keyHash } from './shards.js';
+import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
 import { bytesOf, deadlineIn, valueIn } from './stored-value.js';
 import { textOf } from './strings/chunked-string.js';
 import type { Users } from './users/users.js';
@@ -28,8 +29,6 @@ const removedPerEntryMax = 100;
 
 /** The most expired keys that are subtracted from the number of keys. */
 const expiredCountMax = 1000;
-
-type Shard = Map<ByteString, StoredValue>;
 
 /** What a database shares with the others, and how commands reach them: see keyspace.ts. */
 export interface DatabaseOwner {
@@ -67,23 +66,19 @@ export class Store {
   awaited = new AwaitedKeys();
   /** How many keys were removed since they had expired. It is no part of the state. */
   expiredCount = 0;
-  /** The maps that hold the keys: one, or those of shards.ts. */
-  #shards: readonly Shard[] = [new Map()];
-  /** The restored keys that nobody has used, by the number of their map. Null when there are none. */
-  #packed: (PackedKeys | null)[] | null = null;
+  readonly #maps: KeyMaps;
   #keyCount = 0;
   #deadlines = new Deadlines();
   #usedBytes = 0;
-  /** The snapshot that must hear of changes. */
-  #snapshot: StoreSnapshot | null = null;
 
   /** `number` is that by which SELECT finds this database now. */
   constructor(
     readonly owner: DatabaseOwner,
     public number: number,
-    readonly keysInOneMapMax: number,
+    keysInOneMapMax: number,
   ) {
     ({ ownership: this.ownership, draws: this.draws, scripts: this.scripts } = owner);
+    this.#maps = new KeyMaps(keysInOneMapMax);
   }
 
   /** The highest log time that was applied, in whole ms. */
@@ -200,9 +195,7 @@ export class Store {
 
   /** Sets a key's value and replaces its deadline. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
-    const shard = this.#shardOf(key);
-    const before = shard.get(key);
-    this.#snapshot?.keep(key, before);
+    const before = this.#maps.replace(key, this.#newStored(key, value, deadlineMs));
     this.#noteChange(key, before);
     if (before === undefined) {
       this.#keyCount += 1;
@@ -210,8 +203,6 @@ export class Store {
     } else {
       this.#release(key, before);
     }
-    shard.set(key, this.#newStored(key, value, deadlineMs));
-    if (this.#shards.length === 1 && shard.size > this.keysInOneMapMax) this.#spread(shard);
   }
 
   /** Changes a key's deadline; null removes it. Returns whether the key exists. */
@@ -230,7 +221,7 @@ export class Store {
 
   /** Removes all keys. */
   clear(): void {
-    this.#replaceShards([new Map()]);
+    this.#maps.clear();
     this.#keyCount = 0;
     this.#deadlines = new Deadlines();
     this.#usedBytes = 0;
@@ -253,8 +244,9 @@ export class Store {
    * Fast writers cannot keep it from ending, since they add few keys to the map that it is at.
    */
   *entries(): IterableIterator<[ByteString, Value]> {
-    for (const number of this.#shards.keys())
-      for (const [key, stored] of this.#unpackedShard(number))
+    const { count } = this.#maps;
+    for (let number = 0; number < count; number += 1)
+      for (const [key, stored] of this.#maps.entriesOf(number))
         if (this.#isUnexpired(stored)) yield [key, valueIn(stored)];
   }
 
@@ -270,10 +262,10 @@ export class Store {
   ): { readonly keys: ByteString[]; readonly next: number | null } {
     const keys: ByteString[] = [];
     let at = from;
-    for (; at < this.#shards.length && keys.length < keysMin; at += 1)
-      for (const [key, stored] of this.#unpackedShard(at))
+    for (; at < this.#maps.count && keys.length < keysMin; at += 1)
+      for (const [key, stored] of this.#maps.entriesOf(at))
         if (this.#isUnexpired(stored)) keys.push(key);
-    return { keys, next: at < this.#shards.length ? at : null };
+    return { keys, next: at < this.#maps.count ? at : null };
   }
 
   /**
@@ -281,7 +273,7 @@ export class Store {
    * Null when there is none.
    */
   pickKey(seed: number): ByteString | null {
-    const start = keyHash('', seed) % this.#shards.length;
+    const start = keyHash('', seed) % this.#maps.count;
     const found = this.scan(start, 1).keys;
     const keys = found.length > 0 ? found : this.scan(0, 1).keys;
     const ranked = keys.map((key) => ({ key, rank: keyHash(key, seed) }));
@@ -294,10 +286,7 @@ export class Store {
    * are unpacked when they are first used.
    */
   addPacked(shard: number, packed: PackedKeys): void {
-    if (this.#shards.length === 1) this.#spread(this.#shards[0] as Shard);
-    if (packed.isEmpty) return;
-    this.#packed ??= this.#shards.map(() => null);
-    this.#packed[shard] = packed;
+    this.#maps.addPacked(shard, packed);
     const { keys, bytes } = packed.measure();
     this.#keyCount += keys;
     this.#usedBytes += bytes + keys * keyOverheadBytes;
@@ -305,48 +294,15 @@ export class Store {
 
   /** Only the owner calls this, since a snapshot holds all databases. */
   beginSnapshot(): StoreSnapshot {
-    this.#snapshot = new StoreSnapshot(this.#shards, this.#packed, this.#keyCount);
-    return this.#snapshot;
+    return this.#maps.beginSnapshot(this.#keyCount);
   }
 
   endSnapshot(): void {
-    this.#snapshot = null;
-  }
-
-  /** Returns the map that holds a key, which is unpacked there if necessary. */
-  #shardOf(key: ByteString): Shard {
-    const number = shardOf(key, this.#shards.length);
-    const packed = this.#packed?.[number];
-    if (packed) this.#addUnpacked(number, packed, packed.takeGroupOf(key));
-    return this.#shards[number] as Shard;
-  }
-
-  /** Returns a map with all its keys. */
-  #unpackedShard(number: number): Shard {
-    const packed = this.#packed?.[number];
-    if (packed) this.#addUnpacked(number, packed, packed.takeAll());
-    return this.#shards[number] as Shard;
-  }
-
-  #addUnpacked(number: number, packed: PackedKeys, keys: readonly PackedKey[]): void {
-    for (const [key, value] of keys) this.#shards[number]?.set(key, value);
-    if (packed.isEmpty && this.#packed) this.#packed[number] = null;
-  }
-
-  #spread(all: Shard): void {
-    this.#replaceShards(Array.from({ length: shardCount }, () => new Map()));
-    for (const [key, stored] of all) this.#shardOf(key).set(key, stored);
-  }
-
-  /** A snapshot in progress continues with the old maps, which do not change any more. */
-  #replaceShards(shards: readonly Shard[]): void {
-    this.#shards = shards;
-    this.#packed = null;
-    this.#snapshot = null;
+    this.#maps.endSnapshot();
   }
 
   #find(key: ByteString): StoredValue | undefined {
-    const stored = this.#shardOf(key).get(key);
+    const stored = this.#maps.get(key);
     return stored !== undefined && this.#isUnexpired(stored) ? stored : undefined;
   }
 
@@ -383,14 +339,14 @@ export class Store {
   }
 
   #remove(key: ByteString): void {
-    const shard = this.#shardOf(key);
-    const stored = assertPresent(shard.get(key), 'a key that is removed is missing');
-    this.#snapshot?.keep(key, stored);
+    const stored = assertPresent(
+      this.#maps.replace(key, undefined),
+      'a key that is removed is missing',
+    );
     this.#noteChange(key, stored);
     this.#release(key, stored);
     this.#keyCount -= 1;
     this.#usedBytes -= key.length + keyOverheadBytes;
-    shard.delete(key);
   }
 }
 

@@ -100,13 +100,16 @@ const lone = byName([
   ...behalfCommands((name) => findIn(scripts, name)),
 ]);
 const table = byName([...lone.values(), ...transactionSpecs((name) => findIn(lone, name))]);
+/** Clients write a name all in lower case or all in upper case. */
+const bySpelling = new Map(table);
+for (const [name, spec] of table) bySpelling.set(name.toUpperCase(), spec);
 
 /**
  * Finds a command by its name, in upper or lower case.
  * @example const spec = findCommand('set');
  */
 export function findCommand(name: string): CommandSpec | undefined {
-  return findIn(table, name);
+  return bySpelling.get(name) ?? table.get(name.toLowerCase());
 }
 
 /** Joins the commands of a transaction to one. */

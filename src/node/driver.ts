@@ -5,6 +5,7 @@
  */
 
 import { performance } from 'node:perf_hooks';
+import { Fifo } from '../base/index.js';
 import type { ClusterClock } from '../control/index.js';
 import type { ChunkRequest, Message, NodeId, Persist, SnapshotChunk } from '../raft/index.js';
 import type {
@@ -17,6 +18,7 @@ import type {
   Request,
 } from '../replica/index.js';
 import { ClockReader } from './clock-reader.js';
+import { GatheredRequests } from './gathered-requests.js';
 import type { HeldMessages } from './held-messages.js';
 
 /** Carries out effects. Inputs that a handler gives to the driver go into the next turn. */
@@ -40,6 +42,13 @@ const turnMsMax = 5;
 const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
 const quickArgumentsMax = 32;
+/**
+ * For so long after a turn that the event loop began, turns may be prompt. So the loop still turns, and all that
+ * piles up during a stall goes into one turn.
+ */
+const promptMsMax = 5;
+/** With more entries under way than this a node is busy, and inputs gather for a turn. */
+const promptEntriesMax = 2;
 /** The longest real time until the next look at the timers. */
 const timerMsMax = 1000;
 /** The shortest, so that a deadline which rounding puts just ahead causes no busy loop. */
@@ -51,9 +60,15 @@ export class Driver {
   readonly #clock: ClusterClock;
   readonly #effectHandlers: EffectHandlers;
   /** Inputs from the disk, the peers and the timers, which all go in before the next request. */
-  #inbox: Input[] = [];
-  #requests: Request[] = [];
+  readonly #inbox = new Fifo<Input>();
+  readonly #requests = new GatheredRequests(
+    // A follower refuses writes at once.
+    () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
+    () => this.#takeTurnSoon(),
+  );
   #isTurnDue = false;
+  /** By `performance.now()`. */
+  #promptUntilMs = 0;
   readonly #held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
   #diskTasks = 0;
@@ -87,14 +102,13 @@ export class Driver {
     this.#isRunning = false;
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
-    this.#inbox.length = 0;
-    this.#requests.length = 0;
+    this.#inbox.clear();
+    this.#requests.remove(this.#requests.all.length);
     this.#onIdle.length = 0;
   }
 
   request(request: Request): void {
-    this.#requests.push(request);
-    this.#takeTurnSoon();
+    this.#requests.add(request);
   }
 
   admin(request: AdminRequest): void {
@@ -105,6 +119,22 @@ export class Driver {
     // Held messages go first, also when time runs again but the node has not been told yet.
     if (this.#clock.isStopped || this.#held.count > 0) this.#held.add(message);
     else this.deliver(message);
+  }
+
+  /**
+   * Calls `giveInputs`. A node that is not busy takes their turn before this returns, which saves the way through
+   * the event loop. It must be called by an event, and never within a turn.
+   */
+  promptly(giveInputs: () => void): void {
+    const isBusy = this.#isTurnDue || this.#uncommittedCount > promptEntriesMax;
+    if (isBusy || performance.now() >= this.#promptUntilMs) {
+      giveInputs();
+      return;
+    }
+    this.#isTurnDue = true;
+    giveInputs();
+    this.#isTurnDue = false;
+    if (this.#inbox.length > 0 || this.#requests.isDue) this.#takeTurn();
   }
 
   /** The messages that wait while the clock is stopped. */
@@ -137,7 +167,7 @@ export class Driver {
    */
   electionTimeout(): void {
     this.#clock.countChange();
-    this.#inbox.push({ type: 'electionTimeout' });
+    this.#inbox.add({ type: 'electionTimeout' });
     this.#takeTurn();
   }
 
@@ -193,46 +223,56 @@ export class Driver {
   }
 
   #push(input: Input): void {
-    this.#inbox.push(input);
+    this.#inbox.add(input);
     this.#takeTurnSoon();
   }
 
   #takeTurnSoon(): void {
     if (this.#isTurnDue) return;
     this.#isTurnDue = true;
-    setImmediate(() => this.#takeTurn());
+    setImmediate(() => {
+      this.#promptUntilMs = performance.now() + promptMsMax;
+      this.#takeTurn();
+    });
   }
 
   #takeTurn(): void {
     this.#isTurnDue = false;
     if (!this.#isRunning) return;
     this.#clockReader.tell(this.#replica);
-    for (const input of this.#inbox.splice(0)) this.#replica.handle(input);
+    while (this.#inbox.length > 0) this.#replica.handle(this.#inbox.take() as Input);
     this.#maybeTick();
-    this.#handleRequests();
+    if (this.#requests.isDue) this.#handleRequests();
     const effects = this.#replica.takeEffects();
     this.#carryOut(effects);
     this.#effectHandlers.turnEnded();
-    if (effects.hasMore || this.#requests.length > 0) this.#takeTurnSoon();
-    if (this.#isIdle) for (const onIdle of this.#onIdle.splice(0)) onIdle();
+    if (effects.hasMore || this.#requests.isDue) this.#takeTurnSoon();
+    if (this.#onIdle.length > 0 && this.#isIdle)
+      for (const onIdle of this.#onIdle.splice(0)) onIdle();
     this.#setTimer();
   }
 
   get #isIdle(): boolean {
-    return !this.#isTurnDue && this.#diskTasks === 0 && this.#inbox.length === 0;
+    const hasInputs = this.#inbox.length + this.#requests.all.length > 0;
+    return !this.#isTurnDue && this.#diskTasks === 0 && !hasInputs;
+  }
+
+  get #uncommittedCount(): number {
+    const { log, commitIndex } = this.#replica.raftState;
+    return log.lastIndex - commitIndex;
   }
 
   #handleRequests(): void {
     const endMs = performance.now() + turnMsMax;
     let count = 0;
-    for (const request of this.#requests) {
+    for (const request of this.#requests.all) {
       this.#replica.handle({ type: 'request', request });
       count += 1;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;
       if (isCheckDue && performance.now() >= endMs) break;
     }
-    this.#requests = this.#requests.slice(count);
+    this.#requests.remove(count);
   }
 
   #carryOut(effects: Effects): void {

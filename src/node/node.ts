@@ -121,6 +121,7 @@ export class Node {
       settings: this.#settings,
       replica: this.#replica,
       submit: (command) => this.#submit(command),
+      promptly: (submitAll) => this.#driver.promptly(submitAll),
       admin: (request) => this.#driver.admin(request),
       readSnapshotChunk: (snapshotIndex, number) => {
         this.#driver.snapshotRead();
@@ -161,7 +162,7 @@ export class Node {
           persist,
           this.#telemetry.timedSync((ms) => {
             this.#metrics?.observeSync(ms);
-            onPersisted();
+            this.#driver.promptly(onPersisted);
           }),
         ),
       send: (messages) => this.#network?.transport.send(messages),
@@ -214,7 +215,7 @@ export class Node {
           return;
         }
         this.#telemetry.messageReceived(message);
-        this.#driver.message(message);
+        this.#driver.promptly(() => this.#driver.message(message));
       },
       onPeerLost: (peer) => this.#driver.peerLost(peer),
       onPeerAddress: (peer, address) => this.#driver.nodeAddress(peer, address),

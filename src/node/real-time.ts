@@ -2,13 +2,15 @@
 
 import { performance } from 'node:perf_hooks';
 
+const { timeOrigin } = performance;
+
 /** Returns the time of the system's monotonic clock. */
 export function realNowMs(): number {
-  const [seconds, nanoseconds] = process.hrtime();
-  return seconds * 1000 + nanoseconds / 1_000_000;
+  const time = process.hrtime();
+  return time[0] * 1000 + time[1] / 1_000_000;
 }
 
 /** Returns the time of events. It began with the calendar, but does not follow changes of the date. */
 export function eventNowMs(): number {
-  return performance.timeOrigin + performance.now();
+  return timeOrigin + performance.now();
 }

@@ -164,12 +164,12 @@ export class RaftLog {
   slice(from: LogIndex, to: LogIndex, bytesMax: number): Entry[] {
     const start = from - this.#base.index - 1;
     assert(start >= 0, 'a slice begins below the log', from);
+    const wanted = Math.min(to, this.lastIndex) - this.#base.index;
+    if (wanted <= start) return [];
     const end = this.#endBytes(start) + bytesMax;
-    const fitting = Math.max(
-      start + 1,
-      this.#countWhile((bytes) => bytes <= end),
-    );
-    return this.#entries.slice(start, Math.max(start, Math.min(fitting, to - this.#base.index)));
+    const fitting =
+      this.#endBytes(wanted) <= end ? wanted : this.#countWhile((bytes) => bytes <= end);
+    return this.#entries.slice(start, Math.max(start + 1, fitting));
   }
 
   /** Returns `#ends` of the first `count` entries. */

@@ -82,7 +82,8 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   fastFailover: false,
   campaignsFirst: false,
   commandBytesPerEntryMax: 256 * 1024,
-  appendBytesMax: 256 * 1024,
+  // V8 maps pages of its own for a string of 128 KiB, which costs more than to fill it.
+  appendBytesMax: 96 * 1024,
   sendBytesPerTurnMax: 2 * 1024 * 1024,
   inflightMessagesMax: 64,
   inflightBytesMax: 8 * 1024 * 1024,
@@ -91,7 +92,7 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   applyBytesMax: 128 * 1024,
   evictLogBytesMin: 8 * 1024 * 1024,
   trailingBytesMax: 4 * 1024 * 1024,
-  // V8 maps pages of its own for a string of 128 KiB, which costs more than to fill it.
+  // This stays below 128 KiB too.
   snapshotChunkBytesMax: 120 * 1024,
   snapshotChunksPerWriteMax: 16,
   snapshotChunksInflightMax: 32,

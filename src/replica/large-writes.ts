@@ -84,6 +84,7 @@ export class LargeWrites {
 
   /** Keeps a request behind the large write of its connection. Returns false without such one. */
   maybeHold(request: Request): boolean {
+    if (this.#held.size === 0) return false;
     const held = this.#held.get(request.client);
     held?.push(request);
     return held !== undefined;

@@ -36,6 +36,7 @@ export class PendingReads {
   /** The time at which a batch must be asked for again or a read times out, whichever is first. */
   nextDeadlineMs(state: Readonly<RaftState>, retryMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;
+    if (this.isEmpty) return nextMs;
     for (const batch of this.#asked.values()) {
       nextMs = Math.min(nextMs, batch.deadlineMs, retryAtMs(batch, state, retryMs));
     }
@@ -64,7 +65,8 @@ export class PendingReads {
       this.#gathered[proof] = [];
       this.#lastReadId += 1;
       const readId = this.#lastReadId;
-      this.#asked.set(readId, { requests, proof, deadlineMs, ...askedNow(state) });
+      const { askedAtMs, askedTerm } = askedNow(state);
+      this.#asked.set(readId, { requests, proof, deadlineMs, askedAtMs, askedTerm });
       indexRequests.push({ readId, proof });
     }
     return indexRequests;

@@ -301,6 +301,7 @@ export class Replica {
       this.#calendar.hear(this.machine.keyspace.dateAheadMs);
       if (request) this.#answers.add(request, reply, index);
     }
+    if (this.#reads.isEmpty) return;
     for (const { request } of this.#reads.takeWaitingFor(index)) this.#read(request);
   }
 

@@ -34,9 +34,9 @@ export class TurnAnswers {
 
   /** Returns the answers since the last call. */
   take(): Pick<Effects, 'answers' | 'uncertain'> {
-    const [answers, uncertain] = [this.#answers, this.#uncertain];
+    const taken = { answers: this.#answers, uncertain: this.#uncertain };
     this.#answers = [];
     this.#uncertain = [];
-    return { answers, uncertain };
+    return taken;
   }
 }

@@ -32,9 +32,8 @@ export class PendingBytes {
   /** Keeps the bytes from `from` on. `joined` is what the last `join` returned. */
   keep(joined: Buffer, from: number): void {
     if (from === 0 && this.#length > 0) return;
-    const rest = joined.subarray(from);
-    this.#length = rest.length;
-    this.#buffer = rest.length === 0 ? emptyBuffer : copyOf(rest, rest.length);
+    this.#length = joined.length - from;
+    this.#buffer = this.#length === 0 ? emptyBuffer : copyOf(joined.subarray(from), this.#length);
   }
 }
 

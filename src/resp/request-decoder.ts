@@ -4,8 +4,8 @@
  */
 
 import { type ByteString, splitWords } from '../base/index.js';
-import { parseCompleteValues } from './complete-values.js';
 import { carriageReturn, findLineFeed, incomplete, invalid, lineFeed } from './lines.js';
+import { parseCommand } from './parse-command.js';
 import { PendingBytes } from './pending-bytes.js';
 import * as errors from './protocol-errors.js';
 import type { RequestLimits } from './request-limits.js';
@@ -70,28 +70,18 @@ export class RequestDecoder {
     let at = 0;
     while (at < bytes.length && this.#error === null) {
       const start = at;
-      at = bytes[at] === star ? this.#decodeArrays(bytes, at) : this.#decodeInline(bytes, at);
+      at = bytes[at] === star ? this.#decodeArray(bytes, at) : this.#decodeInline(bytes, at);
       if (at === start) break;
     }
     return at;
   }
 
-  /** Parses consecutive arrays at once, which is faster than one by one. */
-  #decodeArrays(bytes: Buffer, start: number): number {
-    let at = start;
-    let count = 0;
-    while (at < bytes.length && bytes[at] === star) {
-      const end = this.#scanner.scan(bytes, at);
-      if (end === invalid) this.#error = this.#scanner.error;
-      if (end < 0) break;
-      at = end;
-      count += 1;
-    }
-    if (count === 0) return start;
-    for (const request of parseCompleteValues(bytes.subarray(start, at), count, sliceArgument)) {
-      this.#take(request as RawRequest | null);
-    }
-    return at;
+  #decodeArray(bytes: Buffer, start: number): number {
+    const end = this.#scanner.scan(bytes, start);
+    if (end === invalid) this.#error = this.#scanner.error;
+    if (end < 0) return start;
+    this.#take(this.#scanner.words(bytes, start) ?? parseCommand(bytes, start, end));
+    return end;
   }
 
   #decodeInline(bytes: Buffer, start: number): number {
@@ -110,16 +100,12 @@ export class RequestDecoder {
   }
 
   /** Adds a command. Empty arrays and lines are ignored. */
-  #take(request: RawRequest | null): void {
-    const name = request?.[0];
-    if (name === undefined || this.#error === errors.crossProtocolAttack) return;
+  #take(request: RawRequest): void {
+    const name = request[0];
+    if (name === undefined) return;
     if (isCrossProtocol(name)) this.#error = errors.crossProtocolAttack;
-    else this.#requests.push(request as RawRequest);
+    else this.#requests.push(request);
   }
-}
-
-function sliceArgument(this: Buffer, from: number, to: number): ByteString {
-  return this.toString('latin1', from, to);
 }
 
 /** True for words that begin the lines of an HTTP request and that no Redis client sends. */

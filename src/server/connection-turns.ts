@@ -7,6 +7,8 @@
 
 /** How long all connections together are served before they yield to the event loop. */
 export const turnMsMax = 5;
+/** A turn that has taken less is not worth a call from the event loop, so the next one shares its budget. */
+const turnMsMin = 1;
 
 export interface TurnTaker {
   /** Does a little of what waits. Returns true when more could be done at once. */
@@ -18,44 +20,63 @@ export class ConnectionTurns {
   /** The connections that wait for the next turn, in the order in which they are served. */
   readonly #waiting = new Set<TurnTaker>();
   #isTurnDue = false;
-  #endMs = 0;
+  #isServing = false;
+  #spentMs = 0;
+  #latestMs = 0;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }
 
+  /** What the clock showed when the slice began, or when `isOver` was asked since. */
+  get latestMs(): number {
+    return this.#latestMs;
+  }
+
   /** True when the connection that is being served must leave the rest for a later turn. */
   get isOver(): boolean {
-    return this.#nowMs() >= this.#endMs;
+    this.#readClock();
+    return this.#spentMs >= turnMsMax;
   }
 
-  /** Serves a connection now, or in a later turn; returns false when it has to wait. */
-  serve(connection: TurnTaker): boolean {
-    if (!this.#isTurnDue) this.#beginTurn();
-    if (this.#waiting.size > 0 || this.isOver) {
-      this.#waiting.add(connection);
-      return false;
-    }
+  /** Serves a connection now, or in a later turn. */
+  serve(connection: TurnTaker): void {
+    if (this.#waiting.size > 0 || this.isOver) this.#waiting.add(connection);
+    else this.#giveSlice(connection);
+    this.#maybeEndTurnSoon();
+  }
+
+  /** A slice may serve another connection in its midst. */
+  #giveSlice(connection: TurnTaker): void {
+    const wasServing = this.#isServing;
+    this.#isServing = true;
     if (connection.takeSlice()) this.#waiting.add(connection);
-    return true;
+    this.#readClock();
+    this.#isServing = wasServing;
   }
 
-  /** What is not served before the end of this turn continues in the next one. */
-  #beginTurn(): void {
-    this.#endMs = this.#nowMs() + turnMsMax;
+  #readClock(): void {
+    const nowMs = this.#nowMs();
+    if (this.#isServing) this.#spentMs += nowMs - this.#latestMs;
+    this.#latestMs = nowMs;
+  }
+
+  #maybeEndTurnSoon(): void {
+    if (this.#isTurnDue || (this.#waiting.size === 0 && this.#spentMs < turnMsMin)) return;
     this.#isTurnDue = true;
     setImmediate(() => this.#takeTurn());
   }
 
   /** Goes round the connections; one that has more to do comes again after all others. */
   #takeTurn(): void {
-    this.#isTurnDue = false;
-    if (this.#waiting.size === 0) return;
-    this.#beginTurn();
+    this.#spentMs = 0;
+    this.#readClock();
     for (const connection of this.#waiting) {
       this.#waiting.delete(connection);
-      if (connection.takeSlice()) this.#waiting.add(connection);
-      if (this.isOver) break;
+      this.#giveSlice(connection);
+      if (this.#spentMs >= turnMsMax) break;
     }
+    this.#isTurnDue = false;
+    this.#maybeEndTurnSoon();
   }
 }

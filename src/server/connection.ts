@@ -22,6 +22,7 @@ import { endThenDestroy } from './end-then-destroy.js';
 import type { LeaderRoutes } from './leader-routes.js';
 import type { CommandOrigin, PendingCommand } from './pending-command.js';
 import type { Subscriber } from './pubsub/subscriptions.js';
+import { UndecodedBytes } from './undecoded-bytes.js';
 
 /** How many requests one connection takes before the next connection has its turn. */
 export const requestsPerSlice = 32;
@@ -42,10 +43,10 @@ const aboutState: ReadonlySet<string> = new Set([
   'snapshot',
   'wait',
 ]);
-/** How many bytes are decoded at a time; the smallest command has two bytes. */
-const decodedBytesMax = 16 * 1024;
 
 export interface ConnectionHandlers {
+  /** Called when bytes have arrived. It must let the connection proceed. */
+  onBytes(connection: Connection): void;
   /** Answers the request, or reserves a place for its answer, before it returns. */
   onRequest(connection: Connection, request: RawRequest): void;
   /** What this client must wait with at the moment. */
@@ -78,8 +79,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   readonly #turns: ConnectionTurns;
   readonly #memory: ClientMemory;
   readonly #decoder: RequestDecoder;
-  /** The bytes that are not decoded yet. They are few, since the socket is paused meanwhile. */
-  readonly #chunks: Buffer[] = [];
+  readonly #input: UndecodedBytes;
   readonly #requests = new Fifo<RawRequest>();
   readonly #answers = new AnswerQueue();
   #ownBytes = 0;
@@ -105,6 +105,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     turns: ConnectionTurns,
     memory: ClientMemory,
   ) {
+    this.#input = new UndecodedBytes(socket);
     this.#handlers = handlers;
     this.#turns = turns;
     this.#memory = memory;
@@ -114,8 +115,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     socket.on('drain', () => this.proceed());
     socket.on('end', () => {
       this.#hasEnded = true;
-      // Nobody is there any more for whom an element could be taken, or who remembers what was paused.
-      if (this.isWaiting || this.isPostponed) this.closeNow();
+      if (this.#isDeserted) this.closeNow();
       else this.proceed();
     });
     socket.on('error', () => {});
@@ -207,7 +207,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   /** Reads no more requests, and closes the connection after the last owed answer. */
   closeSoon(): void {
     this.#isClosing = true;
-    this.#chunks.length = 0;
+    this.#input.clear();
     this.#requests.clear();
     this.#protocolError = null;
   }
@@ -225,9 +225,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   /** Writes the known answers and continues with the waiting requests, now or in a later turn. */
   proceed(): void {
-    if (this.socket.destroyed) return;
-    const isServed = this.#turns.serve(this);
-    if (!isServed && this.#hasUnserved) this.socket.pause();
+    if (!this.socket.destroyed) this.#turns.serve(this);
   }
 
   takeSlice(): boolean {
@@ -253,10 +251,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
         (this.client.transaction?.bytes ?? 0) +
         this.client.subscribed.bytes,
     );
-    // A client that closes its connection while it is paused is noticed by reading on.
-    if (this.#chunks.length > 0 || (this.#requests.length > 0 && !this.isPostponed))
-      this.socket.pause();
-    else if (this.socket.isPaused()) this.socket.resume();
+    if (this.#isDeserted) this.closeNow();
     return this.#requests.length > 0 ? this.#mayTakeRequest() : this.#mayDecode;
   }
 
@@ -266,18 +261,23 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#memory.replace(before, bytes);
   }
 
+  /** True when nobody is there any more for whom an element could be taken, or who remembers what was paused. */
+  get #isDeserted(): boolean {
+    return this.#hasEnded && (this.isWaiting || this.isPostponed);
+  }
+
   get #hasUnserved(): boolean {
-    return this.#requests.length > 0 || this.#chunks.length > 0;
+    return this.#requests.length > 0 || !this.#input.isEmpty;
   }
 
   #read(chunk: Buffer): void {
     if (this.#isClosing) return;
-    this.#chunks.push(chunk);
-    this.proceed();
+    this.#input.add(chunk);
+    this.#handlers.onBytes(this);
   }
 
   get #mayDecode(): boolean {
-    return this.#chunks.length > 0 && this.#mayAnswerMore;
+    return !this.#input.isEmpty && this.#mayAnswerMore;
   }
 
   #decodeNext(): void {
@@ -287,9 +287,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
       this.closeSoon();
       return;
     }
-    const chunk = this.#chunks.shift() as Buffer;
-    if (chunk.length > decodedBytesMax) this.#chunks.unshift(chunk.subarray(decodedBytesMax));
-    this.#decode(chunk.subarray(0, decodedBytesMax));
+    this.#decode(this.#input.take());
   }
 
   #decode(chunk: Buffer): void {
@@ -309,7 +307,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   #mayTakeRequest(): boolean {
     const next = this.#requests.first;
     if (!next || this.#isClosing || this.#isHeld) return false;
-    if (this.readsPending > 0 && mayWrite(next)) return false;
+    if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
     // The replica may yet refuse what came earlier, and that must reach the leader first.
     if (this.submittedCount > 0 && this.routes.isBusy) return false;
     if (!this.#answers.isEmpty && concernsEarlier(next)) return false;
@@ -344,13 +342,15 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 }
 
 /** True for a command that tells or saves what the writes before it have changed: it waits for them. */
-function concernsEarlier([name = '', subcommand = '']: RawRequest): boolean {
+function concernsEarlier(request: RawRequest): boolean {
+  const name = request[0] ?? '';
   if (name.length < 4) return false;
   const word = name.toLowerCase();
-  if (word === 'raft') return ['log', 'status'].includes(subcommand.toLowerCase());
+  if (word === 'raft') return ['log', 'status'].includes(request[1]?.toLowerCase() ?? '');
   return aboutState.has(word);
 }
 
-function mayWrite([name = '']: RawRequest): boolean {
-  return findCommand(name)?.kind === 'write' || name.toLowerCase() === 'exec';
+function mayWrite(name: string): boolean {
+  const spec = findCommand(name);
+  return spec ? spec.kind === 'write' : name.toLowerCase() === 'exec';
 }

@@ -26,10 +26,12 @@ export interface NodeRequest extends Request {
 export function answerRequests(answers: readonly Answer[]): void {
   const origins = new Set<RequestOrigin>();
   const nowMs = performance.now();
+  let latest: RequestOrigin | null = null;
   for (const { request, outcome } of answers) {
     const { origin } = request as NodeRequest;
     (request as NodeRequest).handleOutcome(outcome, nowMs);
-    origins.add(origin);
+    if (origin !== latest) origins.add(origin);
+    latest = origin;
   }
   for (const origin of origins) origin.proceed();
 }

@@ -32,6 +32,7 @@ import { ForwardingSessions } from './forwarding-sessions.js';
 import { hangUpOnTls } from './hang-up-on-tls.js';
 import { LastSave } from './last-save.js';
 import { LeaderRoutes } from './leader-routes.js';
+import { withLeanReads } from './lean-reads.js';
 import { MasterSwitch } from './master-switch.js';
 import { Monitors } from './monitors.js';
 import { type NodeObserver, toCommandActivity } from './node-activity.js';
@@ -59,6 +60,8 @@ interface RespServerOptions {
   readonly replica: Replica;
   /** Submits a command to the replica, which answers it later. */
   submit(request: NodeRequest): void;
+  /** Calls `submitAll`, and may let the replica handle its requests before it returns. */
+  promptly(submitAll: () => void): void;
   admin(request: NodeAdminRequest): void;
   readonly readSnapshotChunk: ReadSnapshotChunk;
   warn(reason: string): void;
@@ -109,6 +112,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
   readonly #descriptorsMax = readDescriptorsMax();
   /** One closure for all requests. */
   readonly #submitCommand = (command: PendingCommand) => this.#submit(command);
+  #latestSenderId = 0;
   #nextWarningMs = 0;
   #hasCaughtUp = false;
 
@@ -129,7 +133,9 @@ export class RespServer implements NodeContext, ConnectionHandlers {
       keepAlive: true,
       keepAliveInitialDelay: keepAliveDelayMs,
     };
-    this.#server = createServer(this.settings.tls, socketOptions, (socket) => this.#accept(socket));
+    this.#server = createServer(this.settings.tls, socketOptions, (socket) =>
+      this.#accept(withLeanReads(socket)),
+    );
     keepReserve(this.#server, this.#descriptorsMax);
     this.waitingClients = new WaitingClients({
       keyspace: () => this.replica.machine.keyspace,
@@ -322,9 +328,17 @@ export class RespServer implements NodeContext, ConnectionHandlers {
     await this.#shutdown.done();
   }
 
+  /** A client that is the only one to send need not wait for requests of others that could share its turn. */
+  onBytes(connection: Connection): void {
+    const isAlone = connection.client.id === this.#latestSenderId;
+    this.#latestSenderId = connection.client.id;
+    if (isAlone) this.#options.promptly(() => connection.proceed());
+    else connection.proceed();
+  }
+
   onRequest(connection: Connection, request: readonly string[]): void {
     this.counters.commandsProcessed += 1;
-    connection.client.lastActiveMs = performance.now();
+    connection.client.lastActiveMs = this.#turns.latestMs;
     const { observer } = this.#options;
     if (observer.wantsCommands) observer.observe(toCommandActivity(connection.client.id, request));
     if (!this.monitors.isEmpty) this.monitors.show(connection, request, Date.now());

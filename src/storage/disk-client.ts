@@ -8,7 +8,8 @@ import { assert, assertPresent, fromErrorData, LetoError, unreachable } from '..
 import { ByteWriter } from '../codec/index.js';
 import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../raft/index.js';
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
-import { type EncodedPersist, encodePersist } from './encoded-persist.js';
+import { type EncodedSnapshotPersist, encodePersist } from './encoded-persist.js';
+import { packRun } from './encoded-run.js';
 import { gatherParts, type LogPart } from './log-part.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshot-chunk.js';
 
@@ -46,7 +47,10 @@ export class DiskClient {
   constructor(port: MessagePort, onFailed: (error: LetoError) => void) {
     this.#port = port;
     this.#onFailed = onFailed;
-    port.on('message', (reply: DiskReply) => this.#receive(reply));
+    port.on('message', (reply: DiskReply) => {
+      if (reply === 'persisted') this.#finishRequest(reply);
+      else this.#receive(reply);
+    });
     port.on('close', () => this.#fail(threadGoneError()));
   }
 
@@ -61,9 +65,11 @@ export class DiskClient {
   /** Writes as `LogStore.persist` does, and calls `onPersisted` once the write is durable. */
   persist(persist: Persist, onPersisted: () => void): void {
     if (this.#failure) return;
-    const encoded = encodePersist(this.#writer, persist);
-    const handlers = { onReply: onPersisted, onFailed: this.#onFailed };
-    this.#ask({ type: 'persist', persist: encoded }, handlers, buffersToTransfer(encoded));
+    this.#awaitReply({ onReply: onPersisted, onFailed: this.#onFailed });
+    const { hardState, runs, snapshot } = encodePersist(this.#writer, persist);
+    const end = hardState || snapshot ? undefined : runs.at(-1);
+    for (const run of runs) this.#post(packRun(this.#writer, run, run === end));
+    if (!end) this.#post({ type: 'persist', hardState, snapshot }, buffersToTransfer(snapshot));
   }
 
   /**
@@ -82,14 +88,14 @@ export class DiskClient {
     assert(this.#reads.size < readsMax, 'too many chunk reads are under way');
     const read = newChunkRead();
     this.#reads.set(keyOf(chunkId), read);
-    this.#post({ type: 'readChunk', chunkId }, []);
+    this.#post({ type: 'readChunk', chunkId });
     return read;
   }
 
   /** Detaches a node that stops by itself. Without this call, the disk thread assumes a kill. */
   close(): void {
     this.#port.removeAllListeners();
-    this.#post({ type: 'detach' }, []);
+    this.#post({ type: 'detach' });
     this.#port.close();
   }
 
@@ -100,23 +106,23 @@ export class DiskClient {
         return;
       }
       const onReply = (reply: DiskReply) => {
-        if (reply.type === 'loaded') resolve(reply.part);
+        if (reply !== 'persisted' && reply.type === 'loaded') resolve(reply.part);
       };
-      this.#ask({ type: 'load', from }, { onReply, onFailed: reject }, []);
+      this.#awaitReply({ onReply, onFailed: reject });
+      this.#post({ type: 'load', from });
     });
   }
 
-  #ask(request: DiskRequest, handlers: ReplyHandlers, transfer: ArrayBuffer[]): void {
-    assert(this.#replyHandlers === null, 'a disk request before the last reply', request.type);
+  #awaitReply(handlers: ReplyHandlers): void {
+    assert(this.#replyHandlers === null, 'a disk request before the last reply');
     this.#replyHandlers = handlers;
-    this.#post(request, transfer);
   }
 
-  #post(request: DiskRequest, transfer: ArrayBuffer[]): void {
+  #post(request: DiskRequest, transfer?: ArrayBuffer[]): void {
     this.#port.postMessage(request, transfer);
   }
 
-  #receive(reply: DiskReply): void {
+  #receive(reply: Exclude<DiskReply, 'persisted'>): void {
     switch (reply.type) {
       case 'delayed':
         this.onShortage();
@@ -128,7 +134,6 @@ export class DiskClient {
         this.#finishRead(reply.chunkId, reply.chunk);
         break;
       case 'loaded':
-      case 'persisted':
         this.#finishRequest(reply);
         break;
       default:
@@ -172,9 +177,8 @@ function newChunkRead(): ChunkRead {
   return { promise, ...assertPresent(settle, 'a promise without resolvers') };
 }
 
-function buffersToTransfer({ runs, snapshot }: EncodedPersist): ArrayBuffer[] {
-  const buffers = runs.map(({ bytes }) => bytes.buffer);
-  for (const { bytes } of snapshot?.chunks ?? []) buffers.push(bytes.buffer);
+function buffersToTransfer(snapshot: EncodedSnapshotPersist | null): ArrayBuffer[] {
+  const buffers = snapshot?.chunks.map(({ bytes }) => bytes.buffer) ?? [];
   return buffers.filter(({ byteLength }) => byteLength >= transferBytesMin);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import type { ErrorData } from '../base/index.js';
+import type { ByteString, ErrorData } from '../base/index.js';
 import type { DiskFault } from '../control/index.js';
 import type { LogIndex } from '../raft/index.js';
 import type { DataOptions } from './data-folder.js';
@@ -48,7 +48,10 @@ export type DiskReport =
  */
 export type DiskRequest =
   | { readonly type: 'load'; readonly from: LogIndex }
-  | { readonly type: 'persist'; readonly persist: EncodedPersist }
+  /** A run of the next write, as `packRun` returns it. Most writes consist of runs, and end with the last one. */
+  | ByteString
+  /** Ends any other write. The runs of a write that a kill has left without an end are dropped. */
+  | ({ readonly type: 'persist' } & Omit<EncodedPersist, 'runs'>)
   /** The last request of a life that stops by itself. A port that closes without it is a kill. */
   | { readonly type: 'detach' }
   | { readonly type: 'readChunk'; readonly chunkId: ChunkId };
@@ -64,7 +67,8 @@ export type DiskReply =
   /** The reply comes later: the disk waits until the process has file descriptors again. */
   | { readonly type: 'delayed' }
   | { readonly type: 'loaded'; readonly part: LogPart }
-  | { readonly type: 'persisted' }
+  /** It is no object, since every write waits for it. */
+  | 'persisted'
   | {
       readonly type: 'chunk';
       readonly chunkId: ChunkId;

@@ -16,6 +16,9 @@ import type { DiskFault } from '../control/index.js';
 import { DataFolder, type DataOptions } from './data-folder.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.js';
+import type { DiskStore } from './disk-store.js';
+import type { EncodedPersist } from './encoded-persist.js';
+import { type EncodedRun, unpackRun } from './encoded-run.js';
 
 /**
  * Keeps the data of one node open while lives of the node come and go, as a real disk outlives a
@@ -25,8 +28,11 @@ import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-mes
 export class DiskServer {
   readonly #supervisor: MessagePort;
   #queue: Promise<void> = Promise.resolve();
+  #queuedCount = 0;
   #data: DataFolder | null = null;
   #port: MessagePort | null = null;
+  /** The runs of a write whose end has not arrived yet. */
+  #runs: EncodedRun[] = [];
   #fault: DiskFault = { type: 'ok' };
   #failure: ErrorData | null = null;
 
@@ -67,8 +73,8 @@ export class DiskServer {
     port.on('message', (request: DiskRequest) => {
       // A request that a dead life posted may arrive only now. It is lost, like any late message.
       if (port !== this.#port) return;
-      if (request.type === 'detach') this.#detach();
-      else this.#enqueue(() => this.#serve(port, request));
+      if (typeof request === 'string') this.#takeRun(port, request);
+      else this.#handleRequest(port, request);
     });
     port.on('close', () => {
       if (port === this.#port) this.#endLife();
@@ -78,6 +84,7 @@ export class DiskServer {
   #detach(): void {
     this.#port?.close();
     this.#port = null;
+    this.#runs = [];
   }
 
   /** Handles a kill: a lying disk loses the writes that it has confirmed but not synced. */
@@ -92,31 +99,61 @@ export class DiskServer {
     if (fault.type !== 'lying') this.#enqueue(async () => this.#data?.store.flush());
   }
 
-  async #serve(
-    port: MessagePort,
-    request: Exclude<DiskRequest, { type: 'detach' }>,
-  ): Promise<void> {
-    if (this.#failure) throw fromErrorData(this.#failure);
-    const { store } = assertPresent(this.#data, 'a request to a closed disk');
+  #takeRun(port: MessagePort, packed: string): void {
+    const run = unpackRun(packed);
+    this.#runs.push(run);
+    if (run.endsWrite) this.#persist(port, { hardState: null, snapshot: null });
+  }
+
+  #handleRequest(port: MessagePort, request: Exclude<DiskRequest, string>): void {
     switch (request.type) {
-      case 'load': {
-        const part = store.readLog(request.from);
-        reply(port, { type: 'loaded', part }, [part.runs.buffer]);
+      case 'load':
+        this.#serve((store) => {
+          const part = store.readLog(request.from);
+          reply(port, { type: 'loaded', part }, [part.runs.buffer]);
+        });
         break;
-      }
       case 'persist':
-        await store.persistEncoded(request.persist);
-        reply(port, { type: 'persisted' });
+        this.#persist(port, request);
         break;
-      case 'readChunk': {
-        const { chunkId } = request;
-        const chunk = store.readChunk(chunkId.snapshotIndex, chunkId.number);
-        reply(port, { type: 'chunk', chunkId, chunk }, chunk ? [chunk.bytes.buffer] : []);
+      case 'readChunk':
+        this.#serve((store) => {
+          const { chunkId } = request;
+          const chunk = store.readChunk(chunkId.snapshotIndex, chunkId.number);
+          reply(port, { type: 'chunk', chunkId, chunk }, chunk ? [chunk.bytes.buffer] : []);
+        });
         break;
-      }
+      case 'detach':
+        this.#detach();
+        break;
       default:
         unreachable(request);
     }
+  }
+
+  /** Most writes find the queue empty, and need not pass through it. */
+  #persist(port: MessagePort, { hardState, snapshot }: Omit<EncodedPersist, 'runs'>): void {
+    const persist = { hardState, runs: this.#runs, snapshot };
+    this.#runs = [];
+    const confirm = () => reply(port, 'persisted');
+    try {
+      if (this.#queuedCount === 0 && this.#store.maybePersistAtOnce(persist)) confirm();
+      else this.#serve((store) => store.persistEncoded(persist).then(confirm));
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #serve(task: (store: DiskStore) => unknown): void {
+    this.#enqueue(async () => {
+      await task(this.#store);
+    });
+  }
+
+  /** @throws {LetoError} the error with which the disk has failed */
+  get #store(): DiskStore {
+    if (this.#failure) throw fromErrorData(this.#failure);
+    return assertPresent(this.#data, 'a request to a closed disk').store;
   }
 
   #close(): void {
@@ -135,7 +172,13 @@ export class DiskServer {
   }
 
   #enqueue(task: () => Promise<void>): void {
-    this.#queue = this.#queue.then(task).catch((error: unknown) => this.#fail(error));
+    this.#queuedCount += 1;
+    this.#queue = this.#queue
+      .then(task)
+      .catch((error: unknown) => this.#fail(error))
+      .finally(() => {
+        this.#queuedCount -= 1;
+      });
   }
 
   #fail(error: unknown): void {
@@ -155,6 +198,6 @@ export class DiskServer {
   }
 }
 
-function reply(port: MessagePort, message: DiskReply, transfer: ArrayBuffer[] = []): void {
+function reply(port: MessagePort, message: DiskReply, transfer?: ArrayBuffer[]): void {
   port.postMessage(message, transfer);
 }

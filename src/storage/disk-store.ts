@@ -1,7 +1,8 @@
 /**
  * The log store on the disk, and the only module that writes to the data of a running node. The log
  * and the hard state are in segments (segment-log.ts), snapshots and the meta record in LevelDB
- * (store-content.ts). The identity beside them is kept by data-folder.ts.
+ * (store-content.ts), most of a large snapshot in a file (chunk-files.ts).
+ * The identity beside them is kept by data-folder.ts.
  */
 
 import { join } from 'node:path';
@@ -18,9 +19,11 @@ import {
   successor,
 } from '../raft/index.js';
 import { checkChunks, checkWrite } from './check-write.js';
+import { ChunkFiles } from './chunk-files.js';
 import { diskFailed, toDataError } from './data-errors.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './database.js';
 import { checkDatabaseFiles } from './database-files.js';
+import { waitOutShortage } from './descriptor-shortage.js';
 import { type EncodedPersist, encodePersist } from './encoded-persist.js';
 import { type DiskChange, FaultyDisk } from './faulty-disk.js';
 import { gatherParts, type LogPart } from './log-part.js';
@@ -31,6 +34,7 @@ import type { Run } from './run-list.js';
 import { createSegments, segmentsName } from './segment-file.js';
 import { SegmentLog } from './segment-log.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshot-chunk.js';
+import { filedBytesOf } from './snapshot-slots.js';
 import { StoreContent } from './store-content.js';
 import { upgradeDatabase } from './upgrade.js';
 import { verifyContent } from './verify-content.js';
@@ -52,6 +56,7 @@ export class DiskStore implements LogStore {
   readonly #location: string;
   readonly #database: Database;
   readonly #disk: FaultyDisk;
+  readonly #chunkFiles: ChunkFiles;
   readonly #writer = new ByteWriter();
   #content: StoreContent;
   #log: SegmentLog;
@@ -61,6 +66,7 @@ export class DiskStore implements LogStore {
     this.#location = location;
     this.#database = database;
     this.#disk = new FaultyDisk(database);
+    this.#chunkFiles = new ChunkFiles(location);
     this.#content = content;
     this.#log = log;
   }
@@ -169,10 +175,13 @@ export class DiskStore implements LogStore {
     const { meta, slots } = this.#content;
     const stored = slots.installedChunks[number];
     if (snapshotIndex !== meta.snapshot.lastIncluded.index || !stored) return null;
-    const { checksum } = stored;
+    const { checksum, position } = stored;
     const previous = slots.installedChunks[number - 1]?.checksum;
     const bytes = this.#wrapReadErrors(() => {
-      const record = this.#disk.get(chunkKey({ slot: slots.slot, number }));
+      const record =
+        position === null
+          ? this.#disk.get(chunkKey({ slot: slots.slot, number }))
+          : this.#disk.read(this.#chunkFiles.fileOf(slots.slot), position, stored.bytes);
       if (record === undefined) throw damaged('one of its records is missing');
       if (crc32c(record, 0, record.length, previous) === checksum) return new Uint8Array(record);
       throw damaged('the checksum of a chunk of its snapshot is wrong');
@@ -191,7 +200,30 @@ export class DiskStore implements LogStore {
   async persistEncoded(persist: EncodedPersist): Promise<void> {
     this.#check(persist);
     await this.#runWrite(async () => this.#disk.write(await this.#prepareChanges(persist)));
-    if (!this.#disk.hasUnsynced) this.#log.release(this.#content.meta.start);
+    if (this.#disk.hasUnsynced) return;
+    this.#log.release(this.#content.meta.start);
+    if (!persist.snapshot?.install) return;
+    // A failure costs no data, only room until the next snapshot.
+    await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
+  }
+
+  /**
+   * Writes as `persistEncoded` does, and returns true when that is synced. Returns false, and changes nothing, when
+   * the write would have to wait: for the database, a segment, a file descriptor or a simulated fault.
+   */
+  maybePersistAtOnce(persist: EncodedPersist): boolean {
+    if (persist.snapshot || this.#state !== 'ready' || !this.#disk.isHealthy) return false;
+    this.#check(persist);
+    const change = this.#log.maybeAppendAtOnce(persist);
+    if (!change) return false;
+    try {
+      change.file.write(change.bytes, change.position);
+      change.file.sync();
+    } catch (error) {
+      throw this.#fail(error);
+    }
+    this.#log.release(this.#content.meta.start);
+    return true;
   }
 
   /** Sets what is called when a write waits for file descriptors. */
@@ -227,6 +259,7 @@ export class DiskStore implements LogStore {
 
   async close(): Promise<void> {
     await this.#log.close();
+    this.#chunkFiles.close();
     await this.#database.close();
   }
 
@@ -262,8 +295,14 @@ export class DiskStore implements LogStore {
     if (hardState || runs.length > 0)
       changes.push(...(await this.#log.append({ hardState, runs }, this.#disk.onShortage)));
     if (!snapshot) return changes;
-    const operations = this.#content.prepareBatch(snapshot, (install) => this.#log.cut(install));
-    return [...changes, { type: 'batch', operations }];
+    const { filed, operations } = this.#content.prepareChunks(snapshot, (install) =>
+      this.#log.cut(install),
+    );
+    for (const chunk of filed)
+      changes.push(
+        ...(await waitOutShortage(() => this.#chunkFiles.prepare(chunk), this.#disk.onShortage)),
+      );
+    return operations.length > 0 ? [...changes, { type: 'batch', operations }] : changes;
   }
 
   #wrapReadErrors<T>(read: () => T): T {
@@ -281,9 +320,13 @@ export class DiskStore implements LogStore {
       await write();
       this.#state = 'ready';
     } catch (error) {
-      this.#state = 'failed';
-      throw diskFailed(this.#location, error);
+      throw this.#fail(error);
     }
+  }
+
+  #fail(cause: unknown): Error {
+    this.#state = 'failed';
+    return diskFailed(this.#location, cause);
   }
 }
 

@@ -8,7 +8,7 @@ import type { HardState, Persist, SnapshotInstall, SnapshotPersist } from '../ra
 import { type EncodedRun, encodeRuns } from './encoded-run.js';
 import { type EncodedSnapshotChunk, encodeSnapshotChunk } from './snapshot-chunk.js';
 
-/** A `Persist` whose bytes are in buffers of their own, which can be transferred to a thread. */
+/** A `Persist` in its binary form. */
 export interface EncodedPersist {
   readonly hardState: HardState | null;
   readonly runs: readonly EncodedRun[];

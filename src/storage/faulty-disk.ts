@@ -1,25 +1,28 @@
 /**
  * The layer between a store and its files that simulates the faults of a disk (`DiskFault`): the
- * segments of the log and the LevelDB database. Real faults pass through it; disk-store.ts handles
+ * segments of the log, the files of snapshots and the LevelDB database. Real faults pass through it; disk-store.ts handles
  * both alike.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { type DiskFault, diskErrorTexts } from '../control/index.js';
+import type { BlockingFile } from './blocking-file.js';
 import type { BatchOperation, Database } from './database.js';
 import { waitOutShortage } from './descriptor-shortage.js';
-import type { SegmentFile } from './segment-file.js';
 import { writeSyncedBatch } from './synced-batch.js';
 
 /** The size of a lying disk's cache. When it is full, the disk must write after all. */
 const unsyncedBytesMax = 64 * 1024 * 1024;
 
-/** A record for the log. */
+/** A record for the log, or a part of a snapshot for its file. */
 export interface AppendChange {
   readonly type: 'append';
-  readonly file: SegmentFile;
+  readonly file: BlockingFile;
   readonly position: number;
-  readonly buffers: readonly Uint8Array[];
+  /** They are valid until the log makes its next record. */
+  readonly bytes: Uint8Array;
+  /** True for the last write to a segment: the log never returns to it. */
+  readonly isSeal?: boolean;
 }
 
 export type DiskChange =
@@ -56,6 +59,11 @@ export class FaultyDisk {
     return this.#unsynced.length > 0;
   }
 
+  /** True when a write may go straight to its file. */
+  get isHealthy(): boolean {
+    return this.#fault.type === 'ok' && !this.hasUnsynced;
+  }
+
   get(key: Uint8Array): Uint8Array | undefined {
     for (const change of [...this.#unsynced].reverse()) {
       if (change.type !== 'batch') continue;
@@ -65,7 +73,7 @@ export class FaultyDisk {
     return this.#database.getSync(key);
   }
 
-  read(file: SegmentFile, position: number, length: number): Uint8Array<ArrayBuffer> {
+  read(file: BlockingFile, position: number, length: number): Uint8Array<ArrayBuffer> {
     const bytes = new Uint8Array(length);
     file.read(bytes, position);
     for (const change of this.#unsynced) {
@@ -82,7 +90,7 @@ export class FaultyDisk {
       await this.#carryOut(changes);
       return;
     }
-    for (const change of changes) this.#unsynced.push(change);
+    for (const change of changes) this.#unsynced.push(toKept(change));
     this.#unsyncedBytes += changes.reduce((sum, change) => sum + bytesOf(change), 0);
     if (this.#unsyncedBytes > unsyncedBytesMax) await this.flush();
   }
@@ -112,40 +120,38 @@ export class FaultyDisk {
     await delay(fault.delayMs, undefined, { signal }).catch(() => {});
   }
 
-  /** Records that follow each other in one segment share a sync. */
+  /** Records that follow each other in one file share a sync. */
   async #carryOut(changes: readonly DiskChange[]): Promise<void> {
     for (const [at, change] of changes.entries()) {
       if (change.type === 'batch') {
         await writeSyncedBatch(this.#database, change.operations, this.onShortage);
         continue;
       }
-      const { file, position, buffers } = change;
+      const { file, position, bytes } = change;
       // The first write to a segment opens it. To write again what was written changes nothing.
-      await waitOutShortage(async () => file.write(buffers, position), this.onShortage);
+      await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;
       file.sync();
-      // The log never returns to a segment that it has left.
-      if (next?.type === 'append') file.close();
+      if (change.isSeal) file.close();
     }
   }
 }
 
+function toKept(change: DiskChange): DiskChange {
+  return change.type === 'append' ? { ...change, bytes: new Uint8Array(change.bytes) } : change;
+}
+
 function bytesOf(change: DiskChange): number {
-  const parts =
-    change.type === 'append'
-      ? change.buffers
-      : change.operations.map((each) => (each.type === 'put' ? each.value : each.key));
+  if (change.type === 'append') return change.bytes.length;
+  const parts = change.operations.map((each) => (each.type === 'put' ? each.value : each.key));
   return parts.reduce((sum, { length }) => sum + length, 0);
 }
 
 /** Copies the part of a held record that falls into `bytes`, which begin at `from` in the file. */
-function overlay(bytes: Uint8Array, from: number, { position, buffers }: AppendChange): void {
-  let at = position - from;
-  for (const buffer of buffers) {
-    const skipped = Math.max(0, -at);
-    const part = buffer.subarray(skipped, Math.max(skipped, bytes.length - at));
-    if (part.length > 0) bytes.set(part, at + skipped);
-    at += buffer.length;
-  }
+function overlay(bytes: Uint8Array, from: number, record: AppendChange): void {
+  const at = record.position - from;
+  const skipped = Math.max(0, -at);
+  const part = record.bytes.subarray(skipped, Math.max(skipped, bytes.length - at));
+  if (part.length > 0) bytes.set(part, at + skipped);
 }

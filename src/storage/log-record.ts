@@ -5,7 +5,7 @@
  */
 
 import { crc32c } from '../base/index.js';
-import { ByteReader, type ByteWriter } from '../codec/index.js';
+import { ByteReader, ByteWriter } from '../codec/index.js';
 import type { HardState, LogIndex } from '../raft/index.js';
 import type { EncodedRun } from './encoded-run.js';
 import { readHardState, writeHardState } from './hard-state.js';
@@ -45,6 +45,12 @@ export interface RunPlace {
   readonly checksum: number;
 }
 
+/** The part of a write that goes to the log. */
+export interface LogWrite {
+  readonly hardState: HardState | null;
+  readonly runs: readonly EncodedRun[];
+}
+
 /** What a record holds, without the bytes of its runs. */
 export interface LogRecord {
   readonly hardState: HardState | null;
@@ -53,9 +59,10 @@ export interface LogRecord {
   readonly end: ChainEnd;
 }
 
-/** A record on its way to the disk, in several buffers, so that its runs are not copied. */
+/** A record on its way to the disk. */
 export interface EncodedRecord extends LogRecord {
-  readonly buffers: readonly Uint8Array[];
+  /** They are valid until its encoder makes the next record. */
+  readonly bytes: Uint8Array;
 }
 
 /**
@@ -71,40 +78,68 @@ export function alignRecord(position: number): number {
   return Math.ceil(position / alignment) * alignment;
 }
 
-/** Encodes the record of a write, which continues the chain that ends at `previous`. */
-export function encodeRecord(
-  writer: ByteWriter,
-  mark: number,
-  previous: ChainEnd,
-  { hardState, runs }: { hardState: HardState | null; runs: readonly EncodedRun[] },
-): EncodedRecord {
-  writeHeader(writer, mark, previous);
-  writer.uint8(hardState ? 1 : 0);
-  if (hardState) writeHardState(writer, hardState);
-  const places: Omit<RunPlace, 'offset'>[] = [];
-  for (const { firstIndex, lastIndex, bytes } of runs) {
-    const place = { firstIndex, lastIndex, length: bytes.length, checksum: crc32c(bytes) };
-    writePlace(writer, place);
-    places.push(place);
-  }
-  const runBytes = runs.reduce((sum, { bytes }) => sum + bytes.length, 0);
-  const { head, checksum } = finishHead(writer, previous, runBytes);
-  return {
-    hardState,
-    runs: withOffsets(places, head.length),
-    length: head.length + runBytes,
-    end: { number: previous.number + 1, checksum },
-    buffers: [head, ...runs.map(({ bytes }) => bytes)],
-  };
-}
+/** A record up to this size is made in a buffer that is used again. The system gives it memory as it fills. */
+const keptBytesMax = 4 * 1024 * 1024;
 
-/**
- * Encodes the note at the end of a full segment: the next record, whose number it bears, begins the
- * next segment. It is not a part of the chain.
- */
-export function encodeSeal(writer: ByteWriter, mark: number, previous: ChainEnd): Uint8Array {
-  writeHeader(writer, mark, previous);
-  return finishHead(writer, previous, 0).head;
+/** Encodes the records of one store. */
+export class RecordEncoder {
+  readonly #mark: number;
+  readonly #writer = new ByteWriter();
+  readonly #kept = Buffer.allocUnsafeSlow(keptBytesMax);
+
+  constructor(mark: number) {
+    this.#mark = mark;
+  }
+
+  /** Encodes the record of a write, which continues the chain that ends at `previous`. */
+  encode(previous: ChainEnd, { hardState, runs }: LogWrite): EncodedRecord {
+    const writer = this.#writer;
+    writer.uint8(hardState ? 1 : 0);
+    if (hardState) writeHardState(writer, hardState);
+    const checksumsAt = runs.map((run) => headerBytes + writePlace(writer, run));
+    const headLength = headerBytes + writer.length;
+    const length = runs.reduce((sum, run) => sum + run.bytes.length, headLength);
+    const bytes =
+      length > keptBytesMax ? Buffer.allocUnsafeSlow(length) : this.#kept.subarray(0, length);
+    let end = headerBytes + bytes.write(writer.takeString(), headerBytes, 'latin1');
+    const places = runs.map(({ firstIndex, lastIndex, bytes: run }, at) => {
+      const offset = end;
+      end += bytes.write(run, offset, 'latin1');
+      const checksum = crc32c(bytes, offset, end);
+      bytes.writeUInt32LE(checksum, checksumsAt[at]);
+      return { firstIndex, lastIndex, offset, length: run.length, checksum };
+    });
+    return {
+      hardState,
+      runs: places,
+      length,
+      end: this.#writeHeader(bytes, headLength, previous),
+      bytes,
+    };
+  }
+
+  /**
+   * Encodes the note at the end of a full segment: the next record, whose number it bears, begins the
+   * next segment. It is not a part of the chain.
+   */
+  encodeSeal(previous: ChainEnd): Uint8Array {
+    const seal = Buffer.alloc(sealBytes);
+    this.#writeHeader(seal, sealBytes, previous);
+    return seal;
+  }
+
+  /** The header comes last, since its checksum covers the rest of the head. */
+  #writeHeader(record: Buffer, headLength: number, previous: ChainEnd): ChainEnd {
+    const number = previous.number + 1;
+    record.writeUInt32LE(this.#mark, 0);
+    record.writeUInt32LE(number >>> 0, checkedFrom);
+    record.writeUInt32LE(Math.floor(number / uint32Range), checkedFrom + 4);
+    record.writeUInt32LE(headLength, headBytesAt);
+    record.writeUInt32LE(record.length, recordBytesAt);
+    const checksum = crc32c(record, checkedFrom, headLength, previous.checksum);
+    record.writeUInt32LE(checksum, checksumAt);
+    return { number, checksum };
+  }
 }
 
 /**
@@ -145,32 +180,14 @@ export function readRecordNumber(segment: Buffer, at: number, mark: number): num
   return segment.readUInt32LE(at + 8) + segment.readUInt32LE(at + 12) * uint32Range;
 }
 
-function writeHeader(writer: ByteWriter, mark: number, previous: ChainEnd): void {
-  const number = previous.number + 1;
-  writer.uint32(mark);
+/** Writes a row of the table, but for its checksum. Returns the position at which that belongs. */
+function writePlace(writer: ByteWriter, { firstIndex, lastIndex, bytes }: EncodedRun): number {
+  writer.varint(firstIndex);
+  writer.varint(lastIndex);
+  writer.varint(bytes.length);
+  const position = writer.length;
   writer.uint32(0);
-  writer.uint32(number % uint32Range);
-  writer.uint32(Math.floor(number / uint32Range));
-  writer.uint32(0);
-  writer.uint32(0);
-}
-
-/** Takes the head from the writer, and fills in the lengths and the checksum of its header. */
-function finishHead(writer: ByteWriter, previous: ChainEnd, runBytes: number) {
-  const head = writer.take();
-  const view = new DataView(head.buffer);
-  view.setUint32(headBytesAt, head.length, true);
-  view.setUint32(recordBytesAt, head.length + runBytes, true);
-  const checksum = crc32c(head, checkedFrom, head.length, previous.checksum);
-  view.setUint32(checksumAt, checksum, true);
-  return { head, checksum };
-}
-
-function writePlace(writer: ByteWriter, place: Omit<RunPlace, 'offset'>): void {
-  writer.varint(place.firstIndex);
-  writer.varint(place.lastIndex);
-  writer.varint(place.length);
-  writer.uint32(place.checksum);
+  return position;
 }
 
 function readPlace(reader: ByteReader): Omit<RunPlace, 'offset'> {

@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
 import type { Entry } from '../raft/index.js';
+import { chunkFileNames } from './chunk-files.js';
 import { dataDamaged, toDataError } from './data-errors.js';
 import { checkStore, databaseName } from './data-folder.js';
 import { type Database, openDatabase } from './database.js';
@@ -30,6 +31,8 @@ export interface StoredFolder {
   readonly meta: MetaRecord;
   readonly log: StoredLog;
   readonly database: Database;
+  /** The folder with the files of snapshots. */
+  readonly location: string;
   /** The folder with the segments of the log. */
   readonly segments: string;
 }
@@ -37,8 +40,8 @@ export interface StoredFolder {
 /**
  * Calls `read` with the content of `folder`, and resolves with what it returns. LevelDB repairs and
  * cleans up when it opens a database, so it opens a copy in the system's temporary folder. The copy
- * only links to the tables, which are most of the data and never written again. The segments of the
- * log are read where they are; data of version 0.1.0 has none, so the copy is upgraded.
+ * only links to the tables, which are never written again. The files of the log and of
+ * large snapshots are read where they are; data of version 0.1.0 has none, so the copy is upgraded.
  *
  * No node can start in the folder meanwhile, because the lock of the original is held.
  * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the
@@ -112,15 +115,22 @@ async function readLocked<T>(
       const { meta, log } = await verifyContent(place, database);
       const { storeId, batches } = meta;
       checkStore(location, { storeId, records: log.end.number, batches }, identity);
-      return await read({ identity, meta, log, database, segments: join(place, segmentsName) });
+      return await read({
+        identity,
+        meta,
+        log,
+        database,
+        location,
+        segments: join(place, segmentsName),
+      });
     } finally {
       await database.close();
     }
   });
 }
 
-/** What is not copied: the log, LevelDB's own log output, and the lock, which is held. */
-const excludedFiles = [segmentsName, lockName, 'LOG', 'LOG.old'];
+/** What is not copied: the log, large snapshots, LevelDB's own log output, and the lock, which is held. */
+const excludedFiles = [segmentsName, ...chunkFileNames, lockName, 'LOG', 'LOG.old'];
 
 async function copyDatabase(from: string, to: string): Promise<void> {
   await mkdir(to);

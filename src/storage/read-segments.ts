@@ -162,8 +162,14 @@ function findLaterRecord(
   mark: number,
   number: number,
 ): number | null {
-  for (let at = alignRecord(from + 1); at < segment.length; at = alignRecord(at + 1)) {
-    const found = readRecordNumber(segment, at, mark);
+  const markBytes = Buffer.alloc(4);
+  markBytes.writeUInt32LE(mark);
+  for (
+    let at = segment.indexOf(markBytes, from + 1);
+    at >= 0;
+    at = segment.indexOf(markBytes, at + 1)
+  ) {
+    const found = at === alignRecord(at) ? readRecordNumber(segment, at, mark) : null;
     if (found !== null && found > number) return found;
   }
   return null;

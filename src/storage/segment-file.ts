@@ -1,11 +1,11 @@
 /**
- * One segment of the log as a file: its name, its preallocation, and synchronous reads and writes.
+ * One segment of the log as a file: its name and its preallocation.
  * What is in it is up to log-record.ts and segment-log.ts.
  */
 
-import { closeSync, fdatasyncSync, openSync, readSync, writevSync } from 'node:fs';
 import { open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { BlockingFile } from './blocking-file.js';
 import { fileMode, makeFolder, syncFileData, syncFolder } from './durable-file.js';
 
 /** The number and the size of a segment. */
@@ -24,8 +24,13 @@ export const firstSegment = 1;
 /** The smallest size of a segment, and that of the first one. */
 export const segmentBytesMin: number = 256 * 1024;
 
-/** Zeros are written in pieces of this size, so that the writes of the log get their turn. */
+/** Zeros are synced in pieces of this size, so that the writes of the log get their turn. */
 const pieceBytes = 1024 * 1024;
+/**
+ * They are written in smaller ones. Linux caches a file in units as large as its writes, and each sync of a record
+ * looks at all blocks of its unit.
+ */
+const zerosBytes = 64 * 1024;
 
 export function segmentName(number: number): string {
   return `${number}`.padStart(numberDigits, '0') + fileEnding;
@@ -76,12 +81,12 @@ export async function preallocateSegment(
   const path = segmentPath(folder, number);
   const handle = await open(path, 'w', fileMode);
   try {
-    const zeros = Buffer.alloc(Math.min(pieceBytes, bytes));
+    const zeros = Buffer.alloc(zerosBytes);
     for (let at = 0; at < bytes; ) {
       // A disk that becomes full cuts a write short, and fails only the next one.
       const { bytesWritten } = await handle.write(zeros, 0, Math.min(zeros.length, bytes - at), at);
       at += bytesWritten;
-      await syncFileData(handle);
+      if (at === bytes || at % pieceBytes === 0) await syncFileData(handle);
     }
   } catch (error) {
     await rm(path, { force: true });
@@ -92,66 +97,11 @@ export async function preallocateSegment(
   await syncFolder(folder);
 }
 
-/**
- * A segment that is written and read by the thread that calls, which waits for the disk. That is
- * faster than asynchronous calls, and only disks of other clusters may wait for it.
- */
-export class SegmentFile {
+export class SegmentFile extends BlockingFile {
   readonly number: number;
-  readonly #path: string;
-  readonly #flags: string;
-  #descriptor: number | null = null;
 
-  /** `flags` are those of `open`. */
   constructor(folder: string, number: number, flags: 'r' | 'r+' = 'r+') {
+    super(segmentPath(folder, number), flags);
     this.number = number;
-    this.#path = segmentPath(folder, number);
-    this.#flags = flags;
   }
-
-  /** Writes the buffers one after the other, from `position` on. `sync` makes them durable. */
-  write(buffers: readonly Uint8Array[], position: number): void {
-    let rest = buffers;
-    let at = position;
-    while (rest.length > 0) {
-      const written = writevSync(this.#open(), rest, at);
-      at += written;
-      rest = dropBytes(rest, written);
-    }
-  }
-
-  sync(): void {
-    fdatasyncSync(this.#open());
-  }
-
-  /** Fills `bytes` from `position` on. What lies after the end of the file stays as it is. */
-  read(bytes: Uint8Array, position: number): void {
-    for (let at = 0; at < bytes.length; ) {
-      const count = readSync(this.#open(), bytes, at, bytes.length - at, position + at);
-      if (count === 0) return;
-      at += count;
-    }
-  }
-
-  /** Gives the file descriptor back. The next call opens the file again. */
-  close(): void {
-    if (this.#descriptor !== null) closeSync(this.#descriptor);
-    this.#descriptor = null;
-  }
-
-  #open(): number {
-    this.#descriptor ??= openSync(this.#path, this.#flags);
-    return this.#descriptor;
-  }
-}
-
-/** Returns what is left of the buffers after a write, which the system may cut short. */
-function dropBytes(buffers: readonly Uint8Array[], count: number): Uint8Array[] {
-  let left = count;
-  const rest: Uint8Array[] = [];
-  for (const buffer of buffers) {
-    if (buffer.length > left) rest.push(buffer.subarray(left));
-    left = Math.max(0, left - buffer.length);
-  }
-  return rest;
 }

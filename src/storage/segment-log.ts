@@ -5,17 +5,15 @@
  */
 
 import { assertPresent } from '../base/index.js';
-import { ByteWriter } from '../codec/index.js';
 import type { HardState, SnapshotInstall } from '../raft/index.js';
 import { waitOutShortage } from './descriptor-shortage.js';
-import type { EncodedPersist } from './encoded-persist.js';
 import type { AppendChange } from './faulty-disk.js';
 import {
   alignRecord,
   type ChainEnd,
   type EncodedRecord,
-  encodeRecord,
-  encodeSeal,
+  type LogWrite,
+  RecordEncoder,
   sealBytes,
 } from './log-record.js';
 import type { LogStart } from './log-start.js';
@@ -33,8 +31,7 @@ interface OpenSegment extends LogSegment {
 export class SegmentLog {
   readonly runs: RunList;
   readonly #folder: string;
-  readonly #mark: number;
-  readonly #writer = new ByteWriter();
+  readonly #encoder: RecordEncoder;
   readonly #supply: SegmentSupply;
   #segments: OpenSegment[];
   #hardState: HardState;
@@ -45,7 +42,7 @@ export class SegmentLog {
   constructor(folder: string, mark: number, log: StoredLog) {
     this.runs = log.runs;
     this.#folder = folder;
-    this.#mark = mark;
+    this.#encoder = new RecordEncoder(mark);
     this.#segments = log.segments.map((segment) => this.#open(segment));
     this.#hardState = log.hardState;
     this.#discardedUpTo = log.discardedUpTo;
@@ -69,16 +66,17 @@ export class SegmentLog {
    * single change, except where a segment is full. `onShortage` is called when the next segment has to
    * wait for file descriptors.
    */
-  async append(
-    { hardState, runs }: Omit<EncodedPersist, 'snapshot'>,
-    onShortage: () => void = () => {},
-  ): Promise<AppendChange[]> {
-    this.#hardState = hardState ?? this.#hardState;
-    const record = encodeRecord(this.#writer, this.#mark, this.#end, { hardState, runs });
-    const changes = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
-    changes.push(this.#change(record.buffers));
-    this.#take(record);
-    return changes;
+  async append(write: LogWrite, onShortage: () => void = () => {}): Promise<AppendChange[]> {
+    const record = this.#encoder.encode(this.#end, write);
+    const seals = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
+    return [...seals, this.#take(record)];
+  }
+
+  /** Appends as `append` does when the segment in use is open and has room. Otherwise it returns null. */
+  maybeAppendAtOnce(write: LogWrite): AppendChange | null {
+    if (!this.#current.file.isOpen) return null;
+    const record = this.#encoder.encode(this.#end, write);
+    return this.#hasRoomFor(record) ? this.#take(record) : null;
   }
 
   /** Cuts the log for a snapshot. Returns where it begins then; until that is durable, it may grow. */
@@ -139,28 +137,33 @@ export class SegmentLog {
 
   /** Goes on to the next segment. Returns the change that seals the full one. */
   async #beginSegment(onShortage: () => void): Promise<AppendChange> {
-    const seal = this.#change([encodeSeal(this.#writer, this.#mark, this.#end)]);
+    const seal = this.#change(this.#encoder.encodeSeal(this.#end));
     const size = await waitOutShortage(() => this.#supply.take(), onShortage);
     this.#segments.push(this.#open({ ...size, previous: this.#end }));
     this.#position = 0;
-    return seal;
+    return { ...seal, isSeal: true };
   }
 
-  #change(buffers: readonly Uint8Array[]): AppendChange {
-    return { type: 'append', file: this.#current.file, position: this.#position, buffers };
+  #change(bytes: Uint8Array): AppendChange {
+    return { type: 'append', file: this.#current.file, position: this.#position, bytes };
   }
 
-  #take({ runs, length, end }: EncodedRecord): void {
+  /** Makes a record the end of the log. Returns the change that writes it. */
+  #take(record: EncodedRecord): AppendChange {
     const segment = this.#current;
-    for (const { offset, ...run } of runs) {
-      this.runs.add({ ...run, segment: segment.number, position: this.#position + offset });
+    const change = this.#change(record.bytes);
+    for (const { firstIndex, lastIndex, offset, length, checksum } of record.runs) {
+      const position = this.#position + offset;
+      this.runs.add({ firstIndex, lastIndex, segment: segment.number, position, length, checksum });
     }
-    this.#end = end;
-    this.#position = alignRecord(this.#position + length);
+    this.#hardState = record.hardState ?? this.#hardState;
+    this.#end = record.end;
+    this.#position = alignRecord(this.#position + record.length);
     if (this.#position > segment.bytes) {
       this.#segments.splice(-1, 1, { ...segment, bytes: this.#position });
     }
     if (this.#position > segment.bytes / 2) this.#supply.prepare();
+    return change;
   }
 
   #open(segment: LogSegment): OpenSegment {

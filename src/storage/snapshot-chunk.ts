@@ -1,5 +1,6 @@
 /** A chunk of a snapshot in the form in which it is stored and transferred between threads. */
 
+import { toBuffer, toByteString } from '../codec/index.js';
 import type { SnapshotChunk } from '../raft/index.js';
 
 /** A `SnapshotChunk` whose bytes are in a buffer of their own, which can be transferred. */
@@ -11,12 +12,9 @@ export interface EncodedSnapshotChunk {
 }
 
 export function encodeSnapshotChunk({ data, ...chunk }: SnapshotChunk): EncodedSnapshotChunk {
-  const bytes = Buffer.allocUnsafeSlow(data.length);
-  bytes.write(data, 'latin1');
-  return { ...chunk, bytes };
+  return { ...chunk, bytes: toBuffer(data) };
 }
 
 export function decodeSnapshotChunk({ bytes, ...chunk }: EncodedSnapshotChunk): SnapshotChunk {
-  const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
-  return { ...chunk, data };
+  return { ...chunk, data: toByteString(bytes) };
 }

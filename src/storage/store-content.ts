@@ -1,6 +1,6 @@
 /**
  * The content of an open database, as far as later writes depend on it: the meta record, and where
- * the chunks of snapshots are. It turns each write of a snapshot into one batch; the log is in
+ * the chunks of snapshots are. It turns each write of a snapshot into one batch at most; the log is in
  * segment-log.ts.
  */
 
@@ -11,10 +11,10 @@ import { type BatchOperation, metaKey } from './database.js';
 import type { EncodedSnapshotPersist } from './encoded-persist.js';
 import type { LogStart } from './log-start.js';
 import { emptySnapshot, encodeMeta, type MetaRecord, type SnapshotMeta } from './meta-record.js';
-import { SnapshotSlots } from './snapshot-slots.js';
+import { type SlotChanges, SnapshotSlots } from './snapshot-slots.js';
 import type { VerifiedContent } from './verify-content.js';
 
-/** Tracks the content of a database, and turns each write into one batch. */
+/** Tracks the content of a database, and turns each write into its changes. */
 export class StoreContent {
   readonly slots: SnapshotSlots;
   readonly #writer = new ByteWriter();
@@ -37,24 +37,25 @@ export class StoreContent {
   }
 
   /**
-   * Returns the batch that writes chunks. The last chunk puts the snapshot into force, and cuts the
+   * Returns the changes that write chunks. The last chunk puts the snapshot into force, and cuts the
    * log, which `cutLog` does. The content already reflects the write, so this object must not be used
-   * again when the batch fails.
+   * again when a change fails.
    */
-  prepareBatch(
+  prepareChunks(
     { chunks, install }: EncodedSnapshotPersist,
     cutLog: (install: SnapshotInstall) => LogStart,
-  ): BatchOperation[] {
-    const operations = chunks.flatMap((chunk) => this.slots.stage(chunk));
+  ): SlotChanges {
+    const changes: SlotChanges = { filed: [], operations: [] };
+    for (const chunk of chunks) this.slots.stage(chunk, changes);
+    if (!install && changes.operations.length === 0) return changes;
     this.#meta = { ...this.#meta, batches: this.#meta.batches + 1 };
     if (install) {
-      // In a loop, because there may be more operations than a call can take arguments.
-      for (const operation of this.slots.install()) operations.push(operation);
+      this.slots.install(changes);
       const snapshot = this.#snapshotMeta(install.snapshot);
       this.#meta = { ...this.#meta, snapshot, base: install.base, start: cutLog(install) };
     }
-    operations.push(this.#putMeta());
-    return operations;
+    changes.operations.push(this.#putMeta());
+    return changes;
   }
 
   #snapshotMeta(lastIncluded: LogBase): SnapshotMeta {

@@ -48,15 +48,15 @@ function checkBlock(table: Buffer, { offset, size }: Handle): Buffer {
  */
 function* handlesIn(block: Buffer): Generator<Handle> {
   const restarts = block.readUInt32LE(block.length - 4);
-  let rest = block.subarray(0, block.length - 4 - 4 * restarts);
-  while (rest.length > 0) {
+  const entries = block.toString('latin1', 0, block.length - 4 - 4 * restarts);
+  for (let rest = entries; rest.length > 0; ) {
     const reader = new ByteReader(rest);
     reader.varint();
     const keyBytes = reader.varint();
     const valueBytes = reader.varint();
     const valueAt = reader.at + keyBytes;
-    yield readHandle(new ByteReader(rest.subarray(valueAt)));
-    rest = rest.subarray(valueAt + valueBytes);
+    yield readHandle(new ByteReader(rest.slice(valueAt)));
+    rest = rest.slice(valueAt + valueBytes);
   }
 }
 

@@ -23,7 +23,7 @@ export interface VerifiedContent {
 }
 
 /**
- * Reads the whole database, record by record, and the segments of `location`. `leftovers` are the
+ * Reads the whole database, record by record, and the other files of `location`. `leftovers` are the
  * chunk keys of a snapshot that was not written to its end.
  * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for an unknown format version
  */
@@ -39,7 +39,7 @@ export async function verifyContent(
   for await (const [key, value] of database.iterator(options)) {
     if (key.length !== metaKey.length || key[0] !== metaKey[0]) snapshot.take(key, value);
   }
-  snapshot.end();
+  await snapshot.end(location);
   const log = await readSegments(
     join(location, segmentsName),
     storeMarkOf(meta.storeId),

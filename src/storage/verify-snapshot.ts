@@ -1,14 +1,15 @@
-/** Checks the snapshot in a database, chunk by chunk; used by verify-content.ts. */
+/** Checks the snapshot in a database and its file, chunk by chunk; used by verify-content.ts. */
 
 import { crc32c } from '../base/index.js';
 import { damaged } from '../codec/index.js';
+import { chunkFileNames, readChunkFile } from './chunk-files.js';
 import { parseChunkKey } from './database.js';
 import type { SnapshotMeta } from './meta-record.js';
-import type { StoredChunk } from './snapshot-slots.js';
+import { databaseBytesMax, type StoredChunk } from './snapshot-slots.js';
 
 /**
  * Checks the numbers of the chunks of the snapshot in force, and their count, length and checksum
- * against the meta record. Call `take` for each chunk in order, then `end`.
+ * against the meta record. Call `take` for each chunk of the database in order, then `end`.
  * @throws {LetoError} LETO_DATA_DAMAGED, from `take` and `end`
  */
 export class SnapshotVerifier {
@@ -31,19 +32,31 @@ export class SnapshotVerifier {
     }
     if (number !== this.chunks.length)
       throw damaged(`its snapshot lacks chunk ${this.chunks.length}`);
-    this.#checksum = crc32c(bytes, 0, bytes.length, this.#checksum);
-    this.#bytes += bytes.length;
-    this.chunks.push({ bytes: bytes.length, checksum: this.#checksum });
+    this.#add(bytes, null);
   }
 
-  end(): void {
-    const { chunkCount: chunks, bytes, checksum } = this.#meta;
+  #add(bytes: Uint8Array, position: number | null): void {
+    this.#checksum = crc32c(bytes, 0, bytes.length, this.#checksum);
+    this.#bytes += bytes.length;
+    this.chunks.push({ bytes: bytes.length, checksum: this.#checksum, position });
+  }
+
+  /** Reads the other chunks from their file in `location`, and checks the whole. */
+  async end(location: string): Promise<void> {
+    const { chunkCount: chunks, bytes, checksum, slot } = this.#meta;
+    const filedCount = chunks - this.chunks.length;
+    const where =
+      filedCount > 0 && this.#bytes >= databaseBytesMax
+        ? ` (it goes on in ${chunkFileNames[slot]})`
+        : '';
+    for await (const filed of readChunkFile(location, slot, filedCount))
+      this.#add(filed.bytes, filed.position);
     if (this.chunks.length !== chunks || this.#bytes !== bytes) {
       throw damaged(
         `its snapshot was written with ${bytes} bytes in ${chunks} chunks, ` +
-          `but has ${this.#bytes} in ${this.chunks.length}`,
+          `but has ${this.#bytes} in ${this.chunks.length}${where}`,
       );
     }
-    if (this.#checksum !== checksum) throw damaged('the checksum of its snapshot is wrong');
+    if (this.#checksum !== checksum) throw damaged(`the checksum of its snapshot is wrong${where}`);
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { crc32c } from '../base/index.js';
-import { ByteReader, damaged, readText } from '../codec/index.js';
+import { ByteReader, damaged, readText, toByteString } from '../codec/index.js';
 import {
   type Entry,
   type HardState,
@@ -82,7 +82,7 @@ export class Version1Log {
     if (firstIndex !== successor(this.#lastIndex)) {
       throw damaged(`its log has a gap after index ${this.#lastIndex}`);
     }
-    const bytes = this.#checkRecord(record);
+    const bytes = toByteString(this.#checkRecord(record));
     for (const entry of decodeRuns(bytes)) this.#takeEntry(entry);
     if (this.#lastIndex !== lastIndex) throw damaged('a record of its log has the wrong key');
     return { firstIndex, lastIndex, lastTerm: this.#lastTerm, bytes };

@@ -4,8 +4,9 @@
  */
 
 import type { ByteString } from '../base/index.js';
-import { damaged } from '../codec/index.js';
+import { toByteString } from '../codec/index.js';
 import { beforeLog, type Entry, type LogIndex, type Term } from '../raft/index.js';
+import { readChunkFile } from './chunk-files.js';
 import { chunkKey } from './database.js';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
 
@@ -34,14 +35,16 @@ export function visitState(folder: string, visitor: StateVisitor): Promise<LogEn
   });
 }
 
-async function visitSnapshot({ meta, database }: StoredFolder, visitor: StateVisitor) {
+async function visitSnapshot({ meta, database, location }: StoredFolder, visitor: StateVisitor) {
   const { slot, chunkCount } = meta.snapshot;
-  for (let number = 0; number < chunkCount; number += 1) {
-    const chunk = await database.get(chunkKey({ slot, number }));
-    if (chunk === undefined) throw damaged('one of its records is missing');
-    const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
-    visitor.takeChunk(bytes.toString('latin1'), number === chunkCount - 1);
-  }
+  let number = 0;
+  const visit = (chunk: Uint8Array) => {
+    number += 1;
+    visitor.takeChunk(toByteString(chunk), number === chunkCount);
+  };
+  const range = { gte: chunkKey({ slot, number }), lt: chunkKey({ slot, number: chunkCount }) };
+  for await (const chunk of database.values(range)) visit(chunk);
+  for await (const { bytes } of readChunkFile(location, slot, chunkCount - number)) visit(bytes);
 }
 
 function visitLog({ meta, log, segments }: StoredFolder, visitor: StateVisitor): LogEnd {

@@ -5,14 +5,13 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
+import type { ByteString } from '../base/index.js';
 import { ByteReader, ByteWriter } from '../codec/index.js';
 import type { NodeId } from '../raft/index.js';
 import type { PeerMessage } from './peer-message.js';
-import { groupByPeer, type Transport, type TransportHandlers } from './transport.js';
-import { readMessages, takeFrames } from './wire.js';
+import type { Transport, TransportHandlers } from './transport.js';
+import { encodeFrames, readMessages } from './wire.js';
 
-/** Frames of at least this size are transferred to the peer, which is cheaper than a copy. */
-const transferBytesMin = 16 * 1024;
 /** The largest queue for a peer that hangs; messages beyond it are lost, as on any network. */
 const queueBytesMax = 128 * 1024 * 1024;
 /** The memory that a frame in a port's queue takes in addition to its bytes. */
@@ -25,6 +24,7 @@ const ackBytesMin = 1024 * 1024;
  * that it sends, and acknowledges those that it receives.
  */
 interface Link {
+  readonly peer: NodeId;
   readonly port: MessagePort;
   /** The size of the frames sent and not yet acknowledged. */
   unackedBytes: number;
@@ -33,7 +33,7 @@ interface Link {
 }
 
 /** A frame, or an acknowledgement with the number of bytes received. */
-type PortMessage = Uint8Array | number;
+type PortMessage = ByteString | number;
 
 export class PortTransport implements Transport {
   readonly #id: NodeId;
@@ -49,11 +49,11 @@ export class PortTransport implements Transport {
   /** Links a peer by a port, which replaces the port to the peer's last life. */
   link(peer: NodeId, port: MessagePort): void {
     this.#links.get(peer)?.port.close();
-    const link: Link = { port, unackedBytes: 0, bytesToAck: 0 };
+    const link: Link = { peer, port, unackedBytes: 0, bytesToAck: 0 };
     this.#links.set(peer, link);
     port.on('message', (message: PortMessage) => {
       if (typeof message === 'number') link.unackedBytes -= message;
-      else this.#receiveFrame(peer, link, message);
+      else this.#receiveFrame(link, message);
     });
     port.on('close', () => {
       if (this.#links.get(peer) !== link) return;
@@ -63,10 +63,9 @@ export class PortTransport implements Transport {
   }
 
   send(messages: readonly PeerMessage[]): void {
-    for (const [peer, group] of groupByPeer(messages)) {
-      const link = this.#links.get(peer);
-      if (!link || link.unackedBytes > queueBytesMax) continue;
-      for (const frame of takeFrames(this.#writer, group)) sendFrame(link, frame);
+    for (const link of this.#links.values()) {
+      if (link.unackedBytes > queueBytesMax) continue;
+      for (const frame of encodeFrames(this.#writer, messages, link.peer)) sendFrame(link, frame);
     }
   }
 
@@ -76,24 +75,23 @@ export class PortTransport implements Transport {
     for (const { port } of links) port.close();
   }
 
-  #receiveFrame(peer: NodeId, link: Link, frame: Uint8Array): void {
+  #receiveFrame(link: Link, frame: ByteString): void {
     link.bytesToAck += costOf(frame);
     if (link.bytesToAck >= ackBytesMin) {
       link.port.postMessage(link.bytesToAck);
       link.bytesToAck = 0;
     }
-    for (const message of readMessages(new ByteReader(frame), peer, this.#id)) {
+    for (const message of readMessages(new ByteReader(frame), link.peer, this.#id)) {
       this.#handlers.onMessage(message);
     }
   }
 }
 
-function sendFrame(link: Link, frame: Uint8Array<ArrayBuffer>): void {
+function sendFrame(link: Link, frame: ByteString): void {
   link.unackedBytes += costOf(frame);
-  const isTransferred = frame.byteLength >= transferBytesMin;
-  link.port.postMessage(frame, isTransferred ? [frame.buffer] : []);
+  link.port.postMessage(frame);
 }
 
-function costOf(frame: Uint8Array): number {
-  return frame.byteLength + frameOverheadBytes;
+function costOf(frame: ByteString): number {
+  return frame.length + frameOverheadBytes;
 }

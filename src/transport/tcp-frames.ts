@@ -3,7 +3,7 @@
  * up to tcp-hello.ts, tcp-answers.ts and wire.ts.
  */
 
-import { commandBytesMax, crc32c, LetoError } from '../base/index.js';
+import { type ByteString, commandBytesMax, crc32c, LetoError } from '../base/index.js';
 
 /** A header is the length and the CRC-32C of the payload, four bytes each, little-endian. */
 const headerBytes = 8;
@@ -14,12 +14,14 @@ const headerBytes = 8;
  */
 export const frameBytesMax = commandBytesMax + 4 * 1024 * 1024;
 
-/** Returns the header to send before `payload`. */
-export function frameHeader(payload: Uint8Array): Buffer {
-  const header = Buffer.allocUnsafe(headerBytes);
-  header.writeUInt32LE(payload.length, 0);
-  header.writeUInt32LE(crc32c(payload), 4);
-  return header;
+/** Returns a payload after its header, so that one write sends both. */
+export function encodeFrame(payload: ByteString | Uint8Array): Buffer {
+  const frame = Buffer.allocUnsafe(headerBytes + payload.length);
+  if (typeof payload === 'string') frame.write(payload, headerBytes, 'latin1');
+  else frame.set(payload, headerBytes);
+  frame.writeUInt32LE(payload.length, 0);
+  frame.writeUInt32LE(crc32c(frame, headerBytes), 4);
+  return frame;
 }
 
 /** Assembles frames from the chunks that a socket receives. */
@@ -40,28 +42,28 @@ export class FrameDecoder {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
     if (this.#bytes < this.#neededBytes) return;
-    let rest = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#bytes);
-    for (;;) {
-      this.#neededBytes = this.#needed(rest);
-      if (rest.length < this.#neededBytes) break;
-      yield checkedPayload(rest.subarray(0, this.#neededBytes));
-      rest = rest.subarray(this.#neededBytes);
+    const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#bytes);
+    let at = 0;
+    for (; ; at += this.#neededBytes) {
+      this.#neededBytes = this.#needed(bytes, at);
+      if (at + this.#neededBytes > bytes.length) break;
+      yield checkedPayload(bytes, at, at + this.#neededBytes);
     }
-    this.#chunks = rest.length === 0 ? [] : [rest];
-    this.#bytes = rest.length;
+    this.#bytes = bytes.length - at;
+    this.#chunks = this.#bytes === 0 ? [] : [bytes.subarray(at)];
   }
 
-  #needed(rest: Buffer): number {
-    if (rest.length < headerBytes) return headerBytes;
-    const payloadBytes = rest.readUInt32LE(0);
+  #needed(bytes: Buffer, at: number): number {
+    if (at + headerBytes > bytes.length) return headerBytes;
+    const payloadBytes = bytes.readUInt32LE(at);
     if (payloadBytes > this.payloadBytesMax) throw damagedFrame('is too long');
     return headerBytes + payloadBytes;
   }
 }
 
-function checkedPayload(frame: Buffer): Buffer {
-  const payload = frame.subarray(headerBytes);
-  if (crc32c(payload) !== frame.readUInt32LE(4)) throw damagedFrame('fails its checksum');
+function checkedPayload(bytes: Buffer, from: number, to: number): Buffer {
+  const payload = bytes.subarray(from + headerBytes, to);
+  if (crc32c(payload) !== bytes.readUInt32LE(from + 4)) throw damagedFrame('fails its checksum');
   return payload;
 }
 

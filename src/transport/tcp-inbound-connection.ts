@@ -5,11 +5,14 @@
 
 import type { Socket } from 'node:net';
 import { LetoError } from '../base/index.js';
+import { ByteReader } from '../codec/index.js';
 import type { NodeId } from '../raft/index.js';
+import type { PeerMessage } from './peer-message.js';
 import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.js';
-import { FrameDecoder, frameBytesMax, frameHeader } from './tcp-frames.js';
+import { encodeFrame, FrameDecoder, frameBytesMax } from './tcp-frames.js';
 import { decodeHello, helloBytesMax, type ReceivedHello } from './tcp-hello.js';
 import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
+import { readMessages } from './wire.js';
 
 /** The time between pulses, without which the peer would not notice that a connection is dead. */
 const pulseIntervalMs = 1000;
@@ -24,8 +27,7 @@ interface LocalIdentity {
 interface InboundHandlers {
   /** Called when the peer has sent a valid hello and, with a secret, proved that it knows it. */
   onAdmitted(hello: ReceivedHello): void;
-  /** Called for each frame of messages from the admitted peer. */
-  onFrame(frame: Uint8Array, from: NodeId): void;
+  onMessage(message: PeerMessage): void;
 }
 
 /**
@@ -39,6 +41,8 @@ export class TcpInboundConnection {
   readonly #handlers: InboundHandlers;
   readonly #decoder = new FrameDecoder(helloBytesMax);
   readonly #onData = (chunk: Buffer) => this.#decode(chunk);
+  /** The messages of the chunk that is being decoded. */
+  #messages: PeerMessage[] = [];
   #handleFrame: (frame: Buffer) => void = (frame) => this.#handleHello(frame);
 
   constructor(socket: Socket, local: LocalIdentity, handlers: InboundHandlers) {
@@ -57,6 +61,10 @@ export class TcpInboundConnection {
       else if (error instanceof LetoError && isPeerFault(error)) this.#socket.destroy();
       else throw error;
     }
+    const messages = this.#messages;
+    this.#messages = [];
+    // They are handled outside the `try`, since an error of this node is no fault of the peer.
+    for (const message of messages) this.#handlers.onMessage(message);
   }
 
   #handleHello(frame: Buffer): void {
@@ -83,7 +91,11 @@ export class TcpInboundConnection {
 
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
-    this.#handleFrame = (frame) => this.#handlers.onFrame(seal?.open(frame) ?? frame, hello.from);
+    this.#handleFrame = (frame) => {
+      const reader = new ByteReader(seal?.open(frame) ?? frame);
+      for (const message of readMessages(reader, hello.from, this.#local.id))
+        this.#messages.push(message);
+    };
     this.#sendAnswer({ type: 'pulse' });
     const pulse = setInterval(() => this.#pulse(), pulseIntervalMs);
     this.#socket.once('close', () => clearInterval(pulse));
@@ -96,8 +108,7 @@ export class TcpInboundConnection {
   }
 
   #sendAnswer(answer: HelloAnswer): void {
-    const payload = encodeHelloAnswer(answer);
-    this.#socket.write(Buffer.concat([frameHeader(payload), payload]));
+    this.#socket.write(encodeFrame(encodeHelloAnswer(answer)));
   }
 
   /** Sends the reason and reads no more. If the peer stays, `PendingHandshakes` ends the socket. */

@@ -3,6 +3,7 @@
  * connection is in tcp-outbound-connection.ts.
  */
 
+import type { ByteString } from '../base/index.js';
 import type { Address } from '../control/index.js';
 import type { Hello } from './tcp-hello.js';
 import { TcpOutboundConnection } from './tcp-outbound-connection.js';
@@ -70,11 +71,13 @@ export class TcpLink {
     if (this.#redialTimer) clearTimeout(this.#redialTimer);
   }
 
-  /** Sends payloads, or drops them when there is no connection or its queue is full. */
-  send(payloads: Iterable<Uint8Array>): void {
-    const connection = this.#connection;
-    if (!connection || connection.isFull) return;
-    for (const payload of payloads) connection.send(payload);
+  /** False when there is no connection or its queue is full: messages must be dropped then. */
+  get hasRoom(): boolean {
+    return this.#connection?.isFull === false;
+  }
+
+  send(payloads: readonly ByteString[]): void {
+    for (const payload of payloads) this.#connection?.send(payload);
   }
 
   close(): void {

@@ -4,10 +4,10 @@
  */
 
 import type { Socket } from 'node:net';
-import { LetoError, unreachable } from '../base/index.js';
+import { type ByteString, LetoError, unreachable } from '../base/index.js';
 import type { Address } from '../control/index.js';
 import { type HelloAnswer, type RefusalReason, readHelloAnswer } from './tcp-answers.js';
-import { FrameDecoder, frameHeader } from './tcp-frames.js';
+import { encodeFrame, FrameDecoder } from './tcp-frames.js';
 import { encodeHello, type Hello, helloBytesMax } from './tcp-hello.js';
 import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
 import { dial, onceReady, type Protection } from './tls.js';
@@ -48,7 +48,7 @@ export class TcpOutboundConnection {
   readonly #handlers: OutboundHandlers;
   readonly #decoder = new FrameDecoder(helloBytesMax);
   /** The payloads to send when the connection is open. */
-  readonly #unsent: Uint8Array[] = [];
+  readonly #unsent: ByteString[] = [];
   #unsentBytes = 0;
   #openedAtMs: number | null = null;
   #transcript: Transcript | null = null;
@@ -91,12 +91,12 @@ export class TcpOutboundConnection {
     return this.#unsentBytes + this.#socket.writableLength > queueBytesMax;
   }
 
-  send(payload: Uint8Array): void {
+  send(payload: ByteString): void {
     if (this.#openedAtMs === null) {
       this.#unsent.push(payload);
       this.#unsentBytes += payload.length;
     } else {
-      this.#write(this.#seal?.seal(payload) ?? payload);
+      this.#write(this.#seal?.seal(Buffer.from(payload, 'latin1')) ?? payload);
     }
   }
 
@@ -117,11 +117,8 @@ export class TcpOutboundConnection {
     this.#timer = setInterval(() => this.#giveUpIfSilent(), silenceMsMax);
   }
 
-  #write(payload: Uint8Array): void {
-    this.#socket.cork();
-    this.#socket.write(frameHeader(payload));
-    this.#socket.write(payload);
-    this.#socket.uncork();
+  #write(payload: ByteString | Uint8Array): void {
+    this.#socket.write(encodeFrame(payload));
   }
 
   #read(chunk: Buffer): void {

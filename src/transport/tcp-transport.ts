@@ -6,7 +6,7 @@
 
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
-import { ByteReader, ByteWriter } from '../codec/index.js';
+import { ByteWriter } from '../codec/index.js';
 import type { Address } from '../control/index.js';
 import type { NodeId } from '../raft/index.js';
 import { listen } from './listen.js';
@@ -16,8 +16,8 @@ import { TcpInboundConnection } from './tcp-inbound-connection.js';
 import { TcpLink } from './tcp-link.js';
 import { PendingHandshakes } from './tcp-pending-handshakes.js';
 import { createServer, type Protection, renewCertificates } from './tls.js';
-import { groupByPeer, type Transport, type TransportHandlers } from './transport.js';
-import { readMessages, takeFrames } from './wire.js';
+import type { Transport, TransportHandlers } from './transport.js';
+import { encodeFrames } from './wire.js';
 
 export interface TcpTransportOptions {
   readonly id: NodeId;
@@ -139,9 +139,8 @@ export class TcpTransport implements Transport {
   }
 
   send(messages: readonly PeerMessage[]): void {
-    for (const [peer, group] of groupByPeer(messages)) {
-      this.#links.get(peer)?.send(takeFrames(this.#writer, group));
-    }
+    for (const [peer, link] of this.#links)
+      if (link.hasRoom) link.send(encodeFrames(this.#writer, messages, peer));
   }
 
   async close(): Promise<void> {
@@ -160,15 +159,9 @@ export class TcpTransport implements Transport {
       { id, clusterId, secret: protection.secret },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
-        onFrame: (frame, from) => this.#receiveFrame(frame, from),
+        onMessage: (message) => this.#handlers.onMessage(message),
       },
     );
-  }
-
-  #receiveFrame(frame: Uint8Array, from: NodeId): void {
-    for (const message of readMessages(new ByteReader(frame), from, this.#options.id)) {
-      this.#handlers.onMessage(message);
-    }
   }
 
   /** Replaces the last connection of the peer, which must be dead even if it seems open here. */

@@ -20,14 +20,3 @@ export interface TransportHandlers {
   /** Called when an open link has ended: the process of the peer died, or the connection broke. */
   onPeerLost(peer: NodeId): void;
 }
-
-/** Groups messages by the peer that they are for, and keeps their order. */
-export function groupByPeer(messages: readonly PeerMessage[]): Map<NodeId, PeerMessage[]> {
-  const groups = new Map<NodeId, PeerMessage[]>();
-  for (const message of messages) {
-    const group = groups.get(message.to);
-    if (group) group.push(message);
-    else groups.set(message.to, [message]);
-  }
-  return groups;
-}

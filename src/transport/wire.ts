@@ -4,7 +4,7 @@
  * forge them.
  */
 
-import { assert } from '../base/index.js';
+import { assert, type ByteString } from '../base/index.js';
 import {
   type ByteReader,
   type ByteWriter,
@@ -18,19 +18,21 @@ import type { LogIndex, NodeId, Rejection, Term } from '../raft/index.js';
 import type { PeerMessage } from './peer-message.js';
 
 type Type = PeerMessage['type'];
-type Body<T extends Type> = Omit<
-  Extract<PeerMessage, { type: T }>,
-  'from' | 'to' | 'type' | 'term'
->;
+type OfType<T extends Type> = Extract<PeerMessage, { type: T }>;
 
+/**
+ * Writes and reads what follows the type and the term. The frequent messages name every field in `read`, since V8
+ * makes such an object many times faster than one with a spread.
+ */
 interface Codec<T extends Type> {
-  write(writer: ByteWriter, body: Body<T>): void;
-  read(reader: ByteReader): Body<T>;
+  write(writer: ByteWriter, message: OfType<T>): void;
+  read(reader: ByteReader, envelope: Pick<OfType<T>, 'type' | 'from' | 'to' | 'term'>): OfType<T>;
 }
 
 /** A codec for a message whose type is known only at run time. */
 interface AnyCodec {
-  write(writer: ByteWriter, body: never): void;
+  write(writer: ByteWriter, message: never): void;
+  read(reader: ByteReader, envelope: never): PeerMessage;
 }
 
 /** The numbers of the message types on the wire. A number must never be reused for another type. */
@@ -54,32 +56,30 @@ const typesByNumber = new Map(
   Object.entries(typeNumbers).map(([type, number]) => [number, type as Type]),
 );
 
-const preVote: Codec<'PreVote'> = {
-  write(writer, { lastLogIndex, lastLogTerm }) {
-    writer.varint(lastLogIndex);
-    writer.varint(lastLogTerm);
-  },
-  read: (reader) => ({ lastLogIndex: readIndex(reader), lastLogTerm: readTerm(reader) }),
-};
-
-const voteReply: Codec<'PreVoteReply' | 'RequestVoteReply'> = {
-  write(writer, { voteGranted }) {
-    writeFlag(writer, voteGranted);
-  },
-  read: (reader) => ({ voteGranted: readFlag(reader) }),
-};
-
 const codecs: { readonly [T in Type]: Codec<T> } = {
-  PreVote: preVote,
-  PreVoteReply: voteReply,
+  PreVote: {
+    write: writeLastEntry,
+    read: (reader, envelope) => ({ ...envelope, ...readLastEntry(reader) }),
+  },
+  PreVoteReply: {
+    write: (writer, { voteGranted }) => writeFlag(writer, voteGranted),
+    read: (reader, envelope) => ({ ...envelope, voteGranted: readFlag(reader) }),
+  },
   RequestVote: {
     write(writer, message) {
-      preVote.write(writer, message);
+      writeLastEntry(writer, message);
       writeFlag(writer, message.isTransfer);
     },
-    read: (reader) => ({ ...preVote.read(reader), isTransfer: readFlag(reader) }),
+    read: (reader, envelope) => ({
+      ...envelope,
+      ...readLastEntry(reader),
+      isTransfer: readFlag(reader),
+    }),
   },
-  RequestVoteReply: voteReply,
+  RequestVoteReply: {
+    write: (writer, { voteGranted }) => writeFlag(writer, voteGranted),
+    read: (reader, envelope) => ({ ...envelope, voteGranted: readFlag(reader) }),
+  },
   AppendEntries: {
     write(writer, { prevLogIndex, prevLogTerm, leaderCommit, logTimeMs, round, entries }) {
       writer.varint(prevLogIndex);
@@ -89,7 +89,11 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.varint(round);
       writeEntryRun(writer, entries);
     },
-    read: (reader) => ({
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
       prevLogIndex: readIndex(reader),
       prevLogTerm: readTerm(reader),
       leaderCommit: readIndex(reader),
@@ -104,7 +108,11 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.varint(matchIndex);
       writeRejection(writer, rejection);
     },
-    read: (reader) => ({
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
       round: reader.varint(),
       matchIndex: readIndex(reader),
       rejection: readRejection(reader),
@@ -115,7 +123,11 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.varint(readId);
       writeFlag(writer, proof === 'lease');
     },
-    read: (reader) => ({
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
       readId: reader.varint(),
       proof: readFlag(reader) ? 'lease' : 'round',
     }),
@@ -126,7 +138,11 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writeFlag(writer, index !== null);
       if (index !== null) writer.varint(index);
     },
-    read: (reader) => ({
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
       readId: reader.varint(),
       index: readFlag(reader) ? readIndex(reader) : null,
     }),
@@ -141,7 +157,8 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writeFlag(writer, chunk.isLast);
       writer.bytes(chunk.data);
     },
-    read: (reader) => ({
+    read: (reader, envelope) => ({
+      ...envelope,
       snapshot: {
         index: readIndex(reader),
         term: readTerm(reader),
@@ -160,14 +177,18 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.varint(snapshotIndex);
       writer.varint(nextChunk);
     },
-    read: (reader) => ({ snapshotIndex: readIndex(reader), nextChunk: reader.varint() }),
+    read: (reader, envelope) => ({
+      ...envelope,
+      snapshotIndex: readIndex(reader),
+      nextChunk: reader.varint(),
+    }),
   },
-  TimeoutNow: { write() {}, read: () => ({}) },
+  TimeoutNow: { write() {}, read: (_, envelope) => envelope },
   LongTurn: {
     write(writer, { forMs }) {
       writer.varint(forMs);
     },
-    read: (reader) => ({ forMs: reader.varint() }),
+    read: (reader, envelope) => ({ ...envelope, forMs: reader.varint() }),
   },
   Publish: {
     write(writer, { isSharded, channel, text }) {
@@ -175,7 +196,8 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.bytes(channel);
       writer.bytes(text);
     },
-    read: (reader) => ({
+    read: (reader, envelope) => ({
+      ...envelope,
       isSharded: readFlag(reader),
       channel: reader.bytes(),
       text: reader.bytes(),
@@ -196,7 +218,8 @@ function readMessage(reader: ByteReader, from: NodeId, to: NodeId): PeerMessage 
   const type = typesByNumber.get(reader.uint8());
   if (type === undefined) throw damaged('a message has an unknown type');
   const term = readTerm(reader);
-  return { type, from, to, term, ...codecs[type].read(reader) } as PeerMessage;
+  const codec: AnyCodec = codecs[type];
+  return codec.read(reader, { type, from, to, term } as never);
 }
 
 /** Reads all messages of a frame. @throws {LetoError} LETO_DATA_DAMAGED */
@@ -206,20 +229,34 @@ export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): Peer
   return messages;
 }
 
-/** A frame that reaches this size is complete, which bounds the size of frames. */
-const frameBytesTarget = 1024 * 1024;
+/** A frame that reaches this size is complete. V8 would map pages of its own for a string of 128 KiB. */
+const frameBytesTarget = 16 * 1024;
 
-/** Encodes messages into as few frames as possible, each in a buffer of its own. */
-export function* takeFrames(
+/** Encodes the messages that are for one peer, in their order. Small ones share a frame. */
+export function encodeFrames(
   writer: ByteWriter,
   messages: readonly PeerMessage[],
-): Generator<Uint8Array<ArrayBuffer>> {
+  peer: NodeId,
+): ByteString[] {
   assert(writer.length === 0, 'the writer holds an unfinished frame');
+  const frames: ByteString[] = [];
   for (const message of messages) {
-    writeMessage(writer, message);
-    if (writer.length >= frameBytesTarget) yield writer.take();
+    if (message.to === peer) writeMessage(writer, message);
+    if (writer.length >= frameBytesTarget) frames.push(writer.takeString());
   }
-  if (writer.length > 0) yield writer.take();
+  if (writer.length > 0) frames.push(writer.takeString());
+  return frames;
+}
+
+type LastEntry = Pick<OfType<'PreVote'>, 'lastLogIndex' | 'lastLogTerm'>;
+
+function writeLastEntry(writer: ByteWriter, { lastLogIndex, lastLogTerm }: LastEntry): void {
+  writer.varint(lastLogIndex);
+  writer.varint(lastLogTerm);
+}
+
+function readLastEntry(reader: ByteReader): LastEntry {
+  return { lastLogIndex: readIndex(reader), lastLogTerm: readTerm(reader) };
 }
 
 function writeFlag(writer: ByteWriter, flag: boolean): void {

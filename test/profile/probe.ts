@@ -126,12 +126,12 @@ function countCalls(): void {
       sync(descriptor);
     };
   }
-  const { writevSync } = fs;
-  fs.writevSync = (...args) => {
-    const written = writevSync(...args);
+  const { writeSync } = fs;
+  fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
+    const written = writeSync(...args);
     calls.writtenBytes += written;
     return written;
-  };
+  }) as typeof writeSync;
   syncBuiltinESMExports();
 }
 

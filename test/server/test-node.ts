@@ -96,6 +96,7 @@ export class TestNode {
       settings: all,
       replica: this.replica,
       submit: (command) => this.driver.request(command),
+      promptly: (submitAll) => this.driver.promptly(submitAll),
       admin: (request) => this.driver.admin(request),
       warn: (reason) => this.warnings.push(reason),
       observer: { wantsCommands: false, observe: () => {} },

@@ -5,10 +5,10 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { LogIndex } from '../../src/raft/index.js';
 import type { DiskReply, DiskRequest } from '../../src/storage/disk-messages.js';
-import { decodeRuns } from '../../src/storage/encoded-run.js';
+import { decodeRuns, unpackRun } from '../../src/storage/encoded-run.js';
 import { DiskClient } from '../../src/storage/index.js';
 import { endWithTest } from '../helpers/resources.js';
 import { entries, hardState, logWrite, point, snapshotWrites } from './fixtures.js';
@@ -26,27 +26,32 @@ async function nextRequest(disk: MessagePort): Promise<DiskRequest> {
   return request;
 }
 
-test('entries are posted as runs, each in a buffer of its own', async (t) => {
+function takeRequests(disk: MessagePort): DiskRequest[] {
+  const received = receiveMessageOnPort(disk);
+  return received ? [received.message, ...takeRequests(disk)] : [];
+}
+
+test('entries are posted as runs, of which the last one ends the write', (t) => {
   const { client, disk } = connect(t);
-  for (const [count, pad, runs] of [
-    [1, '', 1],
-    [300, 'x'.repeat(1024), 2],
-  ] as const) {
-    const log = entries(1, count, 1, pad);
-    const confirmed = new Promise<void>((resolve) =>
-      client.persist(logWrite(hardState(1, 'n2'), log), resolve),
-    );
-    const request = await nextRequest(disk);
-    assert.ok(request.type === 'persist');
-    assert.deepEqual(request.persist.hardState, hardState(1, 'n2'));
-    assert.equal(request.persist.runs.length, runs);
-    for (const { bytes } of request.persist.runs)
-      assert.equal(bytes.buffer.byteLength, bytes.length);
-    const decoded = request.persist.runs.flatMap(({ bytes }) => decodeRuns(bytes));
-    assert.deepEqual(decoded, log);
-    disk.postMessage({ type: 'persisted' } satisfies DiskReply);
-    await confirmed;
-  }
+  const log = entries(1, 150, 1, 'x'.repeat(1024));
+  client.persist(logWrite(null, log), assert.fail);
+  const runs = takeRequests(disk).map((request) => unpackRun(request as string));
+  assert.deepEqual(
+    runs.map(({ endsWrite }) => endsWrite),
+    [false, true],
+  );
+  assert.deepEqual(
+    runs.flatMap(({ bytes }) => decodeRuns(bytes)),
+    log,
+  );
+});
+
+test('a write with a term and a vote ends with these, so that its entries are never written without them', (t) => {
+  const { client, disk } = connect(t);
+  client.persist(logWrite(hardState(1, 'n2'), entries(1, 1, 1)), assert.fail);
+  const [run, ...rest] = takeRequests(disk);
+  assert.equal(unpackRun(run as string).endsWrite, false);
+  assert.deepEqual(rest, [{ type: 'persist', hardState: hardState(1, 'n2'), snapshot: null }]);
 });
 
 test('a second request before the reply is refused', async (t) => {
@@ -97,7 +102,7 @@ test('chunks are read while a write is under way, several at once', async (t) =>
     [3, 4, 5].map((number) => ({ type: 'readChunk', chunkId: chunkIdOf(number) })),
   );
   disk.postMessage(chunkReply(4, 'second'));
-  disk.postMessage({ type: 'persisted' } satisfies DiskReply);
+  disk.postMessage('persisted' satisfies DiskReply);
   disk.postMessage({ type: 'chunk', chunkId: chunkIdOf(5), chunk: null } satisfies DiskReply);
   disk.postMessage(chunkReply(3, '\x00\xff'));
   const data = (await Promise.all(reads)).map((chunk) => chunk?.data ?? null);
@@ -124,8 +129,8 @@ test('a chunk is posted in a buffer of its own', async (t) => {
   assert.ok(write);
   client.persist(write, () => {});
   const request = await nextRequest(disk);
-  assert.ok(request.type === 'persist' && request.persist.snapshot);
-  const { chunks, install } = request.persist.snapshot;
+  assert.ok(typeof request !== 'string' && request.type === 'persist' && request.snapshot);
+  const { chunks, install } = request.snapshot;
   const chunk = chunks[0];
   assert.ok(chunk);
   assert.deepEqual(install, write.snapshot?.install);

@@ -8,19 +8,30 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { MessagePort } from 'node:worker_threads';
 import type { LetoError } from '../../src/base/errors.js';
 import { ByteWriter } from '../../src/codec/index.js';
 import type { LogIndex } from '../../src/raft/index.js';
 import type { DiskReply, DiskRequest } from '../../src/storage/disk-messages.js';
-import { encodeRuns } from '../../src/storage/encoded-run.js';
+import { encodeRuns, packRun } from '../../src/storage/encoded-run.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { Disk, persisted } from './disk.js';
 import { dataOptions, entries, hardState, logWrite, segmentIn, withData } from './fixtures.js';
 
-/** Returns a request to write `count` entries from `first` on, as DiskClient encodes it. */
-function persistRequest(first: number, count: number, pad = ''): DiskRequest {
-  const runs = encodeRuns(new ByteWriter(), entries(first, count, 1, pad));
-  return { type: 'persist', persist: { hardState: hardState(1), runs, snapshot: null } };
+/** Posts the runs of `count` entries from `first` on, as DiskClient encodes them, but not the end of their write. */
+function postRuns(port: MessagePort, first: number, count: number, pad = ''): void {
+  const writer = new ByteWriter();
+  for (const run of encodeRuns(writer, entries(first, count, 1, pad)))
+    port.postMessage(packRun(writer, run, false));
+}
+
+function postWrite(port: MessagePort, first: number, count: number, pad = ''): void {
+  postRuns(port, first, count, pad);
+  port.postMessage({
+    type: 'persist',
+    hardState: hardState(1),
+    snapshot: null,
+  } satisfies DiskRequest);
 }
 
 test('a disk opens, serves and closes', async (t) => {
@@ -58,7 +69,7 @@ test('a new life is served after all writes of the last one', async (t) => {
     const last = disk.attach();
     // A real life has one write under way; this many make sure that the kill interrupts some.
     for (let at = 1; at <= 20; at += 1) {
-      last.postMessage(persistRequest(from + at, 1, 'x'.repeat(10_000)));
+      postWrite(last, from + at, 1, 'x'.repeat(10_000));
     }
     await once(last, 'message');
     const client = disk.attachClient();
@@ -100,7 +111,7 @@ test('a long log is loaded in messages of a bounded size', async (t) => {
   const port = disk.attach();
   port.postMessage({ type: 'load', from: 1 as LogIndex } satisfies DiskRequest);
   const [reply] = (await once(port, 'message')) as [DiskReply];
-  assert.ok(reply.type === 'loaded');
+  assert.ok(reply !== 'persisted' && reply.type === 'loaded');
   assert.ok(reply.part.runs.length <= 1280 * 1024, `${reply.part.runs.length}`);
   assert.equal(reply.part.runs.buffer.byteLength, reply.part.runs.length);
 });
@@ -169,9 +180,9 @@ test('after a failed write nothing is confirmed any more (P4)', async (t) => {
 test('a write that Raft would never make fails the disk thread', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const port = disk.attach();
-  port.postMessage(persistRequest(5, 1));
+  postWrite(port, 5, 1);
   const [reply] = (await once(port, 'message')) as [DiskReply];
-  assert.ok(reply.type === 'failed');
+  assert.ok(reply !== 'persisted' && reply.type === 'failed');
   assert.equal(reply.error.code, 'LETO_ASSERTION');
 });
 
@@ -180,7 +191,7 @@ test('a close waits for the write under way', async (t) => {
     const options = dataOptions(temporaryFolder(t));
     const disk = new Disk(t, options);
     const port = disk.attach();
-    for (let at = 0; at < 10; at += 1) port.postMessage(persistRequest(1 + at * 10, 10));
+    for (let at = 0; at < 10; at += 1) postWrite(port, 1 + at * 10, 10);
     await once(port, 'message');
     await disk.close();
     const { entries: log } = await withData(options, ({ store }) => store.load());

@@ -31,7 +31,7 @@ async function openNew(t: TestContext): Promise<{ folder: string; data: DataFold
 }
 
 /** Counts the calls of a synchronous function of the file system, from any module. */
-function countCalls(t: TestContext, name: 'writevSync' | 'fdatasyncSync' | 'ftruncateSync') {
+function countCalls(t: TestContext, name: 'writeSync' | 'fdatasyncSync' | 'ftruncateSync') {
   const { mock: calls } = mock.method(fs, name);
   syncBuiltinESMExports();
   atEnd(t, () => {
@@ -43,7 +43,7 @@ function countCalls(t: TestContext, name: 'writevSync' | 'fdatasyncSync' | 'ftru
 
 test('a write is one write to the file and one sync, which LevelDB has no part in', async (t) => {
   const { folder, data } = await openNew(t);
-  const writes = countCalls(t, 'writevSync');
+  const writes = countCalls(t, 'writeSync');
   const syncs = countCalls(t, 'fdatasyncSync');
   const batch = mock.method(Level.prototype, 'batch');
   t.after(() => batch.mock.restore());

@@ -31,7 +31,10 @@ export async function writeVersion1Database(
   const operations: BatchOperation[] = [];
   let checksum = 0;
   let last = 0;
-  for (const { firstIndex, lastIndex, bytes } of runs.flatMap((run) => encodeRuns(writer, run))) {
+  for (const { firstIndex, lastIndex, bytes: encoded } of runs.flatMap((run) =>
+    encodeRuns(writer, run),
+  )) {
+    const bytes = Buffer.from(encoded, 'latin1');
     checksum = crc32c(bytes, 0, bytes.length, checksum);
     const trailer = Buffer.alloc(4);
     trailer.writeUInt32LE(checksum);

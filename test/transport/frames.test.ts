@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { commandBytesMax } from '../../src/base/limits.js';
 import { encodeCommand, findCommand, sessionIdBytesMax } from '../../src/kv/index.js';
-import { FrameDecoder, frameBytesMax, frameHeader } from '../../src/transport/tcp-frames.js';
+import { encodeFrame, FrameDecoder, frameBytesMax } from '../../src/transport/tcp-frames.js';
 import { fc } from '../helpers/fast-check.js';
 import { append } from './messages.js';
 import { framed, frameOf } from './raw-peer.js';
@@ -63,7 +63,7 @@ test('a frame with one wrong byte is damaged', () => {
 });
 
 test('a frame that is too long is damaged as soon as its header is read', () => {
-  const header = frameHeader(new Uint8Array(1001)).subarray(0, 8);
+  const header = encodeFrame(new Uint8Array(1001)).subarray(0, 8);
   assert.throws(() => [...new FrameDecoder(1000).decode(header)], damaged);
   assert.deepEqual([...new FrameDecoder(1001).decode(header)], []);
 });

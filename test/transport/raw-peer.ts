@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
 import { ByteWriter } from '../../src/codec/index.js';
 import type { AppendEntries, Entry, Message } from '../../src/raft/index.js';
-import { frameHeader } from '../../src/transport/tcp-frames.js';
+import { encodeFrame } from '../../src/transport/tcp-frames.js';
 import { encodeHello, type Hello } from '../../src/transport/tcp-hello.js';
 import { writeMessage } from '../../src/transport/wire.js';
 import { receiver, sender } from './messages.js';
@@ -13,7 +13,7 @@ import { atWork, clusterId, host } from './tcp-network.js';
 
 /** Returns the frame of a payload. */
 export function framed(payload: Uint8Array): Buffer {
-  return Buffer.concat([frameHeader(payload), payload]);
+  return encodeFrame(payload);
 }
 
 /** Returns the frame of a valid hello from `sender` to `receiver`, with changes. */

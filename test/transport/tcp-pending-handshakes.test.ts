@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
 import { ByteWriter } from '../../src/codec/index.js';
 import { nodeId } from '../../src/raft/index.js';
-import { frameHeader } from '../../src/transport/tcp-frames.js';
+import { encodeFrame } from '../../src/transport/tcp-frames.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
 import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
@@ -73,7 +73,7 @@ for (const [who, says] of strangers) {
 
 const faults: readonly [what: string, frame: Buffer][] = [
   ['fails its checksum', damaged(said(7))],
-  ['is too long', frameHeader(Buffer.alloc(4)).fill(0xff)],
+  ['is too long', encodeFrame(Buffer.alloc(4)).fill(0xff)],
   ['holds no message', framed(nobody)],
   ['holds a message that is cut short', framed(Uint8Array.from([5, 1, 1]))],
 ];

@@ -67,7 +67,8 @@ function deadlineIn({ expiry, expiryDigits }: SetOptions, store: Store, key: Byt
 }
 
 function runSet(store: Store, args: Args): Reply {
-  const [key = '', value = ''] = args;
+  const key = args[0] ?? '';
+  const value = args[1] ?? '';
   if (args.length === 2) {
     store.set(key, value);
     return okReply;

@@ -127,7 +127,7 @@ export const stringCommands: readonly CommandSpec[] = [
     arity: 2,
     keys: oneKey,
     summary: 'Returns the string value of a key.',
-    run: (store, [key = '']) => valueReply(store.get(key)),
+    run: (store, args) => valueReply(store.get(args[0] ?? '')),
   },
   {
     ...read,

@@ -1,0 +1,61 @@
+/**
+ * The bytes that a client has sent and its connection has not decoded yet. The socket is paused while they are
+ * many. Until then it is read, so that the end of a client that waits is noticed.
+ */
+
+import type { Socket } from 'node:net';
+import { assertPresent } from '../base/index.js';
+
+/** The socket is paused beyond either limit. A small chunk may keep 8 KiB of Node's pool in memory. */
+export const undecodedBytesMax = 64 * 1024;
+export const undecodedChunksMax = 8;
+/** How many bytes are decoded at a time; the smallest command has two bytes. */
+const decodedBytesMax = 16 * 1024;
+
+type Source = Pick<Socket, 'pause' | 'resume'>;
+
+export class UndecodedBytes {
+  readonly #source: Source;
+  #chunks: Buffer[] = [];
+  #bytes = 0;
+  #isPaused = false;
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  get isEmpty(): boolean {
+    return this.#chunks.length === 0;
+  }
+
+  add(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.#bytes += chunk.length;
+    if (this.#bytes <= undecodedBytesMax && this.#chunks.length <= undecodedChunksMax) return;
+    this.#isPaused = true;
+    this.#source.pause();
+  }
+
+  /** Removes and returns the next bytes to decode. There must be some. */
+  take(): Buffer {
+    const chunk = assertPresent(this.#chunks.shift(), 'no bytes wait');
+    const isLarge = chunk.length > decodedBytesMax;
+    if (isLarge) this.#chunks.unshift(chunk.subarray(decodedBytesMax));
+    const taken = isLarge ? chunk.subarray(0, decodedBytesMax) : chunk;
+    this.#bytes -= taken.length;
+    this.#maybeResume();
+    return taken;
+  }
+
+  clear(): void {
+    this.#chunks = [];
+    this.#bytes = 0;
+    this.#maybeResume();
+  }
+
+  #maybeResume(): void {
+    if (!this.#isPaused || !this.isEmpty) return;
+    this.#isPaused = false;
+    this.#source.resume();
+  }
+}
