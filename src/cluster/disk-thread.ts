@@ -8,6 +8,8 @@ import { fromErrorData, LetoError, toErrorData } from '../base/index.js';
 
 /** How many disks share a thread. While one of them syncs, the others wait. */
 const disksMax = 8;
+/** A disk needs nothing for longer than one write. V8 would take four times as much memory for it. */
+const youngGenerationMiBMax = 12;
 /** How long a thread without disks waits for the next cluster. */
 const idleMsMax = 5000;
 
@@ -49,7 +51,8 @@ export class DiskThread {
   private constructor(url: URL, nodeId: string) {
     this.#url = url;
     // A profile shows the thread by the node that it was started for.
-    this.#worker = new Worker(url, { workerData: { nodeId } });
+    const resourceLimits = { maxYoungGenerationSizeMb: youngGenerationMiBMax };
+    this.#worker = new Worker(url, { workerData: { nodeId }, resourceLimits });
     // The ports of its disks keep the process alive, if anything does.
     this.#worker.unref();
     this.#end = new Promise((resolve) => {

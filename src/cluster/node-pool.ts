@@ -13,6 +13,11 @@ import { letProcessEndDespite } from './unref-pool.js';
 const idlePoolsMax = 2;
 /** How long a pool waits for a cluster. */
 const idleMsMax = 5000;
+/**
+ * V8 makes new objects in a third of this. What should survive there is the log and the keys, which more room would
+ * only keep for longer. With less the requests of long pipelines survive too, which costs a third of the throughput.
+ */
+const youngGenerationMiBMax = 48;
 
 /** The pools that wait, the latest one last. */
 const idlePools: NodePool[] = [];
@@ -32,7 +37,7 @@ export class NodePool {
       concurrentTasksPerWorker: 1,
       idleTimeout: Number.POSITIVE_INFINITY,
       atomics: 'disabled',
-      ...(resourceLimits ? { resourceLimits } : {}),
+      resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMiBMax, ...resourceLimits },
     });
     // The ports of the nodes and disks keep the process alive, if anything does.
     letProcessEndDespite(this.threads);

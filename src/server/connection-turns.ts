@@ -9,6 +9,8 @@
 export const turnMsMax = 5;
 /** A turn that has taken less is not worth a call from the event loop, so the next one shares its budget. */
 const turnMsMin = 1;
+/** So many new clients are let in between two turns at most. That takes about as long as a turn. */
+export const newClientsPerTurnMax = 64;
 
 export interface TurnTaker {
   /** Does a little of what waits. Returns true when more could be done at once. */
@@ -23,6 +25,9 @@ export class ConnectionTurns {
   #isServing = false;
   #spentMs = 0;
   #latestMs = 0;
+  /** The clients that have come since the last turn, and whether one has in this round of the event loop. */
+  #newClientCount = 0;
+  #hasNewClient = false;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -41,8 +46,19 @@ export class ConnectionTurns {
 
   /** Serves a connection now, or in a later turn. */
   serve(connection: TurnTaker): void {
-    if (this.#waiting.size > 0 || this.isOver) this.#waiting.add(connection);
+    if (this.#waiting.size > 0 || this.#newClientCount > 0 || this.isOver)
+      this.#waiting.add(connection);
     else this.#giveSlice(connection);
+    this.#maybeEndTurnSoon();
+  }
+
+  /**
+   * Must be called for each new client. Node accepts only one in a round of the event loop, so a crowd would take
+   * minutes to get in between busy turns. The rounds stay empty while clients come.
+   */
+  yieldToNewClients(): void {
+    this.#newClientCount += 1;
+    this.#hasNewClient = true;
     this.#maybeEndTurnSoon();
   }
 
@@ -62,21 +78,30 @@ export class ConnectionTurns {
   }
 
   #maybeEndTurnSoon(): void {
-    if (this.#isTurnDue || (this.#waiting.size === 0 && this.#spentMs < turnMsMin)) return;
+    const isWorthIt =
+      this.#waiting.size > 0 || this.#newClientCount > 0 || this.#spentMs >= turnMsMin;
+    if (this.#isTurnDue || !isWorthIt) return;
     this.#isTurnDue = true;
-    setImmediate(() => this.#takeTurn());
+    setImmediate(() => this.#endRound());
+  }
+
+  #endRound(): void {
+    const yields = this.#hasNewClient && this.#newClientCount < newClientsPerTurnMax;
+    this.#hasNewClient = false;
+    if (!yields) this.#takeTurn();
+    this.#isTurnDue = false;
+    this.#maybeEndTurnSoon();
   }
 
   /** Goes round the connections; one that has more to do comes again after all others. */
   #takeTurn(): void {
     this.#spentMs = 0;
+    this.#newClientCount = 0;
     this.#readClock();
     for (const connection of this.#waiting) {
       this.#waiting.delete(connection);
       this.#giveSlice(connection);
       if (this.#spentMs >= turnMsMax) break;
     }
-    this.#isTurnDue = false;
-    this.#maybeEndTurnSoon();
   }
 }

@@ -8,7 +8,13 @@ import { type Address, memoryBudget, type NodeSettings } from '../control/index.
 import type { Reply } from '../kv/index.js';
 import type { NodeId } from '../raft/index.js';
 import type { Outcome, Replica } from '../replica/index.js';
-import { createServer, listen, type Publication, renewCertificates } from '../transport/index.js';
+import {
+  createServer,
+  listen,
+  type Publication,
+  renewCertificates,
+  withLeanReads,
+} from '../transport/index.js';
 import { AccessControl } from './access/access-control.js';
 import { BackupReads, type ReadSnapshotChunk } from './backup-reads.js';
 import { isCaughtUp } from './caught-up.js';
@@ -32,7 +38,6 @@ import { ForwardingSessions } from './forwarding-sessions.js';
 import { hangUpOnTls } from './hang-up-on-tls.js';
 import { LastSave } from './last-save.js';
 import { LeaderRoutes } from './leader-routes.js';
-import { withLeanReads } from './lean-reads.js';
 import { MasterSwitch } from './master-switch.js';
 import { Monitors } from './monitors.js';
 import { type NodeObserver, toCommandActivity } from './node-activity.js';
@@ -136,6 +141,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
     this.#server = createServer(this.settings.tls, socketOptions, (socket) =>
       this.#accept(withLeanReads(socket)),
     );
+    this.#server.on('connection', () => this.#turns.yieldToNewClients());
     keepReserve(this.#server, this.#descriptorsMax);
     this.waitingClients = new WaitingClients({
       keyspace: () => this.replica.machine.keyspace,

@@ -1,6 +1,7 @@
 /** The network between nodes, over ports in one process or over TCP. */
 
 export { FaultyTransport, payloadBytesOf } from './faults.js';
+export { withLeanReads } from './lean-reads.js';
 export { listen } from './listen.js';
 export { paceHandshakes } from './paced-handshakes.js';
 export type { PeerMessage, Publication } from './peer-message.js';

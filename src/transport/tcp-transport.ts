@@ -9,6 +9,7 @@ import type { Server, Socket } from 'node:net';
 import { ByteWriter } from '../codec/index.js';
 import type { Address } from '../control/index.js';
 import type { NodeId } from '../raft/index.js';
+import { withLeanReads } from './lean-reads.js';
 import { listen } from './listen.js';
 import type { PeerMessage } from './peer-message.js';
 import type { AdvertisedAddresses, Hello, HistoryClaim, ReceivedHello } from './tcp-hello.js';
@@ -66,11 +67,14 @@ export class TcpTransport implements Transport {
       keepAlive: true,
       keepAliveInitialDelay: keepAliveDelayMs,
     };
-    this.#server = createServer(options.protection.tls, socketOptions, (socket) =>
-      this.#accept(socket),
-    );
+    const { tls } = options.protection;
+    this.#server = createServer(tls, socketOptions, (accepted) => {
+      const socket = withLeanReads(accepted);
+      if (!tls) this.#pendingHandshakes.add(socket);
+      this.#accept(socket);
+    });
     // This event comes before the TLS handshake, which is limited too.
-    this.#server.on('connection', (socket) => this.#pendingHandshakes.add(socket));
+    if (tls) this.#server.on('connection', (socket) => this.#pendingHandshakes.add(socket));
   }
 
   /** Starts to listen. @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION */

@@ -381,3 +381,43 @@ test('requests with many arguments leave the rest of them for later turns', asyn
     assert.ok(log.lastIndex <= before + 1, `${log.lastIndex - before} requests in one turn`);
   }
 });
+
+/** Returns a leader whose real time stands still, and a function that gives it writes promptly. */
+async function leadPromptly(t: TestContext) {
+  const time = { nowMs: 0 };
+  t.mock.method(performance, 'now', () => time.nowMs);
+  const node = drive(t);
+  await lead(node);
+  const { driver, replica } = node;
+  await new Promise<void>((resolve) => driver.whenIdle(resolve));
+  /** Returns how many of the writes were in the log at once. */
+  const write = (count: number) => {
+    const before = replica.raftState.log.lastIndex;
+    driver.promptly(() => {
+      for (let at = 0; at < count; at += 1) driver.request(request(connection(), 'set a b'));
+    });
+    return replica.raftState.log.lastIndex - before;
+  };
+  return { ...node, time, write };
+}
+
+test('a node takes one turn at once for what it is given promptly, until it is busy', async (t) => {
+  const { world, write } = await leadPromptly(t);
+  assert.equal(write(5), 5);
+  assert.deepEqual(
+    world.persists.map(({ entries }) => entries.length),
+    [5],
+  );
+  assert.equal(write(5), 0);
+});
+
+test('what piles up during a stall goes into one turn, though it is given promptly', async (t) => {
+  const { world, write, time } = await leadPromptly(t);
+  time.nowMs += 100;
+  assert.deepEqual([write(1), write(1)], [0, 0]);
+  await turns(2);
+  assert.deepEqual(
+    world.persists.map(({ entries }) => entries.length),
+    [2],
+  );
+});

@@ -3,7 +3,12 @@ import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { encodeRequest } from '../../src/resp/index.js';
 import { requestsPerSlice } from '../../src/server/connection.js';
-import { ConnectionTurns, type TurnTaker, turnMsMax } from '../../src/server/connection-turns.js';
+import {
+  ConnectionTurns,
+  newClientsPerTurnMax,
+  type TurnTaker,
+  turnMsMax,
+} from '../../src/server/connection-turns.js';
 import { startLeader } from './test-node.js';
 
 /** Connections with long pipelines, each slice of which takes one millisecond. */
@@ -84,4 +89,24 @@ test('a command that takes long ends the turn, though its connection may send mo
     await nextTurn();
     assert.ok(listed - before <= 2, `${listed - before} commands in one turn`);
   }
+});
+
+test('a crowd of new clients gets in between two turns, but cannot keep the others from being served', async () => {
+  const pipelines = new Pipelines();
+  pipelines.turns.serve(pipelines.newConnection('a', 4096));
+  pipelines.takeServed();
+  let newClients = 0;
+  for (; pipelines.served.length === 0; newClients += 1) {
+    pipelines.turns.yieldToNewClients();
+    await nextTurn();
+  }
+  assert.equal(newClients, newClientsPerTurnMax);
+});
+
+test('the time between two requests does not count against the budget', () => {
+  const pipelines = new Pipelines();
+  pipelines.turns.serve(pipelines.newConnection('a', 1));
+  pipelines.nowMs += 1000;
+  pipelines.turns.serve(pipelines.newConnection('b', 1));
+  assert.equal(pipelines.takeServed(), 'ab');
 });

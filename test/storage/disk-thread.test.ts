@@ -206,3 +206,15 @@ test('a node is told when its disk is closed', async (t) => {
   await disk.close();
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
+
+test('the runs of a write that a kill has left without an end are no part of the next life', async (t) => {
+  const disk = new Disk(t, dataOptions(temporaryFolder(t)));
+  const port = disk.attach();
+  postRuns(port, 1, 3);
+  port.postMessage({ type: 'load', from: 0 as LogIndex } satisfies DiskRequest);
+  await once(port, 'message');
+  const client = disk.attachClient();
+  await persisted(client, logWrite(hardState(1), []));
+  assert.deepEqual((await client.load()).entries, []);
+  await disk.close();
+});

@@ -28,12 +28,12 @@ function* waiting(port: MessagePort): Generator<Uint8Array> {
   }
 }
 
-test('messages sent to a peer together are one frame, in a buffer of its own', (t) => {
+test('messages sent to a peer together are one frame, which is a string', (t) => {
   const { transport, port } = linked(t);
   transport.send([vote(1), append(10), append(20_000)]);
   const [frame, ...others] = [...waiting(port)];
   assert.deepEqual(others, []);
-  assert.equal(frame?.buffer.byteLength, frame?.byteLength);
+  assert.equal(typeof frame, 'string');
 });
 
 test('the queue for a peer that hangs is bounded, and the rest is lost', (t) => {

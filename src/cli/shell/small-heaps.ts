@@ -1,14 +1,8 @@
-/** How V8 collects garbage in the threads that the programs start. */
+/** How V8 collects garbage in the threads that the programs start. Each thread has its own limit on its young generation. */
 
 import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 
-/**
- * The young generation of a heap, in MiB. What should survive it is the log and the keys, which a larger one
- * would only keep for longer. In a smaller one the requests of long pipelines survive too, which costs a
- * third of the throughput.
- */
-const semiSpaceMiBMax = 16;
 /**
  * How far an old generation grows before it is collected. V8 would let it grow to four times its size;
  * with 50 a node under load takes a tenth more time.
@@ -26,7 +20,6 @@ const busyCoresMax = 4;
  * of its memory would be garbage. It must be called before the threads are started.
  */
 export function keepHeapsSmall(): void {
-  setFlagsFromString(`--max-semi-space-size=${semiSpaceMiBMax}`);
   setFlagsFromString(`--heap-growing-percent=${heapGrowthPercent}`);
   if (availableParallelism() <= busyCoresMax) setFlagsFromString('--no-parallel-scavenge');
 }

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { Socket } from 'node:net';
+import { test } from 'node:test';
+import {
+  UndecodedBytes,
+  undecodedBytesMax,
+  undecodedChunksMax,
+} from '../../src/server/undecoded-bytes.js';
+
+for (const [chunkBytes, count] of [
+  [1, undecodedChunksMax + 1],
+  [undecodedBytesMax, 2],
+] as const) {
+  test(`a socket is paused by ${count} chunks of ${chunkBytes} bytes, until all are decoded`, () => {
+    const socket = new Socket();
+    const input = new UndecodedBytes(socket);
+    const chunks = Array.from({ length: count }, (_, at) => Buffer.alloc(chunkBytes, at));
+    for (const chunk of chunks) {
+      assert.ok(!socket.isPaused());
+      input.add(chunk);
+    }
+    const taken: Buffer[] = [];
+    while (socket.isPaused()) taken.push(input.take());
+    assert.deepEqual(Buffer.concat(taken), Buffer.concat(chunks));
+  });
+}
