@@ -1,11 +1,10 @@
 /**
  * The RESP port of a node, for Redis clients. Bytes are handled by Connection and commands by
- * dispatch.ts. This file manages the connections and forwards commands to the leader.
+ * dispatch.ts and command-router.ts. This file manages the connections.
  */
 
 import type { Server, Socket } from 'node:net';
 import { type Address, memoryBudget, type NodeSettings } from '../control/index.js';
-import type { Reply } from '../kv/index.js';
 import type { NodeId } from '../raft/index.js';
 import type { Outcome, Replica } from '../replica/index.js';
 import {
@@ -22,6 +21,7 @@ import { ClientMemory } from './client-memory.js';
 import { ClientPause } from './client-pause.js';
 import { ClientState } from './client-state.js';
 import { closeSlowest } from './close-slowest.js';
+import { CommandRouter } from './command-router.js';
 import { findServerCommand } from './commands/server-commands.js';
 import { Connection, type ConnectionHandlers } from './connection.js';
 import { ConnectionTurns } from './connection-turns.js';
@@ -34,23 +34,19 @@ import {
 } from './descriptors.js';
 import { dispatch } from './dispatch.js';
 import { endThenDestroy } from './end-then-destroy.js';
-import { ForwardingSessions } from './forwarding-sessions.js';
 import { hangUpOnTls } from './hang-up-on-tls.js';
 import { LastSave } from './last-save.js';
-import { LeaderRoutes } from './leader-routes.js';
 import { MasterSwitch } from './master-switch.js';
 import { Monitors } from './monitors.js';
 import { type NodeObserver, toCommandActivity } from './node-activity.js';
 import {
   type Counters,
   knownLeader,
-  leaderWithAddress,
   type NodeAdminRequest,
   type NodeContext,
   type RaftCounters,
 } from './node-context.js';
 import type { NodeRequest } from './node-request.js';
-import { replyTo } from './outcome-reply.js';
 import type { PendingCommand } from './pending-command.js';
 import { KeyNotifications } from './pubsub/key-notifications.js';
 import { Subscriptions } from './pubsub/subscriptions.js';
@@ -111,12 +107,12 @@ export class RespServer implements NodeContext, ConnectionHandlers {
   readonly #startedMs = performance.now();
   readonly #server: Server;
   readonly #shutdown: ServerShutdown;
-  readonly #forwardingSessions = new ForwardingSessions();
+  readonly #router: CommandRouter;
   readonly #masterSwitch = new MasterSwitch();
   readonly #turns = new ConnectionTurns(() => performance.now());
   readonly #descriptorsMax = readDescriptorsMax();
   /** One closure for all requests. */
-  readonly #submitCommand = (command: PendingCommand) => this.#submit(command);
+  readonly #submitCommand = (command: PendingCommand) => this.#router.submit(command);
   #latestSenderId = 0;
   #nextWarningMs = 0;
   #hasCaughtUp = false;
@@ -125,6 +121,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
     this.#options = options;
     this.settings = options.settings;
     this.replica = options.replica;
+    this.#router = new CommandRouter(this, this.#turns, (command) => options.submit(command));
     this.statistics = new Statistics(this.settings.hideValues);
     this.monitors = new Monitors(this.settings.hideValues);
     this.backupReads = new BackupReads(options.readSnapshotChunk);
@@ -145,7 +142,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
     keepReserve(this.#server, this.#descriptorsMax);
     this.waitingClients = new WaitingClients({
       keyspace: () => this.replica.machine.keyspace,
-      submit: (command) => this.#submitHere(command),
+      submit: (command) => this.#router.submitHere(command),
     });
     this.replicaWaits = new ReplicaWaits(options.replica);
     this.#server.maxConnections = clientsMax + handshakesMax;
@@ -181,93 +178,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
   }
 
   onOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void {
-    const { isClosed, routes } = command.origin;
-    if (outcome.type === 'null' && outcome.wait && !isClosed) {
-      this.waitingClients.foundNothing(command, outcome.wait);
-      return;
-    }
-    this.waitingClients.remove(command.origin);
-    if (isClosed || !this.#isForLeader(command, outcome)) {
-      this.#returnSession(command);
-      const reply = replyTo(outcome, (leader) => this.#redirection(command, leader));
-      command.resolve(reply);
-      this.#count(command, reply, nowMs);
-      return;
-    }
-    command.mayHaveHappened = outcome.type === 'uncertain';
-    routes.addRefused(command);
-  }
-
-  /** A client that waited for data was not kept waiting by this node. */
-  #count(command: PendingCommand, reply: Reply, nowMs: number): void {
-    const tookMs = command.mayWait ? 0 : nowMs - command.arrivedMs;
-    if (this.statistics.answered(command.name, tookMs, reply))
-      this.statistics.slowLog.add(command, tookMs);
-    if (reply.type !== 'array') return;
-    for (const [at, { spec }] of command.parts.entries())
-      this.statistics.commands.ran(spec.name, 0, reply.items[at] ?? reply);
-  }
-
-  /**
-   * Returns true when the leader must run the command: because this node does not lead, or not any more,
-   * or because an earlier command was forwarded meanwhile and this read has to see its effect.
-   */
-  #isForLeader(
-    { client, command, isOvertaken, session }: PendingCommand,
-    { type }: Outcome,
-  ): boolean {
-    if (client.followerMode !== 'proxy') return false;
-    if (type === 'uncertain') return session !== null && !this.#isLeader;
-    return type === 'notLeader' || (isOvertaken && command.spec.kind === 'read');
-  }
-
-  /** Submits a command here, or forwards it behind an earlier forwarded one, to keep the order. */
-  #submit(command: PendingCommand): void {
-    const { routes } = command.origin;
-    if (routes.isBusy) {
-      routes.forward(command);
-      return;
-    }
-    // Another leader may have to end what this one begins.
-    const isForwardable = command.client.followerMode === 'proxy' && !command.isRepeatable;
-    if (isForwardable && this.#isLeader) {
-      command.session ??= this.#forwardingSessions.take(command.mayWait);
-    }
-    this.#submitHere(command);
-  }
-
-  #submitHere(command: PendingCommand): void {
-    command.submitted();
-    this.#options.submit(command);
-  }
-
-  /** Another node, or a proxy of this one, is still using the session of a command that it forwards. */
-  #returnSession({ client, session, mayWait }: PendingCommand): void {
-    if (client.followerMode === 'proxy') this.#forwardingSessions.release(session, mayWait);
-  }
-
-  get #isLeader(): boolean {
-    return this.replica.raftState.role === 'leader';
-  }
-
-  #newRoutes(): LeaderRoutes {
-    const { settings } = this;
-    const leaderAddress = () => knownLeader(this)?.address ?? null;
-    const [memory, turns, sessions] = [this.clientMemory, this.#turns, this.#forwardingSessions];
-    return new LeaderRoutes({
-      ...{ leaderAddress, memory, turns, sessions },
-      // They may change before the leader is dialled.
-      login: () => this.access.login(),
-      get tls() {
-        return settings.tls;
-      },
-    });
-  }
-
-  #redirection({ client, command: { spec, args } }: PendingCommand, leaderId: NodeId | null) {
-    const key = spec.keys ? (args[spec.keys.first - 1] ?? null) : null;
-    const leader = leaderWithAddress(leaderId, this.addresses);
-    return { follower: client.followerMode, leader, key };
+    this.#router.handleOutcome(command, outcome, nowMs);
   }
 
   /**
@@ -399,7 +310,7 @@ export class RespServer implements NodeContext, ConnectionHandlers {
     const connection = new Connection(
       socket,
       client,
-      this.#newRoutes(),
+      this.#router.newRoutes(),
       this,
       this.#turns,
       this.clientMemory,

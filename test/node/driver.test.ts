@@ -3,75 +3,15 @@ import { type TestContext, test } from 'node:test';
 import { setImmediate as turnOfTheLoop } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import { ClockReader } from '../../src/node/clock-reader.js';
-import { Driver } from '../../src/node/driver.js';
 import { forceEvent } from '../../src/node/force-event.js';
-import { HeldMessages } from '../../src/node/held-messages.js';
-import { defaultRaftOptions, type Message, type NodeId } from '../../src/raft/index.js';
-import { Replica, type ReplicaOptions } from '../../src/replica/index.js';
+import { defaultRaftOptions, type Message } from '../../src/raft/index.js';
 import type { FaultyTransport } from '../../src/transport/index.js';
 import { endWithTest } from '../helpers/resources.js';
-import {
-  appendEntries,
-  appendEntriesReply,
-  ofType,
-  preVoteReply,
-  rejection,
-  requestVoteReply,
-  theOnly,
-} from '../raft/messages.js';
-import { n1, n2, n3, storeOf } from '../raft/node.js';
-import { connection, replicaDefaults } from '../replica/replica-node.js';
-import { countUp } from './count-up.js';
-import { FakeWorld } from './fake-world.js';
-import { ManualClock } from './manual-clock.js';
+import { appendEntries, appendEntriesReply, ofType, rejection, theOnly } from '../raft/messages.js';
+import { n1, n2, n3 } from '../raft/node.js';
+import { connection } from '../replica/replica-node.js';
+import { drive, lead, setSpeed, turns } from './driven-node.js';
 import { request } from './requests.js';
-
-/** Starts a driver of n1 in a cluster of these voters. */
-function drive(
-  t: TestContext,
-  voters: readonly NodeId[] = [n1],
-  given: Partial<ReplicaOptions> = {},
-) {
-  const clock = new ManualClock();
-  const world = new FakeWorld();
-  const own = { ...replicaDefaults, id: n1, prngSeed: 1, maxMemoryBytes: 1e9 };
-  const options = { ...defaultRaftOptions, ...own, ...given };
-  const replica = new Replica(options, storeOf({ voters }).state, 0);
-  const held = new HeldMessages(countUp());
-  const driver = new Driver(replica, clock, held, world);
-  clock.onAdvance = () => driver.clockChanged();
-  driver.start();
-  t.after(() => driver.stop());
-  return { clock, world, replica, driver, held };
-}
-
-/** Changes the speed of time as the supervisor does. */
-function setSpeed({ clock, driver }: ReturnType<typeof drive>, speed: number): void {
-  clock.setSpeed(speed);
-  driver.clockChanged();
-}
-
-/** Waits until n1 leads with its no-op on disk; n2, if it is a voter, grants its vote. */
-async function lead({ clock, world, replica, driver }: ReturnType<typeof drive>): Promise<void> {
-  clock.advance(600);
-  while (replica.raftState.leadership === null) {
-    await turnOfTheLoop();
-    world.sync();
-    for (const { type, term } of world.messages.splice(0)) {
-      if (type === 'PreVote') driver.message(preVoteReply(n2, n1, term, true));
-      if (type === 'RequestVote') driver.message(requestVoteReply(n2, n1, term, true));
-    }
-  }
-  while (world.persists.at(-1)?.entries.length !== 1) await turnOfTheLoop();
-  world.sync();
-  await turns(3);
-  world.persists.length = 0;
-  world.messages.length = 0;
-}
-
-async function turns(count: number): Promise<void> {
-  for (let turn = 0; turn < count; turn += 1) await turnOfTheLoop();
-}
 
 test('all inputs since the last turn are one write', async (t) => {
   const node = drive(t);

@@ -216,5 +216,6 @@ test('the runs of a write that a kill has left without an end are no part of the
   const client = disk.attachClient();
   await persisted(client, logWrite(hardState(1), []));
   assert.deepEqual((await client.load()).entries, []);
+  client.close();
   await disk.close();
 });
