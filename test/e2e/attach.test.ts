@@ -15,7 +15,7 @@ const program = Program.create(fileEnding());
 
 function attach(t: TestContext): Terminal {
   const env = { ...program.env, TERM: 'xterm-256color' };
-  const terminal = new Terminal(t, `leto-test-${process.pid}-attach`, 80, 24, env);
+  const terminal = new Terminal(t, 80, 24, env);
   terminal.keys(`${process.execPath} ${programFile} attach; echo ended with $?`, 'Enter');
   return terminal;
 }

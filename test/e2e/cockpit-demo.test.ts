@@ -21,7 +21,7 @@ before(async () => {
   program = Program.create(file);
   const size = { columns: 120, rows: 40 };
   const env = { NO_COLOR: undefined };
-  cockpit = await Cockpit.open(file, { program, name: 'demo', nodes: 5, ...size, env });
+  cockpit = await Cockpit.open(file, { program, nodes: 5, ...size, env });
 });
 
 const reportOf = (id: string) => cockpit.view().nodes.find((node) => node.id === id)?.report;

@@ -19,7 +19,7 @@ before(async () => {
   if (options.skip) return;
   program = Program.create(file);
   const size = { columns: 80, rows: 24 };
-  cockpit = await Cockpit.open(file, { program, name: 'keys', nodes: 3, ...size });
+  cockpit = await Cockpit.open(file, { program, nodes: 3, ...size });
 });
 
 const node = (id: string) => cockpit.view().nodes.find((one) => one.id === id);

@@ -12,7 +12,6 @@ import { Terminal } from './terminal.js';
 
 interface CockpitOptions {
   readonly program: Program;
-  readonly name: string;
   readonly nodes: number;
   readonly columns: number;
   readonly rows: number;
@@ -31,9 +30,9 @@ export class Cockpit {
   }
 
   static async open(t: Ending, options: CockpitOptions): Promise<Cockpit> {
-    const { program, name, nodes, columns, rows } = options;
+    const { program, nodes, columns, rows } = options;
     const env = { ...program.env, TERM: 'xterm-256color', ...options.env };
-    const terminal = new Terminal(t, `leto-test-${process.pid}-${name}`, columns, rows, env);
+    const terminal = new Terminal(t, columns, rows, env);
     const port = await reservePorts(nodes + 1);
     const command = `${process.execPath} ${programFile} up -n ${nodes} -p ${port}`;
     terminal.keys(`${command} 2>${program.home}/stderr; echo ended with $?`, 'Enter');

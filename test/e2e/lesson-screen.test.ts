@@ -12,10 +12,10 @@ import { Terminal } from './terminal.js';
 const options = { skip: missing('tmux'), timeout: 240_000 };
 const file = fileEnding();
 
-function open(name: string): { terminal: Terminal; program: Program } {
+function open(): { terminal: Terminal; program: Program } {
   const program = Program.create(file);
   const env = { ...program.env, TERM: 'xterm-256color' };
-  const terminal = new Terminal(file, `leto-test-${process.pid}-${name}`, 100, 36, env);
+  const terminal = new Terminal(file, 100, 36, env);
   return { terminal, program };
 }
 
@@ -39,7 +39,7 @@ test(
   'a student does a step with the keys of the panels, goes back, and leaves in the middle',
   options,
   async () => {
-    const { terminal } = open('student');
+    const { terminal } = open();
     run(terminal, 'election');
     await terminal.shows(/^Who leads, .* 1\/5 Write a key [\s\S]*^Enter do it for me/m);
     terminal.keys('Enter');
@@ -61,7 +61,7 @@ test(
   'with --auto a presenter goes on with space, and an old report is not lost',
   options,
   async () => {
-    const { terminal, program } = open('presenter');
+    const { terminal, program } = open();
     const report = join(program.home, 'old.md');
     writeFileSync(report, 'old');
     run(terminal, `first-write --report ${report}`);

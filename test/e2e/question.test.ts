@@ -80,7 +80,7 @@ test('on the screen one key tells the same to someone who has just come', {
   timeout: 120_000,
 }, async (t) => {
   const env = { ...program.env, TERM: 'xterm-256color' };
-  const terminal = new Terminal(t, `leto-test-${process.pid}-question`, 80, 24, env);
+  const terminal = new Terminal(t, 80, 24, env);
   terminal.keys(`${process.execPath} ${programFile} attach`, 'Enter');
   await terminal.shows(/Enter why it vanished/);
   terminal.keys('Enter');

@@ -140,7 +140,7 @@ test('replay plays a recording in the terminal', {
   skip: missing('tmux'),
 }, async (t) => {
   const env = { ...program.env, TERM: 'xterm-256color' };
-  const terminal = new Terminal(t, `leto-test-${process.pid}-replay`, 100, 30, env);
+  const terminal = new Terminal(t, 100, 30, env);
   const command = `${process.execPath} ${programFile} replay ${file}; echo ended with $?`;
   terminal.keys(command, 'Enter');
   await terminal.shows(/REPLAY \d:\d\d \/ \d:\d\d/);

@@ -34,8 +34,7 @@ function signal(name: NodeJS.Signals): void {
 }
 
 async function open(t: TestContext, columns: number, rows: number): Promise<Terminal> {
-  const server = `leto-test-${process.pid}-${columns}`;
-  const terminal = new Terminal(t, server, columns, rows, {
+  const terminal = new Terminal(t, columns, rows, {
     ...program.env,
     TERM: 'xterm-256color',
   });

@@ -1,19 +1,19 @@
 /** A real terminal of a given size: tmux, with a server of its own. */
 
 import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { turn } from '../helpers/load.js';
 import { atEnd, type Ending } from '../helpers/resources.js';
 
 export class Terminal {
-  readonly #server: string;
+  /** No name is used twice: a server that is still ending would take the new session with it. */
+  readonly #server = `leto-test-${randomUUID()}`;
 
-  constructor(t: Ending, server: string, columns: number, rows: number, env: NodeJS.ProcessEnv) {
-    this.#server = server;
+  constructor(t: Ending, columns: number, rows: number, env: NodeJS.ProcessEnv) {
     const size = ['-x', String(columns), '-y', String(rows)];
-    execFileSync('tmux', ['-L', server, '-f', '/dev/null', 'new-session', '-d', ...size, 'sh'], {
-      env,
-    });
+    const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
+    execFileSync('tmux', ['-L', this.#server, ...session], { env });
     atEnd(t, () => this.#tmux('kill-server'));
   }
 

@@ -13,8 +13,11 @@ import { testFilesIn, testFolders } from './import-tests.js';
 const tests = join(dirname(fileURLToPath(import.meta.url)), '..');
 const reporter = join(tests, 'helpers/reporter.js');
 
-/** A hanging test fails after this long, in real milliseconds. */
-const testMsMax = 480_000;
+/**
+ * A hanging test file fails after this long, in real milliseconds. The simulator's seeds take the longest: more than
+ * eight minutes on a slow machine whose cores they share with other files.
+ */
+const testMsMax = 900_000;
 /**
  * How many test files run at once. That keeps all cores busy. More would save no time, and leave nodes without a
  * core for longer than an election timeout.

@@ -63,7 +63,7 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
   const endings = new Endings();
   const program = Program.create(endings);
   const prng = new Prng(seed);
-  const terminal = new Terminal(endings, `leto-monkey-${process.pid}`, 80, 24, program.env);
+  const terminal = new Terminal(endings, 80, 24, program.env);
   try {
     const port = await reservePorts(lastPort);
     terminal.keys(`${process.execPath} ${programFile} up -p ${port}; echo ended with $?`, 'Enter');
