@@ -8,6 +8,9 @@ import { parseAst } from 'rollup/parseAst';
 
 /** Returns the same module with its code in a function. It must not assign to its exports later. */
 export function enclose(code) {
+  // esbuild initializes a module late when a `require` loads it, and its exports would stay undefined.
+  if (code.includes('__esm('))
+    throw new Error('a module of a node is loaded by require; import it');
   const { body } = parseAst(code);
   const imports = body.filter(({ type }) => type === 'ImportDeclaration');
   const exports = body.filter(({ type }) => type === 'ExportNamedDeclaration');

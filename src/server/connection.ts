@@ -20,7 +20,7 @@ import type { ClientState } from './client-state.js';
 import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
 import { endThenDestroy } from './end-then-destroy.js';
 import type { LeaderRoutes } from './leader-routes.js';
-import type { CommandOrigin, PendingCommand } from './pending-command.js';
+import { type CommandOrigin, PendingCommand } from './pending-command.js';
 import type { Subscriber } from './pubsub/subscriptions.js';
 import { UndecodedBytes } from './undecoded-bytes.js';
 
@@ -115,7 +115,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     socket.on('drain', () => this.proceed());
     socket.on('end', () => {
       this.#hasEnded = true;
-      if (this.#isDeserted) this.closeNow();
+      if (this.#isParked || this.isPostponed) this.closeNow();
       else this.proceed();
     });
     socket.on('error', () => {});
@@ -261,9 +261,15 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#memory.replace(before, bytes);
   }
 
+  /** True when the latest command waits, and not merely for this node's replica, which may find something at once. */
+  get #isParked(): boolean {
+    return this.isWaiting && this.submittedCount === 0;
+  }
+
   /** True when nobody is there any more for whom an element could be taken, or who remembers what was paused. */
   get #isDeserted(): boolean {
-    return this.#hasEnded && (this.isWaiting || this.isPostponed);
+    if (!this.#hasEnded) return false;
+    return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);
   }
 
   get #hasUnserved(): boolean {

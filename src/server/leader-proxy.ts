@@ -286,7 +286,8 @@ class Upstream {
     this.#handlers = handlers;
     this.#socket = dial(address, tls);
     this.#socket.on('data', (chunk) => this.#read(chunk));
-    new PacedInput(this.#socket, context.turns, decodedBytesMax);
+    const input = new PacedInput(this.#socket, context.turns, decodedBytesMax);
+    this.#socket.once('end', () => input.flush());
     this.#socket.on('error', () => {});
     onceReady(this.#socket, () => {
       if (admit(descriptorOf(this.#socket), descriptorsMax) === 'hangUp') {

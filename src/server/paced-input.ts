@@ -39,6 +39,11 @@ export class PacedInput implements TurnTaker {
     return false;
   }
 
+  /** Parses the rest of the latest chunk at once. A socket that has ended closes before its next turn. */
+  flush(): void {
+    while (this.takeSlice());
+  }
+
   #read(chunk: Buffer): void {
     if (this.#chunks.length > 0) {
       // Node's HTTP server resumes a paused socket whenever it wants more of a body.

@@ -1,14 +1,15 @@
 /**
  * The bytes that a client has sent and its connection has not decoded yet. The socket is paused while they are
- * many. Until then it is read, so that the end of a client that waits is noticed.
+ * many. Otherwise it is read, so that the end of a client that waits is noticed.
  */
 
 import type { Socket } from 'node:net';
 import { assertPresent } from '../base/index.js';
 
-/** The socket is paused beyond either limit. A small chunk may keep 8 KiB of Node's pool in memory. */
+/** The socket is paused beyond this. */
 export const undecodedBytesMax = 64 * 1024;
-export const undecodedChunksMax = 8;
+/** More chunks are joined, since a small one may keep 8 KiB of Node's pool in memory. */
+const chunksMax = 8;
 /** How many bytes are decoded at a time; the smallest command has two bytes. */
 const decodedBytesMax = 16 * 1024;
 
@@ -31,7 +32,8 @@ export class UndecodedBytes {
   add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
-    if (this.#bytes <= undecodedBytesMax && this.#chunks.length <= undecodedChunksMax) return;
+    if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks)];
+    if (this.#bytes <= undecodedBytesMax) return;
     this.#isPaused = true;
     this.#source.pause();
   }
@@ -54,7 +56,7 @@ export class UndecodedBytes {
   }
 
   #maybeResume(): void {
-    if (!this.#isPaused || !this.isEmpty) return;
+    if (!this.#isPaused || this.#bytes > undecodedBytesMax) return;
     this.#isPaused = false;
     this.#source.resume();
   }

@@ -5,6 +5,7 @@
  * The identity beside them is kept by data-folder.ts.
  */
 
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { assert, crc32c } from '../base/index.js';
 import { ByteWriter, damaged } from '../codec/index.js';
@@ -19,7 +20,7 @@ import {
   successor,
 } from '../raft/index.js';
 import { checkChunks, checkWrite } from './check-write.js';
-import { ChunkFiles } from './chunk-files.js';
+import { ChunkFiles, chunkFileNames } from './chunk-files.js';
 import { diskFailed, toDataError } from './data-errors.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './database.js';
 import { checkDatabaseFiles } from './database-files.js';
@@ -34,7 +35,7 @@ import type { Run } from './run-list.js';
 import { createSegments, segmentsName } from './segment-file.js';
 import { SegmentLog } from './segment-log.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshot-chunk.js';
-import { filedBytesOf } from './snapshot-slots.js';
+import { filedBytesOf, otherSlot } from './snapshot-slots.js';
 import { StoreContent } from './store-content.js';
 import { upgradeDatabase } from './upgrade.js';
 import { verifyContent } from './verify-content.js';
@@ -248,6 +249,7 @@ export class DiskStore implements LogStore {
   async discardUnsynced(): Promise<void> {
     if (this.#state === 'failed' || !this.#disk.discardUnsynced()) return;
     await this.#log.close();
+    this.#chunkFiles.close();
     try {
       const { content, log } = await openContent(this.#location, this.#database);
       this.#content = content;
@@ -335,7 +337,8 @@ async function openContent(location: string, database: Database): Promise<Opened
   const { leftovers, log, ...verified } = await verifyContent(location, database);
   const removals = leftovers.map((key) => ({ type: 'del' as const, key }));
   if (removals.length > 0) await database.batch(removals, { sync: true });
-  const { storeId } = verified.meta;
+  const { storeId, snapshot } = verified.meta;
+  await rm(join(location, chunkFileNames[otherSlot(snapshot.slot)]), { force: true });
   return {
     content: new StoreContent(verified),
     log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), log),

@@ -1,7 +1,7 @@
 /**
  * The end of the log, where writes are appended: it turns each write into one record, goes on to the
- * next segment when one is full, and gives up segments that a snapshot has replaced. faulty-disk.ts
- * carries its changes out; read-segments.ts finds the end of the log at a start.
+ * next segment when one is full, and gives up segments that a snapshot has replaced. disk-store.ts
+ * has its changes carried out; read-segments.ts finds the end of the log at a start.
  */
 
 import { assertPresent } from '../base/index.js';

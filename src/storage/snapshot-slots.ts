@@ -76,7 +76,7 @@ export class SnapshotSlots {
   }
 }
 
-function otherSlot(slot: Slot): Slot {
+export function otherSlot(slot: Slot): Slot {
   return slot === 0 ? 1 : 0;
 }
 

@@ -56,3 +56,16 @@ test('while bytes wait for the parser, more of them stay in the socket, even if 
   assert.deepEqual(socket.givenBack, [second]);
   assert.ok(!socket.isFlowing);
 });
+
+test('what waits for a turn is parsed at once when it is flushed', () => {
+  const socket = new FakeSocket();
+  const parsed: Buffer[] = [];
+  socket.on('data', (chunk: Buffer) => parsed.push(chunk));
+  const turns = new ConnectionTurns(() => 0);
+  const input = new PacedInput(socket as unknown as Socket, turns, 1024);
+  turns.yieldToNewClients();
+  socket.emit('data', Buffer.alloc(3000));
+  assert.equal(parsed.length, 0);
+  input.flush();
+  assert.equal(Buffer.concat(parsed).length, 3000);
+});

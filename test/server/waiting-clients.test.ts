@@ -121,6 +121,32 @@ test('nothing is taken for a client that has gone', async (t) => {
   assert.equal(await client.ask('llen l'), 1);
 });
 
+test('a client that has ended its half gets the element that is there, and waits for no other', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  for (const before of ['', 'set a 1\r\nget a\r\nwait 0 100\r\n']) {
+    await client.ask('rpush l x');
+    const ended = await node.connect(t);
+    ended.socket.end(`${before}blpop l 0\r\nblpop l 0\r\n`);
+    assert.match(await ended.closed(), /\*2\r\n\$1\r\nl\r\n\$1\r\nx\r\n$/);
+    await waiting(node, 0);
+  }
+});
+
+test('the end of a client that waits is noticed behind many small commands', async (t) => {
+  const node = await startLeader(t);
+  const gone = await node.connect(t);
+  gone.send('blpop l 0');
+  await waiting(node, 1);
+  const [connection] = node.server.connections;
+  for (let count = 0; count < 20; count += 1) {
+    gone.send('ping');
+    await node.until(() => connection?.socket.bytesRead === gone.socket.bytesWritten);
+  }
+  gone.socket.resetAndDestroy();
+  await waiting(node, 0);
+});
+
 test('CLIENT UNBLOCK ends a wait, and in a transaction there is none', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];

@@ -132,3 +132,26 @@ test('the files shrink with the state, and are gone when the database holds all 
   });
   assert.deepEqual(await withData(options, piecesOf), first);
 });
+
+test('a start gives back the room of a snapshot that was not written to its end', async (t) => {
+  const { folder, options } = await withFirst(t);
+  await withData(options, async ({ store }) => {
+    for (const write of snapshotWrites(point(2, 1), first).slice(0, -1)) await store.persist(write);
+  });
+  assert.deepEqual(await withData(options, piecesOf), first);
+  assert.throws(() => statSync(join(folder, databaseName, chunkFileNames[0])), { code: 'ENOENT' });
+});
+
+test('a snapshot after lost lies is written to a file that the next start finds', async (t) => {
+  const { options } = await withFirst(t);
+  await withData(options, async (data) => {
+    await install(data, 2, large('second'));
+    await install(data, 3, large('third'));
+    data.store.setFault({ type: 'lying' });
+    await install(data, 4, large('lost'));
+    await data.store.discardUnsynced();
+    data.store.setFault({ type: 'ok' });
+    await install(data, 4, large('fourth'));
+  });
+  assert.deepEqual(await withData(options, piecesOf), large('fourth'));
+});
