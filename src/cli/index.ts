@@ -3,18 +3,18 @@
  * for the packages of the other.
  */
 
-import { keepHeapsSmall } from './shell/small-heaps.js';
+import { setV8Flags } from './shell/v8-flags.js';
 
 /** Runs `leto-cluster` with `process.argv`; sets the exit code. */
 export async function runLetoCluster(argv: readonly string[]): Promise<void> {
-  keepHeapsSmall();
+  setV8Flags();
   const { main } = await import('./cluster/main.js');
   await main(argv);
 }
 
 /** Runs `leto` with `process.argv`; sets the exit code. */
 export async function runLeto(argv: readonly string[]): Promise<void> {
-  keepHeapsSmall();
+  setV8Flags();
   const { leto } = await import('./leto/main.js');
   await leto(argv);
 }

@@ -25,7 +25,7 @@ import type { Subscriber } from './pubsub/subscriptions.js';
 import { UndecodedBytes } from './undecoded-bytes.js';
 
 /** How many requests one connection takes before the next connection has its turn. */
-export const requestsPerSlice = 32;
+export const requestsPerSlice = 64;
 /** A request with more words than this may take long, so the clock is looked at after it. */
 const quickWordsMax = 32;
 /** The memory that an unsent push takes beyond its content. */

@@ -17,7 +17,7 @@ const alone = {
   writtenBytesMax: 160,
   messagesOfLeaderMax: 3.2,
   messagesOfFollowerMax: 2.2,
-  immediatesOfLeaderMax: 6.5,
+  immediatesOfLeaderMax: 2.5,
 };
 
 const pipeline = 16;
