@@ -9,9 +9,7 @@ import { LetoError } from '../base/index.js';
 import type { LocalCluster } from '../cluster/index.js';
 import { type ClientAccess, isEndOfCluster } from '../control/index.js';
 import { leaderConnector, retryMs } from './leader-connector.js';
-import { keepAliveDuring } from './open-clusters.js';
-
-type Command = Parameters<Redis['sendCommand']>[0];
+import { UnansweredCommands } from './unanswered-commands.js';
 
 /** What a node that does not lead answers to a write, by the cluster's option `follower`. */
 const notLeading = /^(not leader|READONLY|MOVED|CLUSTERDOWN)/;
@@ -25,7 +23,7 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
   const { default: Client, AbstractConnector } = loadIoredis();
 
   class FollowingClient extends Client {
-    readonly #sent = new WeakSet<Command>();
+    readonly #unanswered = new UnansweredCommands(this);
 
     constructor(options: Omit<RedisOptions, 'replyMapping'>) {
       super(options);
@@ -38,10 +36,7 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
     }
 
     override sendCommand(...args: Parameters<Redis['sendCommand']>): unknown {
-      const [command] = args;
-      // What waited for a connection is sent a second time.
-      if (!this.#sent.has(command)) void keepAliveDuring(() => untilSettled(command));
-      this.#sent.add(command);
+      this.#unanswered.add(args[0]);
       return super.sendCommand(...args);
     }
 
@@ -57,24 +52,6 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
     maxRetriesPerRequest: null,
     reconnectOnError: ({ message }) => (notLeading.test(message) ? 2 : false),
     ...access,
-  });
-}
-
-/**
- * Resolves once a command has its answer. It leaves the promise of the command alone: one derived from it
- * would reject a second time, where nobody can catch it.
- */
-function untilSettled(command: Command): Promise<void> {
-  return new Promise((settled) => {
-    const { resolve, reject } = command;
-    command.resolve = (result) => {
-      settled();
-      resolve(result);
-    };
-    command.reject = (error) => {
-      settled();
-      reject(error);
-    };
   });
 }
 

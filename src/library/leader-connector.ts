@@ -13,7 +13,7 @@ import { type ClientAccess, type ClusterView, leaderOf, type NodeView } from '..
 export const retryMs = 50;
 
 /** The message by which ioredis and the libraries that use it know the end of a client. */
-const closedMessage = 'Connection is closed.';
+export const closedMessage = 'Connection is closed.';
 
 export function leaderConnector(
   Connector: typeof AbstractConnector,

@@ -47,6 +47,18 @@ test('a client and its duplicates follow the leader, and end with the cluster', 
   await assert.rejects(client.get('a'), /Connection is closed/);
 });
 
+test('a command is rejected when its client ends in the handshake of the next connection', async () => {
+  const client = cluster.client();
+  await client.ping();
+  const popped = client.blpop('nothing', 0);
+  client.once('connect', () => {
+    client.disconnect();
+    client.stream.destroy();
+  });
+  client.stream.destroy();
+  await assert.rejects(popped, /Connection is closed/);
+});
+
 test('the client of a cluster with TLS and a password has both', async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
   const other = await endWithTest(t, startCluster({ nodes: 1, password: 'secret', tls }));

@@ -46,6 +46,11 @@ test('a cluster that was never closed says in one line where it was started', as
   assert.deepEqual(readdirSync(clusters), []);
 });
 
+test('a client whose handshake was cut off lets the program end', async (t) => {
+  const { code, stdout } = await run(t, 'reconnects');
+  assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });
+});
+
 test('signals end a program as they would without a cluster, and the next start clears up', async (t) => {
   const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
   const ends = signals.map(async (signal) => {

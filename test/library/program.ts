@@ -14,6 +14,11 @@ if (end === 'fails') {
 } else {
   const cluster = await startCluster({ nodes: 1 });
   if (end === 'closes') await cluster.close();
+  if (end === 'reconnects') {
+    const client = cluster.client();
+    client.once('connect', () => client.stream.destroy());
+    process.stdout.write(await client.set('a', 'b'));
+  }
   if (end === 'waits') {
     process.stdout.write('ready');
     await once(process.stdin, 'data');
