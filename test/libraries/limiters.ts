@@ -61,6 +61,10 @@ export const rateLimitRedis: Program = async (t, target) => {
   );
 };
 
+/**
+ * Bottleneck drops a limiter that is silent for a second and runs no job, and on Redis 7 that limiter never comes back.
+ * So each of the two runs one job throughout, and the pages share the other two places.
+ */
 export const bottleneck: Program = async (t, { port, killLeader }) => {
   const open = () => {
     const limiter = new Bottleneck({
@@ -68,14 +72,17 @@ export const bottleneck: Program = async (t, { port, killLeader }) => {
       datastore: 'ioredis',
       Redis,
       clientOptions: { host, port },
-      maxConcurrent: 2,
-      clientTimeout: 60_000,
+      maxConcurrent: 4,
     });
     atEnd(t, () => limiter.disconnect());
     return limiter;
   };
   const limiters = [open(), open()];
-  await Promise.all(limiters.map((limiter) => limiter.ready()));
+  const beginEndlessJob = (limiter: Bottleneck) =>
+    new Promise<void>((begun, failed) => {
+      limiter.schedule(() => new Promise(() => begun())).catch(failed);
+    });
+  await Promise.all(limiters.map(beginEndlessJob));
   let runningCount = 0;
   const pages = Array.from({ length: 20 }, (_, page) =>
     (limiters[page % 2] as Bottleneck).schedule(async () => {
