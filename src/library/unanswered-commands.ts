@@ -28,6 +28,7 @@ export class UnansweredCommands {
       this.#isInHandshake = false;
     });
     client.on('end', () => {
+      // The event comes a tick late, and the client may have begun to connect again.
       if (client.status !== 'end') return;
       // These were to be sent again after a handshake that never ended.
       for (const command of this.#releases.keys()) command.reject(new Error(closedMessage));
@@ -39,6 +40,7 @@ export class UnansweredCommands {
    * would reject a second time, where nobody can catch it.
    */
   add(command: Command): void {
+    // A command that waited for a connection is sent a second time.
     if (this.#releases.has(command)) return;
     void keepAliveDuring(
       () => new Promise<void>((release) => this.#releases.set(command, release)),

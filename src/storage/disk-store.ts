@@ -338,6 +338,7 @@ async function openContent(location: string, database: Database): Promise<Opened
   const removals = leftovers.map((key) => ({ type: 'del' as const, key }));
   if (removals.length > 0) await database.batch(removals, { sync: true });
   const { storeId, snapshot } = verified.meta;
+  // The other slot holds an older or an unfinished snapshot, which only takes room.
   await rm(join(location, chunkFileNames[otherSlot(snapshot.slot)]), { force: true });
   return {
     content: new StoreContent(verified),
