@@ -192,16 +192,20 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     this.queue.add(this.nowMs + delayMs, 'peerLost', node, peer.index);
   }
 
-  /**
-   * Makes the node's election timer expire. Where each machine has a clock of its own no user can do that, and a
-   * leader that the node has just heard would rely on it (6.4.1).
-   */
+  /** Makes the node's election timer expire, if it may. */
   campaign(node: SimNode): void {
+    if (this.mayTimeOut(node)) this.deliver(node, { type: 'electionTimeout' });
+  }
+
+  /**
+   * True when the node's election timer may expire now. On a shared clock a user can force it at any time.
+   * Otherwise it never expires before the smallest election timeout, and leases rely on that (6.4.1).
+   */
+  mayTimeOut(node: SimNode): boolean {
     const raft = node.replica?.raftState;
-    if (!raft) return;
-    const heardMs = node.clock.at(this.nowMs) - raft.leaderHeardAtMs;
-    if (!this.time && heardMs < raft.options.electionTimeoutMsMin) return;
-    this.deliver(node, { type: 'electionTimeout' });
+    if (!raft) return false;
+    if (this.time) return true;
+    return node.clock.at(this.nowMs) - raft.leaderHeardAtMs >= raft.options.electionTimeoutMsMin;
   }
 
   protected start(node: SimNode): void {

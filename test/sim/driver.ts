@@ -41,6 +41,7 @@ interface DriverContext {
   read(node: SimNode, request: ChunkRequest, ms: number): void;
   nodeOf(id: NodeId): SimNode | undefined;
   lateCopyMsMax(message: Message): number;
+  mayTimeOut(node: SimNode): boolean;
   crash(node: SimNode): void;
   /** Called when a client has received its answer. */
   answered(operation: Operation): void;
@@ -67,6 +68,8 @@ export class Driver {
     const { hasWeight } = this.#world;
     node.turnBytes = 0;
     for (const input of inputs) {
+      // A heartbeat that waited in the same inbox has reset the timer.
+      if (input.type === 'electionTimeout' && !this.#world.mayTimeOut(node)) continue;
       if (hasWeight) node.turnBytes += bytesOfInput(input, replica.raftState);
       this.#handle(node, replica, input);
     }

@@ -12,6 +12,10 @@ interface Regression {
 
 const regressions: readonly Regression[] = [
   {
+    seed: 31337383,
+    reason: 'the simulator forced an election timer that a waiting heartbeat had just reset',
+  },
+  {
     seed: 10385605,
     reason:
       'a leader went on counting a removed server, since the next change began in the same turn',
