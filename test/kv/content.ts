@@ -6,7 +6,10 @@ import type { Collection } from '../../src/kv/collections/collection.js';
 export function contentOf(value: string | Collection): string | readonly unknown[] {
   if (typeof value === 'string') return value;
   const { type, encoding, version, usedBytes } = value;
-  return [type, encoding, version, usedBytes, ...value.save()].flat();
+  const content: unknown[] = [type, encoding, version, usedBytes];
+  // The simulator calls this all the time, and `flat` is slow.
+  for (const parts of value.save()) for (const part of parts) content.push(part);
+  return content;
 }
 
 interface KeptContent {
