@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { enclose } from './enclose.mjs';
 import { exportedModules, manifest } from './exports.mjs';
+import { withPlainMethods } from './plain-methods.mjs';
 
 /** Packages that others load if they are there. */
 const optional = ['bufferutil', 'utf-8-validate', 'react-devtools-core'];
@@ -115,7 +116,7 @@ async function buildEnclosed(options) {
   const result = await build(options);
   for (const [file, { inputs }] of Object.entries(result.metafile.outputs)) {
     const isHot = Object.keys(inputs).some((input) => hotFolders.test(input));
-    if (isHot) writeFileSync(file, enclose(readFileSync(file, 'utf8')));
+    if (isHot) writeFileSync(file, enclose(withPlainMethods(readFileSync(file, 'utf8'))));
   }
   return result;
 }
