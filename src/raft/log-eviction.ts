@@ -4,30 +4,40 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
+import type { RaftLog } from './log.js';
 import { isInstalling } from './snapshot.js';
 import type { RaftState } from './state.js';
-import { type LogIndex, maxIndex, minIndex } from './types.js';
+import { beforeLog, type LogIndex, minIndex } from './types.js';
 
 /**
- * Removes entries from memory that are applied and on this node's disk, once there are many. A leader keeps
- * what a peer may still lack, up to the next snapshot, which bounds its log (5.1). It must run before a turn
- * hands over committed entries, since the state machine may take only some of them.
+ * Removes entries from memory that are applied and on this node's disk. Those that all members hold go soon,
+ * before the garbage collector has copied them. A leader keeps the others up to the next snapshot, which bounds its
+ * log (5.1). A follower keeps some of them, since it may lead next.
+ *
+ * It must run before a turn hands over committed entries, since the state machine may take only some of them.
  */
 export function maybeEvictEntries(state: RaftState): void {
-  const { log, staging, options } = state;
+  const { log, staging, options, lastApplied, durable } = state;
   // A snapshot that is being written needs the log behind it.
-  if (log.bytes < options.evictLogBytesMin || staging !== null || isInstalling(state)) return;
-  const last = lastEvictable(state);
-  const isWorthIt = log.trailingBaseIndex(last, options.evictLogBytesMin) > log.base.index;
-  if (isWorthIt) log.compactTo(log.baseAt(log.trailingBaseIndex(last, options.trailingBytesMax)));
+  if (staging !== null || isInstalling(state)) return;
+  const { shownBytesMin, evictLogBytesMin, trailingBytesMax } = options;
+  const last = minIndex(lastApplied, durable.lastIndex);
+  maybeEvict(log, minIndex(last, matchIndexMinOf(state)), 2 * shownBytesMin, shownBytesMin);
+  if (!state.leadership) maybeEvict(log, last, evictLogBytesMin, trailingBytesMax);
 }
 
-/** Returns the last entry that neither this node nor, as far as it knows, a peer needs from memory. */
-function lastEvictable({ log, lastApplied, durable, leadership }: RaftState): LogIndex {
-  let last = minIndex(lastApplied, durable.lastIndex);
-  for (const { matchIndex } of leadership?.progress.values() ?? [])
-    last = minIndex(last, matchIndex);
-  return maxIndex(last, log.base.index);
+/** When the entries up to `last` exceed `dueBytes`, it evicts all of them but the last `keptBytes`. */
+function maybeEvict(log: RaftLog, last: LogIndex, dueBytes: number, keptBytes: number): void {
+  if (last <= log.base.index || log.bytes - log.bytesAfter(last) <= dueBytes) return;
+  log.compactTo(log.baseAt(log.trailingBaseIndex(last, keptBytes)));
+}
+
+/** Returns the last entry that all other members hold, as far as this node knows. */
+export function matchIndexMinOf({ leadership, following, log }: Readonly<RaftState>): LogIndex {
+  if (!leadership) return following?.matchIndexMin ?? beforeLog;
+  let lowest = log.lastIndex;
+  for (const { matchIndex } of leadership.progress.values()) lowest = minIndex(lowest, matchIndex);
+  return lowest;
 }
 
 /** True when a peer lacks entries that neither this leader's memory nor the snapshot in force has. */

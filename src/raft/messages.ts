@@ -50,6 +50,11 @@ export interface AppendEntries extends Envelope {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
+  /**
+   * The lowest matchIndex of the leader's peers. No member needs the entries up to it any more. The dissertation has
+   * no such field, and safety does not depend on it (see log-eviction.ts).
+   */
+  readonly matchIndexMin: LogIndex;
   /** The leader's log time in ms when it made the message. Raft carries it and does not use it. */
   readonly logTimeMs: number;
   /**

@@ -43,9 +43,11 @@ export interface RaftOptions {
   /** The size of these entries. A single larger entry is still handed over, alone. */
   readonly applyBytesMax: number;
   /**
-   * The size of the log in memory from which on entries are evicted that are applied and on the disk,
-   * although no snapshot covers them yet (see log-eviction.ts).
+   * About so much of what all members hold stays in memory, for those who look at the log. Older entries are evicted
+   * once they are applied and on the disk, although no snapshot covers them yet (see log-eviction.ts).
    */
+  readonly shownBytesMin: number;
+  /** The size of applied entries from which on a follower also evicts those that another member lacks. */
   readonly evictLogBytesMin: number;
   /** The size of such entries that stay in memory, and of those that a snapshot leaves, for slightly slow peers. */
   readonly trailingBytesMax: number;
@@ -90,6 +92,7 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   persistBytesMax: 4 * 1024 * 1024,
   applyEntriesMax: 1024,
   applyBytesMax: 128 * 1024,
+  shownBytesMin: 256 * 1024,
   evictLogBytesMin: 8 * 1024 * 1024,
   trailingBytesMax: 4 * 1024 * 1024,
   // This stays below 128 KiB too.

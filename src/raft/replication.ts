@@ -9,6 +9,7 @@ import { assert, assertPresent } from '../base/index.js';
 import { recordContact } from './contact.js';
 import type { RaftLog } from './log.js';
 import { appendEntry, commitThrough, truncateFrom } from './log-changes.js';
+import { matchIndexMinOf } from './log-eviction.js';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Rejection } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { send } from './outbox.js';
@@ -135,6 +136,7 @@ function sendAppendEntries(
     prevLogTerm: assertPresent(prevLogTerm, 'prevLogIndex is not in the log'),
     entries,
     leaderCommit: state.commitIndex,
+    matchIndexMin: matchIndexMinOf(state),
     logTimeMs: leadership.logTimeMs,
     round: leadership.rounds.latest,
   });
@@ -161,6 +163,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
   appendNewEntries(state, message.entries);
   const lastNewIndex = (message.prevLogIndex + message.entries.length) as LogIndex;
   following.matchIndex = maxIndex(following.matchIndex, lastNewIndex);
+  following.matchIndexMin = message.matchIndexMin;
   commitThrough(state, minIndex(message.leaderCommit, lastNewIndex));
   if (roundIsNew || following.matchIndex <= state.durable.lastIndex) following.replyIsDue = true;
 }

@@ -41,7 +41,13 @@ export function becomeFollower(
   state.following =
     leaderId === null
       ? null
-      : { matchIndex: beforeLog, round: 0, ackedIndex: beforeLog, replyIsDue: false };
+      : {
+          matchIndex: beforeLog,
+          matchIndexMin: beforeLog,
+          round: 0,
+          ackedIndex: beforeLog,
+          replyIsDue: false,
+        };
   const isNews = leaderId !== null && leaderId !== before.leaderId;
   if (before.role !== 'follower' || isNews || reason.type === 'connectionLost') {
     state.events.push({ type: 'becameFollower', term, leader: leaderId, reason });

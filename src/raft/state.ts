@@ -151,6 +151,8 @@ export interface ReadResult {
 export interface FollowerState {
   /** The log in memory equals the leader's up to this index. The disk may lag. */
   matchIndex: LogIndex;
+  /** The last entry that all members hold, as the leader has told. */
+  matchIndexMin: LogIndex;
   /** The latest heartbeat round of the leader. */
   round: number;
   /** The last `matchIndex` that was sent to the leader. */

@@ -81,13 +81,14 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
     read: (reader, envelope) => ({ ...envelope, voteGranted: readFlag(reader) }),
   },
   AppendEntries: {
-    write(writer, { prevLogIndex, prevLogTerm, leaderCommit, logTimeMs, round, entries }) {
-      writer.varint(prevLogIndex);
-      writer.varint(prevLogTerm);
-      writer.varint(leaderCommit);
-      writer.varint(logTimeMs);
-      writer.varint(round);
-      writeEntryRun(writer, entries);
+    write(writer, message) {
+      writer.varint(message.prevLogIndex);
+      writer.varint(message.prevLogTerm);
+      writer.varint(message.leaderCommit);
+      writer.varint(message.matchIndexMin);
+      writer.varint(message.logTimeMs);
+      writer.varint(message.round);
+      writeEntryRun(writer, message.entries);
     },
     read: (reader, { type, from, to, term }) => ({
       type,
@@ -97,6 +98,7 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       prevLogIndex: readIndex(reader),
       prevLogTerm: readTerm(reader),
       leaderCommit: readIndex(reader),
+      matchIndexMin: readIndex(reader),
       logTimeMs: reader.varint(),
       round: reader.varint(),
       entries: readEntryRun(reader),

@@ -9,8 +9,8 @@ import { entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
 import { progressOf } from './snapshot-leader.js';
 
 const bytes = entryBytes(entriesOf([1])[0] as Entry);
-/** Evicts once there are four entries, and keeps the last one. */
-const options = { evictLogBytesMin: 4 * bytes, trailingBytesMax: bytes };
+/** Evicts more than four entries, or more than two that all members hold, and keeps the last one. */
+const options = { evictLogBytesMin: 4 * bytes, trailingBytesMax: bytes, shownBytesMin: bytes };
 
 test('applied entries leave the memory once there are many, and stay on the disk (5)', () => {
   const node = new Node({ options });
@@ -44,6 +44,27 @@ test('a leader keeps in memory what a peer has not acknowledged (5)', () => {
   node.step(appendEntriesReply(n3, n1, 1, { match: 10 }));
   node.run();
   assert.ok(node.state.log.base.index >= 8);
+});
+
+test('followers evict early what all members hold, and keep what one lacks (5)', () => {
+  const early = { options: { shownBytesMin: bytes } };
+  const cluster = clusterWith([early, early, early]);
+  const writeTen = () => {
+    for (let write = 0; write < 10; write += 1)
+      cluster.leader.raft.propose('a write of some length');
+    cluster.advance(200);
+    return [n1, n2].map((id) => cluster.member(id).state.log.base.index);
+  };
+  cluster.elect(n1);
+  assert.deepEqual(writeTen(), [11, 11]);
+  cluster.isolate(n3);
+  assert.deepEqual(writeTen(), [11, 11]);
+  cluster.heal();
+  cluster.isolate(n1);
+  cluster.elect(n2);
+  cluster.advance(200);
+  const { state, restored } = cluster.member(n3);
+  assert.deepEqual([state.lastApplied, restored], [22, []], 'n3 has caught up from the log');
 });
 
 test('a peer that lacks an evicted entry waits for a new snapshot (5)', () => {

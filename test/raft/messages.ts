@@ -88,6 +88,7 @@ export function appendEntries(
     prevLogTerm: prev[1] as Term,
     entries,
     leaderCommit: commit as LogIndex,
+    matchIndexMin: 0 as LogIndex,
     logTimeMs,
     round,
   };

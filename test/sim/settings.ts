@@ -214,7 +214,8 @@ export function withParts(settings: Settings, prng: Prng): Settings {
 /** Evicts entries from memory between two snapshots, in most seeds after every few of them. */
 export function withEviction(settings: Settings, prng: Prng): Settings {
   const evictLogBytesMin = prng.pick([0, 100, 2000, settings.replica.evictLogBytesMin]);
-  return { ...settings, replica: { ...settings.replica, evictLogBytesMin } };
+  const shownBytesMin = Math.floor(evictLogBytesMin / 8);
+  return { ...settings, replica: { ...settings.replica, evictLogBytesMin, shownBytesMin } };
 }
 
 /** Adds faults that are aimed at leases and transfers. They too have a generator of their own. */
@@ -260,6 +261,7 @@ function drawReplica(
     persistBytesMax: rarely(4 * 1024 * 1024, [1, 100]),
     applyEntriesMax: rarely(1024, [1, 2]),
     applyBytesMax: 512 * 1024,
+    shownBytesMin: 256 * 1024,
     evictLogBytesMin: 8 * 1024 * 1024,
     trailingBytesMax: prng.pick([0, 0, 100, 1000]),
     snapshotChunkBytesMax: prng.pick([16, 100, 1000]),

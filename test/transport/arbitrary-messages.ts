@@ -88,6 +88,7 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
       prevLogTerm: term,
       entries,
       leaderCommit: index,
+      matchIndexMin: index,
       logTimeMs: fc.nat(),
       round: number,
     }),
