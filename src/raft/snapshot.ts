@@ -19,6 +19,9 @@ import { type LogBase, type LogIndex, maxIndex, type NodeId } from './types.js';
  */
 const readerPatienceTimeouts = 4;
 
+/** A node writes so many bytes of its snapshot for each byte that its log grows meanwhile. */
+const snapshotPace = 8;
+
 /**
  * True when a snapshot of this node's own state may begin. A new server may have applied entries
  * from before it knows the members of its cluster: a snapshot there would name no voter.
@@ -45,14 +48,28 @@ export function newStaging(snapshot: LogBase, leaderId: NodeId | null): Staging 
 }
 
 /**
- * True when the next chunk of this node's own snapshot may be staged. As many are held as a write
+ * True when the next chunk of this node's own snapshot may be staged. As many are held as the next write
  * takes: they gather while the write before it is under way.
  */
 export function wantsChunk(state: Readonly<RaftState>): boolean {
-  const { staging, options } = state;
+  const { staging } = state;
   if (!staging || staging.leaderId !== null || isInstalling(state)) return false;
   const { waiting } = staging;
-  return waiting.length < options.snapshotChunksPerWriteMax && !waiting.at(-1)?.isLast;
+  return waiting.length < chunksForNextWrite(state, staging) && !waiting.at(-1)?.isLast;
+}
+
+/**
+ * Clients wait for the chunks that share a write with their entries. So while the log grows a write takes one chunk,
+ * and more only to keep the snapshot ahead of a log that grows fast.
+ */
+function chunksForNextWrite(
+  { log, durable, options }: Readonly<RaftState>,
+  { snapshot }: Staging,
+): number {
+  if (log.lastIndex === snapshot.index) return options.snapshotChunksPerWriteMax;
+  const entriesBytes = log.bytesAfter(maxIndex(durable.lastIndex, log.base.index));
+  const further = Math.floor((entriesBytes * snapshotPace) / options.snapshotChunkBytesMax);
+  return Math.min(1 + further, options.snapshotChunksPerWriteMax);
 }
 
 /** Returns the number of chunks that are written, under way or waiting. */

@@ -63,8 +63,17 @@ test('a snapshot is of one index, although entries continue while it is written 
   assert.deepEqual(indexesOf(node.store.state.entries), [6, 7]);
 });
 
-test('each write carries the chunks that wait beside the entries that wait (10.2.2) [S7]', () => {
+test('a write takes a single chunk while the log grows slowly, so that clients wait little (5)', () => {
   const node = follower();
+  node.raft.beginSnapshot();
+  node.raft.stageChunk('first', false);
+  assert.equal(node.raft.wantsChunk, true, 'nobody writes');
+  node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1], 6) }));
+  assert.equal(node.raft.wantsChunk, false);
+});
+
+test('each write carries the chunks that wait beside the entries that wait (10.2.2) [S7]', () => {
+  const node = follower({ snapshotChunkBytesMax: 8 });
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
   node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1, 1], 6) }));
