@@ -1,5 +1,6 @@
 /** CRC-32C, the checksum of records on disk and frames on the wire. */
 
+import { copyInto, newByteArray } from './byte-array.js';
 import type { ByteString } from './bytes.js';
 
 /** Eight tables in a row, for slicing by eight, which processes eight bytes a step instead of one. */
@@ -35,19 +36,18 @@ export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length, previous 
   return ~crc >>> 0;
 }
 
+/** A string is copied to here in pieces, since its chars take three times as long to read as words of bytes. */
+const piece = newByteArray(16 * 1024);
+
 /** Returns the checksum that `crc32c` returns, for bytes in a string. */
 export function crc32cOfString(text: ByteString, previous = 0): number {
-  let crc = ~previous;
-  let at = 0;
-  for (; at + 8 <= text.length; at += 8)
-    crc = addWords(crc ^ wordAt(text, at), wordAt(text, at + 4));
-  for (; at < text.length; at += 1) crc = addByte(crc, text.charCodeAt(at));
-  return ~crc >>> 0;
-}
-
-function wordAt(text: ByteString, at: number): number {
-  const low = text.charCodeAt(at) | (text.charCodeAt(at + 1) << 8);
-  return low | (text.charCodeAt(at + 2) << 16) | (text.charCodeAt(at + 3) << 24);
+  let crc = previous;
+  for (let at = 0; at < text.length; at += piece.length) {
+    const part = text.slice(at, at + piece.length);
+    copyInto(piece, 0, part);
+    crc = crc32c(piece, 0, part.length, crc);
+  }
+  return crc;
 }
 
 function addByte(crc: number, byte: number): number {

@@ -1,5 +1,6 @@
 /** The public interface of base: small general-purpose tools that every other folder may use. */
 export { assert, assertPresent } from './assert.js';
+export { type ByteArray, copyInto, newByteArray, sliceOf } from './byte-array.js';
 export { type ByteString, printable } from './bytes.js';
 export { crc32c, crc32cOfString } from './crc.js';
 export { encodeNumber } from './encode-number.js';

@@ -18,6 +18,10 @@ export class EntryReader implements CommandReader {
     this.#at = at;
   }
 
+  get isAtEnd(): boolean {
+    return this.#at >= this.#data.length;
+  }
+
   takeNumber(): number {
     const byte = this.takeByte();
     // Most numbers are small.

@@ -1,26 +1,36 @@
 /**
- * Where a store keeps its keys: in one map while they are few, then in the many of shards.ts, and packed after a
- * restore. It knows nothing of types, deadlines and memory; store.ts does.
+ * Where a store keeps its keys: in one map while they are few, then in the many of shards.ts. Each of these packs
+ * its short strings (packed-keys.ts). It knows nothing of types, deadlines and memory; store.ts does.
  */
 
 import type { ByteString } from '../base/index.js';
 import { type KeyMap, KeyTable } from './key-table.js';
-import type { PackedKey, PackedKeys } from './packed-keys.js';
+import { PackedKeys } from './packed-keys.js';
+import { packedCharsMax } from './packed-records.js';
 import { placeHash, shardCount, shardOf } from './shards.js';
 import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
 
 type Shard = KeyMap<StoredValue>;
 
+/**
+ * The many maps keep so many times the keys of the single one before they pack any. A string is read faster than it is
+ * unpacked, and so few of them cost the garbage collector little.
+ */
+const unpackedFactor = 16;
+
 export class KeyMaps {
   readonly #keysInOneMapMax: number;
+  /** How many keys each of many maps holds before it packs further ones. */
+  readonly #unpackedKeysMax: number;
   #shards: readonly Shard[] = [new Map()];
-  /** The restored keys that nobody has used, by the number of their map. Null when there are none. */
-  #packed: (PackedKeys | null)[] | null = null;
+  /** The packed keys of each of many maps. A key is either here or in the map itself. */
+  #packed: readonly PackedKeys[] = [];
   /** The snapshot that must hear of changes. */
   #snapshot: StoreSnapshot | null = null;
 
   constructor(keysInOneMapMax: number) {
     this.#keysInOneMapMax = keysInOneMapMax;
+    this.#unpackedKeysMax = Math.floor((keysInOneMapMax * unpackedFactor) / shardCount);
   }
 
   /** The number of maps. */
@@ -29,39 +39,47 @@ export class KeyMaps {
   }
 
   get(key: ByteString): StoredValue | undefined {
-    const hash = this.#hashOf(key);
-    return this.#shardOf(key, hash).get(key, hash);
+    if (this.count === 1) return this.#shard(0).get(key, 0);
+    const hash = placeHash(key);
+    const number = shardOf(hash);
+    return this.#packed[number]?.get(key, hash) ?? this.#shard(number).get(key, hash);
   }
 
-  /** Sets what a key holds; undefined removes the key. Returns what it held before. */
+  /**
+   * Sets what a key holds; undefined removes the key. Returns what it held before. For a packed string that is written
+   * over it returns the new one, which is as long: the store needs no more of it.
+   */
   replace(key: ByteString, stored: StoredValue | undefined): StoredValue | undefined {
-    const hash = this.#hashOf(key);
-    const shard = this.#shardOf(key, hash);
-    const before = shard.get(key, hash);
-    this.#snapshot?.keep(key, hash, before);
-    if (stored === undefined) shard.delete(key, hash);
-    else shard.set(key, stored, hash);
-    if (this.count === 1 && shard.size > this.#keysInOneMapMax) this.#spread();
+    if (this.count > 1) return this.#replaceAmongMany(key, stored);
+    const before = this.#replaceInMap(0, key, stored, 0);
+    if (this.#shard(0).size > this.#keysInOneMapMax) this.spread();
     return before;
   }
 
   clear(): void {
-    this.#replaceShards([new Map()]);
+    this.#replaceShards([new Map()], []);
   }
 
   /** Returns all keys of one map; none when there is no such map any more. */
   entriesOf(number: number): Iterable<[ByteString, StoredValue]> {
-    const packed = this.#packed?.[number];
-    if (packed) this.#addUnpacked(number, packed, packed.takeAll());
-    return this.#shards[number] ?? [];
+    const shard = this.#shards[number] ?? [];
+    const packed = this.#packed[number];
+    return packed ? [...packed.entries(), ...shard] : shard;
   }
 
-  /** Adds the packed keys of one of many maps. They are unpacked when they are first used. */
-  addPacked(number: number, packed: PackedKeys): void {
-    if (this.count === 1) this.#spread();
-    if (packed.isEmpty) return;
-    this.#packed ??= this.#shards.map(() => null);
-    this.#packed[number] = packed;
+  /** Spreads the keys of the single map over many. */
+  spread(): void {
+    const all = this.entriesOf(0);
+    this.#replaceShards(
+      Array.from({ length: shardCount }, () => new KeyTable()),
+      Array.from({ length: shardCount }, () => new PackedKeys()),
+    );
+    for (const [key, stored] of all) this.replace(key, stored);
+  }
+
+  /** Gives one of many maps its packed keys, as `PackedKeys.restore` does. */
+  restorePacked(number: number, records: ByteString): number {
+    return (this.#packed[number] as PackedKeys).restore(number, records);
   }
 
   beginSnapshot(keyCount: number): StoreSnapshot {
@@ -71,36 +89,45 @@ export class KeyMaps {
 
   endSnapshot(): void {
     this.#snapshot = null;
+    for (const packed of this.#packed) packed.thaw();
   }
 
-  /** A single map needs no hash. */
-  #hashOf(key: ByteString): number {
-    return this.count === 1 ? 0 : placeHash(key);
-  }
-
-  /** Returns the map that holds a key, which is unpacked there if necessary. */
-  #shardOf(key: ByteString, hash: number): Shard {
-    const number = shardOf(hash, this.count);
-    const packed = this.#packed?.[number];
-    if (packed) this.#addUnpacked(number, packed, packed.takeGroupOf(key));
+  #shard(number: number): Shard {
     return this.#shards[number] as Shard;
   }
 
-  #addUnpacked(number: number, packed: PackedKeys, keys: readonly PackedKey[]): void {
-    for (const [key, value] of keys) this.#shards[number]?.set(key, value, placeHash(key));
-    if (packed.isEmpty && this.#packed) this.#packed[number] = null;
+  #replaceAmongMany(key: ByteString, stored: StoredValue | undefined): StoredValue | undefined {
+    const hash = placeHash(key);
+    const number = shardOf(hash);
+    const packed = this.#packed[number] as PackedKeys;
+    const isShort =
+      typeof stored === 'string' && Math.max(key.length, stored.length) <= packedCharsMax;
+    if (isShort && packed.maybeOverwrite(key, stored, hash)) return stored;
+    const taken = packed.take(key, hash);
+    const isCrowded = this.#shard(number).size >= this.#unpackedKeysMax;
+    const isPacked = isShort && isCrowded && packed.maybeAdd(key, stored, hash);
+    return this.#replaceInMap(number, key, isPacked ? undefined : stored, hash) ?? taken;
   }
 
-  #spread(): void {
-    const all = this.entriesOf(0);
-    this.#replaceShards(Array.from({ length: shardCount }, () => new KeyTable()));
-    for (const [key, stored] of all) this.replace(key, stored);
+  #replaceInMap(
+    number: number,
+    key: ByteString,
+    stored: StoredValue | undefined,
+    hash: number,
+  ): StoredValue | undefined {
+    const shard = this.#shard(number);
+    const before = shard.get(key, hash);
+    if (before === undefined && stored === undefined) return undefined;
+    this.#snapshot?.keep(number, key, before);
+    if (stored === undefined) shard.delete(key, hash);
+    else shard.set(key, stored, hash);
+    return before;
   }
 
   /** A snapshot in progress continues with the old maps, which do not change any more. */
-  #replaceShards(shards: readonly Shard[]): void {
+  #replaceShards(shards: readonly Shard[], packed: readonly PackedKeys[]): void {
     this.#shards = shards;
-    this.#packed = null;
+    this.#packed = packed;
     this.#snapshot = null;
   }
 }

@@ -4,6 +4,7 @@
  */
 
 import type { ByteString } from '../base/index.js';
+import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
 /** What a store needs of a map. `hash` is `placeHash(key)`, which a plain `Map` ignores. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {
@@ -15,18 +16,13 @@ export interface KeyMap<V> extends Iterable<[ByteString, V]> {
 
 /** A slot is a hash, a key and a value in a row. The hash is undefined in a free slot, and null in a deleted one. */
 const cellsPerSlot = 3;
-const slotsMin = 8;
-/** The table is made anew when so large a share of its slots is not free, or so small a share holds keys. */
-const usedShareMax = 3 / 4;
+/** The table is also made anew when so small a share of its slots holds keys. */
 const filledShareMin = 1 / 8;
-/** A search looks at so many slots at most, since clients can choose keys that all have one hash. */
-const probesMax = 32;
-const noSlot = -1;
 
 /** A hash table with quadratic probing. It returns its keys in no particular order. */
 export class KeyTable<V> implements KeyMap<V> {
-  #cells = freeCells(slotsMin);
-  #slotCount = slotsMin;
+  #slotCount = slotCountFor(0);
+  #cells = freeCells(this.#slotCount);
   #filledCount = 0;
   #deletedCount = 0;
   /** The keys that found no slot. The hashes of a `Map` are random, so no client can make it slow. */
@@ -80,8 +76,7 @@ export class KeyTable<V> implements KeyMap<V> {
   #find(key: ByteString, hash: number): number {
     const cells = this.#cells;
     const mask = this.#slotCount - 1;
-    // Keys of one map share the high bits of their hashes, and those of one packed group the low ones.
-    let slot = Math.imul(hash, 0x9e3779b1) >>> Math.clz32(mask);
+    let slot = firstSlotOf(hash, mask);
     for (let probe = 1; probe <= probesMax; probe += 1) {
       const at = slot * cellsPerSlot;
       const found = cells[at];
@@ -105,8 +100,7 @@ export class KeyTable<V> implements KeyMap<V> {
   /** Moves the keys to a table that is at most half full. */
   #rebuild(): void {
     const cells = this.#cells;
-    this.#slotCount = slotsMin;
-    while (this.#slotCount < 2 * this.#filledCount) this.#slotCount *= 2;
+    this.#slotCount = slotCountFor(this.#filledCount);
     this.#cells = freeCells(this.#slotCount);
     this.#filledCount = 0;
     this.#deletedCount = 0;

@@ -9,13 +9,13 @@ export const shardCount = 1024;
 const endCharsMax = 64;
 
 /**
- * Returns the number of the map that holds the keys with a hash, out of `count` maps: 1 or shardCount.
+ * Returns the number of the map that holds the keys with a hash.
  *
  * The last map gets twice the keys of the first. With equal shares all maps would be full, and copied,
  * at the same time; so they grow one after the other while the number of keys doubles.
  */
-export function shardOf(hash: number, count: number): number {
-  return count === 1 ? 0 : Math.floor(count * Math.log2(1 + (hash >>> 0) / 2 ** 32));
+export function shardOf(hash: number): number {
+  return Math.floor(shardCount * Math.log2(1 + (hash >>> 0) / 2 ** 32));
 }
 
 /** Returns the hash that decides where a key is kept. It has a sign, since V8 would allocate larger numbers. */

@@ -1,13 +1,13 @@
 /** Restores a state machine from the snapshot that state-machine-snapshot.ts writes. */
 
-import type { ByteString } from '../base/index.js';
+import { type ByteString, LetoError } from '../base/index.js';
 import { sha1 } from '../script/index.js';
 import { newCollection } from './collections/collection-types.js';
 import { CommandParts } from './command-parts.js';
 import { databaseCount } from './database-number.js';
+import { readGroup } from './key-groups.js';
 import { Keyspace } from './keyspace.js';
 import { newerVersion } from './newer-version.js';
-import { PackedKeys } from './packed-keys.js';
 import { decodeSessionReply } from './reply-codec.js';
 import type { FunctionLibraries, LibraryFunction } from './scripts/function-libraries.js';
 import { ScriptCache } from './scripts/script-cache.js';
@@ -19,6 +19,7 @@ import {
   snapshotFormatVersion,
   snapshotFormatVersionWithDatabases,
   snapshotFormatVersionWithFunctions,
+  snapshotFormatVersionWithGroups,
   snapshotFormatVersionWithScripts,
   snapshotFormatVersionWithShards,
   snapshotFormatVersionWithTypes,
@@ -66,7 +67,7 @@ export class StateMachineRestorer {
 function* restoreMachine(sessionCountMax: number): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithUsers)
+  if (version > snapshotFormatVersionWithGroups)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
   const logTimeMs = parseDigits(yield);
   const hasTypes = version >= snapshotFormatVersionWithTypes;
@@ -83,22 +84,22 @@ function* restoreMachine(sessionCountMax: number): Restoration<StateMachine> {
   const sessions = yield* restoreSessions(logTimeMs, sessionCountMax);
   const keyspace = new Keyspace(undefined, scripts, users ?? undefined);
   const store = keyspace.database(0);
-  yield* hasShards ? restoreShards(store, hasTypes) : restoreKeys(store, hasTypes);
-  if (version >= snapshotFormatVersionWithDatabases) yield* restoreDatabases(keyspace);
+  yield* hasShards ? restoreShards(store, version) : restoreKeys(store, hasTypes);
+  if (version >= snapshotFormatVersionWithDatabases) yield* restoreDatabases(keyspace, version);
   keyspace.ownership.changeCount = changeCount;
   keyspace.logTimeMs = logTimeMs;
   return new StateMachine(keyspace, sessions, parts);
 }
 
 /** Restores all databases but the first one. */
-function* restoreDatabases(keyspace: Keyspace): Restoration<void> {
+function* restoreDatabases(keyspace: Keyspace, version: number): Restoration<void> {
   for (let left = parseDigits(yield); left > 0; left -= 1) {
     const number = parseDigits(yield);
     checkSnapshot(number > 0 && number < databaseCount, 'the number of a database is invalid');
     const hasShards = parseFlag(yield);
     const store = keyspace.database(number);
     checkSnapshot(!store.hasKeys, 'a database is repeated');
-    yield* hasShards ? restoreShards(store, true) : restoreKeys(store, true);
+    yield* hasShards ? restoreShards(store, version) : restoreKeys(store, true);
   }
 }
 
@@ -189,21 +190,41 @@ function* restoreCollection(
   collection.version = version;
 }
 
-function* restoreShards(store: Store, hasTypes: boolean): Restoration<void> {
+function* restoreShards(store: Store, version: number): Restoration<void> {
+  store.spread();
   for (let shard = 0; shard < shardCount; shard += 1) {
-    yield* restoreKeys(store, hasTypes);
-    const groups: ByteString[] = [];
-    for (let left = parseDigits(yield); left > 0; left -= 1) groups.push(yield);
-    addPacked(store, shard, groups);
+    if (version >= snapshotFormatVersionWithGroups) yield* restoreShard(store, shard);
+    else yield* restoreOlderShard(store, version >= snapshotFormatVersionWithTypes);
   }
 }
 
+function* restoreShard(store: Store, shard: number): Restoration<void> {
+  const packed = yield;
+  checkGroup(() => store.restorePacked(shard, packed));
+  yield* restoreKeys(store, true);
+  for (let group = yield; group !== ''; group = yield) restoreGroup(store, group, false);
+}
+
+function* restoreOlderShard(store: Store, hasTypes: boolean): Restoration<void> {
+  yield* restoreKeys(store, hasTypes);
+  for (let left = parseDigits(yield); left > 0; left -= 1) restoreGroup(store, yield, true);
+}
+
+function restoreGroup(store: Store, group: ByteString, hasCounts: boolean): void {
+  const sizeBefore = store.size;
+  const count = checkGroup(() =>
+    readGroup(group, hasCounts, (key, value) => store.set(key, value)),
+  );
+  checkSnapshot(store.size === sizeBefore + count, 'a key is repeated');
+}
+
 /** Groups are read like commands of the log, whose errors are assertions there. */
-function addPacked(store: Store, shard: number, groups: readonly ByteString[]): void {
+function checkGroup<T>(read: () => T): T {
   try {
-    store.addPacked(shard, new PackedKeys(groups));
-  } catch {
-    checkSnapshot(false, 'a group of keys is invalid');
+    return read();
+  } catch (error) {
+    checkSnapshot(!(error instanceof LetoError), 'a group of keys is invalid');
+    throw error;
   }
 }
 

@@ -27,8 +27,8 @@ export const snapshotFormatVersion = 1;
 const snapshotFormatVersionWithParts = 2;
 
 /**
- * The version for a store with many maps. It is like the second one, but the keys are written map by map
- * (`shardItems`).
+ * The version for a store with many maps. It is like the second one, but the keys are written map by map,
+ * with the number of groups before the groups of each map. It is only read.
  */
 export const snapshotFormatVersionWithShards = 3;
 
@@ -65,6 +65,9 @@ export const snapshotFormatVersionWithFunctions = 7;
  */
 export const snapshotFormatVersionWithUsers = 8;
 
+/** The version for every state with a store of many maps. It is like the eighth one, with maps as in `shardItems`. */
+export const snapshotFormatVersionWithGroups = 9;
+
 /** The largest number of pieces in a slice, so that no slice takes long however short they are. */
 const slicePiecesMax = 32_768;
 
@@ -89,7 +92,7 @@ export class StateMachineSnapshot {
     this.#keyspace = keyspace;
     const [first, ...others] = keyspace.beginSnapshot();
     const { keys } = assertPresent(first, 'a snapshot lacks database 0');
-    const header = headerOf(keyspace, parts, keys.shardCount > 1, others.length > 0);
+    const header = headerOf(keyspace, parts, keys, others);
     this.#items = snapshotItems(header, [...sessions.values()], keys, others);
     this.#advance();
   }
@@ -143,12 +146,12 @@ function versionFor(
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
+  if (hasShards) return snapshotFormatVersionWithGroups;
   if (users.births > 0) return snapshotFormatVersionWithUsers;
   if (scripts.libraries.size > 0) return snapshotFormatVersionWithFunctions;
   if (hasDatabases) return snapshotFormatVersionWithDatabases;
   if (scripts.isUsed) return snapshotFormatVersionWithScripts;
   if (changeCount > 0) return snapshotFormatVersionWithTypes;
-  if (hasShards) return snapshotFormatVersionWithShards;
   return hasParts ? snapshotFormatVersionWithParts : snapshotFormatVersion;
 }
 
@@ -160,17 +163,18 @@ interface Header {
 function headerOf(
   keyspace: Keyspace,
   parts: readonly ByteString[],
-  hasShards: boolean,
-  hasDatabases: boolean,
+  keys: StoreSnapshot,
+  others: readonly DatabaseSnapshot[],
 ): Header {
   const { logTimeMs, ownership, scripts, users } = keyspace;
-  const version = versionFor(keyspace, parts.length > 0, hasShards, hasDatabases);
+  const hasShards = [keys, ...others.map((other) => other.keys)].some(isSpread);
+  const version = versionFor(keyspace, parts.length > 0, hasShards, others.length > 0);
   const since = (first: number, items: () => SnapshotItem[]) => (version >= first ? items() : []);
   // Not by `push`, since there may be more items than a function can have arguments.
   const items: SnapshotItem[] = [
     [encodeDigits(version), encodeDigits(logTimeMs)],
     ...since(snapshotFormatVersionWithTypes, () => [
-      [encodeDigits(ownership.changeCount), encodeDigits(hasShards ? 1 : 0)],
+      [encodeDigits(ownership.changeCount), encodeDigits(isSpread(keys) ? 1 : 0)],
     ]),
     ...since(snapshotFormatVersionWithScripts, () => [
       [encodeDigits(scripts.runCount)],
@@ -218,11 +222,15 @@ function* snapshotItems(
   if (version < snapshotFormatVersionWithDatabases) return;
   yield [encodeDigits(others.length)];
   for (const { number, keys: ownKeys } of others) {
-    yield [encodeDigits(number), encodeDigits(ownKeys.shardCount > 1 ? 1 : 0)];
+    yield [encodeDigits(number), encodeDigits(isSpread(ownKeys) ? 1 : 0)];
     yield* databaseItems(ownKeys, hasTypes);
   }
 }
 
 function databaseItems(keys: StoreSnapshot, hasTypes: boolean): Generator<SnapshotItem, undefined> {
-  return keys.shardCount > 1 ? shardItems(keys, hasTypes) : keyItems(keys, hasTypes);
+  return isSpread(keys) ? shardItems(keys) : keyItems(keys, hasTypes);
+}
+
+function isSpread({ shardCount }: StoreSnapshot): boolean {
+  return shardCount > 1;
 }

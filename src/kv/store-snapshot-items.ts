@@ -3,11 +3,11 @@
  * state-machine-snapshot.ts.
  */
 
-import { type ByteString, encodeNumber } from '../base/index.js';
+import { assertPresent, type ByteString, encodeNumber } from '../base/index.js';
 import type { Collection } from './collections/collection.js';
+import { groupOfPacked, groupsOfKeys } from './key-groups.js';
 import { encodeBytes } from './leb128.js';
-import { groupCountFor, groupOf, type PackedKey, packGroup } from './packed-keys.js';
-import type { KeyValue, ShardContent, StoreSnapshot } from './store-snapshot.js';
+import type { KeyValue, StoreSnapshot } from './store-snapshot.js';
 
 /**
  * A part of the snapshot in pieces, such as a key with its value. They are joined once, in the slice,
@@ -16,7 +16,7 @@ import type { KeyValue, ShardContent, StoreSnapshot } from './store-snapshot.js'
 export type SnapshotItem = readonly ByteString[];
 
 /** A longer value is written on its own, so that no group is large. */
-const packedBytesMax = 4096;
+const groupedBytesMax = 4096;
 
 /** A longer part of a collection is not copied into a piece with others. */
 const joinedBytesMax = 1024;
@@ -32,39 +32,25 @@ export function* keyItems(
 }
 
 /**
- * The keys of a large store, map by map. For each map: the number of keys that have a deadline or a long
- * value, and each of them as in `keyItem`; the number of groups, and each group of the others as
- * `packGroup` writes it, after its length.
+ * The keys of a large store, map by map. For each map: its packed keys as one group (key-groups.ts); the number of
+ * keys that have a deadline, a collection or a long value, and each of them as in `keyItem`; its other keys in groups,
+ * and an empty group after the last.
  */
-export function* shardItems(
-  snapshot: StoreSnapshot,
-  hasTypes: boolean,
-): Generator<SnapshotItem, undefined> {
+export function* shardItems(snapshot: StoreSnapshot): Generator<SnapshotItem, undefined> {
   for (let shard = snapshot.nextShard(); shard !== null; shard = snapshot.nextShard()) {
-    const single = shard.keys.filter((entry) => !isPacked(entry));
+    yield groupOfPacked(assertPresent(shard.packed, 'one of many maps has no packed keys'));
+    const single = shard.keys.filter((entry) => !isGrouped(entry));
     yield [encodeDigits(single.length)];
-    for (const entry of single) yield* keyItem(entry, hasTypes);
-    yield* groupItems(shard);
+    for (const entry of single) yield* keyItem(entry, true);
+    yield* groupsOfKeys(shard.keys.filter(isGrouped));
+    yield [encodeNumber(0)];
   }
 }
 
-function* groupItems({ keys, packedGroups }: ShardContent): Generator<SnapshotItem, undefined> {
-  const others = keys.filter(isPacked);
-  const count = packedGroups?.length ?? groupCountFor(others.length);
-  const groups = Array.from({ length: count }, (): PackedKey[] => []);
-  for (const { key, value } of others) groups[groupOf(key, count)]?.push([key, value]);
-  yield [encodeDigits(count)];
-  for (const [number, group] of groups.entries()) {
-    const unused = packedGroups?.[number] ?? null;
-    const pieces = unused === null ? packGroup(group) : [unused];
-    yield [encodeNumber(pieces.reduce((sum, { length }) => sum + length, 0)), ...pieces];
-  }
-}
-
-function isPacked(entry: KeyValue): entry is KeyValue & { readonly value: ByteString } {
+function isGrouped(entry: KeyValue): entry is KeyValue & { readonly value: ByteString } {
   const { key, value, deadlineMs } = entry;
   const isString = typeof value === 'string';
-  return isString && deadlineMs === null && key.length + value.length <= packedBytesMax;
+  return isString && deadlineMs === null && key.length + value.length <= groupedBytesMax;
 }
 
 /**

@@ -4,8 +4,7 @@ import type { ByteString } from '../base/index.js';
 import type { Collection } from './collections/collection.js';
 import type { Deadline } from './deadlines.js';
 import type { KeyMap } from './key-table.js';
-import type { PackedKeys } from './packed-keys.js';
-import { shardOf } from './shards.js';
+import type { FrozenKeys, PackedKeys } from './packed-keys.js';
 
 /** A string, or a value that has parts. */
 export type Value = ByteString | Collection;
@@ -18,9 +17,8 @@ export interface StoredObject {
   readonly deadline: Deadline | null;
 }
 
-/** The maps of the store by number, as `shardOf` gives it, and the keys that are not in them yet. */
+/** The maps of the store by number, as `shardOf` gives it. */
 type Shards = readonly KeyMap<StoredValue>[];
-type PackedShards = readonly (PackedKeys | null)[];
 
 /** A key as it was when the snapshot began. */
 export interface KeyValue {
@@ -33,8 +31,8 @@ export interface KeyValue {
 /** The keys of one map as they were. */
 export interface ShardContent {
   readonly keys: readonly KeyValue[];
-  /** The groups of those that nobody has used since the store was restored; null for the others. */
-  readonly packedGroups: PackedKeys['groups'] | null;
+  /** Its other keys, which must be read before the store changes again. Null for the single map of a small store. */
+  readonly packed: FrozenKeys | null;
 }
 
 /** The old values of the keys of one map that have changed; null where a key did not exist. */
@@ -48,13 +46,15 @@ export class StoreSnapshot {
   /** The number of keys at the start, including those that had expired but were not removed. */
   readonly keyCount: number;
   readonly #shards: (Shards[number] | null)[];
-  readonly #packed: PackedShards | null;
+  readonly #packed: readonly PackedKeys[];
+  readonly #frozen: (FrozenKeys | null)[];
   readonly #kept: (KeptValues | undefined)[] = [];
   #returnedShards = 0;
 
-  constructor(shards: Shards, packed: PackedShards | null, keyCount: number) {
+  constructor(shards: Shards, packed: readonly PackedKeys[], keyCount: number) {
     this.#shards = [...shards];
     this.#packed = packed;
+    this.#frozen = packed.map((keys) => keys.freeze());
     this.keyCount = keyCount;
   }
 
@@ -62,12 +62,8 @@ export class StoreSnapshot {
     return this.#shards.length;
   }
 
-  /**
-   * The store must call this before it changes a key, and after it unpacked the key's group; `stored` is
-   * undefined for a new one.
-   */
-  keep(key: ByteString, hash: number, stored: StoredValue | undefined): void {
-    const shard = shardOf(hash, this.#shards.length);
+  /** The store must call this before it changes a key in a map; `stored` is undefined for a new one. */
+  keep(shard: number, key: ByteString, stored: StoredValue | undefined): void {
     if (shard < this.#returnedShards) return;
     this.#kept[shard] ??= new Map();
     const kept = this.#kept[shard];
@@ -86,8 +82,10 @@ export class StoreSnapshot {
     this.#returnedShards += 1;
     this.#shards[number] = null;
     this.#kept[number] = undefined;
-    const packed = this.#packed?.[number];
-    return { keys, packedGroups: packed ? [...packed.groups] : null };
+    const packed = this.#frozen[number] ?? null;
+    this.#frozen[number] = null;
+    this.#packed[number]?.thaw();
+    return { keys, packed };
   }
 }
 

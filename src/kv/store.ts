@@ -10,7 +10,7 @@ import type { Ownership } from './collections/ownership.js';
 import { Deadlines } from './deadlines.js';
 import type { KeyEvents } from './key-events.js';
 import { KeyMaps } from './key-maps.js';
-import type { PackedKeys } from './packed-keys.js';
+import { recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
 import { refuseCommand } from './refusal.js';
 import type { ScriptCache } from './scripts/script-cache.js';
@@ -281,15 +281,16 @@ export class Store {
     return ranked[0]?.key ?? null;
   }
 
-  /**
-   * Adds the packed keys of one of the many maps of a large store, none of which may be in the store. They
-   * are unpacked when they are first used.
-   */
-  addPacked(shard: number, packed: PackedKeys): void {
-    this.#maps.addPacked(shard, packed);
-    const { keys, bytes } = packed.measure();
-    this.#keyCount += keys;
-    this.#usedBytes += bytes + keys * keyOverheadBytes;
+  /** Lets an empty store begin with many maps, as the one had that it is restored from. SCAN depends on it. */
+  spread(): void {
+    this.#maps.spread();
+  }
+
+  /** Gives one of many maps the packed keys of a snapshot, before any other key. */
+  restorePacked(shard: number, records: ByteString): void {
+    const count = this.#maps.restorePacked(shard, records);
+    this.#keyCount += count;
+    this.#usedBytes += records.length + count * (keyOverheadBytes - recordOverheadBytes);
   }
 
   /** Only the owner calls this, since a snapshot holds all databases. */

@@ -21,6 +21,7 @@ export function stateOf({ keyspace, sessions, logTimeMs }: StateMachine) {
     scriptRuns: keyspace.scripts.runCount,
     scripts: [...keyspace.scripts.values()],
     libraries: keyspace.scripts.libraries.values(),
+    users: keyspace.users.toTexts(),
     size: keyspace.size,
     sessions: [...sessions.values()],
     databases: new Map(keyspace.filled().map((store) => [store.number, keysOf(store)])),

@@ -11,7 +11,7 @@ const keyCount = keysPerShard * shardCount;
 function largestShard(keyOf: (at: number) => string): number {
   const counts = new Array<number>(shardCount).fill(0);
   for (let at = 0; at < keyCount; at += 1) {
-    const shard = shardOf(placeHash(keyOf(at)), shardCount);
+    const shard = shardOf(placeHash(keyOf(at)));
     counts[shard] = (counts[shard] ?? 0) + 1;
   }
   return Math.max(...counts);
@@ -43,7 +43,7 @@ test('maps grow one after the other, so that few keys are copied in one turn', (
   const counts = new Array<number>(shardCount).fill(0);
   let capacities = counts;
   for (let at = 0; at < 60 * stepKeys; at += 1) {
-    const shard = shardOf(placeHash(`user:${at}`), shardCount);
+    const shard = shardOf(placeHash(`user:${at}`));
     counts[shard] = (counts[shard] ?? 0) + 1;
     if (at % stepKeys !== 0) continue;
     const before = capacities;

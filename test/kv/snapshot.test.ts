@@ -5,7 +5,9 @@ import { test } from 'node:test';
 import { valueBytesMax } from '../../src/base/limits.js';
 import { StateMachine } from '../../src/kv/index.js';
 import { Keyspace } from '../../src/kv/keyspace.js';
+import { keyAt, valueAt } from '../../src/kv/packed-records.js';
 import type { Store } from '../../src/kv/store.js';
+import type { ShardContent } from '../../src/kv/store-snapshot.js';
 import { fc } from '../helpers/fast-check.js';
 import { usedHeapBytes } from './heap.js';
 import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
@@ -147,11 +149,17 @@ function keysGiven(oneMapMax: number, change: (store: Store, at: number) => void
   for (let at = 0; at < 100; at += 1) change(store, at);
   const keys: number[] = [];
   for (let shard = snapshot.nextShard(); shard !== null; shard = snapshot.nextShard())
-    for (const { key, value } of shard.keys) {
+    for (const { key, value } of [...shard.keys, ...unpacked(shard)]) {
       assert.equal(value, 'before');
       keys.push(Number(key));
     }
   return keys.sort((a, b) => a - b);
+}
+
+function unpacked({ packed }: ShardContent) {
+  if (!packed) return [];
+  const { bytes } = packed;
+  return packed.positions().map((at) => ({ key: keyAt(bytes, at), value: valueAt(bytes, at) }));
 }
 
 test('each key comes once, whether it is changed, removed or recreated meanwhile', () => {
