@@ -30,7 +30,7 @@ export type NodeAnswer = Answers[NodeQuestion['type']];
 
 export interface LogAnswer {
   readonly node: NodeId;
-  /** The index of the first entry in the log. A snapshot holds the effect of the earlier ones. */
+  /** The index of the first entry in memory. The earlier ones are in a snapshot, or only on the disk. */
   readonly firstLogIndex: LogIndex;
   readonly entries: readonly LogEntryView[];
 }

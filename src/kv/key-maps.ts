@@ -60,16 +60,16 @@ export class KeyMaps {
     this.#replaceShards([new Map()], []);
   }
 
-  /** Returns all keys of one map; none when there is no such map any more. */
-  entriesOf(number: number): Iterable<[ByteString, StoredValue]> {
-    const shard = this.#shards[number] ?? [];
-    const packed = this.#packed[number];
-    return packed ? [...packed.entries(), ...shard] : shard;
+  /** Returns the wanted keys of one map; none when there is no such map any more. All packed keys are wanted. */
+  keysOf(number: number, isWanted: (stored: StoredValue) => boolean): ByteString[] {
+    const keys = this.#packed[number]?.keys() ?? [];
+    for (const [key, stored] of this.#shards[number] ?? []) if (isWanted(stored)) keys.push(key);
+    return keys;
   }
 
   /** Spreads the keys of the single map over many. */
   spread(): void {
-    const all = this.entriesOf(0);
+    const all = this.#shard(0);
     this.#replaceShards(
       Array.from({ length: shardCount }, () => new KeyTable()),
       Array.from({ length: shardCount }, () => new PackedKeys()),

@@ -113,12 +113,14 @@ export class Keyspace implements DatabaseOwner {
     for (const store of this.#used) store.clear();
   }
 
-  /** Fixes one moment of all databases that hold keys, and of database 0. */
+  /** Fixes one moment of database 0, and of all others that differ from a new one. */
   beginSnapshot(): readonly DatabaseSnapshot[] {
     assert(this.#snapshotted === null, 'another snapshot is in progress');
     this.ownership.beginSnapshot();
     const first = this.database(0);
-    const others = this.#used.filter((store) => store !== first && store.hasKeys);
+    const others = this.#used.filter(
+      (store) => store !== first && (store.hasKeys || store.isSpread),
+    );
     this.#snapshotted = [first, ...others.sort((a, b) => a.number - b.number)];
     return this.#snapshotted.map((store) => ({
       number: store.number,

@@ -8,7 +8,7 @@ import { assert, type ByteArray, type ByteString, copyInto, newByteArray } from 
 import {
   copyRecord,
   hasKeyAt,
-  keyAt,
+  keysAt,
   keysOfRecords,
   recordBytesAt,
   recordBytesFor,
@@ -31,7 +31,7 @@ const growth = 1.5;
 const bytesMin = 512;
 /** It is made anew when its records take less than this share of its bytes. */
 const filledShareMin = 1 / 4;
-/** It takes no more records beyond this, so that they fit one field of a snapshot, and a turn can copy them. */
+/** It takes no more records beyond this, so that no turn takes long to copy them. */
 const recordBytesMax = 8 * 1024 * 1024;
 
 /** The records at one moment. None of them changes until the table is thawed. */
@@ -120,10 +120,9 @@ export class PackedKeys {
     return value;
   }
 
-  /** Returns the keys and values as they are now, in no particular order. */
-  entries(): [ByteString, ByteString][] {
-    const bytes = this.#bytes;
-    return positionsIn(this.#cells, this.#end).map((at) => [keyAt(bytes, at), valueAt(bytes, at)]);
+  /** Returns the keys as they are now, in no particular order. */
+  keys(): ByteString[] {
+    return keysAt(this.#bytes, positionsIn(this.#cells, this.#end));
   }
 
   /** Keeps the present records as they are, for a snapshot. It copies nothing: new values get new records. */

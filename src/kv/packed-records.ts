@@ -3,11 +3,11 @@
  * value. packed-keys.ts finds such records. A snapshot holds them in the same form (key-groups.ts).
  */
 
-import { assert, type ByteArray, type ByteString, sliceOf } from '../base/index.js';
+import { assert, type ByteArray, type ByteString, newByteArray, sliceOf } from '../base/index.js';
 
 /**
  * The longest key and the longest value of a record. Their lengths take one byte in LEB128. A reply holds a copy of
- * such a value, which takes no more memory than its request does.
+ * such a value, which the limits on clients count with the key (server/pending-command.ts).
  */
 export const packedCharsMax = 127;
 
@@ -30,12 +30,23 @@ export function hasKeyAt(bytes: ByteArray, at: number, key: ByteString): boolean
   return true;
 }
 
-export function keyAt(bytes: ByteArray, at: number): ByteString {
-  return readText(bytes, at);
+/** Returns the keys of many records as views of one string, which is several times faster than a string for each. */
+export function keysAt(bytes: ByteArray, positions: readonly number[]): ByteString[] {
+  const joined = newByteArray(positions.reduce((sum, at) => sum + (bytes[at] as number), 0));
+  let end = 0;
+  for (const at of positions) end = copyBytes(bytes, at + 1, bytes[at] as number, joined, end);
+  const text = sliceOf(joined, 0, end);
+  end = 0;
+  return positions.map((at) => {
+    const start = end;
+    end += bytes[at] as number;
+    return text.slice(start, end);
+  });
 }
 
 export function valueAt(bytes: ByteArray, at: number): ByteString {
-  return readText(bytes, valueLengthAt(bytes, at));
+  const lengthAt = valueLengthAt(bytes, at);
+  return sliceOf(bytes, lengthAt + 1, lengthAt + 1 + (bytes[lengthAt] as number));
 }
 
 export function writeRecord(
@@ -53,9 +64,19 @@ export function writeValue(bytes: ByteArray, at: number, value: ByteString): voi
   writeText(bytes, valueLengthAt(bytes, at), value);
 }
 
-/** Returns the end of the copy. A loop is faster than `set` for so few bytes, since it needs no view of them. */
+/** Returns the end of the copy. */
 export function copyRecord(from: ByteArray, fromAt: number, to: ByteArray, toAt: number): number {
-  const length = recordBytesAt(from, fromAt);
+  return copyBytes(from, fromAt, recordBytesAt(from, fromAt), to, toAt);
+}
+
+/** A loop is faster than `set` for so few bytes, since it needs no view of them. */
+function copyBytes(
+  from: ByteArray,
+  fromAt: number,
+  length: number,
+  to: ByteArray,
+  toAt: number,
+): number {
   for (let at = 0; at < length; at += 1) to[toAt + at] = from[fromAt + at] as number;
   return toAt + length;
 }
@@ -79,10 +100,6 @@ export function keysOfRecords(records: ByteString): ByteString[] {
 
 function valueLengthAt(bytes: ByteArray, at: number): number {
   return at + 1 + (bytes[at] as number);
-}
-
-function readText(bytes: ByteArray, at: number): ByteString {
-  return sliceOf(bytes, at + 1, at + 1 + (bytes[at] as number));
 }
 
 function writeText(bytes: ByteArray, at: number, text: ByteString): void {

@@ -243,11 +243,9 @@ export class Store {
    * Returns the keys in no particular order. Keys may come and go meanwhile, and then may be missing.
    * Fast writers cannot keep it from ending, since they add few keys to the map that it is at.
    */
-  *entries(): IterableIterator<[ByteString, Value]> {
+  *keys(): IterableIterator<ByteString> {
     const { count } = this.#maps;
-    for (let number = 0; number < count; number += 1)
-      for (const [key, stored] of this.#maps.entriesOf(number))
-        if (this.#isUnexpired(stored)) yield [key, valueIn(stored)];
+    for (let number = 0; number < count; number += 1) yield* this.#keysOf(number);
   }
 
   /**
@@ -263,8 +261,7 @@ export class Store {
     const keys: ByteString[] = [];
     let at = from;
     for (; at < this.#maps.count && keys.length < keysMin; at += 1)
-      for (const [key, stored] of this.#maps.entriesOf(at))
-        if (this.#isUnexpired(stored)) keys.push(key);
+      for (const key of this.#keysOf(at)) keys.push(key);
     return { keys, next: at < this.#maps.count ? at : null };
   }
 
@@ -281,7 +278,12 @@ export class Store {
     return ranked[0]?.key ?? null;
   }
 
-  /** Lets an empty store begin with many maps, as the one had that it is restored from. SCAN depends on it. */
+  /** True when the keys are in many maps. It is part of the state, since SCAN and RANDOMKEY depend on it. */
+  get isSpread(): boolean {
+    return this.#maps.count > 1;
+  }
+
+  /** Lets an empty store begin with many maps, as the one had that it is restored from. */
   spread(): void {
     this.#maps.spread();
   }
@@ -300,6 +302,10 @@ export class Store {
 
   endSnapshot(): void {
     this.#maps.endSnapshot();
+  }
+
+  #keysOf(number: number): ByteString[] {
+    return this.#maps.keysOf(number, (stored) => this.#isUnexpired(stored));
   }
 
   #find(key: ByteString): StoredValue | undefined {

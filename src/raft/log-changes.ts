@@ -13,6 +13,7 @@ import { type Entry, type LogIndex, maxIndex, minIndex, predecessor, type Term }
 /** Appends an entry. A configuration is in force as soon as it is in the log (4.1). */
 export function appendEntry(state: RaftState, entry: Entry): void {
   state.log.append(entry);
+  if (state.staging) state.staging.logGrewAtMs = state.nowMs;
   if (entry.kind === 'configuration') emitConfigurationChanged(state);
 }
 

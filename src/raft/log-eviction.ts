@@ -9,6 +9,9 @@ import { isInstalling } from './snapshot.js';
 import type { RaftState } from './state.js';
 import { beforeLog, type LogIndex, minIndex } from './types.js';
 
+/** An eviction copies the list of the later entries. So it waits for this share of them, as while a long log is applied. */
+const evictedShareMin = 1 / 4;
+
 /**
  * Removes entries from memory that are applied and on this node's disk. Those that all members hold go soon,
  * before the garbage collector has copied them. A leader keeps the others up to the next snapshot, which bounds its
@@ -22,30 +25,24 @@ export function maybeEvictEntries(state: RaftState): void {
   if (staging !== null || isInstalling(state)) return;
   const { shownBytesMin, evictLogBytesMin, trailingBytesMax } = options;
   const last = minIndex(lastApplied, durable.lastIndex);
-  maybeEvict(log, minIndex(last, matchIndexMinOf(state)), 2 * shownBytesMin, shownBytesMin);
+  // A log that is still whole stays so for longer, since people read it from its first entry on.
+  const dueBytes = log.base.index === beforeLog ? evictLogBytesMin : 2 * shownBytesMin;
+  maybeEvict(log, minIndex(last, matchIndexMinOf(state)), dueBytes, shownBytesMin);
   if (!state.leadership) maybeEvict(log, last, evictLogBytesMin, trailingBytesMax);
 }
 
 /** When the entries up to `last` exceed `dueBytes`, it evicts all of them but the last `keptBytes`. */
 function maybeEvict(log: RaftLog, last: LogIndex, dueBytes: number, keptBytes: number): void {
-  if (last <= log.base.index || log.bytes - log.bytesAfter(last) <= dueBytes) return;
+  if (last <= log.base.index) return;
+  const laterBytes = log.bytesAfter(last);
+  if (log.bytes - laterBytes <= Math.max(dueBytes, laterBytes * evictedShareMin)) return;
   log.compactTo(log.baseAt(log.trailingBaseIndex(last, keptBytes)));
 }
 
-/** Returns the last entry that all other members hold, as far as this node knows. */
+/** Returns the last entry that all other members hold. A follower knows only what its leader has told. */
 export function matchIndexMinOf({ leadership, following, log }: Readonly<RaftState>): LogIndex {
   if (!leadership) return following?.matchIndexMin ?? beforeLog;
   let lowest = log.lastIndex;
   for (const { matchIndex } of leadership.progress.values()) lowest = minIndex(lowest, matchIndex);
   return lowest;
-}
-
-/** True when a peer lacks entries that neither this leader's memory nor the snapshot in force has. */
-export function needsSnapshot(state: Readonly<RaftState>): boolean {
-  const { leadership, log, snapshot } = state;
-  if (!leadership || log.base.index <= snapshot.index) return false;
-  for (const { nextIndex } of leadership.progress.values()) {
-    if (nextIndex <= log.base.index) return true;
-  }
-  return false;
 }

@@ -47,7 +47,7 @@ export interface RaftOptions {
    * once they are applied and on the disk, although no snapshot covers them yet (see log-eviction.ts).
    */
   readonly shownBytesMin: number;
-  /** The size of applied entries from which on a follower also evicts those that another member lacks. */
+  /** The size of applied entries at which the first ones are evicted, and a follower evicts what a member lacks. */
   readonly evictLogBytesMin: number;
   /** The size of such entries that stay in memory, and of those that a snapshot leaves, for slightly slow peers. */
   readonly trailingBytesMax: number;

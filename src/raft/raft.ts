@@ -20,7 +20,7 @@ import {
 } from './election.js';
 import { handleHigherTerm } from './higher-term.js';
 import { checkInvariants } from './invariants.js';
-import { maybeEvictEntries, needsSnapshot } from './log-eviction.js';
+import { maybeEvictEntries } from './log-eviction.js';
 import { handleLongTurn, maybeSendLongTurn } from './long-turn.js';
 import {
   type MembershipChange,
@@ -49,7 +49,7 @@ import {
   maybeSendAppendEntriesReply,
   replicate,
 } from './replication.js';
-import { beginSnapshot, maySnapshot, stageChunk, wantsChunk } from './snapshot.js';
+import { beginSnapshot, maySnapshot, needsSnapshot, stageChunk, wantsChunk } from './snapshot.js';
 import { handleInstallSnapshot } from './snapshot-receiving.js';
 import { handleInstallSnapshotReply, sendChunk } from './snapshot-sending.js';
 import type { ChunkRequest, RaftState } from './state.js';

@@ -19,7 +19,7 @@ import { type LogBase, type LogIndex, maxIndex, type NodeId } from './types.js';
  */
 const readerPatienceTimeouts = 4;
 
-/** A node writes so many bytes of its snapshot for each byte that its log grows meanwhile. */
+/** The next write takes so many bytes of a snapshot for each byte of entries that are not synced yet. */
 const snapshotPace = 8;
 
 /**
@@ -44,7 +44,14 @@ export function beginSnapshot(state: RaftState): LogBase {
 }
 
 export function newStaging(snapshot: LogBase, leaderId: NodeId | null): Staging {
-  return { snapshot, leaderId, waiting: [], writtenChunks: 0, checksum: 0 };
+  return {
+    snapshot,
+    leaderId,
+    waiting: [],
+    writtenChunks: 0,
+    checksum: 0,
+    logGrewAtMs: Number.NEGATIVE_INFINITY,
+  };
 }
 
 /**
@@ -60,16 +67,25 @@ export function wantsChunk(state: Readonly<RaftState>): boolean {
 
 /**
  * Clients wait for the chunks that share a write with their entries. So while the log grows a write takes one chunk,
- * and more only to keep the snapshot ahead of a log that grows fast.
+ * and more only to keep the snapshot ahead of a log that grows fast. A peer that waits for the snapshot comes first.
  */
-function chunksForNextWrite(
-  { log, durable, options }: Readonly<RaftState>,
-  { snapshot }: Staging,
-): number {
-  if (log.lastIndex === snapshot.index) return options.snapshotChunksPerWriteMax;
-  const entriesBytes = log.bytesAfter(maxIndex(durable.lastIndex, log.base.index));
-  const further = Math.floor((entriesBytes * snapshotPace) / options.snapshotChunkBytesMax);
+function chunksForNextWrite(state: Readonly<RaftState>, { logGrewAtMs }: Staging): number {
+  const { log, durable, nowMs, options } = state;
+  const isQuiet = nowMs - logGrewAtMs >= options.heartbeatIntervalMs;
+  if (isQuiet || needsSnapshot(state)) return options.snapshotChunksPerWriteMax;
+  const unsyncedBytes = log.bytesAfter(maxIndex(durable.lastIndex, log.base.index));
+  const further = Math.floor((unsyncedBytes * snapshotPace) / options.snapshotChunkBytesMax);
   return Math.min(1 + further, options.snapshotChunksPerWriteMax);
+}
+
+/** True when a peer lacks entries that neither this leader's memory nor the snapshot in force has. */
+export function needsSnapshot(state: Readonly<RaftState>): boolean {
+  const { leadership, log, snapshot } = state;
+  if (!leadership || log.base.index <= snapshot.index) return false;
+  for (const { nextIndex } of leadership.progress.values()) {
+    if (nextIndex <= log.base.index) return true;
+  }
+  return false;
 }
 
 /** Returns the number of chunks that are written, under way or waiting. */

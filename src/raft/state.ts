@@ -187,6 +187,8 @@ export interface Staging {
   writtenChunks: number;
   /** The CRC-32C of the data of all chunks so far. */
   checksum: number;
+  /** When the log last got an entry since this snapshot began. */
+  logGrewAtMs: number;
 }
 
 /** A leader's request to its own disk for a chunk of the snapshot in force, to send to `peer`. */

@@ -16,6 +16,9 @@ import type { ProxiedCommand } from './leader-proxy.js';
 import type { LeaderRoutes } from './leader-routes.js';
 import type { NodeRequest, RequestOrigin } from './node-request.js';
 
+/** The memory of a word beyond its bytes: its string, and in the reply a copy of a short value that it may name. */
+const wordOverheadBytes = 192;
+
 /** The part of a connection that its pending commands use. */
 export interface CommandOrigin extends RequestOrigin {
   readonly isClosed: boolean;
@@ -57,7 +60,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     this.client = origin.client;
     this.protocol = origin.client.protocol;
     this.arrivedMs = origin.client.lastActiveMs;
-    this.requestBytes = command.args.reduce((sum, arg) => sum + arg.length, 0);
+    this.requestBytes = command.args.reduce((sum, arg) => sum + arg.length + wordOverheadBytes, 0);
     this.#forwardedBefore = origin.routes.forwardedCount;
   }
 

@@ -23,7 +23,7 @@ export function* findKeys(
 ): Generator<undefined, KeysAnswer, undefined> {
   const lowest = new LowestKeys(max);
   let scanned = 0;
-  for (const [key] of store.entries()) {
+  for (const key of store.keys()) {
     if (key.startsWith(prefix)) lowest.add(key);
     scanned += 1;
     if (scanned % keysPerSlice === 0) yield;

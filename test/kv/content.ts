@@ -1,6 +1,15 @@
 /** Compares the values of keys, also those that have parts. */
 
 import type { Collection } from '../../src/kv/collections/collection.js';
+import type { Store } from '../../src/kv/store.js';
+import type { Value } from '../../src/kv/store-snapshot.js';
+
+/** Returns all keys of a store with their values. */
+export function entriesOf(store: Store): [string, Value][] {
+  return store
+    .scan(0, Number.POSITIVE_INFINITY)
+    .keys.map((key) => [key, store.value(key) as Value]);
+}
 
 /** Returns a string as it is, and everything on which the replies about a collection depend. */
 export function contentOf(value: string | Collection): string | readonly unknown[] {

@@ -290,7 +290,7 @@ test('keys that expire together are absent at once, and their memory is freed en
   for (const key of keys) run(machine, ['set', key, 'v', 'px', '10']);
   const usedBytes = machine.store.usedBytes;
   passTime(machine, 10);
-  assert.deepEqual([machine.store.size, [...machine.store.entries()].length], [0, 0]);
+  assert.deepEqual([machine.store.size, [...machine.store.keys()].length], [0, 0]);
   assert.equal(show(run(machine, ['exists', ...keys])), '(integer) 0');
   assert.ok(machine.store.usedBytes > usedBytes / 2 && machine.store.usedBytes < usedBytes);
   const restored = restore(slicesOf(machine.beginSnapshot(), 100));
@@ -345,7 +345,7 @@ test('at each moment exactly the keys whose deadline has not passed exist', () =
       for (const given of actions) {
         if ('passedMs' in given) {
           passTime(machine, given.passedMs);
-          const keys = [...machine.store.entries()].map(([name]) => name).sort();
+          const keys = [...machine.store.keys()].sort();
           assert.deepEqual(keys, model.keysAt(machine.logTimeMs));
           assert.equal(machine.store.size, keys.length);
         } else {

@@ -9,7 +9,7 @@ import {
 import type { Store } from '../../src/kv/store.js';
 import type { Value } from '../../src/kv/store-snapshot.js';
 import { fc } from '../helpers/fast-check.js';
-import { contentOf } from './content.js';
+import { contentOf, entriesOf } from './content.js';
 import { run } from './transcript.js';
 
 /** Returns a copy of everything on which `apply` and `read` depend. */
@@ -31,7 +31,7 @@ export function stateOf({ keyspace, sessions, logTimeMs }: StateMachine) {
 function keysOf(store: Store) {
   const describe = ([key, value]: readonly [string, Value]) =>
     [key, [contentOf(value), store.deadlineMs(key)]] as const;
-  return new Map([...store.entries()].map(describe));
+  return new Map(entriesOf(store).map(describe));
 }
 
 interface Step {

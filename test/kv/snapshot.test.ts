@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { valueBytesMax } from '../../src/base/limits.js';
 import { StateMachine } from '../../src/kv/index.js';
 import { Keyspace } from '../../src/kv/keyspace.js';
-import { keyAt, valueAt } from '../../src/kv/packed-records.js';
+import { keysAt, valueAt } from '../../src/kv/packed-records.js';
 import type { Store } from '../../src/kv/store.js';
 import type { ShardContent } from '../../src/kv/store-snapshot.js';
 import { fc } from '../helpers/fast-check.js';
@@ -159,7 +159,9 @@ function keysGiven(oneMapMax: number, change: (store: Store, at: number) => void
 function unpacked({ packed }: ShardContent) {
   if (!packed) return [];
   const { bytes } = packed;
-  return packed.positions().map((at) => ({ key: keyAt(bytes, at), value: valueAt(bytes, at) }));
+  return packed
+    .positions()
+    .map((at) => ({ key: keysAt(bytes, [at])[0], value: valueAt(bytes, at) }));
 }
 
 test('each key comes once, whether it is changed, removed or recreated meanwhile', () => {

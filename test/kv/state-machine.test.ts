@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeCommand, findCommand, StateMachine } from '../../src/kv/index.js';
 import { fc } from '../helpers/fast-check.js';
+import { entriesOf } from './content.js';
 import { plain } from './transcript.js';
 
 const key = fc.constantFrom('a', 'b', 'c', '');
@@ -37,7 +38,7 @@ test('machines that apply the same entries have equal states and replies', () =>
       const machines = [new StateMachine(), new StateMachine()];
       const replies = machines.map((machine) => log.map((data) => machine.apply(data)));
       assert.deepEqual(replies[0], replies[1]);
-      const [one, other] = machines.map(({ store }) => [store.usedBytes, ...store.entries()]);
+      const [one, other] = machines.map(({ store }) => [store.usedBytes, ...entriesOf(store)]);
       assert.deepEqual(one, other);
     }),
   );
@@ -48,11 +49,11 @@ test('a read changes nothing', () => {
     fc.property(entries, fc.constantFrom('get', 'mget', 'exists', 'strlen'), (log, name) => {
       const machine = new StateMachine();
       for (const data of log) machine.apply(data);
-      const before = [machine.store.usedBytes, ...machine.store.entries()];
+      const before = [machine.store.usedBytes, ...entriesOf(machine.store)];
       const spec = findCommand(name);
       assert.ok(spec);
       machine.read({ spec, args: ['a'] });
-      assert.deepEqual([machine.store.usedBytes, ...machine.store.entries()], before);
+      assert.deepEqual([machine.store.usedBytes, ...entriesOf(machine.store)], before);
     }),
   );
 });

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { StateMachine } from '../../src/kv/index.js';
 import { Keyspace } from '../../src/kv/keyspace.js';
 import { fc } from '../helpers/fast-check.js';
+import { entriesOf } from './content.js';
 import { usedHeapBytes } from './heap.js';
 import { run } from './transcript.js';
 
@@ -37,7 +38,7 @@ test('usedBytes is exact after any operations', () => {
         store.usedBytes,
         bytes.reduce((sum, count) => sum + count, 0),
       );
-      assert.deepEqual(new Map(store.entries()), model);
+      assert.deepEqual(new Map(entriesOf(store)), model);
       assert.equal(store.size, model.size);
     }),
   );

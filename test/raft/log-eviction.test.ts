@@ -47,7 +47,7 @@ test('a leader keeps in memory what a peer has not acknowledged (5)', () => {
 });
 
 test('followers evict early what all members hold, and keep what one lacks (5)', () => {
-  const early = { options: { shownBytesMin: bytes } };
+  const early = { options: { shownBytesMin: bytes, evictLogBytesMin: 20 * bytes } };
   const cluster = clusterWith([early, early, early]);
   const writeTen = () => {
     for (let write = 0; write < 10; write += 1)
@@ -56,15 +56,31 @@ test('followers evict early what all members hold, and keep what one lacks (5)',
     return [n1, n2].map((id) => cluster.member(id).state.log.base.index);
   };
   cluster.elect(n1);
-  assert.deepEqual(writeTen(), [11, 11]);
+  assert.deepEqual(writeTen(), [0, 0], 'a short log stays whole');
+  assert.deepEqual(writeTen(), [21, 21]);
+  assert.deepEqual(writeTen(), [31, 31]);
   cluster.isolate(n3);
-  assert.deepEqual(writeTen(), [11, 11]);
+  assert.deepEqual(writeTen(), [31, 31]);
   cluster.heal();
   cluster.isolate(n1);
   cluster.elect(n2);
   cluster.advance(200);
   const { state, restored } = cluster.member(n3);
-  assert.deepEqual([state.lastApplied, restored], [22, []], 'n3 has caught up from the log');
+  assert.deepEqual([state.lastApplied, restored], [42, []], 'n3 has caught up from the log');
+});
+
+test('a long log is evicted in few steps while it is applied (5)', () => {
+  const node = new Node({ options: { ...options, applyEntriesMax: 4 } });
+  const entries = entriesOf(Array.from({ length: 2000 }, () => 1));
+  node.step(appendEntries(n2, n1, 1, { entries }));
+  node.run();
+  node.step(appendEntries(n2, n1, 1, { prev: [2000, 1], commit: 2000 }));
+  const bases = new Set<number>();
+  while (node.state.lastApplied < 2000) {
+    node.raft.drainReady();
+    bases.add(node.state.log.base.index);
+  }
+  assert.ok(bases.size > 1 && bases.size < 40, `${bases.size} steps`);
 });
 
 test('a peer that lacks an evicted entry waits for a new snapshot (5)', () => {

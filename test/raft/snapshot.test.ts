@@ -70,6 +70,8 @@ test('a write takes a single chunk while the log grows slowly, so that clients w
   assert.equal(node.raft.wantsChunk, true, 'nobody writes');
   node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1], 6) }));
   assert.equal(node.raft.wantsChunk, false);
+  node.raft.setClock(node.state.nowMs + node.state.options.heartbeatIntervalMs);
+  assert.equal(node.raft.wantsChunk, true, 'the writes have ended');
 });
 
 test('each write carries the chunks that wait beside the entries that wait (10.2.2) [S7]', () => {

@@ -10,6 +10,7 @@ import { isMember } from '../../src/raft/configuration.js';
 import type { LogIndex, RaftState } from '../../src/raft/index.js';
 import { majority } from '../../src/raft/quorum.js';
 import { noMembers } from '../../src/world/virtual-node.js';
+import { entriesOf } from '../kv/content.js';
 import { isSameConfiguration } from './checkers/memberships.js';
 import { isSameState } from './checkers/state-machine.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
@@ -129,7 +130,7 @@ function snapshotBytesMax(machine: StateMachine | undefined): number {
   if (!machine) return 0;
   let bytes = machine.keyspace.usedBytes;
   for (const store of machine.keyspace.filled())
-    for (const [, value] of store.entries()) bytes += textOf(value)?.length ?? 0;
+    for (const [, value] of entriesOf(store)) bytes += textOf(value)?.length ?? 0;
   return bytes;
 }
 

@@ -53,9 +53,9 @@ const titles = ['INDEX', 'TERM', 'COMMITTED', 'APPLIED', 'COMMAND'];
 
 function logTable({ node, firstLogIndex, entries }: LogAnswer): string[] {
   const rows = alignColumns([titles, ...entries.map(cellsOf)]);
-  const hasSnapshot = firstLogIndex > 1 && (entries[0]?.index ?? firstLogIndex) === firstLogIndex;
-  return hasSnapshot
-    ? [`${node}: entries 1 to ${firstLogIndex - 1} are in a snapshot`, ...rows]
+  const lacksStart = firstLogIndex > 1 && (entries[0]?.index ?? firstLogIndex) === firstLogIndex;
+  return lacksStart
+    ? [`${node}: entries 1 to ${firstLogIndex - 1} are in a snapshot, or only on its disk`, ...rows]
     : rows;
 }
 

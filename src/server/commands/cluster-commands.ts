@@ -107,7 +107,7 @@ function countKeys({ node }: CommandContext, [slot = '']: readonly ByteString[])
     return errorReply('ERR Invalid slot');
   if (store.size > countedKeysMax) return tooManyKeys;
   let count = 0;
-  for (const [key] of store.entries()) if (keySlot(key) === Number(slot)) count += 1;
+  for (const key of store.keys()) if (keySlot(key) === Number(slot)) count += 1;
   return integerReply(count);
 }
 

@@ -30,7 +30,7 @@ function deadlinesIn(keyspace: Keyspace): ReadonlyMap<string, number> {
   const deadlines = new Map<string, number>();
   for (const store of keyspace.filled()) {
     if (store.nextDeadlineMs === null) continue;
-    for (const [key] of store.entries()) {
+    for (const key of store.keys()) {
       const deadlineMs = store.deadlineMs(key);
       if (deadlineMs !== null) deadlines.set(`${store.number} ${key}`, deadlineMs);
     }

@@ -7,6 +7,7 @@ import { Sessions } from '../../../src/kv/sessions.js';
 import type { Store } from '../../../src/kv/store.js';
 import { Users } from '../../../src/kv/users/users.js';
 import { sha1 } from '../../../src/script/index.js';
+import { entriesOf } from '../../kv/content.js';
 
 /** Returns a copy of a state machine, with log time advanced to `logTimeMs`. */
 export function copyOf(
@@ -36,7 +37,7 @@ function copyOfUsers(users: Users): Users {
 }
 
 function copyKeys(from: Store, to: Store): void {
-  for (const [key, value] of from.entries()) {
+  for (const [key, value] of entriesOf(from)) {
     const own = typeof value === 'string' ? value : value.fork();
     to.set(key, own, from.deadlineMs(key));
     if (typeof own !== 'string' && typeof value !== 'string') own.version = value.version;

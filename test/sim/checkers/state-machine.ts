@@ -8,7 +8,7 @@ import type { Store } from '../../../src/kv/store.js';
 import type { Users } from '../../../src/kv/users/users.js';
 import type { RaftState } from '../../../src/raft/index.js';
 import type { Replica } from '../../../src/replica/index.js';
-import { isSameContent } from '../../kv/content.js';
+import { entriesOf, isSameContent } from '../../kv/content.js';
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 import type { Committed } from './committed.js';
@@ -89,7 +89,7 @@ function isSameTexts(a: readonly string[], b: readonly string[]): boolean {
 
 function isSameStore(a: Store, b: Store): boolean {
   if (a.size !== b.size || a.usedBytes !== b.usedBytes) return false;
-  for (const [key, value] of b.entries()) {
+  for (const [key, value] of entriesOf(b)) {
     if (!isSameContent(a.value(key), value) || a.deadlineMs(key) !== b.deadlineMs(key))
       return false;
   }

@@ -12,6 +12,7 @@ import type {
 } from '../../../src/raft/index.js';
 import type { Effects, Input } from '../../../src/replica/index.js';
 import { noMembers } from '../../../src/world/virtual-node.js';
+import { entriesOf } from '../../kv/content.js';
 import { copyOf } from '../checkers/machine-copy.js';
 import { type Mutant, OpenReplica, plant, plantAtStart, startingAt } from './mutant.js';
 
@@ -34,7 +35,7 @@ function withoutParts(machine: StateMachine): StateMachine {
 
 function withoutDeadlines(machine: StateMachine): StateMachine {
   const copy = copyOf(machine);
-  for (const [key] of copy.store.entries()) copy.store.setDeadline(key, null);
+  for (const key of copy.store.keys()) copy.store.setDeadline(key, null);
   return copy;
 }
 
@@ -125,7 +126,7 @@ class KeepsOldKeys extends OpenReplica {
     const before = this.machine;
     super.handle(input);
     if (this.machine === before) return;
-    for (const [key, value] of before.store.entries()) {
+    for (const [key, value] of entriesOf(before.store)) {
       if (!this.machine.store.has(key)) this.machine.store.set(key, value);
     }
   }
