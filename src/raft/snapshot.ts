@@ -19,8 +19,11 @@ import { type LogBase, type LogIndex, maxIndex, type NodeId } from './types.js';
  */
 const readerPatienceTimeouts = 4;
 
-/** The next write takes so many bytes of a snapshot for each byte of entries that are not synced yet. */
-const snapshotPace = 8;
+/**
+ * The next write takes so many bytes of a snapshot for each byte of entries that are not synced yet. So only a light
+ * load slows a snapshot down. A heavy one lost a sixth of its throughput with 8, since more writes synced two files.
+ */
+const snapshotPace = 128;
 
 /**
  * True when a snapshot of this node's own state may begin. A new server may have applied entries
