@@ -10,16 +10,16 @@ export interface LoggedEntry {
   readonly command: string;
 }
 
-/** The entries of a range that a node has in its log: those after its snapshot. */
+/** The entries of a range that a node has in memory: those from `firstLogIndex` on. */
 export interface NodeLogSlice {
   readonly node: string;
-  readonly snapshotIndex: number;
+  readonly firstLogIndex: number;
   readonly entries: readonly LoggedEntry[];
 }
 
 /**
- * Compares ranges in ascending order. An entry that is only in a snapshot on some node cannot be
- * compared, so the comparison starts after the highest snapshot; `range` shows what was compared.
+ * Compares ranges in ascending order. A node does not show an entry that is in its snapshot or only on its disk. So
+ * the comparison starts where all nodes have the entries in memory; `range` shows what was compared.
  */
 export class LogComparison {
   /** The first and the last compared index; null when no entry was compared. */
@@ -28,7 +28,7 @@ export class LogComparison {
 
   /** Returns the differences in the entries `from` to `to`, both included. */
   compareRange(slices: readonly NodeLogSlice[], from: number, to: number): string[] {
-    const begin = Math.max(from, ...slices.map(({ snapshotIndex }) => snapshotIndex + 1));
+    const begin = Math.max(from, ...slices.map(({ firstLogIndex }) => firstLogIndex));
     if (begin > to) return [];
     const found: string[] = [];
     for (let index = begin; index <= to; index += 1) found.push(...this.#compareAt(index, slices));

@@ -11,7 +11,7 @@ export interface RaftStatus {
   readonly lastLogTerm: number;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  readonly snapshotIndex: number;
+  readonly firstLogIndex: number;
   /** The voters, in any order. */
   readonly voters: readonly string[];
 }

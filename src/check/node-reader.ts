@@ -37,9 +37,9 @@ export class NodeReader {
   /** Resolves with the entries `from` to `to` of the node's log; RAFT LOG returns at most 1000. */
   async logSlice(from: number, to: number): Promise<NodeLogSlice> {
     const entries = await this.#ask(['RAFT', 'LOG', String(from), String(to)]);
-    // Asked after the log, so that entries removed by a new snapshot do not count as missing.
-    const { snapshotIndex } = await this.raftStatus();
-    return { node: this.node, snapshotIndex, entries: itemsOf(entries).map(toLoggedEntry) };
+    // Asked after the log, so that entries which have left the memory meanwhile do not count as missing.
+    const { firstLogIndex } = await this.raftStatus();
+    return { node: this.node, firstLogIndex, entries: itemsOf(entries).map(toLoggedEntry) };
   }
 
   /** Resolves with the values of the keys by a linearizable read; null for a missing key. */
@@ -114,7 +114,7 @@ function toRaftStatus(reply: RespReply): RaftStatus {
     lastLogTerm: numberOf(field('lastLogTerm')),
     commitIndex: numberOf(field('commitIndex')),
     lastApplied: numberOf(field('lastApplied')),
-    snapshotIndex: numberOf(field('snapshotIndex')),
+    firstLogIndex: numberOf(field('firstLogIndex')),
     voters: itemsOf(field('voters')).map(textOf),
   };
 }

@@ -13,8 +13,8 @@ function entries(first: number, terms: readonly number[]): LoggedEntry[] {
   return terms.map((term, at) => ({ index: first + at, term, command: `SET ${first + at}` }));
 }
 
-function sliceOf(node: string, kept: readonly LoggedEntry[], snapshotIndex = 0): NodeLogSlice {
-  return { node, snapshotIndex, entries: kept };
+function sliceOf(node: string, kept: readonly LoggedEntry[], firstLogIndex = 1): NodeLogSlice {
+  return { node, firstLogIndex, entries: kept };
 }
 
 test('equal logs have no differences, and every entry is compared', () => {
@@ -59,14 +59,14 @@ test('a gap on one node makes every later entry differ', () => {
 test('entries that only a snapshot holds are not compared, and the range shows it', () => {
   const logs = new LogComparison();
   const full = entries(1, [1, 1, 2]);
-  const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
+  const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 3)];
   assert.deepEqual(logs.compareRange(slices, 1, 3), []);
   assert.deepEqual(logs.range, { from: 3, to: 3 });
 });
 
-test('a gap between a snapshot and the log is a difference', () => {
+test('an entry that a node claims to have and does not show is a difference', () => {
   const full = entries(1, [1, 1, 2]);
-  const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 1)];
+  const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [
     'n2: entry 2 is missing, not "SET 2" of term 1',
   ]);
@@ -75,7 +75,7 @@ test('a gap between a snapshot and the log is a difference', () => {
 test('logs that are only in snapshots have no compared range', () => {
   const logs = new LogComparison();
   assert.deepEqual(
-    logs.compareRange([sliceOf('n1', [], 3), sliceOf('n2', entries(1, [1, 1, 1]))], 1, 3),
+    logs.compareRange([sliceOf('n1', [], 4), sliceOf('n2', entries(1, [1, 1, 1]))], 1, 3),
     [],
   );
   assert.equal(logs.range, null);

@@ -12,14 +12,14 @@ function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus 
     lastLogTerm: 2,
     commitIndex: 9,
     lastApplied: 9,
-    snapshotIndex: 0,
+    firstLogIndex: 1,
     voters: ['n1', 'n2'],
     ...change,
   };
 }
 
 test('nodes in the same state have no differences, wherever their snapshots end', () => {
-  const other = raftStatus('n2', { snapshotIndex: 5, voters: ['n2', 'n1'] });
+  const other = raftStatus('n2', { firstLogIndex: 5, voters: ['n2', 'n1'] });
   assert.deepEqual(compareRaftStatuses([raftStatus('n1'), other]), []);
 });
 

@@ -17,7 +17,7 @@ import { FakeNode } from './fake-node.js';
 /** What a fake member reports about itself instead of the truth. */
 export interface Fiction {
   readonly term?: number;
-  readonly snapshotIndex?: number;
+  readonly firstLogIndex?: number;
   /** A false command for the entry of that index. */
   readonly forged?: { readonly index: number; readonly command: string };
 }
@@ -44,8 +44,8 @@ export class FakeMember {
     return findCommand(name)?.run(this.machine.store, args, 0) ?? errorReply('ERR unknown command');
   }
 
-  get #snapshotIndex(): number {
-    return this.#fiction.snapshotIndex ?? 0;
+  get #firstLogIndex(): number {
+    return this.#fiction.firstLogIndex ?? 1;
   }
 
   #raftStatus(): Reply {
@@ -59,7 +59,7 @@ export class FakeMember {
       ['lastLogTerm', term],
       ['commitIndex', last],
       ['lastApplied', last],
-      ['snapshotIndex', integerReply(this.#snapshotIndex)],
+      ['firstLogIndex', integerReply(this.#firstLogIndex)],
       ['voters', arrayReply(['n1', 'n2', 'n3'].map(bulkReply))],
     ];
     return arrayReply(facts.flatMap(([fact, value]) => [bulkReply(fact), value]));
@@ -69,7 +69,7 @@ export class FakeMember {
     const { forged } = this.#fiction;
     const kept = this.log.map((command, at) => ({ index: at + 1, command }));
     const asked = kept.filter(
-      ({ index }) => index >= Number(from) && index <= Number(to) && index > this.#snapshotIndex,
+      ({ index }) => index >= Number(from) && index <= Number(to) && index >= this.#firstLogIndex,
     );
     return arrayReply(
       asked.map(({ index, command }) => {

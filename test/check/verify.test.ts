@@ -74,7 +74,7 @@ test('a different log entry is found beyond the first range', async () => {
 });
 
 test('entries that a snapshot holds on one node are not in the compared range', async () => {
-  const { log, differences } = await verifyWith(filled('n2', { snapshotIndex: 1150 }));
+  const { log, differences } = await verifyWith(filled('n2', { firstLogIndex: 1151 }));
   assert.deepEqual(differences, []);
   assert.deepEqual(log, { from: 1151, to: entryCount });
 });

@@ -40,8 +40,8 @@ test('the report of equal nodes has what was compared, the rate, and ok', () => 
 test('the report says which entries could not be compared because of snapshots', () => {
   const stages = [stage('a', { log: { from: 4000, to: 5001 } }), stage('b', { log: null })];
   const text = stressText(report({ stages }));
-  assert.match(text, /entries 4000 to 5001 of the log \(earlier ones are in snapshots\)/);
-  assert.match(text, /no entries of the log, since all are in snapshots/);
+  assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);
+  assert.match(text, /no entries of the log, since all have left the memory/);
 });
 
 test('the report of nodes that differ says what differs and where, and is not ok', () => {

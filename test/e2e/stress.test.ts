@@ -26,6 +26,12 @@ test('goraft: stress finds nodes equal after inserts, a restart, and the loss of
   assert.match(stderr, /^inserting 100 %$/m);
 });
 
+test('stress finds nodes equal whose first entries have left the memory without a snapshot', async () => {
+  const { code, stdout, stderr } = await program.run('stress', '--entries', '100000');
+  assert.equal(code, 0, stderr + stdout);
+  assert.match(stdout, /\(earlier ones have left the memory\); 100000 keys with their values$/m);
+});
+
 test('stress --json over tcp, with four nodes and a data folder that is kept', async () => {
   const dataDir = join(program.home, 'kept');
   const place = ['--transport', 'tcp', '-n', '4', '--data-dir', dataDir];

@@ -45,6 +45,7 @@ test('RAFT STATUS of a leader shows the progress of its peers', async (t) => {
       ['lastLogTerm', 1],
       ['commitIndex', 1],
       ['lastApplied', 1],
+      ['firstLogIndex', 1],
       ['snapshotIndex', 0],
       ['snapshotTerm', 0],
       ['voters', ['n1', 'n2', 'n3']],

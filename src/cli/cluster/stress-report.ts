@@ -56,10 +56,10 @@ function stageLines({ after, nodes, keys, log, commitIndex, term, differences }:
   ];
 }
 
-/** States which entries were compared, since those covered by snapshots cannot be. */
+/** States which entries were compared, since those that have left the memory cannot be. */
 function logText(log: Stage['log']): string {
-  if (log === null) return 'no entries of the log, since all are in snapshots';
-  const note = log.from === 1 ? '' : ` (earlier ones are in snapshots)`;
+  if (log === null) return 'no entries of the log, since all have left the memory';
+  const note = log.from === 1 ? '' : ` (earlier ones have left the memory)`;
   return `entries ${log.from} to ${log.to} of the log${note}`;
 }
 

@@ -62,6 +62,7 @@ function showStatus({ node }: CommandContext): Reply {
     [bulkReply('lastLogTerm'), integerReply(raft.log.lastTerm)],
     [bulkReply('commitIndex'), integerReply(raft.commitIndex)],
     [bulkReply('lastApplied'), integerReply(raft.lastApplied)],
+    [bulkReply('firstLogIndex'), integerReply(raft.log.firstIndex)],
     [bulkReply('snapshotIndex'), integerReply(raft.snapshot.index)],
     [bulkReply('snapshotTerm'), integerReply(raft.snapshot.term)],
     [bulkReply('voters'), arrayReply(raft.configuration.voters.map(bulkReply))],
