@@ -16,7 +16,7 @@ import { isSameState } from './checkers/state-machine.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
 import type { SimNode } from './node.js';
 import type { Operation } from './operation.js';
-import { timerLateMsMax } from './settings.js';
+import { longCommandMsMax, timerLateMsMax } from './settings.js';
 import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
@@ -100,7 +100,8 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
 
 /**
  * Allows for elections, for sending the longest log and the snapshot in the smallest pieces, for large
- * writes that are not in a log yet, and for what slow disks have begun.
+ * writes that are not in a log yet, for what slow disks have begun, and for a long turn of each
+ * entry that is still to be applied.
  */
 function limitOf({ nowMs, nodes, settings, checkers: { committed } }: DisturbedCluster): number {
   const { electionTimeoutMsMax, snapshotChunkBytesMax, commandBytesPerEntryMax } = settings.replica;
@@ -113,8 +114,8 @@ function limitOf({ nowMs, nodes, settings, checkers: { committed } }: DisturbedC
   // Another one may begin at each index that a node is still to apply.
   const applied = nodes.flatMap(({ replica }) => replica?.raftState.lastApplied ?? []);
   const indexes = new Set(covered);
-  for (let at = Math.min(...applied, committed.lastIndex); at <= committed.lastIndex; at += 1)
-    indexes.add(at as LogIndex);
+  const appliedMin = Math.min(...applied, committed.lastIndex);
+  for (let at = appliedMin; at <= committed.lastIndex; at += 1) indexes.add(at as LogIndex);
   const sizes = [...indexes].map((index) => snapshotBytesMax(committed.machineAt(index)));
   const pieces =
     Math.max(...logs) +
@@ -122,7 +123,8 @@ function limitOf({ nowMs, nodes, settings, checkers: { committed } }: DisturbedC
     waitingBytes(nodes) / commandBytesPerEntryMax;
   const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
   const pieceMs = Math.max(catchUpMs, timerLateMsMax(settings));
-  return electionTimeoutMsMax * electionsMax + pieces * pieceMs + diskMs;
+  const applyMs = (Math.max(...logs, appliedMin) - appliedMin) * longCommandMsMax(settings.replica);
+  return electionTimeoutMsMax * electionsMax + pieces * pieceMs + diskMs + applyMs;
 }
 
 /** Returns more than a snapshot takes. A long string of zeros takes little memory, but is sent in full. */

@@ -133,6 +133,7 @@ const regressions: readonly Regression[] = [
   { seed: 30223402, reason: 'a checker let a long turn begin with its announcement' },
   { seed: 30249644, reason: 'a checker forgot a long turn when the next one was announced' },
   { seed: 6009160, reason: 'late messages of an earlier term kept a leader as busy as new ones' },
+  { seed: 41094962, reason: 'a checker gave a backlog of entries no time for their long turns' },
 ];
 
 for (const { seed, reason } of regressions) {

@@ -371,6 +371,11 @@ export function newMachine({ workload }: Settings): StateMachine {
   return new StateMachine(new Keyspace(), new Sessions(workload.sessionsKeptMax));
 }
 
+/** Returns how long a command that looks at much may hold a node. 0 in a run where commands take no time. */
+export function longCommandMsMax({ foreseenUsMax, longTurnMsMax }: Settings['replica']): number {
+  return foreseenUsMax === Number.POSITIVE_INFINITY ? 0 : longTurnMsMax;
+}
+
 /**
  * Returns how late a node may handle a timer that is due: the timer itself is late, and the node may
  * be busy, or in the middle of a turn.

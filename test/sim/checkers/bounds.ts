@@ -12,6 +12,7 @@ import {
 import type { Effects, ReplicaOptions } from '../../../src/replica/index.js';
 import type { SimNode } from '../node.js';
 import type { Operation } from '../operation.js';
+import { longCommandMsMax } from '../settings.js';
 import { violate } from '../violation.js';
 import { isWithinBytes } from './durability.js';
 
@@ -69,9 +70,7 @@ export class Bounds {
 
   /** Returns how long all reads may take that look at much, each with an entry that does so in the turn before. */
   #longTurnsMs({ openOperations }: SimNode): number {
-    const { foreseenUsMax, longTurnMsMax } = this.#limits;
-    const haveWeight = foreseenUsMax !== Number.POSITIVE_INFINITY;
-    return haveWeight ? 2 * longTurnMsMax * openOperations.size : 0;
+    return 2 * longCommandMsMax(this.#limits) * openOperations.size;
   }
 
   /** Returns whether this or an earlier request of the connection is large and not logged yet. */
