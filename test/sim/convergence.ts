@@ -16,7 +16,7 @@ import { isSameState } from './checkers/state-machine.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
 import type { SimNode } from './node.js';
 import type { Operation } from './operation.js';
-import { longCommandMsMax, timerLateMsMax } from './settings.js';
+import { longCommandMsMax, type Settings, timerLateMsMax } from './settings.js';
 import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
@@ -85,10 +85,17 @@ function followUnderLoad(world: DisturbedCluster): void {
   const limitMs = limitOf(world);
   for (let target = 0; target < targetsUnderLoad; target += 1) {
     const { lastIndex } = committed;
-    runUntil(world, limitMs, `all members apply ${lastIndex} under load`, () => {
-      if (leaderOf(world.nodes) === null) return false;
-      return membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
-    });
+    const haveApplied = () =>
+      leaderOf(world.nodes) !== null &&
+      membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
+    // Clients may make the state, and so the snapshot for a member, much larger than the limit foresaw.
+    runUntil(
+      world,
+      limitMs,
+      `all members apply ${lastIndex} under load`,
+      haveApplied,
+      snapshotMsMax,
+    );
     const nextAtMs = world.nowMs + electionTimeoutMsMax;
     runUntil(world, limitMs, 'clients go on', () => world.nowMs >= nextAtMs);
   }
@@ -103,28 +110,42 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
  * writes that are not in a log yet, for what slow disks have begun, and for a long turn of each
  * entry that is still to be applied.
  */
-function limitOf({ nowMs, nodes, settings, checkers: { committed } }: DisturbedCluster): number {
-  const { electionTimeoutMsMax, snapshotChunkBytesMax, commandBytesPerEntryMax } = settings.replica;
+function limitOf(world: DisturbedCluster): number {
+  const { nowMs, nodes, settings } = world;
+  const { electionTimeoutMsMax, commandBytesPerEntryMax } = settings.replica;
   const logs = nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex);
+  const pieces = Math.max(...logs) + waitingBytes(nodes) / commandBytesPerEntryMax;
+  const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
+  const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
+  const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
+  const applyMs = unapplied * longCommandMsMax(settings.replica);
+  return electionTimeoutMsMax * electionsMax + sendMs + diskMs + applyMs;
+}
+
+/** Returns how long it may take to send the largest snapshot that a node has or may begin. */
+function snapshotMsMax(world: DisturbedCluster): number {
+  const { nodes, settings } = world;
+  const { committed } = world.checkers;
   // A snapshot that is being written or sent may be larger than the state is by now.
   const covered = nodes.flatMap(({ replica, disk }) => [
     disk.snapshot.index,
     replica?.raftState.staging?.snapshot.index ?? 0,
   ]);
   // Another one may begin at each index that a node is still to apply.
-  const applied = nodes.flatMap(({ replica }) => replica?.raftState.lastApplied ?? []);
   const indexes = new Set(covered);
-  const appliedMin = Math.min(...applied, committed.lastIndex);
-  for (let at = appliedMin; at <= committed.lastIndex; at += 1) indexes.add(at as LogIndex);
+  for (let at = lastAppliedMin(world); at <= committed.lastIndex; at += 1)
+    indexes.add(at as LogIndex);
   const sizes = [...indexes].map((index) => snapshotBytesMax(committed.machineAt(index)));
-  const pieces =
-    Math.max(...logs) +
-    Math.max(...sizes) / snapshotChunkBytesMax +
-    waitingBytes(nodes) / commandBytesPerEntryMax;
-  const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
-  const pieceMs = Math.max(catchUpMs, timerLateMsMax(settings));
-  const applyMs = (Math.max(...logs, appliedMin) - appliedMin) * longCommandMsMax(settings.replica);
-  return electionTimeoutMsMax * electionsMax + pieces * pieceMs + diskMs + applyMs;
+  return (Math.max(...sizes) / settings.replica.snapshotChunkBytesMax) * pieceMsOf(settings);
+}
+
+function lastAppliedMin({ nodes, checkers: { committed } }: DisturbedCluster): number {
+  const applied = nodes.flatMap(({ replica }) => replica?.raftState.lastApplied ?? []);
+  return Math.min(...applied, committed.lastIndex);
+}
+
+function pieceMsOf(settings: Settings): number {
+  return Math.max(catchUpMs, timerLateMsMax(settings));
 }
 
 /** Returns more than a snapshot takes. A long string of zeros takes little memory, but is sent in full. */
@@ -201,16 +222,21 @@ function ask(
   }
 }
 
+/** `extensionMsOf` is asked once, when the limit has passed. */
 function runUntil(
   world: DisturbedCluster,
   limitMs: number,
   what: string,
   isDone: () => boolean,
+  extensionMsOf: (world: DisturbedCluster) => number = () => 0,
 ): void {
   const deadlineMs = world.nowMs + limitMs;
+  let extensionMs: number | null = null;
   for (let events = 0; !isDone(); events += 1) {
-    if (world.nowMs > deadlineMs || events > eventsMax) {
-      violate('convergence', `not within ${Math.round(limitMs)} ms after the last fault: ${what}`);
+    if (world.nowMs > deadlineMs) extensionMs ??= extensionMsOf(world);
+    if (world.nowMs > deadlineMs + (extensionMs ?? 0) || events > eventsMax) {
+      const allowedMs = Math.round(limitMs + (extensionMs ?? 0));
+      violate('convergence', `not within ${allowedMs} ms after the last fault: ${what}`);
     }
     if (events % 100 === 0) stopDisturbers(world);
     world.advance();

@@ -134,6 +134,7 @@ const regressions: readonly Regression[] = [
   { seed: 30249644, reason: 'a checker forgot a long turn when the next one was announced' },
   { seed: 6009160, reason: 'late messages of an earlier term kept a leader as busy as new ones' },
   { seed: 41094962, reason: 'a checker gave a backlog of entries no time for their long turns' },
+  { seed: 41382964, reason: 'a checker gave no time to a snapshot that grew under load' },
 ];
 
 for (const { seed, reason } of regressions) {
