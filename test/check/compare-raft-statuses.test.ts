@@ -18,7 +18,7 @@ function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus 
   };
 }
 
-test('nodes in the same state have no differences, wherever their snapshots end', () => {
+test('nodes in the same state have no differences, wherever their logs begin', () => {
   const other = raftStatus('n2', { firstLogIndex: 5, voters: ['n2', 'n1'] });
   assert.deepEqual(compareRaftStatuses([raftStatus('n1'), other]), []);
 });

@@ -37,7 +37,7 @@ test('the report of equal nodes has what was compared, the rate, and ok', () => 
   assert.deepEqual(lines.slice(-2), ['5000 entries in 1.25 s: 4000 entries/s', 'ok']);
 });
 
-test('the report says which entries could not be compared because of snapshots', () => {
+test('the report says which entries could not be compared because they have left the memory', () => {
   const stages = [stage('a', { log: { from: 4000, to: 5001 } }), stage('b', { log: null })];
   const text = stressText(report({ stages }));
   assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);

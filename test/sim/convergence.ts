@@ -16,7 +16,7 @@ import { isSameState } from './checkers/state-machine.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
 import type { SimNode } from './node.js';
 import type { Operation } from './operation.js';
-import { longCommandMsMax, type Settings, timerLateMsMax } from './settings.js';
+import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.js';
 import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
@@ -85,7 +85,7 @@ function followUnderLoad(world: DisturbedCluster): void {
   const limitMs = limitOf(world);
   for (let target = 0; target < targetsUnderLoad; target += 1) {
     const { lastIndex } = committed;
-    const haveApplied = () =>
+    const isCaughtUp = () =>
       leaderOf(world.nodes) !== null &&
       membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
     // Clients may make the state, and so the snapshot for a member, much larger than the limit foresaw.
@@ -93,7 +93,7 @@ function followUnderLoad(world: DisturbedCluster): void {
       world,
       limitMs,
       `all members apply ${lastIndex} under load`,
-      haveApplied,
+      isCaughtUp,
       snapshotMsMax,
     );
     const nextAtMs = world.nowMs + electionTimeoutMsMax;
@@ -118,7 +118,7 @@ function limitOf(world: DisturbedCluster): number {
   const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
   const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
   const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
-  const applyMs = unapplied * longCommandMsMax(settings.replica);
+  const applyMs = unapplied * longTurnMsMaxOf(settings.replica);
   return electionTimeoutMsMax * electionsMax + sendMs + diskMs + applyMs;
 }
 
@@ -222,7 +222,7 @@ function ask(
   }
 }
 
-/** `extensionMsOf` is asked once, when the limit has passed. */
+/** Advances the world until `isDone`. When `limitMs` has passed, `extensionMsOf` may extend the limit once. */
 function runUntil(
   world: DisturbedCluster,
   limitMs: number,

@@ -371,8 +371,8 @@ export function newMachine({ workload }: Settings): StateMachine {
   return new StateMachine(new Keyspace(), new Sessions(workload.sessionsKeptMax));
 }
 
-/** Returns how long a command that looks at much may hold a node. 0 in a run where commands take no time. */
-export function longCommandMsMax({ foreseenUsMax, longTurnMsMax }: Settings['replica']): number {
+/** Returns how long one long turn may take. Returns 0 for a run that has no long turns. */
+export function longTurnMsMaxOf({ foreseenUsMax, longTurnMsMax }: Settings['replica']): number {
   return foreseenUsMax === Number.POSITIVE_INFINITY ? 0 : longTurnMsMax;
 }
 

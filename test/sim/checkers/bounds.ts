@@ -12,7 +12,7 @@ import {
 import type { Effects, ReplicaOptions } from '../../../src/replica/index.js';
 import type { SimNode } from '../node.js';
 import type { Operation } from '../operation.js';
-import { longCommandMsMax } from '../settings.js';
+import { longTurnMsMaxOf } from '../settings.js';
 import { violate } from '../violation.js';
 import { isWithinBytes } from './durability.js';
 
@@ -70,7 +70,7 @@ export class Bounds {
 
   /** Returns how long all reads may take that look at much, each with an entry that does so in the turn before. */
   #longTurnsMs({ openOperations }: SimNode): number {
-    return 2 * longCommandMsMax(this.#limits) * openOperations.size;
+    return 2 * longTurnMsMaxOf(this.#limits) * openOperations.size;
   }
 
   /** Returns whether this or an earlier request of the connection is large and not logged yet. */
