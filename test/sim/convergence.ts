@@ -17,7 +17,7 @@ import type { DisturbedCluster } from './disturbed-cluster.js';
 import type { SimNode } from './node.js';
 import type { Operation } from './operation.js';
 import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.js';
-import { violate } from './violation.js';
+import { Violation, violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
 /** The number of election timeouts within which a leader must exist and all must have caught up. */
@@ -181,10 +181,26 @@ function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void
   if (!preVote || !checkQuorum || settings.mixesPreVote || areMembersUnsettled(world)) return;
   const { voters } = world.checkers.committed.configuration;
   const shuffled = prng.shuffle(nodes.filter(({ id }) => voters.includes(id)));
-  const core = new Set(shuffled.slice(0, majority(voters.length)).map((node) => node.index));
+  const connected = shuffled.slice(0, majority(voters.length));
+  const core = new Set(connected.map((node) => node.index));
   network.cutWhere((from, to) => !(core.has(from) && core.has(to)) && prng.chance(0.5));
-  ask(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
+  try {
+    ask(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
+  } catch (error) {
+    // A change of members may have been in the network alone when the links were cut.
+    const isLate = error instanceof Violation && error.invariant === 'convergence';
+    if (!isLate || areStillMajority(connected)) throw error;
+  }
   network.heal();
+}
+
+/** Returns whether the nodes are a majority of the voters in the configuration of each of them. */
+function areStillMajority(nodes: readonly SimNode[]): boolean {
+  return nodes.every(({ replica }) => {
+    const { voters } = replica?.raftState.configuration ?? noMembers;
+    const present = nodes.filter(({ id }) => voters.includes(id));
+    return voters.length === 0 || present.length >= majority(voters.length);
+  });
 }
 
 /** Returns whether some node lacks the committed configuration, or a change may still happen. */

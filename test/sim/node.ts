@@ -34,7 +34,10 @@ export class SimNode extends VirtualNode {
 
   /** Replaces the disk with an empty one, as of a new server that knows of no cluster. */
   wipe(sequence: number): void {
+    // A write that the old disk had begun must not be taken for one of the new disk.
+    const { writeNumber } = this.disk;
     this.disk = newMemoryDisk(noMembers);
+    this.disk.writeNumber = writeNumber;
     this.diskNumber += 1;
     this.wipedAtSequence = sequence;
   }

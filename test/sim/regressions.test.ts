@@ -135,6 +135,8 @@ const regressions: readonly Regression[] = [
   { seed: 6009160, reason: 'late messages of an earlier term kept a leader as busy as new ones' },
   { seed: 41094962, reason: 'a checker gave a backlog of entries no time for their long turns' },
   { seed: 41382964, reason: 'a checker gave no time to a snapshot that grew under load' },
+  { seed: 41739038, reason: 'a checker overlooked a change of members that was in the network' },
+  { seed: 41745328, reason: 'a write of a wiped disk was taken for a write of the new disk' },
 ];
 
 for (const { seed, reason } of regressions) {
