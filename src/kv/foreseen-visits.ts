@@ -7,6 +7,7 @@
 import type { ByteString } from '../base/index.js';
 import { findDatabase } from './database-number.js';
 import { foreseenSearches } from './geo/search-commands.js';
+import { countShownValues } from './keys/sort-command.js';
 import { refusalIn } from './refusal.js';
 import { shardCount } from './shards.js';
 import { type RangeKind, rangeOf } from './sorted-sets/ranges.js';
@@ -119,6 +120,9 @@ const lcs: Foresee = (store, [one = '', other = '']) => {
   return cells > cellsMax ? 0 : cells / cellsPerVisit;
 };
 
+/** SORT looks at its collection, and at a value for each part and GET pattern. */
+const sort: Foresee = (store, args) => visitsOfKeys(store, args) + countShownValues(store, args);
+
 /** A SCAN takes at least the keys of one map (see keyspace.ts). */
 const scan: Foresee = (store, args) => {
   const count = Number(args[args.findIndex((arg) => arg.toLowerCase() === 'count') + 1]) || 0;
@@ -155,6 +159,7 @@ const foreseeing: ReadonlyMap<string, Foresee> = new Map([
   ...foreseenEntries,
   ...foreseenSearches,
   ...each('lcs', lcs),
+  ...each('sort sort_ro', sort),
   ...each('scan', scan),
   ...each('keys', ({ size }) => size),
 ]);

@@ -48,6 +48,14 @@ test('no arguments make it fail, since nobody would catch that', () => {
   );
 });
 
+test('SORT is foreseen to look up a value for each pattern and each part within its limit', () => {
+  const patterns = ' get k*'.repeat(100);
+  assert.equal(foresee('sort_ro s alpha'), size);
+  assert.equal(foresee(`sort_ro s alpha${patterns}`), size + 100 * size);
+  assert.equal(foresee(`sort s limit 0 10${patterns} store d`), size + 100 * 10);
+  assert.equal(foresee(`sort s limit 0 1 limit 4990 -1${patterns}`), size + 100 * 10);
+});
+
 test('a field may have the name of an option', () => {
   assert.match(show(client.run(['xadd', 'x', '*', 'minid', 'none'])), /^"\d+-0"$/);
 });

@@ -32,8 +32,16 @@ for (const words of [
 ])
   test(`${words[0]} refuses to visit a large key thousands of times`, () => {
     const reply = show(client.run(words));
-    assert.match(reply, /looks at more than \d+ elements|SORT can show at most/);
+    assert.match(reply, /looks at more than \d+ elements/);
   });
+
+test('a script pays for the values that SORT looks up', () => {
+  const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
+  const sortWith = (patterns: number) =>
+    show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
+  assert.equal(sortWith(1), `(integer) ${size}`);
+  assert.match(sortWith(repeated), /^\(error\) .*steps/);
+});
 
 /** Runs commands as EXEC does. */
 function exec(lines: readonly string[]): Reply {

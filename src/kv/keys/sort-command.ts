@@ -6,13 +6,12 @@ import { type CommandSpec, oneKey } from '../command.js';
 import { toDouble } from '../doubles.js';
 import { Hash } from '../hashes/hash.js';
 import { List } from '../lists/list.js';
-import { refuseCommand } from '../refusal.js';
+import { refusalIn, refuseCommand } from '../refusal.js';
 import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../reply.js';
 import { MemberSet } from '../sets/member-set.js';
 import { SortedSet } from '../sorted-sets/sorted-set.js';
 import type { Store } from '../store.js';
 import { textOf } from '../strings/chunked-string.js';
-import { visitsMax } from '../visits.js';
 
 type Args = readonly ByteString[];
 
@@ -73,9 +72,29 @@ function readSort([, ...words]: Args, isReadOnly: boolean): SortOptions {
   return given;
 }
 
+function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedSet | undefined {
+  return store.readAny<List | MemberSet | SortedSet>(key, [List, MemberSet, SortedSet]);
+}
+
+/**
+ * Returns how many values the GET patterns of a SORT will look up: one for each pattern and each part within LIMIT.
+ * It is 0 when the command will be refused.
+ * @example countShownValues(store, ['ids', 'limit', '0', '10', 'get', '#', 'get', 'name_*']); // at most 20
+ */
+export function countShownValues(store: Store, args: Args): number {
+  let values = 0;
+  refusalIn(() => {
+    const { offset, count, shown } = readSort(args, false);
+    if (shown.length === 0) return;
+    const rest = Math.max(0, (collectionAt(store, args[0] ?? '')?.size ?? 0) - offset);
+    values = shown.length * (count < 0 ? rest : Math.min(rest, count));
+  });
+  return values;
+}
+
 /** Returns the parts of a value, in its own order. */
 function partsOf(store: Store, key: ByteString): ByteString[] {
-  const value = store.readAny<List | MemberSet | SortedSet>(key, [List, MemberSet, SortedSet]);
+  const value = collectionAt(store, key);
   if (!value) return [];
   if (value instanceof SortedSet) return value.slice().map((entry) => entry.key);
   return [...value.parts()].flat();
@@ -136,8 +155,6 @@ function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {
   const { offset, count, shown, storedIn } = options;
   const all = sorted(store, args[0] ?? '', options);
   const parts = all.slice(offset, count < 0 ? all.length : offset + count);
-  if (parts.length * shown.length > visitsMax)
-    refuseCommand(`ERR SORT can show at most ${visitsMax} values; use LIMIT or fewer patterns`);
   const found =
     shown.length === 0
       ? parts

@@ -5,6 +5,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import { thoroughNames } from '../foreseen-visits.js';
+import { countShownValues } from '../keys/sort-command.js';
 import type { Store } from '../store.js';
 import { stepsPerVisit } from '../visits.js';
 
@@ -39,6 +40,13 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
   if (name.endsWith('scan')) return callSteps + scanSteps(store, name, args);
   // Each node keeps the message until its subscribers have it.
   if (name.endsWith('publish')) return callSteps + (args.join('').length >> 4);
+  const steps = keySteps(store, name, args);
+  if (name.startsWith('sort')) return steps + stepsPerVisit * countShownValues(store, args);
+  return name === 'lcs' ? steps ** 2 : steps;
+}
+
+/** Counts the call, its arguments, and what the keys among them hold. */
+function keySteps(store: Store, name: string, args: readonly ByteString[]): number {
   const isQuick = quickNames.has(name);
   // To search a collection or to build one takes far longer than to read it.
   const partSteps = thoroughNames.has(name) || name === 'zrangestore' ? stepsPerVisit : 1;
@@ -48,7 +56,7 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
     if (typeof value === 'string') steps += value.length >> 6;
     else if (value !== undefined && !isQuick) steps += partSteps * value.size;
   }
-  return name === 'lcs' ? steps ** 2 : steps;
+  return steps;
 }
 
 function keysInMap({ size }: Store): number {
