@@ -106,7 +106,9 @@ function cellsOf(
       return { type: 'dropped' };
     }
     if (!report || index > report.lastLogIndex) return { type: 'missing' };
-    if (index < report.firstLogIndex) return { type: 'inSnapshot' };
+    // An entry that has left the memory before a snapshot covers it is committed, and still in the log on the disk.
+    if (index < report.firstLogIndex && index <= report.snapshotIndex)
+      return { type: 'inSnapshot' };
     return { type: index <= report.commitIndex ? 'committed' : 'uncommitted', term: terms(index) };
   });
 }

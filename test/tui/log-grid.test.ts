@@ -79,6 +79,12 @@ test('a term that the node did not report is unknown', () => {
   assert.deepEqual(rowsOf(view), ['___??????33c.']);
 });
 
+test('entries that have left the memory are not in a snapshot before one covers them', () => {
+  const report = makeReport({ ...logOf([[10, 3]], 12, 11), snapshotIndex: 4 as never });
+  const view = change(healthy(1), 'n1', { report });
+  assert.deepEqual(rowsOf(view), ['____?????33c.']);
+});
+
 test('a node without a report and an empty log have no entries', () => {
   const view = change(healthy(1), 'n1', { report: null });
   assert.deepEqual(logGrid(view, width, null, nowMs).rows.map(rowText), ['.']);
