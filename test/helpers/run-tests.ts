@@ -14,8 +14,8 @@ const tests = join(dirname(fileURLToPath(import.meta.url)), '..');
 const reporter = join(tests, 'helpers/reporter.js');
 
 /**
- * A hanging test file fails after this long, in real milliseconds. The simulator's seeds take the longest: more than
- * eight minutes on a slow machine whose cores they share with other files.
+ * A hanging test file fails after this long, in real milliseconds. The simulator's seeds take the longest: about
+ * four minutes on two cores that they share with other files, and twice as long on a slow machine.
  */
 const testMsMax = 900_000;
 /**

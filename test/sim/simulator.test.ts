@@ -10,7 +10,8 @@ import { drawSettings } from './settings.js';
 import { simulate } from './simulation.js';
 import { Trace } from './trace.js';
 
-const seeds = 10_000;
+/** So many fit in four minutes on two cores that other test files use too. `npm run sim` runs any number. */
+const seeds = 4000;
 const steps = 1000;
 
 function tracedRun(seed: number) {
