@@ -187,14 +187,14 @@ function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void
   try {
     ask(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
   } catch (error) {
-    // A change of members may have been in the network alone when the links were cut.
+    // An entry that changes the members may arrive after the cut, and leave these nodes without a majority.
     const isLate = error instanceof Violation && error.invariant === 'convergence';
     if (!isLate || areStillMajority(connected)) throw error;
   }
   network.heal();
 }
 
-/** Returns whether the nodes are a majority of the voters in the configuration of each of them. */
+/** Returns whether each of the nodes has a configuration in which they together are a majority. */
 function areStillMajority(nodes: readonly SimNode[]): boolean {
   return nodes.every(({ replica }) => {
     const { voters } = replica?.raftState.configuration ?? noMembers;

@@ -10,7 +10,7 @@ import { drawSettings } from './settings.js';
 import { simulate } from './simulation.js';
 import { Trace } from './trace.js';
 
-/** So many fit in four minutes on two cores that other test files use too. `npm run sim` runs any number. */
+/** These seeds take about four minutes on two cores, beside other test files. `npm run sim` runs any number. */
 const seeds = 4000;
 const steps = 1000;
 

@@ -78,7 +78,8 @@ function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedS
 
 /**
  * Returns how many values the GET patterns of a SORT will look up: one for each pattern and each part within LIMIT.
- * It is 0 when the command will be refused.
+ * It is 0 for invalid options, and for a key of another type. SORT has no limit of its own: visits.ts and the steps of
+ * a script limit this number.
  * @example countShownValues(store, ['ids', 'limit', '0', '10', 'get', '#', 'get', 'name_*']); // at most 20
  */
 export function countShownValues(store: Store, args: Args): number {
