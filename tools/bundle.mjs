@@ -1,15 +1,16 @@
 /**
- * Joins the compiled code into the few files that the package ships, in dist/app. What the package has to
+ * Joins the code into the few files that the package ships, in dist/app. What the package has to
  * install stands under "dependencies" in package.json and stays outside; all other packages are joined in,
  * with their licenses. Run by `npm run bundle`.
  */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { enclose } from './enclose.mjs';
 import { exportedModules, manifest } from './exports.mjs';
 import { withPlainMethods } from './plain-methods.mjs';
+import { writeIfChanged } from './write-if-changed.mjs';
 
 /** Packages that others load if they are there. */
 const optional = ['bufferutil', 'utf-8-validate', 'react-devtools-core'];
@@ -17,6 +18,7 @@ const optional = ['bufferutil', 'utf-8-validate', 'react-devtools-core'];
 const common = {
   bundle: true,
   metafile: true,
+  write: false,
   logLevel: 'warning',
   platform: 'node',
   target: 'node20',
@@ -111,19 +113,20 @@ function licenseOf(folder) {
 /** The folders whose code runs for every command. */
 const hotFolders = /^src\/(base|raft|kv|replica|codec|resp|server|storage|transport|node)\//;
 
-/** Builds files in which a node runs. */
-async function buildEnclosed(options) {
+/** Builds and writes files. Where a node runs in them, their hot code is enclosed. */
+async function write(options, { runsNode }) {
   const result = await build(options);
   for (const [file, { inputs }] of Object.entries(result.metafile.outputs)) {
-    const isHot = Object.keys(inputs).some((input) => hotFolders.test(input));
-    if (isHot) writeFileSync(file, enclose(withPlainMethods(readFileSync(file, 'utf8'))));
+    const { text } = result.outputFiles.find(({ path }) => path === resolve(file));
+    const isHot = runsNode && Object.keys(inputs).some((input) => hotFolders.test(input));
+    writeIfChanged(file, isHot ? enclose(withPlainMethods(text)) : text);
   }
   return result;
 }
 
 const results = await Promise.all([
-  ...[programs, diskThread].map(buildEnclosed),
-  ...[modules, library, page].map((options) => build(options)),
+  ...[programs, diskThread].map((options) => write(options, { runsNode: true })),
+  ...[modules, library, page].map((options) => write(options, { runsNode: false })),
 ]);
 const licenses = packagesIn(results).map(licenseOf);
-writeFileSync('dist/app/LICENSES.txt', licenses.join(`\n${'-'.repeat(80)}\n\n`));
+writeIfChanged('dist/app/LICENSES.txt', licenses.join(`\n${'-'.repeat(80)}\n\n`));

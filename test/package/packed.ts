@@ -14,7 +14,6 @@ const alsoNeeded = ['package.json', 'README.md', 'LICENSE', 'tools'];
 /** Packs the package in a new folder, and returns the path of the tarball. */
 export async function pack(folder: string): Promise<string> {
   const source = join(folder, 'source');
-  await execute(process.execPath, ['tools/bundle-types.mjs'], { cwd: root });
   const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     readonly files: readonly string[];
   };

@@ -1,0 +1,125 @@
+/** Runs test files and checks as processes, and leaves nothing behind that they started. */
+
+import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { FileRun, type Report } from './report.js';
+import type { Message } from './reporter.js';
+
+const entry = fileURLToPath(new URL('import-tests.js', import.meta.url));
+const reporter = new URL('reporter.js', import.meta.url).href;
+const lifeline = fileURLToPath(new URL('../../../test/runner/lifeline.cjs', import.meta.url));
+
+const isWindows = process.platform === 'win32';
+/** How long output may still come after an exit. A stray process can hold the pipes open for ever. */
+const lastOutputMsMax = 2000;
+
+const running = new Set<ChildProcess>();
+
+export interface FileRules {
+  /** A file that takes longer counts as hanging. */
+  readonly msMax: number;
+  /** Why no test may be skipped; null if one may. */
+  readonly skipIsFailure: string | null;
+}
+
+/** Runs test files in one process. If it dies, the files that had not begun get a new one. */
+export async function runFiles(files: string[], rules: FileRules, report: Report): Promise<void> {
+  const waiting = [...files];
+  const runs: FileRun[] = [];
+  const begin = () => {
+    const next = new FileRun(report, `test/${waiting.shift()}`, rules.skipIsFailure);
+    runs.push(next);
+    return next;
+  };
+  const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
+  const child = start(process.execPath, [`--test-reporter=${reporter}`, entry, ...compiled], {
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    env: testEnvironment(),
+  });
+  let run = begin();
+  let lastTest = 'none';
+  let isComplete = false;
+  const timer = setTimeout(() => {
+    run.fail('the file ends', `it hangs after ${rules.msMax / 1000} s; last begun: ${lastTest}`);
+    kill(child);
+  }, rules.msMax);
+  child.on('message', (message: Message) => {
+    if (message.type === 'began') lastTest = message.title;
+    else if (message.type === 'note') run.addOutput(`${message.text}\n`);
+    else if (message.type === 'complete') isComplete = true;
+    else if (message.type !== 'next-file') run.add(message);
+    else {
+      run.finish();
+      run = begin();
+      timer.refresh();
+    }
+  });
+  const failure = await ended(child, (text) => run.addOutput(text));
+  clearTimeout(timer);
+  if (!run.hasFailed && !isComplete)
+    run.fail('the file runs to its end', failure ?? 'it exits early, or has no tests');
+  // The exit code is 1 after any failed test of the process, also one of an earlier file.
+  else if (failure !== null && !runs.some(({ hasFailed }) => hasFailed))
+    run.fail('the file ends well', failure);
+  run.finish();
+  if (waiting.length > 0) await runFiles(waiting, rules, report);
+}
+
+/** Runs the command of a script in package.json. It counts as one test. */
+export async function runScript(name: string, command: string, report: Report): Promise<void> {
+  const run = new FileRun(report, `npm run ${name}`, null);
+  const child = start(command, [], { shell: true, stdio: ['ignore', 'pipe', 'pipe'] });
+  const failure = await ended(child, (text) => run.addOutput(text));
+  if (failure === null) run.add({ type: 'passed', title: name });
+  else run.fail(name, failure);
+  run.finish();
+}
+
+export function killAll(): void {
+  for (const child of running) kill(child);
+}
+
+function testEnvironment(): NodeJS.ProcessEnv {
+  return {
+    ...process.env,
+    // Reaches the processes that the tests start, too.
+    NODE_OPTIONS: `--disable-warning=ExperimentalWarning --require ${JSON.stringify(lifeline)}`,
+    NODE_TEST_CONTEXT: undefined,
+    TEST_OWNER_PID: String(process.pid),
+  };
+}
+
+/** Starts a process in a group of its own, so that one signal reaches all that it starts. */
+function start(command: string, args: readonly string[], options: SpawnOptions): ChildProcess {
+  const child = spawn(command, args, { ...options, detached: !isWindows });
+  running.add(child);
+  return child;
+}
+
+/** Resolves with what was wrong with the end of a process, or with null. */
+async function ended(child: ChildProcess, onOutput: (text: string) => void) {
+  const pipes = [child.stdout, child.stderr];
+  for (const pipe of pipes) pipe?.setEncoding('utf8').on('data', onOutput);
+  child.once('exit', () => {
+    if (!isWindows) kill(child);
+    running.delete(child);
+    setTimeout(() => {
+      for (const pipe of pipes) pipe?.destroy();
+    }, lastOutputMsMax).unref();
+  });
+  const [code, signal] = await once(child, 'close');
+  if (code === 0) return null;
+  return signal ? `killed by ${signal}` : `exit code ${code}`;
+}
+
+function kill({ pid }: ChildProcess): void {
+  if (pid === undefined) return;
+  try {
+    if (isWindows) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
+    else process.kill(-pid, 'SIGKILL');
+  } catch {
+    // The whole group has ended already.
+  }
+}

@@ -1,0 +1,132 @@
+/** The test runner, on small projects of its own. */
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { dirname, join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { chooseFiles } from './choose-files.js';
+import { runFiles } from './processes.js';
+import { Report } from './report.js';
+
+const runner = fileURLToPath(new URL('run-tests.js', import.meta.url));
+const passes = "test('passes', () => {});";
+
+/** Writes a project with these test files, whose code may use `test` and `describe`. */
+function project(t: TestContext, files: Record<string, string>, scripts = {}): string {
+  const folder = temporaryFolder(t);
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  };
+  write('package.json', JSON.stringify({ type: 'module', scripts }));
+  for (const [name, code] of Object.entries(files)) {
+    write(`test/${name}.test.ts`, '');
+    write(`dist/test/${name}.test.js`, `import { describe, test } from 'node:test';\n${code}`);
+  }
+  return folder;
+}
+
+function start(t: TestContext, cwd: string, args: string[] = [], CI = '') {
+  const env = { ...process.env, CI };
+  const child = endWithTest(t, spawn(process.execPath, [runner, ...args], { cwd, env }));
+  let output = '';
+  for (const pipe of [child.stdout, child.stderr]) pipe.on('data', (text) => (output += text));
+  return { child, ended: once(child, 'close').then(([code]) => ({ code, output })) };
+}
+
+test('a name means a folder or a file, however it is written', () => {
+  const all = ['raft/log.test.ts', 'raft/long.slow.test.ts', 'redis/acl.slow.test.ts'];
+  const [log, long, acl] = all;
+  assert.deepEqual(chooseFiles(all, [], 'quick'), [log]);
+  assert.deepEqual(chooseFiles(all, [], 'slow'), [long, acl]);
+  for (const name of ['raft', './test/raft/', 'test\\raft', 'raft/log', 'test/raft/log.test.ts'])
+    assert.deepEqual(chooseFiles(all, [name], 'quick'), [log], name);
+  assert.deepEqual(chooseFiles(all, ['raft'], 'slow'), [long]);
+  assert.deepEqual(chooseFiles(all, ['redis', 'raft/long', 'raft', 'raft/log'], 'quick'), all);
+  assert.throws(() => chooseFiles(all, ['rafd'], 'quick'), /called rafd; nearest: raft,/);
+  assert.throws(() => chooseFiles(all, ['acl'], 'quick'), /nearest: redis\/acl,/);
+});
+
+test('the checks run with the quick tier, and each file gets a line', async (t) => {
+  const files = { 'raft/a': passes, 'raft/b': passes + passes, 'e2e/c.slow': 'throw 1;' };
+  const folder = project(t, files, { 'check:a': 'exit 0', 'check:b': 'exit 3' });
+  const { code, output } = await start(t, folder).ended;
+  assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/a\.test\.ts \(1 passed\)$/m);
+  assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/b\.test\.ts \(2 passed\)$/m);
+  assert.match(output, /\nfailed: check:b .*\n4 passed, 1 failed, 0 skipped\n$/);
+  assert.equal(code, 1);
+  assert.equal((await start(t, folder, ['raft']).ended).code, 0);
+});
+
+test('a file that fails, crashes, exits or has no tests fails, and the next ones run', async (t) => {
+  const files = {
+    'raft/crashes': "test('a', () => process.kill(process.pid, 'SIGKILL'));",
+    'raft/empty': '',
+    'raft/fails': "test('b', () => { console.log('a hint'); throw new Error('the cause'); });",
+    'raft/loads-not': "throw new Error('at the top');",
+    'raft/passes': passes,
+    'e2e/exits': `${passes} test('c', () => new Promise(() => setTimeout(process.exit, 20, 0)));`,
+    'e2e/throws-late': "test('d', () => void setTimeout(() => { throw new Error('late'); }, 20));",
+  };
+  const { code, output } = await start(t, project(t, files)).ended;
+  const verdicts = [...output.matchAll(/^\d\/7 (\w+) .* test\/(\S+)\.test\.ts/gm)];
+  assert.deepEqual(
+    Object.fromEntries(verdicts.map(([, verdict, name]) => [name, verdict])),
+    Object.fromEntries(Object.keys(files).map((it) => [it, it === 'raft/passes' ? 'ok' : 'FAIL'])),
+    output,
+  );
+  for (const text of ['Error: the cause', 'Error: at the top', 'Error: late'])
+    assert.ok(output.includes(text), output);
+  assert.equal(code, 1);
+});
+
+test('a skip is a failure in the quick tier, and under CI in the slow one', async (t) => {
+  const skips = `test('a', { skip: 'no tool' }, () => {}); test('b', (t) => t.skip());
+    test.todo('c'); describe('d', { skip: true }, () => { ${passes} });`;
+  const folder = project(t, { 'e2e/a': skips, 'e2e/b.slow': skips });
+  const ends = [
+    start(t, folder),
+    start(t, folder, ['--slow'], 'true'),
+    start(t, folder, ['--slow']),
+  ];
+  const outcomes = await Promise.all(ends.map(({ ended }) => ended));
+  assert.deepEqual(
+    outcomes.map(({ code, output }) => [code, output.split('\n').at(-2)]),
+    [
+      [1, '0 passed, 4 failed, 0 skipped'],
+      [1, '0 passed, 4 failed, 0 skipped'],
+      [0, '0 passed, 0 failed, 4 skipped'],
+    ],
+  );
+});
+
+test('a file that hangs is ended, and fails', async (t) => {
+  const before = process.cwd();
+  process.chdir(project(t, { 'e2e/a': "test('spins', () => { for (;;); });" }));
+  const lines: string[] = [];
+  const report = new Report(1, (line) => lines.push(line));
+  await runFiles(['e2e/a.test.ts'], { msMax: 300, skipIsFailure: null }, report);
+  process.chdir(before);
+  assert.ok(report.hasFailed);
+  assert.match(lines.join('\n'), /it hangs after 0.3 s/);
+});
+
+test('Ctrl-C ends even a process that a test has detached', async (t) => {
+  const server = endWithTest(t, createServer()).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const stays = `net.connect(${(server.address() as AddressInfo).port}, '127.0.0.1')`;
+  const code = `import { spawn } from 'node:child_process';
+    spawn(process.execPath, ['-e', "${stays}"], { detached: true, stdio: 'ignore' });`;
+  const { child, ended } = start(t, project(t, { 'e2e/a': code }));
+  const [socket] = (await once(server, 'connection')) as [Socket];
+  const closed = new Promise((resolve) => socket.on('error', () => {}).on('close', resolve));
+  socket.resume();
+  child.kill('SIGINT');
+  await closed;
+  assert.notEqual((await ended).code, 0);
+});
