@@ -23,6 +23,8 @@ export interface CommandMetadata {
   readonly session: SessionSerial | null;
   /** The leader's date at `logTimeMs`, in ms since 1970. Only commands that need it have one. */
   readonly dateMs?: number;
+  /** The rule set that starts with this command, unless it or a later one has started: see rule-sets.ts. */
+  readonly ruleSet?: number;
 }
 
 /**
@@ -38,8 +40,14 @@ const databaseVersion = '\u0004';
 /** The version of a command with a date. The number of its database and the date come before the log time. */
 const dateVersion = '\u0005';
 
+/**
+ * The version of a command that starts a rule set, so it is not written while rule-sets.ts has only one. The number of
+ * the rule set is followed by the command in one of the versions above.
+ */
+const ruleSetVersion = '\u0006';
+
 /** Only a newer version of this program writes entries with a higher version byte. */
-const latestVersion = dateVersion.charCodeAt(0);
+const latestVersion = ruleSetVersion.charCodeAt(0);
 
 const noSession = encodeNumber(0);
 const nameCharsMax = 64;
@@ -86,11 +94,11 @@ let latestHeader: (Header & { readonly spec: CommandSpec; readonly bytes: ByteSt
 
 function encodeHeader(
   { spec, args, database = 0 }: Command,
-  { logTimeMs, session, dateMs }: CommandMetadata,
+  { logTimeMs, session, dateMs, ruleSet }: CommandMetadata,
 ): ByteString {
   const latest = latestHeader;
   const argCount = args.length;
-  const isPlain = session === null && dateMs === undefined;
+  const isPlain = session === null && dateMs === undefined && ruleSet === undefined;
   const isAlike =
     latest?.spec === spec && latest.argCount === argCount && latest.database === database;
   if (isPlain && isAlike && latest.logTimeMs === logTimeMs) return latest.bytes;
@@ -98,7 +106,7 @@ function encodeHeader(
   const start = encodeVersion(database, dateMs) + encodeNumber(logTimeMs) + encodeSession(session);
   const bytes = start + encodeNumber(argCount) + encodeBytes(spec.name);
   if (isPlain) latestHeader = { spec, argCount, database, logTimeMs, session, bytes };
-  return bytes;
+  return ruleSet === undefined ? bytes : ruleSetVersion + encodeNumber(ruleSet) + bytes;
 }
 
 /** Returns the version byte with the numbers that only this version has. */
@@ -187,7 +195,8 @@ function readStart(version: number, reader: CommandReader, argCountMax: number):
   const header = readHeader(version, reader);
   const name = reader.takeBytes();
   const args = takeArgs(reader, Math.min(header.argCount, argCountMax));
-  return withCommand(header, specOf(name), args);
+  const start = withCommand(header, specOf(name), args);
+  return header.ruleSet === undefined ? start : { ...start, ruleSet: header.ruleSet };
 }
 
 /** A cache, since many consecutive entries have the same command, and a name is compared faster than hashed. */
@@ -200,6 +209,12 @@ function specOf(name: ByteString): CommandSpec {
 }
 
 function readHeader(version: number, reader: CommandReader): Header {
+  if (version !== ruleSetVersion.charCodeAt(0)) return readCommandHeader(version, reader);
+  const ruleSet = reader.takeNumber();
+  return { ...readCommandHeader(reader.takeNumber(), reader), ruleSet };
+}
+
+function readCommandHeader(version: number, reader: CommandReader): Header {
   const hasDate = version === dateVersion.charCodeAt(0);
   const hasDatabase = hasDate || version === databaseVersion.charCodeAt(0);
   const isKnown = hasDatabase || version === formatVersion.charCodeAt(0);

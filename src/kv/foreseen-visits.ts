@@ -1,7 +1,7 @@
 /**
  * Foresees how many parts of the store a command will look at, remove or return, before it runs. It may foresee too
  * many, but not far too few, since heartbeats wait for a long command (see visits.ts). All nodes must refuse the same
- * writes, so a change here changes the state machine, like one of a command.
+ * writes, so a change of what a write counts needs a new rule set (rule-sets.ts).
  */
 
 import type { ByteString } from '../base/index.js';

@@ -34,6 +34,7 @@ export {
   syntaxErrorReply,
   type Wait,
 } from './reply.js';
+export { allRuleSets, firstRuleSet } from './rule-sets.js';
 export { mayChangeKeys } from './scripts/declared-writes.js';
 export { type SessionSerial, sessionIdBytesMax } from './sessions.js';
 export { StateMachine } from './state-machine.js';

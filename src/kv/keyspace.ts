@@ -8,6 +8,7 @@ import { Ownership } from './collections/ownership.js';
 import { databaseCount } from './database-number.js';
 import type { KeyEvents } from './key-events.js';
 import { Draws } from './random.js';
+import { firstRuleSet } from './rule-sets.js';
 import { ScriptCache } from './scripts/script-cache.js';
 import { type DatabaseOwner, Store } from './store.js';
 import type { StoreSnapshot } from './store-snapshot.js';
@@ -32,6 +33,8 @@ export class Keyspace implements DatabaseOwner {
   readonly users: Users;
   /** The highest log time that was applied, in whole ms. Only entries of the log advance it. */
   logTimeMs = 0;
+  /** The latest rule set that an applied entry has named. */
+  rules = firstRuleSet;
   /** It holds for the command that runs, and is no part of the state. */
   dateAheadMs: number | null = null;
   /** Null while nobody wants to know what happens to keys. It is no part of the state. */

@@ -9,6 +9,7 @@ import { readGroup } from './key-groups.js';
 import { Keyspace } from './keyspace.js';
 import { newerVersion } from './newer-version.js';
 import { decodeSessionReply } from './reply-codec.js';
+import { allRuleSets, findRuleSet, firstRuleSet, type RuleSet } from './rule-sets.js';
 import type { FunctionLibraries, LibraryFunction } from './scripts/function-libraries.js';
 import { ScriptCache } from './scripts/script-cache.js';
 import { Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
@@ -20,6 +21,7 @@ import {
   snapshotFormatVersionWithDatabases,
   snapshotFormatVersionWithFunctions,
   snapshotFormatVersionWithGroups,
+  snapshotFormatVersionWithRuleSet,
   snapshotFormatVersionWithScripts,
   snapshotFormatVersionWithShards,
   snapshotFormatVersionWithTypes,
@@ -41,9 +43,9 @@ export class StateMachineRestorer {
   readonly #restoration: Restoration<StateMachine>;
   #machine: StateMachine | null = null;
 
-  /** `sessionCountMax` is that of the state that was saved. */
-  constructor(sessionCountMax = sessionsMax) {
-    this.#restoration = restoreMachine(sessionCountMax);
+  /** `sessionCountMax` is that of the state that was saved; `ruleSets` are those that the new machine supports. */
+  constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets) {
+    this.#restoration = restoreMachine(sessionCountMax, ruleSets);
     this.#restoration.next();
   }
 
@@ -64,11 +66,15 @@ export class StateMachineRestorer {
   }
 }
 
-function* restoreMachine(sessionCountMax: number): Restoration<StateMachine> {
+function* restoreMachine(
+  sessionCountMax: number,
+  ruleSets: readonly RuleSet[],
+): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithGroups)
+  if (version > snapshotFormatVersionWithRuleSet)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
+  const rules = yield* restoreRuleSet(version, ruleSets);
   const logTimeMs = parseDigits(yield);
   const hasTypes = version >= snapshotFormatVersionWithTypes;
   const changeCount = hasTypes ? parseDigits(yield) : 0;
@@ -88,7 +94,15 @@ function* restoreMachine(sessionCountMax: number): Restoration<StateMachine> {
   if (version >= snapshotFormatVersionWithDatabases) yield* restoreDatabases(keyspace, version);
   keyspace.ownership.changeCount = changeCount;
   keyspace.logTimeMs = logTimeMs;
-  return new StateMachine(keyspace, sessions, parts);
+  keyspace.rules = rules;
+  return new StateMachine(keyspace, sessions, parts, ruleSets);
+}
+
+function* restoreRuleSet(version: number, ruleSets: readonly RuleSet[]): Restoration<RuleSet> {
+  if (version < snapshotFormatVersionWithRuleSet) return firstRuleSet;
+  const number = parseDigits(yield);
+  checkSnapshot(number > firstRuleSet.number, 'its rule set is invalid');
+  return findRuleSet(ruleSets, number);
 }
 
 /** Restores all databases but the first one. */

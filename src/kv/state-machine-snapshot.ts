@@ -7,6 +7,7 @@ import { assert, assertPresent, type ByteString, encodeNumber } from '../base/in
 import type { DatabaseSnapshot, Keyspace } from './keyspace.js';
 import { encodeBytes } from './leb128.js';
 import { encodeSessionReply } from './reply-codec.js';
+import { firstRuleSet } from './rule-sets.js';
 import type { FunctionLibrary } from './scripts/function-libraries.js';
 import type { Session, Sessions } from './sessions.js';
 import type { StoreSnapshot } from './store-snapshot.js';
@@ -67,6 +68,12 @@ export const snapshotFormatVersionWithUsers = 8;
 
 /** The version for every state with a store of many maps. It is like the eighth one, with maps as in `shardItems`. */
 export const snapshotFormatVersionWithGroups = 9;
+
+/**
+ * The version for a later rule set than the first, so it is not written while rule-sets.ts has only one. It is like the
+ * ninth one, with the number of the rule set after the version.
+ */
+export const snapshotFormatVersionWithRuleSet = 10;
 
 /** The largest number of pieces in a slice, so that no slice takes long however short they are. */
 const slicePiecesMax = 32_768;
@@ -141,11 +148,12 @@ export class StateMachineSnapshot {
 
 /** Returns the version of the format for what is to be written. */
 function versionFor(
-  { ownership: { changeCount }, scripts, users }: Keyspace,
+  { ownership: { changeCount }, scripts, users, rules }: Keyspace,
   hasParts: boolean,
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
+  if (rules.number > firstRuleSet.number) return snapshotFormatVersionWithRuleSet;
   if (hasShards) return snapshotFormatVersionWithGroups;
   if (users.births > 0) return snapshotFormatVersionWithUsers;
   if (scripts.libraries.size > 0) return snapshotFormatVersionWithFunctions;
@@ -166,13 +174,15 @@ function headerOf(
   keys: StoreSnapshot,
   others: readonly DatabaseSnapshot[],
 ): Header {
-  const { logTimeMs, ownership, scripts, users } = keyspace;
+  const { logTimeMs, ownership, scripts, users, rules } = keyspace;
   const hasShards = [keys, ...others.map((other) => other.keys)].some(isSpread);
   const version = versionFor(keyspace, parts.length > 0, hasShards, others.length > 0);
   const since = (first: number, items: () => SnapshotItem[]) => (version >= first ? items() : []);
   // Not by `push`, since there may be more items than a function can have arguments.
   const items: SnapshotItem[] = [
-    [encodeDigits(version), encodeDigits(logTimeMs)],
+    [encodeDigits(version)],
+    ...since(snapshotFormatVersionWithRuleSet, () => [[encodeDigits(rules.number)]]),
+    [encodeDigits(logTimeMs)],
     ...since(snapshotFormatVersionWithTypes, () => [
       [encodeDigits(ownership.changeCount), encodeDigits(isSpread(keys) ? 1 : 0)],
     ]),

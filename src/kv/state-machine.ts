@@ -16,6 +16,7 @@ import { CommandParts, decodePart } from './command-parts.js';
 import { foreseenInTransaction, foreseenVisits } from './foreseen-visits.js';
 import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
+import { allRuleSets, findRuleSet, type RuleSet } from './rule-sets.js';
 import { Sessions } from './sessions.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 import type { Store } from './store.js';
@@ -31,16 +32,24 @@ export class StateMachine {
   readonly sessions: Sessions;
   /** The parts so far of a large command. */
   readonly parts: CommandParts;
+  /** The rule sets that this machine supports. The current one is part of the state: `keyspace.rules`. */
+  readonly ruleSets: readonly RuleSet[];
   /** Lets reads within a millisecond draw other random numbers. It is no part of the state. */
   #readCount = 0;
   /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
   #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
     null;
 
-  constructor(keyspace = new Keyspace(), sessions = new Sessions(), parts = new CommandParts()) {
+  constructor(
+    keyspace = new Keyspace(),
+    sessions = new Sessions(),
+    parts = new CommandParts(),
+    ruleSets = allRuleSets,
+  ) {
     this.keyspace = keyspace;
     this.sessions = sessions;
     this.parts = parts;
+    this.ruleSets = ruleSets;
   }
 
   /** Database 0, which most clients use. */
@@ -80,8 +89,10 @@ export class StateMachine {
     return this.#applyCommand(command, command);
   }
 
-  #applyCommand(command: Command, { logTimeMs, session, dateMs }: CommandMetadata): Reply {
+  #applyCommand(command: Command, { logTimeMs, session, dateMs, ruleSet }: CommandMetadata): Reply {
     assert(command.spec.kind === 'write', 'the log holds a read', command.spec.name);
+    if (ruleSet !== undefined && ruleSet > this.keyspace.rules.number)
+      this.keyspace.rules = findRuleSet(this.ruleSets, ruleSet);
     if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
     this.keyspace.removeExpired();
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;

@@ -13,6 +13,7 @@ import { KeyMaps } from './key-maps.js';
 import { recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
 import { refuseCommand } from './refusal.js';
+import type { RuleSet } from './rule-sets.js';
 import type { ScriptCache } from './scripts/script-cache.js';
 import { keyHash } from './shards.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
@@ -36,6 +37,7 @@ export interface DatabaseOwner {
   readonly draws: Draws;
   readonly scripts: ScriptCache;
   readonly users: Users;
+  readonly rules: RuleSet;
   /** The highest log time that was applied, in whole ms. */
   readonly logTimeMs: number;
   /**

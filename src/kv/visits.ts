@@ -10,19 +10,12 @@ import { foreseenVisits } from './foreseen-visits.js';
 import { errorReply, type Reply } from './reply.js';
 import type { Store } from './store.js';
 
-/** The limit for one command, or for one entry of the log. A visit takes about a microsecond. */
-export const visitsMax = 2 ** 22;
-
 /** What a command returns costs memory as well. */
 const visitsPerItem = 4;
 /** How many steps of a script take as long as a quick visit, one that only reads. */
 export const stepsPerVisit = 16;
 /** How many take as long as any other. */
 const stepsPerSlowVisit = 64;
-
-const commandTooLong = errorReply(
-  `ERR the command looks at more than ${visitsMax} elements; take them in parts`,
-);
 
 /** Runs a command, and adds to `spentSteps` how long it takes when that is long for its arguments. */
 export function runCounted(
@@ -32,7 +25,11 @@ export function runCounted(
   nowMs: number,
 ): Reply {
   const visits = foreseenVisits(spec.name, store, args);
-  if (visits > visitsMax) return commandTooLong;
+  const { visitsMax } = store.owner.rules;
+  if (visits > visitsMax)
+    return errorReply(
+      `ERR the command looks at more than ${visitsMax} elements; take them in parts`,
+    );
   store.scripts.spentSteps += stepsPerSlowVisit * visits;
   return spec.run(store, args, nowMs);
 }
@@ -52,7 +49,9 @@ function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
   return kind === 'write' && group !== 'scripting' && visits <= fewVisitsMax;
 }
 
-const tooLong = `ERR the transaction is too long: it looks at more than ${visitsMax} elements`;
+function tooLong(visitsMax: number): string {
+  return `ERR the transaction is too long: it looks at more than ${visitsMax} elements`;
+}
 
 /** Counts what the commands of a transaction look at. */
 export class TransactionVisits {
@@ -63,7 +62,10 @@ export class TransactionVisits {
     let visits = 0;
     for (const { spec, args, database = 0 } of commands)
       visits += args.length + foreseenVisits(spec.name, store.owner.database(database), args);
-    return visits > visitsMax ? errorReply(`${tooLong}, so nothing of it has run`) : null;
+    const { visitsMax } = store.owner.rules;
+    return visits > visitsMax
+      ? errorReply(`${tooLong(visitsMax)}, so nothing of it has run`)
+      : null;
   }
 
   /**
@@ -73,7 +75,8 @@ export class TransactionVisits {
   run({ spec, args }: Command, store: Store, run: () => Reply): Reply {
     const visits = foreseenVisits(spec.name, store, args);
     this.#visits += args.length + visits;
-    if (this.#visits > visitsMax && !isQuick(spec, visits)) return errorReply(tooLong);
+    const { visitsMax } = store.owner.rules;
+    if (this.#visits > visitsMax && !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));
     const { scripts } = store;
     const spentBefore = scripts.spentSteps;
     const reply = run();

@@ -191,6 +191,11 @@ export class Driver {
     this.#push({ type: 'nodeAddress', node, address });
   }
 
+  /** Tells the replica the latest rule set that a peer supports; null when it has disconnected. */
+  peerRuleSet(peer: NodeId, ruleSetMax: number | null): void {
+    this.#push({ type: 'peerRuleSet', peer, ruleSetMax });
+  }
+
   /**
    * Wakes up at the replica's next deadline. A stopped clock needs no timer, since `clockChanged`
    * sets one. A timer that is set already stays when the deadline has moved away, as it does with

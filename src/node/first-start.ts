@@ -9,12 +9,9 @@ import { LetoError } from '../base/index.js';
 import { type Address, formatAddress, type NodeSettings } from '../control/index.js';
 import type { NodeId } from '../raft/index.js';
 import { type AdvertisedAddresses, type HistoryClaim, TcpTransport } from '../transport/index.js';
-import { toTcpOptions } from './tcp-options.js';
+import { noClientPorts, toTcpOptions } from './tcp-options.js';
 
 type MemberAddresses = ReadonlyMap<NodeId, Address>;
-
-/** The ports of a node that does not serve clients yet. */
-const noClientPorts = { respPort: null, httpPort: null };
 
 interface WaitOptions {
   readonly signal: AbortSignal;

@@ -209,6 +209,7 @@ export class Node {
         http: this.#http?.addresses ?? new Map(),
       },
       historyClaim: () => this.#historyClaim,
+      currentRuleSet: () => this.#replica.machine.keyspace.rules.number,
       onMessage: (message) => {
         if (message.type === 'Publish') {
           this.#server.subscriptions.deliver(message);
@@ -218,7 +219,10 @@ export class Node {
         this.#driver.promptly(() => this.#driver.message(message));
       },
       onPeerLost: (peer) => this.#driver.peerLost(peer),
-      onPeerAddress: (peer, address) => this.#driver.nodeAddress(peer, address),
+      onPeerHello: (peer, address, ruleSetMax) => {
+        this.#driver.nodeAddress(peer, address);
+        this.#driver.peerRuleSet(peer, ruleSetMax);
+      },
       hasLeader: () => this.#replica.raftState.leaderId !== null,
     });
   }

@@ -44,10 +44,11 @@ interface PeerNetworkOptions {
   readonly clientAddresses: ClientAddresses;
   /** Called for every hello to a peer. */
   historyClaim(): HistoryClaim;
+  currentRuleSet(): number;
   onMessage(message: PeerMessage): void;
   onPeerLost(peer: NodeId): void;
-  /** Called with the Raft address that a connected peer told; null when it has disconnected. */
-  onPeerAddress(peer: NodeId, address: string | null): void;
+  /** Called with the Raft address and the rule set that a peer announced; null when it has disconnected. */
+  onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
   hasLeader(): boolean;
 }
 
@@ -98,16 +99,16 @@ async function openTcp(options: PeerNetworkOptions): Promise<PeerNetwork> {
   const handlers: TcpHandlers = {
     onMessage: options.onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
-    onPeerConnected: (peer, addresses) => {
+    onPeerConnected: (peer, addresses, { ruleSetMax }) => {
       links?.handlePeerConnected(peer, addresses);
-      options.onPeerAddress(peer, formatAddress(addresses.raft));
+      options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
       telemetry.peerConnected(peer);
     },
-    onPeerDisconnected: (peer) => options.onPeerAddress(peer, null),
+    onPeerDisconnected: (peer) => options.onPeerHello(peer, null, null),
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
   const tcp = await TcpTransport.listen(
-    toTcpOptions(settings, clientPorts, historyClaim),
+    toTcpOptions(settings, clientPorts, historyClaim, options.currentRuleSet),
     handlers,
   );
   const memberLinks = new MemberLinks(settings.id, tcp, clientAddresses);

@@ -20,5 +20,7 @@ export function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     campaignsFirst,
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
+    // Only a node without a supervisor advertises its addresses.
+    peersRunSameVersion: !settings.advertised,
   };
 }

@@ -1,15 +1,20 @@
 /** Translates a node's settings into options for its Raft port over TCP. */
 
 import type { Address, NodePorts, NodeSettings } from '../control/index.js';
+import { allRuleSets, firstRuleSet } from '../kv/index.js';
 import type { AdvertisedAddresses, TcpTransportOptions } from '../transport/index.js';
 
 /** The ports for clients; null for a port that is not open. */
 type ClientPorts = { readonly respPort: number | null } & Pick<NodePorts, 'httpPort'>;
 
+/** The ports of a node that does not serve clients yet. */
+export const noClientPorts: ClientPorts = { respPort: null, httpPort: null };
+
 export function toTcpOptions(
   settings: NodeSettings,
   ports: ClientPorts,
   historyClaim: TcpTransportOptions['historyClaim'],
+  currentRuleSet = () => firstRuleSet.number,
 ): TcpTransportOptions {
   const { id, clusterId, raftHost: host, raftPort: port, portFlags } = settings;
   const advertisedAddresses = toAdvertisedAddresses(settings, ports);
@@ -21,7 +26,9 @@ export function toTcpOptions(
       port,
       advertisedAddresses,
       historyClaim,
+      currentRuleSet,
     },
+    ruleSetMax: allRuleSets.length,
     flag: portFlags.raft,
     // Not a copy, since its certificates may change.
     protection: settings,

@@ -25,5 +25,7 @@ export type Input =
   /** A backup reads a chunk of the snapshot in force. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
+  /** The latest rule set that a connected peer supports; null when its connection has ended. */
+  | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
   /** Tells the `host:port` at which a node, or this one, listens for peers; null: not any more. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

@@ -5,9 +5,8 @@
  */
 
 import type { ByteString } from '../base/index.js';
-import { CommandSplitter, encodeInPieces, encodePart } from '../kv/index.js';
+import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } from '../kv/index.js';
 import type { LogIndex } from '../raft/index.js';
-import type { Calendar } from './calendar.js';
 import type { Request, RequestClient } from './request.js';
 
 /** The number of parts that may wait for a quorum. They delay small writes behind them. */
@@ -22,7 +21,7 @@ export interface PartLog {
   /** True when no entry may be appended now. */
   isFull(): boolean;
   readonly logTimeMs: number;
-  readonly calendar: Calendar;
+  metadataOf(request: Request): CommandMetadata;
   append(data: ByteString): LogIndex;
 }
 
@@ -115,8 +114,8 @@ export class LargeWrites {
     return null;
   }
 
-  #split(request: Request, { calendar, logTimeMs }: PartLog): CommandSplitter {
-    const metadata = calendar.metadataOf(request, logTimeMs);
+  #split(request: Request, log: PartLog): CommandSplitter {
+    const metadata = log.metadataOf(request);
     return new CommandSplitter(encodeInPieces(request.command, metadata), this.#partBytesMax);
   }
 

@@ -10,7 +10,7 @@ import type { MemoryDisk } from '../raft/index.js';
  */
 export function machineOn({ chunks }: MemoryDisk, empty = new StateMachine()): StateMachine {
   if (chunks.length === 0) return empty;
-  const restorer = new StateMachineRestorer(empty.sessions.countMax);
+  const restorer = new StateMachineRestorer(empty.sessions.countMax, empty.ruleSets);
   for (const { data } of chunks) restorer.take(data);
   return restorer.finish();
 }

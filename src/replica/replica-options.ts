@@ -23,6 +23,11 @@ export interface ReplicaOptions extends RaftOptions {
   readonly foreseenUsMax: number;
   /** How many times longer than foreseen a command may take, on a slow machine and beside other work. */
   readonly slownessMax: number;
+  /**
+   * Set it when all members always run the same version, as they do in one process. Otherwise a newer rule set starts
+   * only when the input `peerRuleSet` has announced it for every other member.
+   */
+  readonly peersRunSameVersion?: boolean;
 }
 
 /** What a node has that is told nothing else. A new member may need long to catch up. */

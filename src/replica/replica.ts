@@ -5,7 +5,13 @@
  */
 
 import { Prng, unreachable } from '../base/index.js';
-import { encodeCommand, encodeTime, mayGrowMemory, StateMachine } from '../kv/index.js';
+import {
+  type CommandMetadata,
+  encodeCommand,
+  encodeTime,
+  mayGrowMemory,
+  StateMachine,
+} from '../kv/index.js';
 import {
   type DurableState,
   type Entry,
@@ -27,6 +33,7 @@ import { PendingWrites } from './pending-writes.js';
 import { ReadBudget } from './read-budget.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { type Outcome, outOfMemory, overloaded, type Request } from './request.js';
+import { RuleSetAgreement } from './rule-set-agreement.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { Snapshots } from './snapshots.js';
 import { TurnAnswers } from './turn-answers.js';
@@ -45,6 +52,7 @@ export class Replica {
   readonly #raft: Raft;
   readonly #adminRequests: PendingAdminRequests;
   readonly #memberAddresses: MemberAddresses;
+  readonly #ruleSets: RuleSetAgreement;
   readonly #snapshots: Snapshots;
   readonly #writes = new PendingWrites();
   readonly #largeWrites: LargeWrites;
@@ -76,8 +84,8 @@ export class Replica {
     this.#adminRequests = new PendingAdminRequests(this.#raft);
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
-    const { countMax } = machine.sessions;
-    this.#snapshots = new Snapshots(this.#raft, options.snapshotChunkBytesMax, countMax);
+    this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
+    this.#snapshots = new Snapshots(this.#raft, options.snapshotChunkBytesMax, machine);
     this.#largeWrites = new LargeWrites(options.commandBytesPerEntryMax, options.requestTimeoutMs);
     this.#reads = new PendingReads(new Prng(options.prngSeed));
     this.#retryMs = 2 * options.heartbeatIntervalMs;
@@ -153,6 +161,9 @@ export class Replica {
         break;
       case 'nodeAddress':
         this.#memberAddresses.tell(input.node, input.address);
+        break;
+      case 'peerRuleSet':
+        this.#ruleSets.announce(input.peer, input.ruleSetMax);
         break;
       case 'admin':
         this.#adminRequests.add(input.request, this.raftState.nowMs + this.#options.adminTimeoutMs);
@@ -235,9 +246,14 @@ export class Replica {
       this.#largeWrites.add(request, this.raftState.nowMs);
       return;
     }
-    const metadata = this.#calendar.metadataOf(request, this.logTimeMs);
-    const index = this.#raft.propose(encodeCommand(request.command, metadata));
+    const index = this.#raft.propose(encodeCommand(request.command, this.#metadataOf(request)));
     this.#awaitCommit(request, index);
+  }
+
+  #metadataOf(request: Request): CommandMetadata {
+    const metadata = this.#calendar.metadataOf(request, this.logTimeMs);
+    const ruleSet = this.#ruleSets.next(this.raftState, this.machine);
+    return ruleSet === null ? metadata : { ...metadata, ruleSet };
   }
 
   #awaitCommit(request: Request, index: LogIndex): void {
@@ -254,7 +270,7 @@ export class Replica {
       commitIndex,
       isFull: () => this.#raft.isOverloaded,
       logTimeMs: this.logTimeMs,
-      calendar: this.#calendar,
+      metadataOf: (request) => this.#metadataOf(request),
       append: (data) => this.#raft.propose(data),
     };
     for (;;) {

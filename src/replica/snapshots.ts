@@ -14,15 +14,20 @@ import type { Raft, RaftState, SnapshotChunk } from '../raft/index.js';
 export class Snapshots {
   readonly #raft: Raft;
   readonly #chunkBytesMax: number;
-  readonly #sessionCountMax: number;
+  readonly #newRestorer: () => StateMachineRestorer;
   #own: { readonly slices: StateMachineSnapshot; readonly staging: RaftState['staging'] } | null =
     null;
   #restorer: StateMachineRestorer | null = null;
 
-  constructor(raft: Raft, chunkBytesMax: number, sessionCountMax: number) {
+  /** A received state gets the limits and the supported rule sets of `machine`. */
+  constructor(raft: Raft, chunkBytesMax: number, machine: StateMachine) {
     this.#raft = raft;
     this.#chunkBytesMax = chunkBytesMax;
-    this.#sessionCountMax = sessionCountMax;
+    const {
+      sessions: { countMax },
+      ruleSets,
+    } = machine;
+    this.#newRestorer = () => new StateMachineRestorer(countMax, ruleSets);
   }
 
   begin(machine: StateMachine): void {
@@ -52,7 +57,7 @@ export class Snapshots {
   /** Restores from chunks that a leader sent. Chunk 0 starts over. */
   receive(chunks: readonly SnapshotChunk[]): void {
     for (const { number, data } of chunks) {
-      if (number === 0) this.#restorer = new StateMachineRestorer(this.#sessionCountMax);
+      if (number === 0) this.#restorer = this.#newRestorer();
       this.#restorer?.take(data);
     }
   }

@@ -11,6 +11,7 @@ export interface ScriptLimits {
   readonly bytes: number;
 }
 
+/** The limits of a run that is given no others, and of compiling. Stored logs rely on them, and on all counts. */
 export const defaultLimits: ScriptLimits = { steps: 10_000_000, bytes: 64 * 1024 * 1024 };
 
 /** How many native functions and metamethods may call one another, as in Lua 5.1. */

@@ -1,6 +1,9 @@
 /**
  * The hello, which is the first frame on a TCP connection and comes from the dialling node. It
  * names the version, the cluster and both nodes. The proofs that follow are in tcp-proof.ts.
+ *
+ * For rolling upgrades, a node speaks the protocol of the previous release too. Its hello opens with that older
+ * version, and what newer versions add comes at the end, which an older node does not read.
  */
 
 import { LetoError } from '../base/index.js';
@@ -35,6 +38,8 @@ export interface Hello extends HistoryClaim {
   readonly to: NodeId;
   /** The addresses of the sender; null when a supervisor distributes them. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
+  /** The latest rule set of the state machine that the sender supports. */
+  readonly ruleSetMax: number;
 }
 
 /** A hello as it was received. */
@@ -44,7 +49,9 @@ export interface ReceivedHello extends Hello {
 }
 
 const magic = 'leto-raft';
-const version = 6;
+/** The versions of the protocol that this node speaks: see docs/formats.md. */
+const versionMin = 6;
+const versionMax = 7;
 const portMax = 65_535;
 export const helloBytesMax = 1024;
 /** Hosts are passed on to clients in RESP lines and HTTP headers, so they must not break those. */
@@ -55,12 +62,14 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   const { clusterId, from, to, advertisedAddresses, isBlank, isAwaitingClaim } = hello;
   const writer = new ByteWriter();
   writer.bytes(magic);
-  writer.varint(version);
+  writer.varint(versionMin);
   for (const text of [clusterId, from, to]) writer.bytes(text);
   writer.bytes(nonce?.toString('latin1') ?? '');
   const { raft = null, resp = null, http = null } = advertisedAddresses ?? {};
   for (const address of [raft, resp, http]) writeAddress(writer, address);
   for (const flag of [isBlank, isAwaitingClaim]) writer.varint(Number(flag));
+  writer.varint(versionMax);
+  writer.varint(hello.ruleSetMax);
   return writer.take();
 }
 
@@ -81,8 +90,9 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
-  if (peerVersion !== version) {
-    throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${version}`);
+  if (peerVersion < versionMin || peerVersion > versionMax) {
+    const spoken = `${versionMin} to ${versionMax}`;
+    throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
   }
   const hello = {
     clusterId: reader.bytes(),
@@ -92,10 +102,19 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     advertisedAddresses: readAdvertisedAddresses(reader),
     isBlank: reader.varint() === 1,
     isAwaitingClaim: reader.varint() === 1,
+    ruleSetMax: readRuleSetMax(reader),
   };
   if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
   if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
   return hello;
+}
+
+/** A hello of version 6 ends before it, and such a node supports only the first rule set. */
+function readRuleSetMax(reader: ByteReader): number {
+  if (reader.isAtEnd) return 1;
+  // The sender's latest version. Versions 6 and 7 have the same messages, so nothing depends on it.
+  reader.varint();
+  return reader.varint();
 }
 
 function readNonce(reader: ByteReader): boolean {

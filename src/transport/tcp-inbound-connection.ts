@@ -22,6 +22,8 @@ interface LocalIdentity {
   readonly id: NodeId;
   readonly clusterId: string;
   readonly secret: string | null;
+  /** The rule set by which the node applies its log. */
+  readonly ruleSet: number;
 }
 
 interface InboundHandlers {
@@ -68,8 +70,11 @@ export class TcpInboundConnection {
   }
 
   #handleHello(frame: Buffer): void {
-    const { clusterId, id, secret } = this.#local;
+    const { clusterId, id, secret, ruleSet } = this.#local;
     const hello = decodeHello(frame, clusterId, id);
+    // Such a node could store the log, and so become a voter, but would stop when it applies it.
+    if (hello.ruleSetMax < ruleSet)
+      throw new Refusal('version', `a node without rule set ${ruleSet}`);
     if (secret === null) {
       if (hello.wantsProof) throw new Refusal('secretUnexpected', 'a node that requires a secret');
       this.#admit(hello, null);

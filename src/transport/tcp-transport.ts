@@ -33,11 +33,15 @@ export interface TcpTransportOptions {
   readonly protection: Protection;
   /** Called for each hello, that is, each time the node dials `peer`. */
   historyClaim(peer: NodeId): HistoryClaim;
+  /** The latest rule set that this node supports, which it announces. */
+  readonly ruleSetMax: number;
+  /** Returns the rule set by which it applies its log. A peer that does not support it is refused. */
+  currentRuleSet(): number;
 }
 
 export interface TcpHandlers extends TransportHandlers {
   /** Called when a peer that advertises its addresses has connected to this node. */
-  onPeerConnected?(peer: NodeId, addresses: AdvertisedAddresses, claim: HistoryClaim): void;
+  onPeerConnected?(peer: NodeId, addresses: AdvertisedAddresses, hello: ReceivedHello): void;
   /** Called when the connection of such a peer to this node has ended. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -124,10 +128,10 @@ export class TcpTransport implements Transport {
   }
 
   #helloTo(to: NodeId): Hello {
-    const { clusterId, id: from, advertisedAddresses } = this.#options;
+    const { clusterId, id: from, advertisedAddresses, ruleSetMax } = this.#options;
     const claim = () => this.#options.historyClaim(to);
     return {
-      ...{ clusterId, from, to, advertisedAddresses },
+      ...{ clusterId, from, to, advertisedAddresses, ruleSetMax },
       get isBlank() {
         return claim().isBlank;
       },
@@ -160,7 +164,7 @@ export class TcpTransport implements Transport {
     const { id, clusterId, protection } = this.#options;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret: protection.secret },
+      { id, clusterId, secret: protection.secret, ruleSet: this.#options.currentRuleSet() },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onMessage: (message) => this.#handlers.onMessage(message),
@@ -169,10 +173,8 @@ export class TcpTransport implements Transport {
   }
 
   /** Replaces the last connection of the peer, which must be dead even if it seems open here. */
-  #admit(
-    socket: Socket,
-    { from, advertisedAddresses, isBlank, isAwaitingClaim }: ReceivedHello,
-  ): void {
+  #admit(socket: Socket, hello: ReceivedHello): void {
+    const { from, advertisedAddresses } = hello;
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
@@ -181,10 +183,6 @@ export class TcpTransport implements Transport {
       this.#inboundSockets.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
-    if (advertisedAddresses)
-      this.#handlers.onPeerConnected?.(from, advertisedAddresses, {
-        isBlank,
-        isAwaitingClaim,
-      });
+    if (advertisedAddresses) this.#handlers.onPeerConnected?.(from, advertisedAddresses, hello);
   }
 }

@@ -60,7 +60,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.#seed = seed;
     this.reads = reads;
     this.links = new Links(seed, latencyMs);
-    this.#options = options;
+    this.#options = { ...options, peersRunSameVersion: true };
     this.#listener = listener;
   }
 

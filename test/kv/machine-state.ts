@@ -16,6 +16,7 @@ import { run } from './transcript.js';
 export function stateOf({ keyspace, sessions, logTimeMs }: StateMachine) {
   return {
     logTimeMs,
+    ruleSet: keyspace.rules.number,
     changeCount: keyspace.ownership.changeCount,
     usedBytes: keyspace.usedBytes,
     scriptRuns: keyspace.scripts.runCount,

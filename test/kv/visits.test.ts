@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { assertPresent } from '../../src/base/index.js';
 import { findCommand, joinCommands, type Reply } from '../../src/kv/index.js';
-import { visitsMax } from '../../src/kv/visits.js';
+import { firstRuleSet } from '../../src/kv/rule-sets.js';
 import { dated, MachineClient, run, show } from './transcript.js';
 
 const size = 10_000;
+const { visitsMax } = firstRuleSet;
 const repeated = Math.ceil(visitsMax / size) + 1;
 const client = new MachineClient();
 

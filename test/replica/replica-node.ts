@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import {
+  allRuleSets,
   findCommand,
   type SessionSerial,
   StateMachine,
@@ -41,6 +42,7 @@ import type { MemoryStore } from '../storage/memory-store.js';
 
 interface ReplicaSetup extends NodeSetup {
   readonly options?: Partial<ReplicaOptions>;
+  readonly ruleSets?: StateMachine['ruleSets'];
 }
 
 /** Options of a small cluster that takes no snapshots unless a test asks for them. */
@@ -69,6 +71,8 @@ export class ReplicaNode implements Member {
   readonly events: RaftEvent[] = [];
   readonly uncertain: UncertainWrites[] = [];
   replica: Replica;
+  /** What its next life supports; a test changes it to upgrade the node. */
+  ruleSets: StateMachine['ruleSets'];
   /** How far the calendar of this machine is ahead of the node's clock. Null when it has none. */
   dateAheadMs: number | null = null;
 
@@ -82,7 +86,8 @@ export class ReplicaNode implements Member {
       ...setup.options,
     };
     this.store = storeOf(setup);
-    this.replica = new Replica(this.options, this.store.state, 0, restore(this.store));
+    this.ruleSets = setup.ruleSets ?? allRuleSets;
+    this.replica = new Replica(this.options, this.store.state, 0, restore(this));
   }
 
   get state(): Readonly<RaftState> {
@@ -168,14 +173,14 @@ export class ReplicaNode implements Member {
   restart(): void {
     const options = { ...this.options, prngSeed: this.options.prngSeed + 1000 };
     const { nowMs } = this.state;
-    this.replica = new Replica(options, this.store.state, nowMs, restore(this.store));
+    this.replica = new Replica(options, this.store.state, nowMs, restore(this));
   }
 }
 
 /** Returns the state of the snapshot in force. */
-function restore({ chunks }: MemoryStore): StateMachine {
-  if (chunks.length === 0) return new StateMachine();
-  const restorer = new StateMachineRestorer();
+function restore({ store: { chunks }, ruleSets }: ReplicaNode): StateMachine {
+  if (chunks.length === 0) return new StateMachine(undefined, undefined, undefined, ruleSets);
+  const restorer = new StateMachineRestorer(undefined, ruleSets);
   for (const { data } of chunks) restorer.take(data);
   return restorer.finish();
 }

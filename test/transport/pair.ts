@@ -5,7 +5,7 @@ import { type Protection, TcpTransport } from '../../src/transport/index.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender } from './messages.js';
-import { atWork, clusterId, host } from './tcp-network.js';
+import { atWork, clusterId, firstRules, host } from './tcp-network.js';
 
 /** An endpoint that also records why its peer cannot be reached. */
 export class Refused extends Endpoint {
@@ -27,7 +27,13 @@ export class Refused extends Endpoint {
 export async function start(t: TestContext, endpoint: Endpoint, protection: Protection) {
   const options = { id: endpoint.id, clusterId, host, port: 0, flag: '-raftbind' };
   const transport = await TcpTransport.listen(
-    { ...options, advertisedAddresses: null, protection, historyClaim: () => atWork },
+    {
+      ...options,
+      ...firstRules,
+      advertisedAddresses: null,
+      protection,
+      historyClaim: () => atWork,
+    },
     endpoint,
   );
   t.after(() => transport.close());

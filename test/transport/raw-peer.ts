@@ -19,7 +19,7 @@ export function framed(payload: Uint8Array): Buffer {
 /** Returns the frame of a valid hello from `sender` to `receiver`, with changes. */
 export function helloFrame(hello: Partial<Hello> = {}, nonce: Buffer | null = null): Buffer {
   const usual = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...atWork };
-  return framed(encodeHello({ ...usual, ...hello }, nonce));
+  return framed(encodeHello({ ...usual, ruleSetMax: 1, ...hello }, nonce));
 }
 
 /** Returns the payload of one message. `data`, if given, replaces the data of its entry. */

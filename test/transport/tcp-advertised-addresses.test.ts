@@ -20,7 +20,7 @@ import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
 import { Caller, framed, helloFrame } from './raw-peer.js';
-import { atWork, clusterId, host, open, TcpNetwork } from './tcp-network.js';
+import { atWork, clusterId, firstRules, host, open, TcpNetwork } from './tcp-network.js';
 
 const addresses: AdvertisedAddresses = {
   raft: { host: 'raft.example', port: 15_379 },
@@ -60,6 +60,7 @@ async function startNode(
     flag: '-raftbind',
     protection: open,
     historyClaim,
+    ...firstRules,
   };
   return endWithTest(t, TcpTransport.listen({ ...options, advertisedAddresses: where }, endpoint));
 }

@@ -10,6 +10,9 @@ export const clusterId = 'the cluster of this test';
 export const host = '127.0.0.1';
 /** No protection at all. */
 export const open: Protection = { secret: null, tls: null };
+/** A node that supports and uses the first rule set. */
+export const firstRules = { ruleSetMax: 1, currentRuleSet: () => 1 };
+
 /** The history claim of a node that has a term. */
 export const atWork = { isBlank: false, isAwaitingClaim: false };
 
@@ -36,6 +39,7 @@ export class TcpNetwork implements Network {
       advertisedAddresses: null,
       protection: this.#protection,
       historyClaim: () => atWork,
+      ...firstRules,
     };
     const transport = await TcpTransport.listen(options, endpoint);
     this.#transports.set(endpoint.id, transport);

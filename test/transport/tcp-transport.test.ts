@@ -9,7 +9,7 @@ import { endWithTest } from '../helpers/resources.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { append, mebibyte, receiver, sender, vote } from './messages.js';
-import { atWork, clusterId, host, open, TcpNetwork } from './tcp-network.js';
+import { atWork, clusterId, firstRules, host, open, TcpNetwork } from './tcp-network.js';
 
 /** Starts a server that poses as a peer. Returns its port. */
 async function pretender(t: TestContext, welcome: (socket: Socket) => void) {
@@ -33,6 +33,7 @@ test('closing leaves no socket open', patience, async (t) => {
     advertisedAddresses: null,
     protection: open,
     historyClaim: () => atWork,
+    ...firstRules,
   };
   const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
   const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));

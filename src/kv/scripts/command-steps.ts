@@ -1,6 +1,7 @@
 /**
  * Estimates how long a command takes that a script calls, so that no script holds a node for long. A
  * command counts for what its keys hold, unless it is known to take the same time whatever they hold.
+ * A change here needs a new rule set (../rule-sets.ts).
  */
 
 import type { ByteString } from '../../base/index.js';

@@ -116,14 +116,18 @@ const subcommands: Readonly<Record<string, SubcommandShape & { readonly run: Run
   restore: { argCount: { min: 1, max: 2 }, run: refusePayload },
 };
 
-function load({ scripts: { libraries } }: Store, args: Args, runner: FunctionRunner): Reply {
+function load(
+  { scripts: { libraries }, owner: { rules } }: Store,
+  args: Args,
+  runner: FunctionRunner,
+): Reply {
   const code = args.at(-1) ?? '';
   const unknown = args.slice(0, -1).find((word) => word.toLowerCase() !== 'replace');
   if (unknown !== undefined) return refuseCommand(`ERR Unknown option given: ${unknown}`);
   const { name: libraryName } = readLibraryHeader(code);
   if (args.length === 1 && libraries.has(libraryName))
     return refuseCommand(`ERR Library '${libraryName}' already exists`);
-  const library = runner.load(code);
+  const library = runner.load(code, rules.scriptLimits);
   for (const { name } of library.functions) {
     const owner = libraries.find(name)?.library;
     if (owner && owner.name !== library.name)

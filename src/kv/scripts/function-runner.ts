@@ -13,6 +13,7 @@ import {
   type LuaValue,
   type Prototype,
   ScriptLimitError,
+  type ScriptLimits,
 } from '../../script/index.js';
 import type { CommandSpec } from '../command.js';
 import { refuseCommand } from '../refusal.js';
@@ -49,10 +50,10 @@ export class FunctionRunner {
   }
 
   /** Returns what a library holds, and refuses one that is not valid. */
-  load(code: ByteString): FunctionLibrary {
+  load(code: ByteString, limits: ScriptLimits): FunctionLibrary {
     const { name } = readLibraryHeader(code);
     try {
-      const functions = this.#register(this.#compile(code), 0);
+      const functions = this.#register(this.#compile(code), 0, limits);
       if (functions.size === 0) return refuseCommand('ERR No functions registered');
       const facts = [...functions.values()].map(({ callback: _, ...each }) => each);
       return { name, code, functions: facts };
@@ -67,7 +68,9 @@ export class FunctionRunner {
   run(library: FunctionLibrary, name: ByteString, call: FunctionCall, scope: RunScope): Reply {
     const program = this.#compile(library.code);
     return this.#redis.run(name, scope, () => {
-      const callback = this.#register(program, call.seed).get(name)?.callback;
+      const callback = this.#register(program, call.seed, scope.store.owner.rules.scriptLimits).get(
+        name,
+      )?.callback;
       const { engine } = this.#redis;
       const lists = [engine.list(call.keys), engine.list(call.args)];
       engine.interpreter.roots = [callback, ...lists];
@@ -87,11 +90,15 @@ export class FunctionRunner {
     }
   }
 
-  #register(program: Prototype, seed: number): ReadonlyMap<ByteString, Registered> {
+  #register(
+    program: Prototype,
+    seed: number,
+    limits: ScriptLimits,
+  ): ReadonlyMap<ByteString, Registered> {
     const registered = new Map<ByteString, Registered>();
     this.#registered = registered;
     try {
-      this.#redis.withoutScope(() => this.#redis.engine.run(program, { seed }));
+      this.#redis.withoutScope(() => this.#redis.engine.run(program, { seed, limits }));
     } finally {
       this.#registered = null;
     }

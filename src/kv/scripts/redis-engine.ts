@@ -10,7 +10,7 @@ import {
 } from '../../script/index.js';
 import type { CommandSpec } from '../command.js';
 import { errorReply, type Reply } from '../reply.js';
-import { grownBytesMax, redisLibrary, type ScriptScope } from './script-library.js';
+import { redisLibrary, type ScriptScope } from './script-library.js';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.js';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
@@ -57,7 +57,7 @@ export class RedisEngine {
    * program fails, what it has written stays, as in Redis.
    */
   run(name: string, { store, nowMs, isReadOnly }: RunScope, start: () => LuaValue[]): Reply {
-    const usedBytesMax = store.owner.usedBytes + grownBytesMax;
+    const usedBytesMax = store.owner.usedBytes + store.owner.rules.grownBytesMax;
     this.#scope = { store, nowMs, isReadOnly, usedBytesMax, protocol: 2 };
     try {
       const [value] = start();

@@ -31,9 +31,6 @@ export interface ScriptScope {
   protocol: ScriptProtocol;
 }
 
-/** By how much one script may make the store larger, in bytes. */
-export const grownBytesMax = 128 * 1024 * 1024;
-
 /** The names that Redis knows, but does not run in a script. */
 const refusedNames = new Set(
   (
@@ -183,7 +180,7 @@ function runCommand(
   const reply = spec.check?.(args) ?? spec.run(store, args, nowMs);
   if (store.owner.usedBytes <= usedBytesMax) return reply;
   throw new ScriptLimitError(
-    `the script was ended since it stored more than ${grownBytesMax} bytes`,
+    `the script was ended since it stored more than ${store.owner.rules.grownBytesMax} bytes`,
   );
 }
 

@@ -46,6 +46,10 @@ export class ScriptRunner {
 
   run({ program, sha, isReadOnly }: Script, call: ScriptCall, scope: RunScope): Reply {
     const own = { ...scope, isReadOnly: scope.isReadOnly || isReadOnly };
-    return this.#redis.run(sha, own, () => this.#redis.engine.run(program, call));
+    const { keys, args, seed } = call;
+    const limits = scope.store.owner.rules.scriptLimits;
+    return this.#redis.run(sha, own, () =>
+      this.#redis.engine.run(program, { keys, args, seed, limits }),
+    );
   }
 }

@@ -19,6 +19,7 @@ export function copyOf(
   for (const library of keyspace.scripts.libraries.values()) scripts.libraries.set(library);
   const copy = new Keyspace(undefined, scripts, copyOfUsers(keyspace.users));
   copy.logTimeMs = keyspace.logTimeMs;
+  copy.rules = keyspace.rules;
   for (const store of keyspace.filled()) copyKeys(store, copy.database(store.number));
   copy.ownership.changeCount = keyspace.ownership.changeCount;
   copy.logTimeMs = logTimeMs;

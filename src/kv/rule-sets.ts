@@ -1,0 +1,43 @@
+/**
+ * The numbered rules by which entries are applied. A log must replay to the same state in every later version, so
+ * a released rule set never changes. That covers all that decides the effect of a write: the limits here, what a
+ * command is estimated to cost (foreseen-visits.ts, scripts/command-steps.ts), and what Lua counts as a step.
+ *
+ * To change any of it, append a rule set and let the code read the difference from `store.owner.rules`.
+ * test/releases/rule-sets.test.ts fails when an old one has changed. When a cluster moves on to a new one is decided
+ * in replica/rule-set-agreement.ts.
+ */
+
+import { defaultLimits, type ScriptLimits } from '../script/index.js';
+import { newerVersion } from './newer-version.js';
+
+export interface RuleSet {
+  readonly number: number;
+  /** How many elements one command or transaction may look at. A visit takes about a microsecond. */
+  readonly visitsMax: number;
+  /** What one run of a script or function may use. */
+  readonly scriptLimits: ScriptLimits;
+  /** By how much one script may make the store larger, in bytes. */
+  readonly grownBytesMax: number;
+}
+
+/** The rules of a log or snapshot that names no others. */
+export const firstRuleSet: RuleSet = {
+  number: 1,
+  visitsMax: 2 ** 22,
+  scriptLimits: defaultLimits,
+  grownBytesMax: 128 * 1024 * 1024,
+};
+
+/** All that this version supports, in the order of their numbers. */
+export const allRuleSets: readonly RuleSet[] = [firstRuleSet];
+
+/**
+ * Returns the rule set that an entry or a snapshot names.
+ * @throws {LetoError} LETO_DATA_FOREIGN when only a newer version supports it
+ */
+export function findRuleSet(supported: readonly RuleSet[], number: number): RuleSet {
+  const found = supported[number - 1];
+  if (!found) throw newerVersion(`the cluster uses rule set ${number}`);
+  return found;
+}
