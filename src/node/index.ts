@@ -10,6 +10,7 @@ export {
 } from '../storage/index.js';
 export { toTlsDialOptions } from '../transport/index.js';
 export { type BackupContent, backupFolder, restoreBackup } from './backup.js';
+export { untilConversionIsSafe } from './before-conversion.js';
 export { describeData } from './data-report.js';
 export { untilAllAreBlank } from './first-start.js';
 export type { Node } from './node.js';

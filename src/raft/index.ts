@@ -5,7 +5,13 @@
  */
 
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './admin-command.js';
-export { decodeConfiguration, isMember, membersMax, sharesAddress } from './configuration.js';
+export {
+  decodeConfiguration,
+  isMember,
+  membersMax,
+  peersOf,
+  sharesAddress,
+} from './configuration.js';
 export type { RaftEvent } from './events.js';
 export type { MembershipChange, MembershipRefusal } from './membership.js';
 export { MemoryDisk, newMemoryDisk } from './memory-disk.js';

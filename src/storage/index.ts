@@ -10,6 +10,7 @@ export { type DataOptions, deleteUnusedData } from './data-folder.js';
 export { checkUnused } from './database-lock.js';
 export { DiskClient } from './disk-client.js';
 export type { DiskCommand, DiskReport } from './disk-messages.js';
+export { formatVersion } from './format-version.js';
 export { readIdentity } from './identity.js';
 export { restoreFolder } from './restore-folder.js';
 export { verifyFolder } from './verify-folder.js';

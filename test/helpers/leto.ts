@@ -19,6 +19,8 @@ const pollIntervalMs = 10;
 
 interface SpawnOptions {
   readonly cwd?: string;
+  /** The file of another version's `leto`. */
+  readonly program?: string;
   /** Words to put before the command, for example to run it in another network namespace. */
   readonly within?: readonly string[];
 }
@@ -34,9 +36,9 @@ export class LetoProcess {
   constructor(
     t: Ending,
     args: readonly string[],
-    { cwd = tmpdir(), within = [] }: SpawnOptions = {},
+    { cwd = tmpdir(), within = [], program = letoFile }: SpawnOptions = {},
   ) {
-    const [command = '', ...words] = [...within, process.execPath, letoFile, ...args];
+    const [command = '', ...words] = [...within, process.execPath, program, ...args];
     this.#child = spawn(command, words, { cwd });
     this.#closed = once(this.#child, 'close');
     this.#child.stdout?.on('data', (chunk) => {
@@ -110,8 +112,8 @@ export class LetoNodes {
     await Promise.all(this.#processes.map((process) => process.end('SIGKILL')));
   }
 
-  #start(args: readonly string[], cwd = tmpdir()): LetoProcess {
-    const process = new LetoProcess(this.#test, args, { cwd });
+  #start(args: readonly string[], options: SpawnOptions): LetoProcess {
+    const process = new LetoProcess(this.#test, args, options);
     this.#processes.push(process);
     return process;
   }
@@ -139,6 +141,11 @@ export class LetoNodes {
 
   /** Starts a node; `args` come last, so that they override its flags. */
   run(number: number, ...args: string[]): LetoProcess {
+    return this.runProgram(letoFile, number, ...args);
+  }
+
+  /** As `run`, with the `leto` of another version. */
+  runProgram(program: string, number: number, ...args: string[]): LetoProcess {
     const own = ['-id', `id${number}`, '-raftdir', join(this.folder, `id${number}`)];
     const ports = [
       '-listen',
@@ -146,14 +153,14 @@ export class LetoNodes {
       '-raftbind',
       `:${this.raftPort(number)}`,
     ];
-    return this.#start([...own, ...ports, '-v', ...this.#access.flags, ...args]);
+    return this.#start([...own, ...ports, '-v', ...this.#access.flags, ...args], { program });
   }
 
   /** Starts a member of a static cluster of three, as goraft's kvapi does. */
   runStatic(number: number, ...args: string[]): LetoProcess {
     const list = [1, 2, 3].map((member) => `${member},:${this.raftPort(member)}`).join(';');
     const own = ['--node', `${number}`, '--cluster', list, '--http', `:${this.httpPort(number)}`];
-    return this.#start([...own, '-v', ...args], this.folder);
+    return this.#start([...own, '-v', ...args], { cwd: this.folder });
   }
 
   /** Sends an HTTP request, again and again while the node is down or there is no leader. */

@@ -25,6 +25,7 @@ import {
   realNowMs,
   startNode,
   untilAllAreBlank,
+  untilConversionIsSafe,
 } from '../../node/index.js';
 import { diskWorker } from '../own-files.js';
 import type { Closable } from '../shell/process-shutdown.js';
@@ -111,6 +112,10 @@ export class LetoNode implements Closable {
 
   async #begin(): Promise<void> {
     const clusterId = await this.#findClusterId();
+    await untilConversionIsSafe(toLetoNodeSettings(this.#plan, clusterId), {
+      signal: this.#signal,
+      notice: (text) => this.#log.notice(text),
+    });
     this.#signal.throwIfAborted();
     const node = await this.#serve(clusterId);
     void this.#keepFindingMembers(node, clusterId);
