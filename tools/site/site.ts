@@ -14,7 +14,7 @@ const groups = {
   Lessons: ['lessons/', 'teaching', 'workshop', 'workshop-sheet'],
   Library: ['recipes', 'api/', 'errors'],
   Programs: ['verbs', 'flags', 'commands'],
-  Operation: ['operation', 'metrics', 'performance', 'security'],
+  Operation: ['operation', 'upgrade', 'formats', 'metrics', 'performance', 'security'],
   Inside: ['inside/', 'contributing', 'decisions/index'],
   Decisions: ['decisions/0'],
 } as const;
