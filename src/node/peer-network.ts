@@ -99,7 +99,7 @@ async function openTcp(options: PeerNetworkOptions): Promise<PeerNetwork> {
   const handlers: TcpHandlers = {
     onMessage: options.onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
-    onPeerConnected: (peer, addresses, { ruleSetMax }) => {
+    onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
       telemetry.peerConnected(peer);

@@ -41,7 +41,12 @@ export interface TcpTransportOptions {
 
 export interface TcpHandlers extends TransportHandlers {
   /** Called when a peer that advertises its addresses has connected to this node. */
-  onPeerConnected?(peer: NodeId, addresses: AdvertisedAddresses, hello: ReceivedHello): void;
+  onPeerConnected?(
+    peer: NodeId,
+    addresses: AdvertisedAddresses,
+    claim: HistoryClaim,
+    ruleSetMax: number,
+  ): void;
   /** Called when the connection of such a peer to this node has ended. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -174,7 +179,7 @@ export class TcpTransport implements Transport {
 
   /** Replaces the last connection of the peer, which must be dead even if it seems open here. */
   #admit(socket: Socket, hello: ReceivedHello): void {
-    const { from, advertisedAddresses } = hello;
+    const { from, advertisedAddresses, isBlank, isAwaitingClaim, ruleSetMax } = hello;
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
@@ -183,6 +188,12 @@ export class TcpTransport implements Transport {
       this.#inboundSockets.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
-    if (advertisedAddresses) this.#handlers.onPeerConnected?.(from, advertisedAddresses, hello);
+    if (advertisedAddresses)
+      this.#handlers.onPeerConnected?.(
+        from,
+        advertisedAddresses,
+        { isBlank, isAwaitingClaim },
+        ruleSetMax,
+      );
   }
 }
