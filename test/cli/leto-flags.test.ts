@@ -6,9 +6,7 @@ import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { parseFlags, usage } from '../../src/cli/leto/flags.js';
 import { planLeto } from '../../src/cli/leto/plan.js';
-import { Authority } from '../helpers/certificates.js';
 import { temporaryFolder } from '../helpers/resources.js';
-import { missing } from '../helpers/tools.js';
 
 function plan(line: string) {
   const flags = parseFlags(line.split(' '));
@@ -104,16 +102,6 @@ test('ports may be open when clients need a password and peers a secret', async 
   const half = plan(`${everywhere} ${secret} -insecure`).warnings;
   assert.equal(half.length, 1);
   assert.match(half[0] ?? '', /^-listen .*: there is no password and no encryption$/);
-});
-
-test('TLS protects all ports', { skip: missing('openssl') }, async (t) => {
-  const { cert, key, ca } = await (await Authority.create(t)).sign('node');
-  const { protection, warnings } = plan(
-    `${everywhere} -tls-cert ${cert} -tls-key ${key} -tls-ca ${ca}`,
-  );
-  assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
-  assert.equal(warnings.length, 1);
-  assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
 });
 
 test('-trace logs the most, then -debug, then -v', () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Board } from '../../src/cluster/board.js';
 import { ClusterCounters, ClusterRows } from '../../src/control/index.js';
 import { exampleEvent } from '../control/example-events.js';
@@ -21,6 +22,18 @@ function boardOf(...events: readonly (readonly [order: number, agoMs: number])[]
   return board;
 }
 
+/** Lets mocked time pass, a second at a time and half a minute at most, until `promise` resolves. */
+async function passTimeUntil(t: TestContext, promise: Promise<void>, eachSecond = () => {}) {
+  let isDone = false;
+  void promise.then(() => (isDone = true));
+  for (let seconds = 0; !isDone; seconds += 1) {
+    assert.ok(seconds < 30, 'events are still held back');
+    eachSecond();
+    t.mock.timers.tick(1000);
+    await nextTurn();
+  }
+}
+
 const ordersOf = (board: Board) => board.view.events.map(({ order }) => order);
 
 test('an event is held back until all that happened before it are here', () => {
@@ -39,24 +52,23 @@ test('events that are complete are waited for by nobody', async () => {
   await boardOf([1, 1]).eventsComplete();
 });
 
-test('an event that never comes holds the others back for a moment only', async () => {
+test('an event that never comes holds the others back for a moment only', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1], [5, 1]);
-  await board.eventsComplete();
+  await passTimeUntil(t, board.eventsComplete());
   assert.deepEqual(ordersOf(board), [1, 3, 5]);
   board.record(n1, exampleEvent('killed'), 2);
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test('an event that never comes holds the others back no longer when more of them arrive', async () => {
+test('an event that never comes holds the others back no longer when more of them arrive', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
-  const complete = board.eventsComplete();
   let order = 4;
-  const arrivals = setInterval(() => {
+  await passTimeUntil(t, board.eventsComplete(), () => {
     board.record(n1, exampleEvent('killed'), order);
     order += 1;
-  }, 20);
-  await complete;
-  clearInterval(arrivals);
+  });
   assert.deepEqual(ordersOf(board).slice(0, 3), [1, 3, 4]);
 });
 

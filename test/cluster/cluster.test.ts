@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
-import { holdPort, reservePorts } from '../helpers/ports.js';
+import { clusterPorts, holdPort, reservePorts } from '../helpers/ports.js';
 import { endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
 import { assertEqualLogs, readAnyhow, writeAnyhow } from './fault-cluster.js';
 
@@ -60,7 +60,7 @@ test('data in a given folder outlive the cluster, and the next one continues wit
 });
 
 test('a restarted node keeps its port and comes back with the whole log', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);
@@ -111,7 +111,7 @@ test('a new voter knows that it is one when the call returns, also over slow lin
 });
 
 test('an action that is not possible is refused with a code and a reason', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   await assert.rejects(cluster.kill('n7'), { code: 'LETO_NO_SUCH_NODE', message: /n1, n2, n3/ });
   await assert.rejects(cluster.restart('n1'), {
@@ -197,10 +197,12 @@ const losses = [
 for (const { what, path } of losses) {
   test(`a node that lost ${what} stays dead and says why, and runs once it is restored [P6]`, async (t) => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
-    await (await endWithTest(t, LocalCluster.start({ port: 0, dataDir }))).close();
+    await (
+      await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))
+    ).close();
     const lost = join(dataDir, ...path);
     await rename(lost, `${lost}.aside`);
-    await using cluster = await LocalCluster.start({ port: 0, dataDir });
+    await using cluster = await LocalCluster.start({ ...(await clusterPorts()), dataDir });
     const n2 = cluster.view().nodes[1];
     assert.equal(n2?.state, 'dead');
     assert.match(n2?.error ?? '', /n2.* is damaged: .*; this node stays down/);
@@ -215,9 +217,9 @@ for (const { what, path } of losses) {
 
 test('a restart of all nodes goes on to its end, also when one of them cannot start', async (t) => {
   const dataDir = join(folder, 'damaged');
-  await (await endWithTest(t, LocalCluster.start({ port: 0, dataDir }))).close();
+  await (await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))).close();
   await rm(join(dataDir, 'n2', 'raft-log'), { recursive: true });
-  await using cluster = await LocalCluster.start({ port: 0, dataDir });
+  await using cluster = await LocalCluster.start({ ...(await clusterPorts()), dataDir });
   await cluster.kill('all');
   await assert.rejects(cluster.restart('all'), { code: 'LETO_DATA_DAMAGED' });
   const states = cluster.view().nodes.map(({ state }) => state);

@@ -1,4 +1,4 @@
-/** Tests of the connection that both ends of the control socket have. control-client.test.ts has the rest. */
+/** Tests of the connection that both ends of the control socket have. control-client.slow.test.ts has the rest. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

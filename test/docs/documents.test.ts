@@ -3,21 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../style/source-files.js';
-import { compile, programsIn } from './compile-blocks.js';
 import { blocksOfDocument, documents, readDocument, recipes } from './documents.js';
-import { blocksOf } from './markdown.js';
-
-test('every TypeScript block of the documents compiles under strict', () => {
-  const programs = documents().flatMap((name) => programsIn(blocksOfDocument(name)));
-  assert.ok(programs.length > 0);
-  assert.deepEqual(programs.flatMap(compile), []);
-});
-
-test('a block that does not compile is found, with its line', () => {
-  const text = '```ts\nconst a: number = 1;\nconst b: string = a;\n```';
-  const [complaint = ''] = programsIn(blocksOf('a.md', text)).flatMap(compile);
-  assert.match(complaint, /^a\.md:3 TS2322: /);
-});
 
 test('a recipe in a document is word for word the one that is tested', () => {
   const tested = recipes();

@@ -15,6 +15,9 @@ export class Terminal {
     const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
     execFileSync('tmux', ['-L', this.#server, ...session], { env });
     atEnd(t, () => this.#tmux('kill-server'));
+    // The server is a daemon, which would outlive a test that is killed.
+    const wait = `while kill -0 ${process.pid} && tmux -L ${this.#server} has-session; do sleep 1; done`;
+    this.#tmux('run-shell', '-b', `(${wait}; tmux -L ${this.#server} kill-server) >/dev/null 2>&1`);
   }
 
   keys(...keys: string[]): void {

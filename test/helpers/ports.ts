@@ -38,6 +38,18 @@ export async function reservePorts(count: number): Promise<number> {
   return reservePorts(count);
 }
 
+/** Room for five nodes, and for some that are added. */
+const portsOfCluster = 7;
+
+/**
+ * Ports for a cluster whose nodes restart. With port 0 the system may give the port of a dead node to
+ * another program, and the node cannot come back.
+ */
+export async function clusterPorts(): Promise<{ port: number; raftPort: number }> {
+  const port = await reservePorts(2 * portsOfCluster);
+  return { port, raftPort: port + portsOfCluster };
+}
+
 /** Holds `port` for the rest of the test, as another program would; zero: any port. */
 export async function holdPort(t: TestContext, port = 0): Promise<number> {
   const server = await tryListen(port);

@@ -1,6 +1,6 @@
 /**
  * Makes each condition of the lessons false in turn, on a fake cluster: the lesson must then fail.
- * That the conditions hold on a real cluster is shown by test/e2e/lesson.test.ts.
+ * That the conditions hold on a real cluster is shown by test/e2e/lesson.slow.test.ts.
  */
 
 import assert from 'node:assert/strict';

@@ -1,4 +1,4 @@
-/** Tests of the form of the lessons that come with the program; test/e2e/lesson.test.ts runs them. */
+/** Tests of the form of the lessons that come with the program; test/e2e/lesson.slow.test.ts runs them. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';

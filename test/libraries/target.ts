@@ -45,7 +45,7 @@ export async function startRedis(t: Ending): Promise<number> {
 
 /**
  * How long all programs of a server may take. Clients connect again for ever, so that a program may hang; and the
- * three servers of libraries.test.ts must be through before the file times out.
+ * three servers of libraries.slow.test.ts must be through before the file times out.
  */
 const programsMsMax = 140_000;
 

@@ -1,4 +1,4 @@
-/** A program that starts a cluster and ends as its argument says. endings.test.ts runs it. */
+/** A program that starts a cluster and ends as its argument says. endings.slow.test.ts runs it. */
 
 import { once } from 'node:events';
 import { test } from 'node:test';

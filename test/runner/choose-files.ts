@@ -8,13 +8,18 @@ import { readdirSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
 import { distance } from 'fastest-levenshtein';
 
-/**
- * These folders use no sockets, threads or files, so the files of each share a process: starting one takes
- * longer than most of them run. The quickest come first.
- */
+/** These folders use no sockets, threads or files. The quickest come first. */
 const pureFolders = [
   ...['base', 'codec', 'telemetry', 'lesson', 'scenarios', 'control', 'script', 'raft', 'resp'],
   ...['replica', 'world', 'kv'],
+];
+/**
+ * The files of each of these share a process, since starting one takes longer than most of them run. So a
+ * test in them undoes what it mocks, and has no `after` at the top level.
+ */
+const sharingFolders = [
+  ...pureFolders,
+  ...['check', 'node', 'recording', 'server', 'storage', 'transport', 'tui'],
 ];
 /** These start whole clusters or programs, and come last. */
 const lateFolders = ['cli', 'library', 'cluster', 'releases', 'e2e'];
@@ -64,7 +69,7 @@ export function chooseFiles(all: string[], names: string[], tier: 'quick' | 'slo
 export function groupsOf(files: readonly string[]): string[][] {
   const groups = new Map<string, string[]>();
   for (const file of files) {
-    const key = isPure(file) ? folderOf(file) : file;
+    const key = sharingFolders.includes(folderOf(file)) && !isSlow(file) ? folderOf(file) : file;
     groups.set(key, [...(groups.get(key) ?? []), file]);
   }
   return [...groups.values()];

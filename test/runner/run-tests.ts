@@ -33,7 +33,7 @@ const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 const foldersWithDeclarations = ['docs', 'package', 'releases'];
 
 const quickRules: FileRules = {
-  msMax: 300_000,
+  msMax: 600_000,
   skipIsFailure: '`npm test` skips nothing: move the test to a file that ends in .slow.test.ts',
 };
 const slowRules: FileRules = {

@@ -1,6 +1,6 @@
 /**
  * Tests that docs/commands.md lists what COMMAND DOCS tells.
- * `UPDATE_COMMANDS=1 node --test dist/test/server/command-table.test.js` writes the lists anew.
+ * `UPDATE_COMMANDS=1 npm test -- server/command-table` writes the lists anew.
  */
 
 import assert from 'node:assert/strict';

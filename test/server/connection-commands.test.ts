@@ -103,13 +103,14 @@ test('the name and library texts of a client are limited to 256 bytes', async (t
   assert.equal(hello, '-ERR Client names cannot be longer than 256 bytes.');
 });
 
-const patience = { timeout: 20_000 };
-
-test('a HELLO with 25,000 options is answered quickly', patience, async (t) => {
+test('a HELLO with 25,000 options takes no long computation', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const words = Array.from({ length: 25_000 }, () => ['setname', 'a']).flat();
+  const before = process.cpuUsage();
   client.write(encodeRequest(['hello', '2', ...words]));
   assert.deepEqual(await client.value(), hello(2, 1, 'master').flat());
+  // CPU time, to which other programs add nothing. It takes a hundredth of this.
+  assert.ok(process.cpuUsage(before).user < 20_000_000);
 });
 
 test('connections are numbered from 1', async (t) => {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { test } from 'node:test';
 import {
@@ -37,9 +36,7 @@ test('the number of clients follows from the limit, and has a limit of its own',
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('without /proc the limit is read from a report of the process', {
-  skip: !existsSync('/proc'),
-}, () => {
+test('without /proc the limit is read from a report of the process', () => {
   assert.equal(descriptorsMaxIn(process.report.getReport()), readDescriptorsMax());
   assert.equal(descriptorsMaxIn({}), 256);
 });

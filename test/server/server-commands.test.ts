@@ -169,9 +169,7 @@ test('CONFIG GET finds parameters by name or by pattern', async (t) => {
   assert.deepEqual(await client.ask('config get **'), all);
 });
 
-const patience = { timeout: 10_000 };
-
-test('every pattern of CONFIG GET is matched quickly', patience, async (t) => {
+test('CONFIG GET answers patterns that would keep a backtracking matcher for ever', async (t) => {
   const [, client] = await connected(t);
   assert.deepEqual(await client.ask(`config get ${'*'.repeat(5000)}x`), []);
   assert.deepEqual(await client.ask(`config get ${'*m'.repeat(5000)}x`), []);

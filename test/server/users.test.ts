@@ -1,4 +1,4 @@
-/** Users and their rules on a cluster. Replies are compared with Redis's in test/redis/acl.test.ts. */
+/** Users and their rules on a cluster. Replies are compared with Redis's in test/redis/acl.slow.test.ts. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';

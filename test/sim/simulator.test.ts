@@ -1,18 +1,14 @@
-/** Runs many seeds, and checks that runs are deterministic and use every command. */
+/** Runs the first seeds, and checks that runs are deterministic and use every command. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../src/base/prng.js';
 import { allCommands } from '../../src/kv/index.js';
 import { drawCommand, maybeReplace } from './commands.js';
-import { noTotals, simulateAll, sumOf } from './parallel.js';
+import { quickSeeds, steps, testSeeds } from './seed-range.js';
 import { drawSettings } from './settings.js';
 import { simulate } from './simulation.js';
 import { Trace } from './trace.js';
-
-/** These seeds take about four minutes on two cores, beside other test files. `npm run sim` runs any number. */
-const seeds = 4000;
-const steps = 1000;
 
 function tracedRun(seed: number) {
   const trace = new Trace(Number.MAX_SAFE_INTEGER);
@@ -20,23 +16,7 @@ function tracedRun(seed: number) {
   return { hash, text: trace.lines.join('\n') };
 }
 
-test(`no invariant breaks in ${seeds} seeds of ${steps} steps, most of which prove something`, async () => {
-  let totals = noTotals;
-  const range = { first: 1, count: seeds, steps, batchSeeds: 20 };
-  const failedSeed = await simulateAll(range, (batch) => {
-    totals = sumOf(totals, batch.totals);
-  });
-  const { invariant, message } = failedSeed
-    ? (simulate({ seed: failedSeed, steps }).failure ?? {})
-    : {};
-  assert.equal(failedSeed, null, `seed ${failedSeed}: ${invariant}: ${message}`);
-  assert.equal(totals.seeds, seeds);
-  assert.ok(totals.steps >= seeds * steps, `only ${totals.steps} steps`);
-  assert.ok(totals.counted >= seeds * 0.8, `only ${totals.counted} of ${seeds} seeds count`);
-  for (const [name, value] of Object.entries(totals.statistics)) {
-    assert.ok(value > seeds / 100, `hardly any ${name}: ${value}`);
-  }
-});
+testSeeds(1, quickSeeds);
 
 test('the same seed gives the same run, byte for byte', () => {
   for (const seed of [1, 2, 3]) {

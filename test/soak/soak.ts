@@ -5,6 +5,7 @@ import { Prng } from '../../src/base/prng.js';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { isReady, type TransportKind } from '../../src/control/index.js';
 import { leaderIn, missingOn, type Tally, WriteLoad } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
 
 export interface SoakOptions {
   readonly kills: number;
@@ -38,7 +39,11 @@ export async function soak({
   transport,
   onProgress,
 }: SoakOptions): Promise<SoakResult> {
-  await using cluster = await LocalCluster.start({ port: 0, transport, ...hasty });
+  await using cluster = await LocalCluster.start({
+    ...(await clusterPorts()),
+    transport,
+    ...hasty,
+  });
   await cluster.waitForReady(patienceMs);
   const crashes: string[] = [];
   cluster.onEvent(({ event, node, reason }) => {

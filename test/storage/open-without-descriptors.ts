@@ -1,6 +1,6 @@
 /**
  * Opens the data of a new node while this process has no file descriptor left.
- * descriptor-shortage.test.ts runs it under a low limit.
+ * descriptor-shortage.slow.test.ts runs it under a low limit.
  */
 
 import assert from 'node:assert/strict';

@@ -159,18 +159,3 @@ test('any number of silent strangers do not keep a peer out', async (t) => {
   peer.say(said(3));
   await endpoint.heardTerm(3);
 });
-
-/** Other systems have only 127.0.0.1. */
-const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };
-
-test('many connections from one address evict none from another', addresses, async (t) => {
-  const { endpoint, port } = await node(t);
-  const slow = await Caller.connect(t, port, '127.0.0.2');
-  const hello = helloFrame({ from: other });
-  slow.say(hello.subarray(0, 5));
-  for (let wave = 0; wave < 4; wave += 1) {
-    await Promise.all(Array.from({ length: 64 }, () => Caller.connect(t, port)));
-  }
-  slow.say(hello.subarray(5), said(2));
-  await endpoint.heardTerm(2);
-});

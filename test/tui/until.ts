@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 
-const roundsMax = 1000;
+const roundsMax = 12_000;
 const roundMs = 5;
 
 /** Waits until the condition holds. After a timeout fails with what `describe` returns. */

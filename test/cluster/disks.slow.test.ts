@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { clusterPorts } from '../helpers/ports.js';
 import {
   assertEqualLogs,
   patienceMs,
@@ -21,7 +22,7 @@ for (const { type, says } of [
   { type: 'failing', says: /disk/ },
 ] as const) {
   test(`a node whose disk is ${type} crashes with a reason, until the fault is removed [P4]`, async () => {
-    await using cluster = await LocalCluster.start({ port: 0 });
+    await using cluster = await LocalCluster.start(await clusterPorts());
     await cluster.waitForReady();
     const broken = 'n2';
     await cluster.disk(broken, { type });
@@ -39,7 +40,10 @@ for (const { type, says } of [
 }
 
 test('with slow disks a leader is elected, and commits', async () => {
-  await using cluster = await LocalCluster.start({ port: 0, electionTimeoutMs: [1000, 2000] });
+  await using cluster = await LocalCluster.start({
+    ...(await clusterPorts()),
+    electionTimeoutMs: [1000, 2000],
+  });
   await cluster.waitForReady();
   for (const id of ['n1', 'n2', 'n3']) await cluster.disk(id, { type: 'slow', delayMs: 50 });
   const old = await leaderAfter(cluster, null);
@@ -51,7 +55,7 @@ test('with slow disks a leader is elected, and commits', async () => {
 });
 
 test('a lying disk loses an acknowledged write at the next kill; a healthy one does not [P2]', async () => {
-  await using cluster = await LocalCluster.start({ nodes: 1, port: 0 });
+  await using cluster = await LocalCluster.start({ nodes: 1, ...(await clusterPorts()) });
   const get = (key: string) => withClient(cluster, 'n1', (client) => client.get(key));
   const liveAgain = async () => {
     await cluster.kill('n1');
@@ -73,7 +77,7 @@ test('a lying disk loses an acknowledged write at the next kill; a healthy one d
 });
 
 test('the next leader replicates again what a lying disk has lost', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
   await writeAnyhow(cluster, 'key', 'value');

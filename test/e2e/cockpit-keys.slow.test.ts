@@ -362,7 +362,7 @@ test('q stops the cluster, and every key has been pressed', options, async () =>
     Esc: 'Escape',
     'Ctrl-L': 'C-l',
     'Ctrl-C': 'q',
-    // Tested in terminal.test.ts, with a shell to go back to.
+    // Tested in terminal.slow.test.ts, with a shell to go back to.
     'Ctrl-Z': 'q',
   };
   const keys = keyBindings.flatMap((binding) => binding.keys.map((key) => names[key] ?? key));

@@ -3,12 +3,13 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { isReady, leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { writeAnyhow } from './fault-cluster.js';
 
 const writes = 20_000;
 
 test('without a quorum every write is answered, and writes succeed once it is back [C10]', async (t) => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);
@@ -39,7 +40,7 @@ test('without a quorum every write is answered, and writes succeed once it is ba
 });
 
 test('without a leader, verbs that need one say why at the same time, and a snapshot is taken', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   const [one, ...others] = cluster.status().nodes.map(({ id }) => id);
   const [two = '', three = ''] = others;

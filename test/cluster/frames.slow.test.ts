@@ -11,6 +11,7 @@ import { Recorder, type Recording } from '../../src/recording/index.js';
 import { findImpossible } from '../helpers/frames.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { leaderIn, WriteLoad } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { folderFor } from '../recording/fixtures.js';
 import { othersThan } from './fault-cluster.js';
 
@@ -63,7 +64,7 @@ async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => P
 }
 
 test('no frame shows a follower ahead of its leader, or an event before its cause', async (t) => {
-  await using cluster = await LocalCluster.start({ nodes: 5, port: 0 });
+  await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const endRecording = await recordRun(t, cluster);
   const seen = watchFrames(cluster);

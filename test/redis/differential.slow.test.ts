@@ -1,6 +1,6 @@
 /**
  * Sends the same random calls to the state machine and to redis-server 7.0, and compares all replies to
- * the byte. `CALLS=100000 node --test dist/test/redis/differential.test.js` sends more than usual.
+ * the byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
  */
 
 import assert from 'node:assert/strict';

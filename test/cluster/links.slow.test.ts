@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import type { ClusterOptions, TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { clusterPorts } from '../helpers/ports.js';
 import {
   assertEqualLogs,
   othersThan,
@@ -44,7 +45,11 @@ const facts: readonly Fact[] = [
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   for (const [fact, check, options] of facts) {
     test(`${transport}: ${fact}`, async () => {
-      await using cluster = await LocalCluster.start({ port: 0, transport, ...options });
+      await using cluster = await LocalCluster.start({
+        ...(await clusterPorts()),
+        transport,
+        ...options,
+      });
       await cluster.waitForReady();
       await check(cluster);
       await cluster.heal();

@@ -5,6 +5,7 @@ import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { type ClusterEvent, leaderOf, type TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
 import {
   assertEqualLogs,
@@ -24,7 +25,10 @@ async function readyCluster(
   transport: TransportKind,
   nodes = 3,
 ): Promise<LocalCluster> {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, transport, nodes }));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...(await clusterPorts()), transport, nodes }),
+  );
   await cluster.waitForReady();
   return cluster;
 }

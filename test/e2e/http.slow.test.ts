@@ -33,9 +33,9 @@ const askByFetch: Ask = async (method, url, body) => {
   }
 };
 
-const asks: readonly (readonly [string, Ask])[] = [
-  ['fetch', askByFetch],
-  ...(missing('curl') ? [] : [['curl', askByCurl] as const]),
+const asks: readonly (readonly [name: string, ask: Ask, skip: string | false])[] = [
+  ['fetch', askByFetch, false],
+  ['curl', askByCurl, missing('curl')],
 ];
 
 /** Repeats a request during an election, which is all that a user can do. */
@@ -53,9 +53,11 @@ async function status(): Promise<Status> {
   return JSON.parse((await program.run('status', '--json')).stdout) as Status;
 }
 
-for (const [name, askOnce] of asks) {
+for (const [name, askOnce, skip] of asks) {
   const ask = patient(askOnce);
-  test(`${name}: a write at one node is read at all nodes, also after the leader is killed`, async (t) => {
+  test(`${name}: a write at one node is read at all nodes, also after the leader is killed`, {
+    skip,
+  }, async (t) => {
     const readyFile = join(program.home, `ready-${name}.json`);
     const ports = await reservePorts(6);
     const up = program.start(

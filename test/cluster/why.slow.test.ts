@@ -6,6 +6,7 @@ import { LocalCluster } from '../../src/cluster/index.js';
 import type { Biography } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { turn } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { keepLeader, withClient, write, writeAnyhow } from './fault-cluster.js';
 
 const uncertain = /UNCERTAIN/;
@@ -83,7 +84,7 @@ test('a killed leader takes no knowledge with it, and its client is known to hav
 });
 
 test('a committed entry is known after a snapshot that covers it, and after restarts', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   const leader = await keepLeader(cluster);
   await write(cluster, leader, 'k', 'v');
@@ -105,7 +106,11 @@ test('a committed entry is known after a snapshot that covers it, and after rest
 });
 
 test('a committed write that a lying disk has lost is told with its answer, but no hidden value', async () => {
-  await using cluster = await LocalCluster.start({ port: 0, nodes: 1, hideValues: true });
+  await using cluster = await LocalCluster.start({
+    ...(await clusterPorts()),
+    nodes: 1,
+    hideValues: true,
+  });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
   await write(cluster, 'n1', 'k', 'secret');

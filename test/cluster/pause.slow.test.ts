@@ -3,6 +3,7 @@ import { describe, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import type { ClusterView, ReadMode, TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
 import {
   assertEqualLogs,
@@ -28,7 +29,11 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   describe(`${transport}: pauses`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
       test(`a ${reads} read that waited in the socket of a paused leader is not stale`, async () => {
-        await using cluster = await LocalCluster.start({ port: 0, transport, reads });
+        await using cluster = await LocalCluster.start({
+          ...(await clusterPorts()),
+          transport,
+          reads,
+        });
         await cluster.waitForReady();
         await writeAnyhow(cluster, 'key', 'old');
         const old = await leaderAfter(cluster, null);
@@ -50,7 +55,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     }
 
     test('a resumed node catches up with everything that it missed', async () => {
-      await using cluster = await LocalCluster.start({ port: 0, transport });
+      await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
       const paused = leader === 'n1' ? 'n2' : 'n1';
@@ -63,7 +68,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     });
 
     test('a paused node can be killed and restarted', async () => {
-      await using cluster = await LocalCluster.start({ port: 0, transport });
+      await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
       await cluster.waitForReady();
       for (let life = 0; life < 3; life += 1) {
         await cluster.pause('n2');
@@ -77,7 +82,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
 }
 
 test('a pause or resume that is not possible is refused with a code and a reason', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start(await clusterPorts());
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
   await assert.rejects(cluster.resume('n1'), refused(/n1 is not paused/));
@@ -150,7 +155,7 @@ function threadResourceCount(): number {
 
 test('a cluster with many faults leaves no thread and no port behind', async (t) => {
   const before = threadResourceCount();
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
   await cluster.waitForReady();
   assert.ok(threadResourceCount() > before);
   await cluster.link('n1', 'n2', { delayMs: 5000 });

@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { parseFlags } from '../../src/cli/leto/flags.js';
+import { planLeto } from '../../src/cli/leto/plan.js';
 import { readTls } from '../../src/cli/shell/tls-files.js';
 import type { TlsSettings } from '../../src/control/index.js';
 import { Authority } from '../helpers/certificates.js';
@@ -94,4 +96,15 @@ test('a certificate is refused when it has expired, and before it is valid', ope
   assert.throws(() => readTls(files, '-', Date.now() + 1.5 * dayMs), late);
   const early = { code: 'LETO_BAD_OPTION', message: /^-tls-cert .* is not valid before / };
   assert.throws(() => readTls(files, '-', Date.now() - dayMs), early);
+});
+
+test('TLS protects all ports of a leto', openssl, async (t) => {
+  const { cert, key, ca } = await (await Authority.create(t)).sign('node');
+  const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
+  const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);
+  assert.ok(flags);
+  const { protection, warnings } = planLeto(flags);
+  assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
+  assert.equal(warnings.length, 1);
+  assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { openRecording } from '../../src/cli/cluster/open-recording.js';
 import { LocalCluster } from '../../src/cluster/index.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../helpers/resources.js';
 
 test('of two recordings that begin at the same time one is refused', async (t) => {
@@ -20,7 +21,7 @@ test('of two recordings that begin at the same time one is refused', async (t) =
 
 test('a running cluster is recorded from any time on, until it is told to stop', async (t) => {
   const file = join(temporaryFolder(t), 'run.jsonl');
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
   await cluster.waitForReady();
   const stop = () => cluster.dispatch({ type: 'record', isOn: false });
   await assert.rejects(stop(), { code: 'LETO_NODE_STATE', message: /nothing is being recorded/ });

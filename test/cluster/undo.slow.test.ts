@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
 import { keepLeader } from './fault-cluster.js';
 
 async function readyCluster(t: TestContext): Promise<LocalCluster> {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
   await cluster.waitForReady();
   return cluster;
 }

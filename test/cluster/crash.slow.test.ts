@@ -3,6 +3,7 @@ import { rmdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/local-cluster.js';
 import { leaderOf } from '../../src/control/index.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
 import { patienceMs, writeAnyhow } from './fault-cluster.js';
 
@@ -12,8 +13,8 @@ const threads = {
   resourceLimits: { maxOldGenerationSizeMb: 64 },
 };
 
-function startWithFault(name: string): Promise<LocalCluster> {
-  return LocalCluster.start({ name, port: 0 }, threads);
+async function startWithFault(name: string): Promise<LocalCluster> {
+  return LocalCluster.start({ name, ...(await clusterPorts()) }, threads);
 }
 
 function n2(cluster: LocalCluster) {

@@ -3,6 +3,7 @@ import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf, linesKeptMax, type Telemetry } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
 import {
   keepLeader,
@@ -14,7 +15,7 @@ import {
 } from './fault-cluster.js';
 
 async function startReady(t: TestContext, nodes = 3): Promise<LocalCluster> {
-  const cluster = await endWithTest(t, LocalCluster.start({ nodes, port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start({ nodes, ...(await clusterPorts()) }));
   await cluster.waitForReady(patienceMs);
   return cluster;
 }

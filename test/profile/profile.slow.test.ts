@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { runLongEnough } from '../helpers/long-enough.js';
 import { timeTree } from './call-tree.js';
 import { flameGraph } from './flame-graph.js';
 import { Profiler } from './measure.js';
@@ -10,7 +11,6 @@ import { ProfiledProcess } from './profiled-process.js';
 import { whyNoSyscalls } from './syscalls.js';
 
 const cell = { op: 'set', clients: 4, pipeline: 4, valueBytes: 64 } as const;
-const durations = { leadSeconds: 0.3, seconds: 0.3 };
 
 test('a profile shows what each thread of a leto does, where its time goes, and a flame graph', async (t) => {
   const leto = await ProfiledProcess.start(t, {
@@ -18,12 +18,22 @@ test('a profile shows what each thread of a leto does, where its time goes, and 
     nodes: 1,
     transport: 'tcp',
   });
-  const run = await new Profiler(leto, cell, durations).run(t, whyNoSyscalls() === null);
-  const text = profileText(run, leto.leader);
+  const countsSyscalls = whyNoSyscalls() === null;
+  const measure = async (seconds: number) => {
+    const profiler = new Profiler(leto, cell, { leadSeconds: seconds, seconds });
+    const run = await profiler.run(t, countsSyscalls);
+    return { run, text: profileText(run, leto.leader) };
+  };
+  // A short time on a busy machine may hold no sample of our code, or no sync.
+  const isEnough = ({ text }: { text: string }) =>
+    / src\//.test(text) && (!countsSyscalls || text.includes('fdatasync'));
+  const { run, text } = await runLongEnough(0.3, measure, isEnough);
   assert.match(text, /^\d+ commands\/s, p50 [\d.]+ ms, p99 [\d.]+ ms; the leader is n1\n/);
   assert.match(text, /^THREAD +CPU +BUSY .*\nn1 +[-\d].*\nn1 disk +[-\d]/m);
   assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/[\w-]+\.ts:\d+$/m);
-  assert.equal(/^n1 disk: system calls .*fdatasync/m.test(text), whyNoSyscalls() === null);
+  await t.test('it counts system calls', { skip: whyNoSyscalls() ?? false }, () => {
+    assert.match(text, /^n1 disk: system calls .*fdatasync/m);
+  });
   const profile = run.cpu.result.get('n1');
   assert.ok(profile);
   const svg = flameGraph('a <title>', timeTree(profile));

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { judge, readHistory } from '../../src/check/index.js';
 import type { Status } from '../../src/control/index.js';
+import { runLongEnough } from '../helpers/long-enough.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
@@ -16,25 +17,37 @@ const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
 
 test('the answers to clients are linearizable while nodes are killed under load', async () => {
   const file = join(program.home, 'history.jsonl');
-  const seconds = ['--seconds', '4', '--seed', '11', '--probe'];
-  const flags = ['--faults', 'kill', '--history', file, '--json', '--transport', 'tcp'];
-  const { code, stdout, stderr } = await program.run('check', ...seconds, ...flags);
-  assert.equal(code, 0, stderr + stdout);
-  const report = JSON.parse(stdout);
-  assert.equal(report.verdict, 'linearizable');
+  const load = ['--seed', '11', '--probe', '--transport', 'tcp'];
+  const flags = [...load, '--faults', 'kill', '--history', file, '--json'];
+  const check = async (seconds: number) => {
+    const { code, stdout, stderr } = await program.run(
+      'check',
+      '--seconds',
+      `${seconds}`,
+      ...flags,
+    );
+    assert.equal(code, 0, stderr + stdout);
+    const report = JSON.parse(stdout);
+    assert.equal(report.verdict, 'linearizable');
+    return report;
+  };
+  const report = await runLongEnough(
+    4,
+    check,
+    (it) => it.faults.kill >= 1 && it.operations.ok > 100,
+  );
   assert.equal(report.seed, 11);
-  assert.ok(report.faults.kill >= 1);
   assert.ok(report.longestMsWithoutWrite > 0);
   const { ok, failed, unknown } = report.operations;
   const history = readHistory(await readFile(file, 'utf8'));
   assert.equal(history.length, ok + failed + unknown);
-  assert.ok(ok > 100);
   assert.equal(judge(history, bounds).type, 'linearizable');
 });
 
 test('check finds that local reads are not linearizable', async () => {
-  const flags = ['--seconds', '3', '--faults', 'none', '--reads', 'local', '--probe'];
-  const { code, stdout } = await program.run('check', ...flags);
+  const flags = ['--faults', 'none', '--reads', 'local', '--probe'];
+  const check = (seconds: number) => program.run('check', '--seconds', `${seconds}`, ...flags);
+  const { code, stdout } = await runLongEnough(3, check, (it) => it.code !== 0);
   assert.equal(code, 1, stdout);
   assert.match(stdout, /\nverdict: NOT linearizable\n$/);
   assert.match(stdout, /no order of these operations explains their answers.*:\n {2}\d+\.\d+ to /);

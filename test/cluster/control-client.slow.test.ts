@@ -5,6 +5,7 @@ import { unreadMax } from '../../src/cluster/control-feed.js';
 import { socketPath } from '../../src/cluster/home.js';
 import { ControlClient, ControlServer, LocalCluster } from '../../src/cluster/index.js';
 import { turn } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { atEnd, endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
 import { patienceMs } from './fault-cluster.js';
 
@@ -16,7 +17,7 @@ before(async () => {
   process.env.LETO_CLUSTER_HOME = temporaryFolder(file);
   server = await ControlServer.claim(name, () => {});
   atEnd(file, () => server.release(false));
-  cluster = await endWithTest(file, LocalCluster.start({ port: 0, name }));
+  cluster = await endWithTest(file, LocalCluster.start({ ...(await clusterPorts()), name }));
   await server.serve(cluster);
   await cluster.waitForReady(patienceMs);
 });

@@ -12,7 +12,7 @@ import { fileAppears, Program, programFile } from '../helpers/program.js';
 import { type Ending, endWithTest, fileEnding } from '../helpers/resources.js';
 
 // Other systems open files by other programs.
-const options = { skip: process.platform !== 'linux' };
+const options = { skip: process.platform === 'linux' ? false : 'the fake browser needs Linux' };
 
 const program = Program.create(fileEnding());
 /** Where the program keeps the file that leads to the page. */

@@ -6,6 +6,7 @@ import { before, test } from 'node:test';
 import { type Cluster, startCluster } from '../../src/library/index.js';
 import { Authority } from '../helpers/certificates.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { missing } from '../helpers/tools.js';
 
 const ending = fileEnding();
 let cluster: Cluster;
@@ -59,7 +60,9 @@ test('a command is rejected when its client ends in the handshake of the next co
   await assert.rejects(popped, /Connection is closed/);
 });
 
-test('the client of a cluster with TLS and a password has both', async (t) => {
+test('the client of a cluster with TLS and a password has both', {
+  skip: missing('openssl'),
+}, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
   const other = await endWithTest(t, startCluster({ nodes: 1, password: 'secret', tls }));
   assert.equal(await other.client().ping(), 'PONG');

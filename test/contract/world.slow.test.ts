@@ -15,6 +15,7 @@ import {
   type Telemetry,
 } from '../../src/control/index.js';
 import { createWorld } from '../../src/world/index.js';
+import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
 
 /** A cluster of either kind. */
@@ -29,7 +30,7 @@ interface Subject {
 const patienceMs = 60_000;
 
 async function startThreads(t: TestContext): Promise<Subject> {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
   const changes: Telemetry[] = [];
   cluster.watch((change) => changes.push(change));
   return {

@@ -1,0 +1,35 @@
+/** Writes while leaders are killed or stopped again and again. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LocalCluster } from '../../src/cluster/index.js';
+import { isReady } from '../../src/control/index.js';
+import { leaderAfter } from '../helpers/lasting-leader.js';
+import { leaderIn, missingOn, WriteLoad } from '../helpers/load.js';
+import { clusterPorts } from '../helpers/ports.js';
+import { testKilledLeaders, testKillOfAll } from './kills.js';
+
+const patienceMs = 60_000;
+
+testKilledLeaders('message-port', 20);
+testKilledLeaders('tcp', 20);
+testKillOfAll('tcp');
+
+test('leaders are stopped gracefully under writes, and no write is left uncertain (3.10)', async () => {
+  // A late heartbeat would depose a leader with writes. A transfer must end before a stop takes too long.
+  const electionTimeoutMs = [2000, 4000] as const;
+  await using cluster = await LocalCluster.start({ ...(await clusterPorts()), electionTimeoutMs });
+  await cluster.waitForReady();
+  const load = new WriteLoad(leaderIn(cluster), 4);
+  for (let round = 0; round < 10; round += 1) {
+    await load.acknowledged(20);
+    const leader = await leaderAfter(cluster, null);
+    await cluster.stop(leader);
+    await load.acknowledged(20);
+    await cluster.restart(leader);
+    await cluster.waitUntil(isReady, patienceMs, `${leader} to catch up`);
+  }
+  const tally = await load.stop();
+  assert.equal(tally.unknown, 0);
+  for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+});

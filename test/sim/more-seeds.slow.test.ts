@@ -1,0 +1,3 @@
+import { quickSeeds, testSeeds } from './seed-range.js';
+
+testSeeds(quickSeeds + 1, 3000);

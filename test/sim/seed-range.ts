@@ -1,0 +1,31 @@
+/** The test of a range of seeds. `npm run sim` runs any range. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { noTotals, simulateAll, sumOf } from './parallel.js';
+import { simulate } from './simulation.js';
+
+/** `npm test` runs the seeds up to this one, and `npm run test:all` goes on from there. */
+export const quickSeeds = 200;
+export const steps = 1000;
+
+export function testSeeds(first: number, last: number): void {
+  const seeds = last - first + 1;
+  test(`no invariant breaks in seeds ${first} to ${last}, most of which prove something`, async () => {
+    let totals = noTotals;
+    const range = { first, count: seeds, steps, batchSeeds: 20 };
+    const failedSeed = await simulateAll(range, (batch) => {
+      totals = sumOf(totals, batch.totals);
+    });
+    const { invariant, message } = failedSeed
+      ? (simulate({ seed: failedSeed, steps }).failure ?? {})
+      : {};
+    assert.equal(failedSeed, null, `seed ${failedSeed}: ${invariant}: ${message}`);
+    assert.equal(totals.seeds, seeds);
+    assert.ok(totals.steps >= seeds * steps, `only ${totals.steps} steps`);
+    assert.ok(totals.counted >= seeds * 0.8, `only ${totals.counted} of ${seeds} seeds count`);
+    for (const [name, value] of Object.entries(totals.statistics)) {
+      assert.ok(value > seeds / 100, `hardly any ${name}: ${value}`);
+    }
+  });
+}
