@@ -19,7 +19,7 @@ import {
 const chunkBytesMax = 120 * 1024;
 
 /** Builds the state machine that a node would have once it has applied its whole log. */
-class Replay implements StateVisitor {
+export class Replay implements StateVisitor {
   readonly #restorer = new StateMachineRestorer();
   #machine: StateMachine | null = null;
 
@@ -82,13 +82,24 @@ export async function restoreBackup(
 ): Promise<BackupContent> {
   const backup = await BackupReader.open(file);
   try {
-    const restorer = new StateMachineRestorer();
-    for await (const { data } of backup.chunks()) restorer.take(data);
-    const keys = restorer.finish().keyspace.size;
+    const keys = await countKeys(file, backup);
     for (const node of nodesOf(backup.header)) await restoreFolder(node, backup);
     return { ...backup.header, keys };
   } finally {
     await backup.close();
+  }
+}
+
+async function countKeys(file: string, backup: BackupReader): Promise<number> {
+  try {
+    const restorer = new StateMachineRestorer();
+    for await (const { data } of backup.chunks()) restorer.take(data);
+    return restorer.finish().keyspace.size;
+  } catch (error) {
+    if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
+    // The state machine's advice is for a member of a cluster.
+    const advice = `use leto ${backup.header.writtenBy} or a later one`;
+    throw new LetoError(error.code, `${file} holds a snapshot of a newer version; ${advice}`);
   }
 }
 

@@ -1,17 +1,18 @@
 /**
  * Checks the data of one node on disk and describes it, for `leto -verify`. The checks themselves
- * are in `storage`.
+ * are in `storage`. The log is replayed too, since only the state machine can tell what a newer version has written.
  */
 
 import { LetoError } from '../base/index.js';
 import { verifyFolder } from '../storage/index.js';
+import { Replay } from './backup.js';
 
 /**
  * Returns a description of the data of node `id` in `folder`, as lines. Changes nothing.
  * @throws {LetoError} as `verifyFolder` does, and LETO_DATA_FOREIGN for the data of another node
  */
 export async function describeData(id: string, folder: string): Promise<string[]> {
-  const { identity, configuration, ...data } = await verifyFolder(folder);
+  const { identity, configuration, ...data } = await verifyFolder(folder, new Replay());
   if (identity.nodeId !== id) {
     const message =
       `${folder} holds data of ${identity.nodeId}, not of ${id}; ` + `choose the -raftdir of ${id}`;

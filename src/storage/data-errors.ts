@@ -34,12 +34,12 @@ export function dataForeign(path: string, what: string): LetoError {
   );
 }
 
-/** Makes a LETO_DATA_FOREIGN for data that another version of this program wrote. */
-export function dataOfOtherVersion(path: string, found: unknown, known: number): LetoError {
+/** Makes a LETO_DATA_FOREIGN for data that a newer version of this program wrote. */
+export function dataOfNewerVersion(path: string, found: unknown, known: number): LetoError {
   return new LetoError(
     'LETO_DATA_FOREIGN',
     `${path} has format version ${found}, but this program supports only version ${known}; use ` +
-      'the version of the program that wrote it',
+      'the newer version that wrote it, or a later one; nothing was changed',
   );
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { Level } from 'level';
+import type { ByteString } from '../base/index.js';
 import { damaged } from '../codec/index.js';
 import type { LogIndex } from '../raft/index.js';
 
@@ -24,6 +25,9 @@ export type Database = Level<Uint8Array, Uint8Array>;
 export type BatchOperation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array };
+
+/** Takes a record that was found in a file of the database. A later write may have replaced it. */
+export type RecordVisitor = (key: ByteString, value: ByteString) => void;
 
 /** One slot holds the snapshot in force, while the next snapshot is written to the other. */
 export type Slot = 0 | 1;

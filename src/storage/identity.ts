@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../base/index.js';
-import { dataDamaged, dataForeign, dataOfOtherVersion } from './data-errors.js';
+import { dataDamaged, dataForeign, dataOfNewerVersion } from './data-errors.js';
 import { replaceFile } from './durable-file.js';
 import { formatVersion } from './format-version.js';
 
@@ -31,7 +31,7 @@ export interface Identity {
 
 /**
  * Reads the identity in `folder`. Returns null when there is none.
- * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for an unknown format version
+ * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for a newer version
  */
 export async function readIdentity(folder: string): Promise<Identity | null> {
   const path = identityPath(folder);
@@ -81,7 +81,7 @@ function parseIdentity(path: string, text: string): Identity {
   const { formatVersion: found } = content;
   // Version 1 differs only in that it did not count batches. It counted them as writes.
   if (found === 1) return { ...content, batches: 0 } as unknown as Identity;
-  if (found !== formatVersion) throw dataOfOtherVersion(path, found, formatVersion);
+  if (found !== formatVersion) throw dataOfNewerVersion(path, found, formatVersion);
   return content as unknown as Identity;
 }
 

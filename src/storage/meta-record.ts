@@ -14,7 +14,7 @@ import {
   writeText,
 } from '../codec/index.js';
 import { beforeLog, type LogBase, type LogIndex, noTerm, type Term } from '../raft/index.js';
-import { dataOfOtherVersion } from './data-errors.js';
+import { dataOfNewerVersion } from './data-errors.js';
 import type { Slot } from './database.js';
 import { formatVersion } from './format-version.js';
 import { firstStart, type LogStart, readLogStart, writeLogStart } from './log-start.js';
@@ -84,7 +84,7 @@ export function encodeMeta(writer: ByteWriter, meta: MetaRecord): Uint8Array {
 export function decodeMeta(location: string, bytes: Uint8Array): MetaRecord {
   const reader = openMeta(bytes);
   const found = reader.uint8();
-  if (found !== formatVersion) throw dataOfOtherVersion(location, found, formatVersion);
+  if (found !== formatVersion) throw dataOfNewerVersion(location, found, formatVersion);
   return {
     storeId: readText(reader),
     batches: reader.varint(),
@@ -99,11 +99,24 @@ export function decodeMeta(location: string, bytes: Uint8Array): MetaRecord {
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 export function openMeta(bytes: Uint8Array): ByteReader {
-  const end = bytes.length - checksumBytes;
-  const isWhole = end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);
-  // In every version the checksum is at the end, so damage is never mistaken for another version.
-  if (!isWhole) throw damaged('the checksum of its meta record is wrong');
+  if (!isWhole(bytes)) throw damaged('the checksum of its meta record is wrong');
   return new ByteReader(bytes);
+}
+
+/**
+ * Checks the version alone. Damage is left to `decodeMeta`, since this record may have been replaced.
+ * @throws {LetoError} LETO_DATA_FOREIGN for a newer version
+ */
+export function checkMetaVersion(location: string, bytes: Uint8Array): void {
+  const [found = 0] = bytes;
+  if (found > formatVersion && isWhole(bytes))
+    throw dataOfNewerVersion(location, found, formatVersion);
+}
+
+/** In every version the checksum is at the end, so damage is never mistaken for another version. */
+function isWhole(bytes: Uint8Array): boolean {
+  const end = bytes.length - checksumBytes;
+  return end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);
 }
 
 function writeSnapshot(writer: ByteWriter, snapshot: SnapshotMeta): void {

@@ -52,8 +52,12 @@ export async function readFolder<T>(
   read: (stored: StoredFolder) => Promise<T>,
 ): Promise<T> {
   const location = join(folder, databaseName);
-  if (!existsSync(location) && !existsSync(identityPath(folder))) throw noData(folder);
-  if (!existsSync(location)) throw dataDamaged(folder, 'its database is missing');
+  if (!existsSync(location)) {
+    if (!existsSync(identityPath(folder))) throw noData(folder);
+    // A newer version may keep its data elsewhere, and says so in the identity.
+    await wrapReadErrors(folder, () => readIdentity(folder));
+    throw dataDamaged(folder, 'its database is missing');
+  }
   const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-verify-'));
   markUnfinished(scratchFolder);
   try {

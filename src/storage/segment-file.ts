@@ -1,6 +1,6 @@
 /**
  * One segment of the log as a file: its name and its preallocation.
- * What is in it is up to log-record.ts and segment-log.ts.
+ * What is in it is up to log-record.ts and segment-log.ts, its version to file-version.ts.
  */
 
 import { open, readdir, rm, stat } from 'node:fs/promises';
@@ -40,11 +40,14 @@ export function segmentPath(folder: string, number: number): string {
   return join(folder, segmentName(number));
 }
 
-/** Returns the segments in `folder`, in order. Other files are ignored. */
+/** Returns the names of the segments in `folder`, in order. Other files are ignored. */
+export async function listSegmentNames(folder: string): Promise<string[]> {
+  return (await readdir(folder)).filter((name) => name.endsWith(fileEnding)).sort();
+}
+
 export async function listSegments(folder: string): Promise<SegmentSize[]> {
-  const names = (await readdir(folder)).filter((name) => name.endsWith(fileEnding)).sort();
   const segments: SegmentSize[] = [];
-  for (const name of names) {
+  for (const name of await listSegmentNames(folder)) {
     const { size } = await stat(join(folder, name));
     segments.push({ number: Number.parseInt(name, 10), bytes: size });
   }

@@ -4,12 +4,16 @@
  * others.
  */
 
+import type { ByteString } from '../base/index.js';
 import { ByteReader, damaged } from '../codec/index.js';
+import type { RecordVisitor } from './database.js';
 import { maskedChecksum } from './masked-checksum.js';
 
 const footerBytes = 48;
 const magic = Buffer.from('57fb808b247547db', 'hex');
 const trailerBytes = 5;
+/** LevelDB appends a sequence number and the type of the operation to each key. */
+const keySuffixBytes = 8;
 
 interface Handle {
   readonly offset: number;
@@ -24,11 +28,15 @@ interface Handle {
  * wrote the table, and refuses it otherwise.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
-export function checkTable(table: Buffer): void {
+export function checkTable(table: Buffer, onRecord: RecordVisitor): void {
   if (table.length < footerBytes || !table.subarray(-magic.length).equals(magic)) return;
   const footer = new ByteReader(table.subarray(-footerBytes));
-  for (const index of [readHandle(footer), readHandle(footer)]) {
-    for (const handle of handlesIn(checkBlock(table, index))) checkBlock(table, handle);
+  const [filters, records] = [readHandle(footer), readHandle(footer)];
+  for (const handle of handlesIn(checkBlock(table, filters))) checkBlock(table, handle);
+  for (const handle of handlesIn(checkBlock(table, records))) {
+    for (const [key, value] of entriesIn(checkBlock(table, handle))) {
+      onRecord(key.slice(0, -keySuffixBytes), value);
+    }
   }
 }
 
@@ -41,21 +49,24 @@ function checkBlock(table: Buffer, { offset, size }: Handle): Buffer {
   return table.subarray(offset, end);
 }
 
+/** The values of an index are the handles of other blocks. */
+function handlesIn(index: Buffer): Handle[] {
+  return Array.from(entriesIn(index), ([, value]) => readHandle(new ByteReader(value)));
+}
+
 /**
- * Yields the values of a block's entries, which are handles of other blocks. An entry is three
- * varints (the lengths of the shared key part, of the rest of the key and of the value), then the
- * rest of the key and the value.
+ * Yields the entries of a block. An entry is three varints (the lengths of the key part that is shared with
+ * the entry before, of the rest of the key and of the value), then the rest of the key and the value.
  */
-function* handlesIn(block: Buffer): Generator<Handle> {
+function* entriesIn(block: Buffer): Generator<[key: ByteString, value: ByteString]> {
   const restarts = block.readUInt32LE(block.length - 4);
-  const entries = block.toString('latin1', 0, block.length - 4 - 4 * restarts);
-  for (let rest = entries; rest.length > 0; ) {
+  let key = '';
+  for (let rest = block.toString('latin1', 0, block.length - 4 - 4 * restarts); rest.length > 0; ) {
     const reader = new ByteReader(rest);
-    reader.varint();
-    const keyBytes = reader.varint();
-    const valueBytes = reader.varint();
+    const [sharedBytes, keyBytes, valueBytes] = [reader.varint(), reader.varint(), reader.varint()];
     const valueAt = reader.at + keyBytes;
-    yield readHandle(new ByteReader(rest.slice(valueAt)));
+    key = key.slice(0, sharedBytes) + rest.slice(reader.at, valueAt);
+    yield [key, rest.slice(valueAt, valueAt + valueBytes)];
     rest = rest.slice(valueAt + valueBytes);
   }
 }

@@ -11,6 +11,7 @@ import {
 import type { Identity } from './identity.js';
 import type { SnapshotMeta } from './meta-record.js';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
+import { type StateVisitor, visitStored } from './visit-state.js';
 
 /** What a sound data folder holds. */
 interface DataFolderReport {
@@ -28,11 +29,13 @@ interface DataFolderReport {
 }
 
 /**
- * Checks the data in `folder`, and changes no byte of it.
+ * Checks the data in `folder`, and changes no byte of it. `visitor` may check what the snapshot and the entries
+ * mean.
  * @throws {LetoError} as `readFolder` does
  */
-export function verifyFolder(folder: string): Promise<DataFolderReport> {
+export function verifyFolder(folder: string, visitor?: StateVisitor): Promise<DataFolderReport> {
   return readFolder(folder, async (stored) => {
+    if (visitor) await visitStored(stored, visitor);
     const { identity, meta, log } = stored;
     const { snapshot, base } = meta;
     return {

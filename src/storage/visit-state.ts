@@ -1,5 +1,5 @@
 /**
- * Reads the replicated state from the data folder of a node that is down, for a backup: the snapshot,
+ * Reads the replicated state from the data folder of a node that is down, for a backup or a check: the snapshot,
  * and the log after it. What they mean is up to the visitor.
  */
 
@@ -29,10 +29,13 @@ interface LogEnd {
  * @throws {LetoError} as `readFolder` does
  */
 export function visitState(folder: string, visitor: StateVisitor): Promise<LogEnd> {
-  return readFolder(folder, async (stored) => {
-    await visitSnapshot(stored, visitor);
-    return visitLog(stored, visitor);
-  });
+  return readFolder(folder, (stored) => visitStored(stored, visitor));
+}
+
+/** Visits a folder that is being read already. */
+export async function visitStored(stored: StoredFolder, visitor: StateVisitor): Promise<LogEnd> {
+  await visitSnapshot(stored, visitor);
+  return visitLog(stored, visitor);
 }
 
 async function visitSnapshot({ meta, database, location }: StoredFolder, visitor: StateVisitor) {

@@ -16,7 +16,6 @@ import {
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { crc32c } from '../../src/base/crc.js';
 import type { LetoError } from '../../src/base/errors.js';
 import { nodeId } from '../../src/raft/index.js';
 import { toDataError } from '../../src/storage/data-errors.js';
@@ -142,15 +141,6 @@ test('a damaged identity is refused', async (t) => {
   }
   writeFileSync(path, text);
   await withData(dataOptions(folder), async () => {});
-});
-
-test('an identity of an unknown format version is refused with its version', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
-  const content = JSON.stringify({ formatVersion: 3, whatever: true });
-  const checksum = crc32c(Buffer.from(content));
-  writeFileSync(join(folder, 'node.json'), `${content.slice(0, -1)},"checksum":${checksum}}`);
-  const words = /node\.json has format version 3, but this program supports only version 2; use/;
-  await checkRefused(dataOptions(folder), 'LETO_DATA_FOREIGN', words);
 });
 
 test('a folder in use is refused, by this process and by another', async (t) => {

@@ -1,9 +1,10 @@
 /** Entries, writes, snapshots and data folders for the storage tests. */
 
-import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ByteString } from '../../src/base/bytes.js';
-import { crc32cOfString } from '../../src/base/crc.js';
+import { crc32c, crc32cOfString } from '../../src/base/crc.js';
 import {
   type Entry,
   type HardState,
@@ -125,4 +126,27 @@ export function crashImage(folder: string, image: string): string {
 
 function namesIn(folder: string): string {
   return readdirSync(folder, { recursive: true }).sort().join();
+}
+
+/** Lists each file with its time, mode, size and digest. */
+export function imageOf(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
+    .sort()
+    .map((path) => {
+      const { mtimeMs, mode, size } = statSync(path);
+      const isFile = statSync(path).isFile();
+      const digest = isFile ? createHash('sha256').update(readFileSync(path)).digest('hex') : '';
+      return [path, mtimeMs, mode, size, digest].join(' ');
+    });
+}
+
+/** Changes fields of the line of JSON with which a file begins, and keeps its checksum right. */
+export function replaceFields(path: string, change: object): void {
+  const text = readFileSync(path, 'latin1');
+  const end = text.indexOf('\n');
+  const { checksum: _, ...known } = JSON.parse(text.slice(0, end));
+  const content = { ...known, ...change };
+  const checksum = crc32c(Buffer.from(JSON.stringify(content)));
+  writeFileSync(path, JSON.stringify({ ...content, checksum }) + text.slice(end), 'latin1');
 }

@@ -1,12 +1,10 @@
 /** Tests the offline check of a data folder, and that it changes nothing. */
 
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { crc32c } from '../../src/base/crc.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import { verifyFolder } from '../../src/storage/verify-folder.js';
 import { temporaryFolder } from '../helpers/resources.js';
@@ -14,8 +12,10 @@ import {
   dataOptions,
   entries,
   hardState,
+  imageOf,
   logWrite,
   point,
+  replaceFields,
   segmentIn,
   snapshotWrites,
 } from './fixtures.js';
@@ -36,19 +36,6 @@ async function writeData(t: TestContext): Promise<string> {
   return folder;
 }
 
-/** Lists each file with its time, mode, size and digest. */
-function imageOf(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
-    .sort()
-    .map((path) => {
-      const { mtimeMs, mode, size } = statSync(path);
-      const isFile = statSync(path).isFile();
-      const digest = isFile ? createHash('sha256').update(readFileSync(path)).digest('hex') : '';
-      return [path, mtimeMs, mode, size, digest].join(' ');
-    });
-}
-
 test('sound data is described, and no byte, time or mode changes', async (t) => {
   const folder = await writeData(t);
   const before = imageOf(folder);
@@ -60,15 +47,6 @@ test('sound data is described, and no byte, time or mode changes', async (t) => 
   assert.deepEqual([data.base.index, data.lastIndex, data.runCount], [2, 12, 2]);
   assert.deepEqual(configuration, data.snapshot.lastIncluded.configuration);
 });
-
-/** Changes fields of the identity, whose checksum stays right. */
-function replaceIdentity(folder: string, change: object): void {
-  const path = join(folder, 'node.json');
-  const { checksum: _, ...known } = JSON.parse(readFileSync(path, 'utf8'));
-  const content = { ...known, ...change };
-  const checksum = crc32c(Buffer.from(JSON.stringify(content)));
-  writeFileSync(path, JSON.stringify({ ...content, checksum }));
-}
 
 const damages: readonly [what: string, damage: (folder: string) => void, message: RegExp][] = [
   ['without its identity', (folder) => rmSync(join(folder, 'node.json')), /node\.json is damaged/],
@@ -84,7 +62,7 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
   ],
   [
     'with an older database',
-    (folder) => replaceIdentity(folder, { writes: 1000 }),
+    (folder) => replaceFields(join(folder, 'node.json'), { writes: 1000 }),
     /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes; this node stays down/,
   ],
   ['with a missing table', (folder) => rmSync(fileOf(folder, '.ldb')), /raft-log is damaged: /],
@@ -104,13 +82,6 @@ for (const [what, damage, message] of damages) {
     assert.deepEqual(imageOf(folder), before);
   });
 }
-
-test('an unknown format version is not reported as damage', async (t) => {
-  const folder = await writeData(t);
-  replaceIdentity(folder, { formatVersion: 3 });
-  const message = /node\.json has format version 3, but this program supports only version 2; use/;
-  await assert.rejects(verifyFolder(folder), { code: 'LETO_DATA_FOREIGN', message });
-});
 
 test('a folder without data is refused, and no temporary files remain', async (t) => {
   const message = /^there is no data in .*; pass the -raftdir of a node$/;

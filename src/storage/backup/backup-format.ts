@@ -51,7 +51,7 @@ export function decodeHeader(path: string, line: string): BackupHeader {
   throw new LetoError(
     'LETO_DATA_FOREIGN',
     `${path} has format version ${found}, but this program reads only version ${formatVersion}; ` +
-      `use leto ${content.writtenBy} or a newer one`,
+      `a newer version wrote it, so use leto ${content.writtenBy} or a later one`,
   );
 }
 
