@@ -7,8 +7,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { crc32c } from '../../src/base/crc.js';
-import { StateMachine } from '../../src/kv/index.js';
+import { assertPresent, crc32c } from '../../src/base/index.js';
+import { encodeCommand, findCommand, StateMachine } from '../../src/kv/index.js';
 import { backupFolder, describeData, restoreBackup } from '../../src/node/index.js';
 import type { Entry } from '../../src/raft/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
@@ -131,11 +131,16 @@ for (const [what, raise] of Object.entries(raises)) {
   });
 }
 
-test('the offline readers report a snapshot or an entry of a newer version', async (t) => {
+test('the offline readers report a snapshot, an entry or a rule set of a newer version', async (t) => {
   const sound = await writeData(t);
   for (const read of readers) await read(t, sound);
-  const newerEntry = { data: String.fromCharCode(99) };
-  const folders = [await writeData(t, newerSnapshot), await writeData(t, undefined, newerEntry)];
+  const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };
+  const withRuleSet = encodeCommand(command, { logTimeMs: 0, session: null, ruleSet: 99 });
+  const folders = [
+    await writeData(t, newerSnapshot),
+    await writeData(t, emptySnapshot, { data: String.fromCharCode(99) }),
+    await writeData(t, emptySnapshot, { data: withRuleSet }),
+  ];
   for (const folder of folders) {
     const before = imageOf(folder);
     for (const read of offlineReaders) await assert.rejects(read(t, folder), newer);
