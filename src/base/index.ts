@@ -6,6 +6,7 @@ export { crc32c, crc32cOfString } from './crc.js';
 export { encodeNumber } from './encode-number.js';
 export { ErrorCode, type ErrorData, fromErrorData, LetoError, toErrorData } from './errors.js';
 export { Fifo } from './fifo.js';
+export { checkFormatVersion } from './format-version.js';
 export { isWithin } from './is-within.js';
 export { joinNames } from './join-names.js';
 export { commandBytesMax, valueBytesMax } from './limits.js';

@@ -3,6 +3,7 @@
  * dropped, and of any other one which nodes had it at that moment.
  */
 
+import { isWithin } from '../base/index.js';
 import { type Biography, biographyOf } from './biography.js';
 import type { LogEntry } from './entry-trace.js';
 import { nodeAccountOf } from './node-account.js';
@@ -24,8 +25,17 @@ export function biographyInView(view: ClusterView, index: number): Biography {
   );
   const biography = biographyOf(index, accounts, String);
   const isAhead = accounts.every(({ lastIndex }) => lastIndex < index);
-  const note = 'a recording has the whole story of dropped entries only';
-  return isAhead ? biography : { ...biography, note };
+  return isAhead ? biography : { ...biography, note: noteOn(view, index) };
+}
+
+/** A view keeps the latest stories only, and a recording of version 1 has none. */
+function noteOn({ events }: ClusterView, index: number): string {
+  const drop = events.findLast(
+    ({ event, from, to }) => event === 'truncated' && isWithin(index, Number(from), Number(to)),
+  );
+  return drop
+    ? `${drop.node} dropped an entry at this index, whose story the recording does not have`
+    : 'a recording has the whole story of dropped entries only';
 }
 
 /** Returns what the latest report of a node says of an entry, which is never its command. */

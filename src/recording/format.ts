@@ -1,7 +1,7 @@
 /**
  * The file format of a recording: JSON lines that begin with a head and a full view, followed by
- * the changes to that view. Fields may be added within a version; readers ignore unknown fields.
- * parse-line.ts validates the lines.
+ * the changes to that view. Fields may be added within a version; readers ignore unknown fields. A new
+ * kind of line needs a new version. parse-line.ts validates the lines, and version-1.ts migrates old ones.
  */
 
 import type { ClusterView, Telemetry } from '../control/index.js';

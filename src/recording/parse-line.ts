@@ -3,6 +3,7 @@
  * checks cover what the readers rely on; format.ts has the full types.
  */
 
+import { checkFormatVersion } from '../base/index.js';
 import { isValidName, type NodeReport, noArmedFaults } from '../control/index.js';
 import {
   type RecordingHead,
@@ -10,23 +11,22 @@ import {
   recordingFormat,
   recordingVersion,
 } from './format.js';
-import {
-  damagedRecordingError,
-  notARecordingError,
-  otherVersionError,
-} from './recording-errors.js';
+import type { LineSource } from './line-source.js';
+import { damagedRecordingError, notARecordingError } from './recording-errors.js';
+import { type OldLine, Version1Migration } from './version-1.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Parses the first line of a recording.
- * @throws {LetoError} LETO_DATA_FOREIGN when it is not a head, or of another version
+ * @throws {LetoError} LETO_DATA_FOREIGN when it is not a head, or of a newer version
  */
 export function parseHead(path: string, text: string): RecordingHead {
   const head = parse(text);
   if (head?.format !== recordingFormat) throw notARecordingError(path);
   const { version, cluster, startedAt, clockMs } = head;
-  if (version !== recordingVersion) throw otherVersionError(path, version, recordingVersion);
+  checkFormatVersion(path, version, recordingVersion);
+  if (version !== 1 && version !== recordingVersion) throw notARecordingError(path);
   const hasStart = typeof startedAt === 'string' && Number.isFinite(Date.parse(startedAt));
   const hasClock = clockMs === undefined || isNumber(clockMs);
   if (!hasStart || !hasClock || !isId(cluster)) throw notARecordingError(path);
@@ -34,17 +34,42 @@ export function parseHead(path: string, text: string): RecordingHead {
 }
 
 /**
- * Parses a line after the head; `number` is its line number in the file, for the error.
+ * Parses a line after the head into lines of today's version; `number` is its line number in the file,
+ * for the error.
  * @throws {LetoError} LETO_DATA_DAMAGED when it is not a line of a recording
  */
-export function parseLine(path: string, number: number, text: string): RecordingLine {
-  const line = parse(text);
-  if (!line) throw damagedRecordingError(path, number, 'this is not JSON');
-  const { t, view, telemetry, missed } = line;
-  const hasTime = isNumber(t) && t >= 0;
-  const isKnown = isView(view) || isTelemetry(telemetry) || isMissed(missed);
-  if (hasTime && isKnown) return line as unknown as RecordingLine;
-  throw damagedRecordingError(path, number, 'this is not a line of a recording');
+export type LineParser = (number: number, text: string) => readonly RecordingLine[];
+
+/** Returns the parser for the lines of a recording, which begin at `offset`. */
+export function lineParserFor(source: LineSource, version: number, offset: number): LineParser {
+  const migration = version === 1 ? new Version1Migration(oldLines(source, offset)) : null;
+  return (number, text) => {
+    const line = parse(text);
+    if (!line) throw damagedRecordingError(source.name, number, 'this is not JSON');
+    const lines = migration ? migrated(migration, line) : [line];
+    if (isArrayOf(lines, isLine)) return lines as readonly RecordingLine[];
+    throw damagedRecordingError(source.name, number, 'this is not a line of a recording');
+  };
+}
+
+function* oldLines(source: LineSource, offset: number): Generator<OldLine | null> {
+  for (const line of source.lines(offset, source.end)) {
+    yield line && (parse(line.text) as OldLine | null);
+  }
+}
+
+/** Returns null for a line that lacks what version 1 wrote. */
+function migrated(migration: Version1Migration, line: object): readonly unknown[] | null {
+  try {
+    return migration.migrate(line as OldLine);
+  } catch {
+    return null;
+  }
+}
+
+function isLine(line: unknown): boolean {
+  const { t, view, telemetry, missed } = line as Fields;
+  return isNumber(t) && t >= 0 && (isView(view) || isTelemetry(telemetry) || isMissed(missed));
 }
 
 function parse(text: string): Fields | null {

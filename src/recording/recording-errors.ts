@@ -12,11 +12,6 @@ export function emptyRecordingError(path: string): LetoError {
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
-export function otherVersionError(path: string, version: unknown, known: number): LetoError {
-  const message = `${path} is a recording of version ${version}, but this program reads version ${known}; use the leto-cluster that wrote it`;
-  return new LetoError('LETO_DATA_FOREIGN', message);
-}
-
 export function damagedRecordingError(path: string, number: number, what: string): LetoError {
   const message = `${path}, line ${number}: ${what}; \`head -n ${number - 1}\` keeps the intact part`;
   return new LetoError('LETO_DATA_DAMAGED', message);

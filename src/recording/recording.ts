@@ -8,7 +8,7 @@ import { assertPresent } from '../base/index.js';
 import { type ClusterEvent, type ClusterView, foldTelemetry } from '../control/index.js';
 import type { Missed, RecordingHead, RecordingLine } from './format.js';
 import type { LineSource } from './line-source.js';
-import { parseHead, parseLine } from './parse-line.js';
+import { type LineParser, lineParserFor, parseHead } from './parse-line.js';
 import {
   damagedRecordingError,
   emptyRecordingError,
@@ -72,6 +72,7 @@ export class Recording {
   readonly head: RecordingHead;
   readonly #source: LineSource;
   readonly #bodyOffset: number;
+  readonly #parseLine: LineParser;
   readonly #keyframes: Keyframe[] = [];
   readonly #eventTimesMs: number[] = [];
   #durationMs = 0;
@@ -90,6 +91,7 @@ export class Recording {
     }
     this.head = parseHead(this.path, first.text);
     this.#bodyOffset = first.end;
+    this.#parseLine = lineParserFor(source, this.head.version, first.end);
     this.#buildIndex();
   }
 
@@ -188,7 +190,8 @@ export class Recording {
     let number = firstNumber;
     for (const found of this.#source.lines(from, to)) {
       if (!found) throw damagedRecordingError(this.path, number, 'the line is too long');
-      yield { line: parseLine(this.path, number, found.text), offset: found.offset, number };
+      const { text, offset } = found;
+      for (const line of this.#parseLine(number, text)) yield { line, offset, number };
       number += 1;
     }
   }

@@ -117,9 +117,9 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_FOREIGN',
   },
   {
-    why: 'of another version',
-    text: `${JSON.stringify({ ...head, version: 1 })}\n`,
-    says: /a recording of version 1, but this program reads version 2/,
+    why: 'of a newer version',
+    text: `${JSON.stringify({ format: head.format, version: 3 })}\n`,
+    says: /is for a newer leto-cluster: its format has version 3, .* up to 2; upgrade/,
     code: 'LETO_DATA_FOREIGN',
   },
   {

@@ -1,0 +1,17 @@
+/** Reads the files in `fixtures` that a release wrote or read. They are never written anew. */
+
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+
+const fixtures = new URL('../../../test/releases/fixtures/', import.meta.url);
+
+export function fixtureText(commit: string, name: string): string {
+  const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));
+  return String(name.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+}
+
+/** Matches the error for data of version 99, for `assert.throws`. */
+export const newerError = {
+  code: 'LETO_DATA_FOREIGN',
+  message: /is for a newer leto-cluster: its format has version 99, .*; upgrade leto-cluster/,
+};
