@@ -8,8 +8,8 @@ import { existsSync } from 'node:fs';
 import { link, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { LetoError } from '../base/index.js';
-import { type ClusterPlan, type NodeId, nodeId } from '../control/index.js';
+import { checkFormatVersion, LetoError } from '../base/index.js';
+import { type ClusterPlan, isValidName, type NodeId, nodeId } from '../control/index.js';
 import { createFolder } from './create-folder.js';
 import { ownProcess, stateOfProcess } from './process-name.js';
 import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
@@ -17,6 +17,7 @@ import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folder
 const formatVersion = 1;
 const recordName = 'cluster.json';
 
+/** `nodes` and `former` keep their meaning in every version, so that any build can delete the data. */
 interface ClusterRecord {
   readonly formatVersion: number;
   readonly clusterId: string;
@@ -171,7 +172,8 @@ export async function openClusterFolder(
   const path = resolve(plan.dataDir);
   try {
     const isFolderNew = await createFolder(path);
-    const known = await readRecord(path);
+    const fields = await readFields(path);
+    const known = fields && toRecord(path, fields);
     if (known) {
       checkCreator(path, known);
       checkNodes(path, known, plan);
@@ -199,21 +201,27 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
   }
 }
 
-async function readRecord(path: string): Promise<ClusterRecord | null> {
+/** Returns null when the folder has no record, and no fields when that is not JSON. */
+async function readFields(path: string): Promise<Partial<ClusterRecord> | null> {
   const file = join(path, recordName);
   if (!existsSync(file)) return null;
   try {
-    const record = JSON.parse(await readFile(file, 'utf8')) as ClusterRecord | null;
-    const isKnown = record?.formatVersion === formatVersion;
-    const lists = [record?.nodes, record?.joining, record?.former];
-    if (isKnown && record.clusterId && lists.every(Array.isArray)) return record;
+    return { ...JSON.parse(await readFile(file, 'utf8')) };
   } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
+    if (error instanceof SyntaxError) return {};
+    throw error;
   }
-  throw new LetoError(
-    'LETO_DATA_DAMAGED',
-    `${file} is damaged or from another version; restore it from a backup, or choose another --data-dir`,
-  );
+}
+
+function toRecord(path: string, fields: Partial<ClusterRecord>): ClusterRecord {
+  const file = join(path, recordName);
+  const advice = 'upgrade leto-cluster, or choose another --data-dir';
+  checkFormatVersion(file, fields.formatVersion, formatVersion, advice);
+  const hasLists = [fields.nodes, fields.joining, fields.former].every(Array.isArray);
+  if (fields.formatVersion === formatVersion && fields.clusterId && hasLists)
+    return fields as ClusterRecord;
+  const message = `${file} is damaged; restore it from a backup, or choose another --data-dir`;
+  throw new LetoError('LETO_DATA_DAMAGED', message);
 }
 
 async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
@@ -276,13 +284,21 @@ function unwritableError(path: string, error: unknown): LetoError {
 
 /** Deletes everything that a cluster created in its folder, and the folder itself if empty. */
 export async function deleteClusterData(path: string): Promise<void> {
-  const record = await readRecord(path);
-  if (record) await deleteRecorded(path, record, { keepsFolder: false });
+  const fields = await readFields(path);
+  if (!fields) return;
+  const { nodes, former, formatVersion: version = 0 } = fields;
+  const isNewerWithNodes = version > formatVersion && isNameList(nodes) && isNameList(former);
+  const record = isNewerWithNodes ? { nodes, former } : toRecord(path, fields);
+  await deleteRecorded(path, record, { keepsFolder: false });
+}
+
+function isNameList(list: unknown): list is readonly string[] {
+  return Array.isArray(list) && list.every((name) => typeof name === 'string' && isValidName(name));
 }
 
 async function deleteRecorded(
   path: string,
-  record: ClusterRecord,
+  record: Pick<ClusterRecord, 'nodes' | 'former'>,
   { keepsFolder }: { readonly keepsFolder: boolean },
 ): Promise<void> {
   for (const node of [...record.nodes, ...record.former])

@@ -5,7 +5,7 @@
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { MessageConnection } from 'vscode-jsonrpc/node';
+import { ErrorCodes, type MessageConnection, ResponseError } from 'vscode-jsonrpc/node';
 import { LetoError } from '../base/index.js';
 import {
   type AnswerTo,
@@ -17,16 +17,30 @@ import {
   type Status,
   type Telemetry,
 } from '../control/index.js';
-import { fromResponseError, methods, toMessageConnection } from './control-protocol.js';
+import {
+  controlVersion,
+  fromResponseError,
+  methods,
+  toMessageConnection,
+} from './control-protocol.js';
 import { socketPath } from './home.js';
 import { RemoteView } from './remote-view.js';
 
-/** A connection to a running cluster. Any request may fail with LETO_CLUSTER_GONE. */
+/** How the protocol of a cluster relates to that of this build. */
+type Age = 'older' | 'same' | 'newer';
+
+/**
+ * A connection to a running cluster. Any request may fail with LETO_CLUSTER_GONE. All but `down` and
+ * `overview` fail with LETO_DATA_FOREIGN when the cluster speaks another version of the protocol.
+ */
 export class ControlClient {
+  readonly #name: string;
   readonly #socket: Socket;
   readonly #connection: MessageConnection;
+  #age: Promise<Age> | null = null;
 
-  private constructor(socket: Socket) {
+  private constructor(name: string, socket: Socket) {
+    this.#name = name;
     this.#socket = socket;
     this.#connection = toMessageConnection(socket);
     socket.on('error', () => {});
@@ -45,11 +59,18 @@ export class ControlClient {
       const message = `no cluster named ${name} is running; start it with: ${start}`;
       throw new LetoError('LETO_NO_SUCH_CLUSTER', message);
     }
-    return new ControlClient(socket);
+    return new ControlClient(name, socket);
   }
 
   status(): Promise<Status> {
     return this.#request(() => this.#connection.sendRequest(methods.status));
+  }
+
+  /** Returns the part of the status that every earlier version has too. Null for a newer cluster. */
+  overview(): Promise<Pick<Status, 'leader' | 'nodes'> | null> {
+    return withLetoErrors(async () =>
+      (await this.#learnAge()) === 'newer' ? null : this.#connection.sendRequest(methods.status),
+    );
   }
 
   /** @throws {LetoError} as `Cluster.dispatch` does */
@@ -111,7 +132,7 @@ export class ControlClient {
 
   /** Stops the cluster gracefully; resolves when it has stopped and closed the connection. */
   async down(): Promise<void> {
-    await this.#request(() => this.#connection.sendRequest(methods.down)).catch(ignoreClusterGone);
+    await withLetoErrors(() => this.#connection.sendRequest(methods.down)).catch(ignoreClusterGone);
     await this.untilClosed();
   }
 
@@ -121,11 +142,44 @@ export class ControlClient {
   }
 
   async #request<T>(send: () => Promise<T>): Promise<T> {
-    try {
-      return await send();
-    } catch (error) {
-      throw fromResponseError(error);
-    }
+    const age = await withLetoErrors(() => this.#learnAge());
+    if (age !== 'same') throw otherBuildError(this.#name, age);
+    return withLetoErrors(send);
+  }
+
+  #learnAge(): Promise<Age> {
+    this.#age ??= versionsOf(this.#connection).then((versions) => {
+      if (versions.includes(controlVersion)) return 'same';
+      return versions.some((version) => version > controlVersion) ? 'newer' : 'older';
+    });
+    return this.#age;
+  }
+}
+
+/** A cluster that cannot be asked speaks version 1 or 2, which its status tells apart. */
+async function versionsOf(connection: MessageConnection): Promise<readonly number[]> {
+  try {
+    return await connection.sendRequest(methods.versions);
+  } catch (error) {
+    if (!(error instanceof ResponseError) || error.code !== ErrorCodes.MethodNotFound) throw error;
+    return 'faults' in (await connection.sendRequest(methods.status)) ? [2] : [1];
+  }
+}
+
+function otherBuildError(name: string, age: Exclude<Age, 'same'>): LetoError {
+  const restart = `restart the cluster: ${commandLineFor(name, 'down')}, then up as before (data without --data-dir is lost)`;
+  const message =
+    age === 'older'
+      ? `cluster ${name} was started by an older leto-cluster; ${restart}`
+      : `cluster ${name} was started by a newer leto-cluster; upgrade this one, or ${restart}`;
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+async function withLetoErrors<T>(send: () => Promise<T>): Promise<T> {
+  try {
+    return await send();
+  } catch (error) {
+    throw fromResponseError(error);
   }
 }
 

@@ -1,6 +1,9 @@
 /**
  * The JSON-RPC methods of the control socket, and how errors travel over it. control-client.ts
  * calls them and control-server.ts answers.
+ *
+ * A cluster may outlive the build that started it, so the protocol has a version. Methods and fields may
+ * be added within a version when both sides do without them. `versions` and `down` never change.
  */
 
 import type { Socket } from 'node:net';
@@ -26,6 +29,9 @@ import type {
   Telemetry,
 } from '../control/index.js';
 
+/** The version that this build speaks. Version 1 had no faults in its status and no texts in its events. */
+export const controlVersion = 2;
+
 /** A view, and the time at which it was taken on the clock of its `startedAtMs`. */
 export interface DatedView {
   readonly view: ClusterView;
@@ -33,6 +39,8 @@ export interface DatedView {
 }
 
 export const methods = {
+  /** Returns the versions of this protocol that the cluster serves. */
+  versions: new RequestType0<readonly number[], ErrorData>('versions'),
   status: new RequestType0<Status, ErrorData>('status'),
   /** Answered with the ids of the nodes that the intent concerned. */
   dispatch: new RequestType<Intent, readonly string[], ErrorData>('dispatch'),

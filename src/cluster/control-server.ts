@@ -10,8 +10,14 @@ import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../base/index.js';
 import { commandLineFor } from '../control/index.js';
 import { ControlFeed } from './control-feed.js';
-import { methods, toMessageConnection, toResponseError } from './control-protocol.js';
 import {
+  controlVersion,
+  methods,
+  toMessageConnection,
+  toResponseError,
+} from './control-protocol.js';
+import {
+  checkHomeVersion,
   forgetCluster,
   makeClusterHome,
   readHomeRecord,
@@ -52,10 +58,12 @@ export class ControlServer {
    * Claims the socket. `onDown` is called when a client asks to stop the cluster; that client waits
    * until `release` closes its connection.
    * @throws {LetoError} LETO_CLUSTER_RUNNING when a cluster of this name is running already,
-   * LETO_DATA_UNWRITABLE, LETO_BAD_OPTION when the path is too long
+   * LETO_DATA_UNWRITABLE, LETO_BAD_OPTION when the path is too long, LETO_DATA_FOREIGN when a newer build
+   * has a cluster of this name
    */
   static async claim(name: string, onDown: () => void): Promise<ControlServer> {
     const path = socketPath(name);
+    await checkHomeVersion(name);
     await makeClusterHome(name);
     const server = new ControlServer(name, onDown);
     if (!(await server.#listen(path))) {
@@ -122,6 +130,7 @@ export class ControlServer {
   }
 
   #registerHandlers(connection: MessageConnection, feed: ControlFeed): void {
+    connection.onRequest(methods.versions, () => [controlVersion]);
     connection.onRequest(methods.status, () => this.#respond((cluster) => cluster.status()));
     connection.onRequest(methods.dispatch, (intent) =>
       this.#respond((cluster) => cluster.dispatch(intent)),

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { LetoError } from '../base/index.js';
+import { checkFormatVersion, LetoError } from '../base/index.js';
 import { createFolder } from './create-folder.js';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
@@ -47,7 +47,10 @@ export function logPath(name: string): string {
   return join(clusterHome(name), 'up.log');
 }
 
-/** What is known about a cluster while it does not run. */
+/**
+ * What is known about a cluster while it does not run. These fields keep their meaning in every version of
+ * the file, so that `ps` and `destroy` serve the clusters of newer builds too.
+ */
 interface HomeRecord {
   readonly pid: number;
   readonly dataDir: string;
@@ -63,6 +66,8 @@ export function stoppedDataDirOf(record: HomeRecord | null): string | null {
 }
 
 const recordName = 'home.json';
+/** A record without a version has version 1. */
+const formatVersion = 1;
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
 export async function makeClusterHome(name: string): Promise<void> {
@@ -88,7 +93,8 @@ function unusableError(path: string, what: string, error: unknown): LetoError {
 export async function writeHomeRecord(name: string, record: HomeRecord): Promise<void> {
   const file = join(clusterHome(name), recordName);
   try {
-    await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600 });
+    const text = `${JSON.stringify({ formatVersion, ...record })}\n`;
+    await writeFile(`${file}.new`, text, { mode: 0o600 });
     await rename(`${file}.new`, file);
   } catch (error) {
     throw unusableError(clusterHome(name), 'write to', error);
@@ -97,12 +103,26 @@ export async function writeHomeRecord(name: string, record: HomeRecord): Promise
 
 /** Returns null when there is no record, or none that can be read. */
 export async function readHomeRecord(name: string): Promise<HomeRecord | null> {
+  const { formatVersion: _, ...record } = await readFields(name);
+  return typeof record.dataDir === 'string' ? (record as HomeRecord) : null;
+}
+
+/**
+ * Must be called before a record is replaced.
+ * @throws {LetoError} LETO_DATA_FOREIGN when a newer build wrote it
+ */
+export async function checkHomeVersion(name: string): Promise<void> {
   const file = join(clusterHome(name), recordName);
-  if (!existsSync(file)) return null;
+  const advice = 'upgrade leto-cluster, or choose another --name';
+  checkFormatVersion(file, (await readFields(name)).formatVersion, formatVersion, advice);
+}
+
+async function readFields(name: string): Promise<Partial<HomeRecord & { formatVersion: number }>> {
+  const file = join(clusterHome(name), recordName);
   try {
-    return JSON.parse(await readFile(file, 'utf8')) as HomeRecord;
+    return { ...JSON.parse(await readFile(file, 'utf8')) };
   } catch {
-    return null;
+    return {};
   }
 }
 

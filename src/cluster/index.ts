@@ -9,6 +9,7 @@ export { ControlClient } from './control-client.js';
 export { ControlServer } from './control-server.js';
 export { DiskHandle } from './disk-handle.js';
 export {
+  checkHomeVersion,
   forgetCluster,
   knownClusterNames,
   logPath,

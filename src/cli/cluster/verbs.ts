@@ -6,6 +6,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import {
+  checkHomeVersion,
   deleteClusterData,
   forgetCluster,
   knownClusterNames,
@@ -74,10 +75,10 @@ export async function listClusters({ json }: GlobalOptions): Promise<void> {
 async function clusterLine(name: string): Promise<ClusterLine | null> {
   const record = await readHomeRecord(name);
   try {
-    const { nodes, leader } = await withCluster(name, (client) => client.status());
-    const port = nodes[0]?.respPort ?? null;
+    const { nodes, leader = null } = (await withCluster(name, (client) => client.overview())) ?? {};
+    const port = nodes?.[0]?.respPort ?? null;
     const dataDir = record?.dataDir ?? null;
-    return { name, state: 'running', nodes: nodes.length, leader, port, dataDir };
+    return { name, state: 'running', nodes: nodes?.length ?? null, leader, port, dataDir };
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;
     const dataDir = stoppedDataDirOf(record);
@@ -108,7 +109,9 @@ async function stop(name: string): Promise<boolean> {
 export async function destroy({ name, json }: GlobalOptions): Promise<void> {
   const before = await readHomeRecord(name);
   const wasRunning = await stop(name);
-  if (before) {
+  // A record that names no data is damaged, unless it is newer.
+  if (!before) await checkHomeVersion(name);
+  else {
     await checkNobodyElseUses(before.dataDir);
     await deleteClusterData(before.dataDir);
   }
