@@ -14,8 +14,17 @@ export type WorldAct =
       readonly options?: RequestOptions;
     };
 
+/**
+ * A recipe holds no results: the code that replays it decides them. So a change of that code which gives
+ * a recipe other terms, leaders, logs or keys needs a new version, and must leave older recipes as they
+ * were. test/releases/world-links.test.ts finds such a change.
+ */
+export const recipeVersion = 1;
+
 /** It is plain data, so that it can be kept as JSON, in a file or a link. */
 export interface WorldRecipe {
+  /** The version of the format. Absent means 1. */
+  readonly version?: number;
   readonly options: WorldOptions;
   /** What was done, in order. */
   readonly acts: readonly WorldAct[];

@@ -3,7 +3,15 @@
  * disks and clocks. It takes the intents that a real cluster takes, and tells the same changes.
  */
 
-import { assert, isWithin, LetoError, splitWords, toUtf8, unreachable } from '../base/index.js';
+import {
+  assert,
+  checkFormatVersion,
+  isWithin,
+  LetoError,
+  splitWords,
+  toUtf8,
+  unreachable,
+} from '../base/index.js';
 import {
   type Answers,
   type AnswerTo,
@@ -21,7 +29,7 @@ import type { Replica } from '../replica/index.js';
 import { findKeys, readLog, toMessageNote } from '../telemetry/index.js';
 import { buildWorld } from './build-world.js';
 import { planWorld, type WorldOptions } from './options.js';
-import type { WorldAct, WorldRecipe } from './recipe.js';
+import { recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 import { sendRequest } from './send-request.js';
 import type { WorldNode } from './world-node.js';
 import type { WorldOperator, WorldParts } from './world-operator.js';
@@ -202,7 +210,8 @@ export class World {
 
   /** How this world came about. `replayWorld` makes the same one again. */
   get recipe(): WorldRecipe {
-    return { options: this.#options, acts: [...this.#acts], nowMs: this.nowMs };
+    const acts = [...this.#acts];
+    return { version: recipeVersion, options: this.#options, acts, nowMs: this.nowMs };
   }
 
   /**
@@ -216,7 +225,8 @@ export class World {
   }
 
   /** Makes the world of a recipe, as it was at a moment. */
-  static again({ options, acts, nowMs }: WorldRecipe, untilMs: number): World {
+  static again({ version, options, acts, nowMs }: WorldRecipe, untilMs: number): World {
+    checkFormatVersion('this world', version, recipeVersion);
     if (!isWithin(untilMs, 0, nowMs)) {
       throw new LetoError('LETO_BAD_OPTION', `the moment is ${untilMs} ms; give 0 to ${nowMs}`);
     }
@@ -261,7 +271,8 @@ export function createWorld(options: WorldOptions = {}): World {
 
 /**
  * Makes the world of a recipe, as it was at a moment: by default at its end.
- * @throws {LetoError} LETO_BAD_OPTION when the recipe ends before that moment
+ * @throws {LetoError} LETO_BAD_OPTION when the recipe ends before that moment, LETO_DATA_FOREIGN when a newer
+ * build made it
  * @example const again = replayWorld(JSON.parse(JSON.stringify(world.recipe)));
  */
 export function replayWorld(recipe: WorldRecipe, atMs = recipe.nowMs): World {
