@@ -1,7 +1,10 @@
 /** Reads and writes history files: one operation a line, as JSON. */
 
-import { type ByteString, LetoError } from '../base/index.js';
+import { type ByteString, checkFormatVersion, LetoError } from '../base/index.js';
 import type { Expiry, Operation, OperationKind } from './operation.js';
+
+/** Lines of version 1 have no `formatVersion`; those of any later version must. */
+const historyVersion = 1;
 
 /** An operation in the format of history files and reports. */
 export interface HistoryRecord
@@ -37,7 +40,8 @@ const kindsWithValue: readonly OperationKind[] = ['set', 'cas', 'append'];
 
 /**
  * Parses a history file and ignores empty lines.
- * @throws {LetoError} LETO_BAD_OPTION with the number of the line that is not an operation
+ * @throws {LetoError} LETO_BAD_OPTION with the number of the line that is not an operation,
+ * LETO_DATA_FOREIGN when a newer build wrote it
  */
 export function readHistory(text: string): Operation[] {
   const lines = text.split('\n');
@@ -46,7 +50,8 @@ export function readHistory(text: string): Operation[] {
 
 function readLine(line: string, number: number): Operation {
   try {
-    const { start_ns, end_ns, ttl_ms, expires_ns, ...same } = JSON.parse(line);
+    const { formatVersion, start_ns, end_ns, ttl_ms, expires_ns, ...same } = JSON.parse(line);
+    checkFormatVersion('the history', formatVersion, historyVersion);
     const nothing = { value: null, expected: null, result: null };
     const [fromNs, toNs] = expires_ns ?? [];
     const operation = {

@@ -3,7 +3,7 @@
  * are explained in docs/teaching.md.
  */
 
-import { LetoError, toErrorData } from '../base/index.js';
+import { checkFormatVersion, LetoError, toErrorData } from '../base/index.js';
 import { nodesMax } from '../control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
 import type { Action, Condition, Lesson, LessonSettings, Step } from './lesson.js';
@@ -13,7 +13,10 @@ import { nouns } from './nouns.js';
 import { type ActionLine, type Expectation, parseActionLine } from './parse-actions.js';
 import { expectedReply, replyCondition } from './replies.js';
 
-const headKeys = ['section', 'nodes', 'cluster'] as const;
+/** The version of the language. A file without the item `version` has version 1. */
+const lessonVersion = 1;
+
+const headKeys = ['section', 'nodes', 'cluster', 'version'] as const;
 const stepKeys = [
   'question',
   'do',
@@ -39,10 +42,12 @@ const mistakesShownMax = 10;
 
 /**
  * Reads a lesson. `file` names the file in messages, `name` is the name of the lesson.
- * @throws {LetoError} LETO_BAD_OPTION with every mistake and its line
+ * @throws {LetoError} LETO_BAD_OPTION with every mistake and its line, LETO_DATA_FOREIGN when the file is for
+ * a newer build
  */
 export function parseLesson(text: string, file: string, name: string): Lesson {
   const parser = new LessonParser(text);
+  parser.checkVersion(file);
   const lesson = parser.parse(name);
   const [first, ...more] = parser.mistakes.toSorted((a, b) => a.line - b.line);
   if (!first) return lesson;
@@ -64,6 +69,13 @@ class LessonParser {
     this.#head = head;
     this.#sections = steps;
     this.mistakes = [...mistakes];
+  }
+
+  checkVersion(file: string): void {
+    const [item] = itemsWith(this.#head.items, 'version');
+    if (!item?.value) return;
+    if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
+    else this.#complain(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
   }
 
   parse(name: string): Lesson {

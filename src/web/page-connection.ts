@@ -3,7 +3,13 @@
 import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../base/index.js';
 import { encode } from './broadcast.js';
-import { badTokenCode, type PageRequest, type ServerMessage } from './protocol.js';
+import {
+  badTokenCode,
+  otherVersionCode,
+  type PageRequest,
+  pageProtocolVersion,
+  type ServerMessage,
+} from './protocol.js';
 import { readGreeting, readIntent, readRequest, readWords } from './read-request.js';
 import { showLessons } from './show-lessons.js';
 import type { WebSource } from './web-source.js';
@@ -53,7 +59,12 @@ export class PageConnection {
 
   #greet(text: string): void {
     const { source, tokens, onWelcome } = this.#options;
-    this.#right = tokens.rightOf(readGreeting(text)?.token ?? '');
+    const greeting = readGreeting(text);
+    if (greeting && greeting.version !== pageProtocolVersion) {
+      this.#socket.close(otherVersionCode, `this server speaks version ${pageProtocolVersion}`);
+      return;
+    }
+    this.#right = tokens.rightOf(greeting?.token ?? '');
     if (this.#right === null) {
       this.#socket.close(badTokenCode, 'the token is not valid');
       return;

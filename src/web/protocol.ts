@@ -7,9 +7,14 @@ import type { ErrorData } from '../base/index.js';
 import type { Answers, ClusterView, Question, Telemetry } from '../control/index.js';
 import type { DeskState, LessonWish } from '../lesson/index.js';
 
+/** A server serves its own page, so it speaks one version. Only a tab that was left open has another. */
+export const pageProtocolVersion = 1;
+
 /** The first message of a page. The token is in the fragment of its address. */
 export interface Greeting {
   readonly type: 'hello';
+  /** Absent means 1. */
+  readonly version?: number;
   readonly token: string;
 }
 
@@ -54,3 +59,5 @@ export type ServerMessage =
 
 /** The code with which the server closes the connection of a page without a valid token. */
 export const badTokenCode = 4401;
+/** The code with which it closes that of a page which speaks another version. */
+export const otherVersionCode = 4426;

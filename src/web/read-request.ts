@@ -7,11 +7,11 @@ import type { Greeting, PageRequest } from './protocol.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Returns null for anything that is not a greeting. */
-export function readGreeting(text: string): Greeting | null {
-  const fields = parse(text);
-  const { token } = fields ?? {};
-  return fields?.type === 'hello' && typeof token === 'string' ? { type: 'hello', token } : null;
+/** Returns null for anything that is not a greeting. One of another version may have no token. */
+export function readGreeting(text: string): Required<Greeting> | null {
+  const { type, version = 1, token } = parse(text) ?? {};
+  if (type !== 'hello' || typeof version !== 'number') return null;
+  return { type, version, token: typeof token === 'string' ? token : '' };
 }
 
 /** Returns null for anything that no page of ours sends. Bounds are checked by who answers. */

@@ -6,7 +6,7 @@ import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { WebServer } from '../../src/web/index.js';
-import { badTokenCode, type ServerMessage } from '../../src/web/protocol.js';
+import { badTokenCode, otherVersionCode, type ServerMessage } from '../../src/web/protocol.js';
 import { endWithTest } from '../helpers/resources.js';
 import { FakeSource } from './fake-source.js';
 
@@ -86,6 +86,15 @@ test('without a valid token a page learns nothing', async (t) => {
   await page.greet(`${tokenOf(served.server.address.presenter)}x`);
   const [code] = await once(page.socket, 'close');
   assert.equal(code, badTokenCode);
+  assert.deepEqual(page.messages, []);
+});
+
+test('a page of another version is told so, whatever else its greeting holds', async (t) => {
+  const page = new FakePage(t, await serve(t));
+  await once(page.socket, 'open');
+  page.say({ type: 'hello', version: 2 });
+  const [code] = await once(page.socket, 'close');
+  assert.equal(code, otherVersionCode);
   assert.deepEqual(page.messages, []);
 });
 

@@ -4,8 +4,11 @@
  */
 
 import { type FileHandle, open, rm } from 'node:fs/promises';
-import { LetoError } from '../../base/index.js';
+import { checkFormatVersion, LetoError } from '../../base/index.js';
 import type { BenchReport } from './bench-report.js';
+
+/** Each line has its version. One without has version 1. */
+const formatVersion = 1;
 
 export class SavedFigures {
   readonly #file: string;
@@ -21,7 +24,8 @@ export class SavedFigures {
 
   /**
    * Opens the file, or creates it, before minutes of work depend on it.
-   * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_FILE_UNREADABLE (it holds something else)
+   * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_FILE_UNREADABLE (it holds something else),
+   * LETO_DATA_FOREIGN (a newer build wrote it)
    */
   static async open(file: string): Promise<SavedFigures> {
     const handle = await open(file, 'a+').catch((error: NodeJS.ErrnoException) => {
@@ -37,7 +41,7 @@ export class SavedFigures {
   }
 
   async append(report: BenchReport): Promise<void> {
-    await this.#handle.write(`${JSON.stringify(report)}\n`);
+    await this.#handle.write(`${JSON.stringify({ formatVersion, ...report })}\n`);
   }
 
   /** Closes the file. One that is still empty is removed: no run has been saved in it. */
@@ -51,12 +55,22 @@ export class SavedFigures {
 function readLatest(file: string, text: string): BenchReport | null {
   const line = text.trimEnd().split('\n').at(-1);
   if (!line) return null;
-  try {
-    const report: BenchReport = JSON.parse(line);
-    if (Array.isArray(report.throughput)) return report;
-  } catch {
-    // It is no report either.
-  }
+  const { formatVersion: version, ...report } = fieldsOf(line);
+  checkFormatVersion(
+    file,
+    version,
+    formatVersion,
+    'upgrade leto-cluster, or choose another --save',
+  );
+  if (Array.isArray(report.throughput)) return report as BenchReport;
   const message = `${file} holds something else than the figures of bench; choose another --save`;
   throw new LetoError('LETO_FILE_UNREADABLE', message);
+}
+
+function fieldsOf(line: string): Partial<BenchReport & { formatVersion: number }> {
+  try {
+    return { ...JSON.parse(line) };
+  } catch {
+    return {};
+  }
 }

@@ -15,7 +15,10 @@ import { timeOfDay } from '../../picture/index.js';
 import {
   badTokenCode,
   type CommandReply,
+  type Greeting,
+  otherVersionCode,
   type PageRequest,
+  pageProtocolVersion,
   type ServerMessage,
 } from '../protocol.js';
 import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
@@ -23,6 +26,12 @@ import { Tape } from './tape.js';
 
 /** How long to wait before the page connects again. */
 const reconnectMs = 1000;
+
+/** Why the server will not have this page, by the code with which it closes. */
+const refusals: Readonly<Partial<Record<number, string>>> = {
+  [badTokenCode]: 'This address is not valid any more.',
+  [otherVersionCode]: 'This address belongs to another version of leto-cluster.',
+};
 
 interface Pending {
   readonly resolve: (answer: unknown) => void;
@@ -97,21 +106,22 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
   #connect(): void {
     const socket = new WebSocket(`${location.origin.replace(/^http/, 'ws')}/`);
     this.#socket = socket;
-    socket.onopen = () => socket.send(JSON.stringify({ type: 'hello', token: this.#token }));
+    const greeting: Greeting = { type: 'hello', version: pageProtocolVersion, token: this.#token };
+    socket.onopen = () => socket.send(JSON.stringify(greeting));
     socket.onmessage = ({ data }) => this.#receive(JSON.parse(String(data)) as ServerMessage);
     socket.onclose = ({ code }) => this.#handleClose(code);
   }
 
   #handleClose(code: number): void {
-    const isRefused = code === badTokenCode;
-    const trouble = isRefused
-      ? 'This address is not valid any more. Open the one that leto-cluster printed last.'
+    const refusal = refusals[code];
+    const trouble = refusal
+      ? `${refusal} Open the one that leto-cluster printed last.`
       : 'The cluster does not answer. This page looks for it again every second.';
     this.#change({ trouble });
     const error = new LetoError('LETO_CLUSTER_GONE', 'the connection to the cluster was closed');
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
-    if (!isRefused) setTimeout(() => this.#connect(), reconnectMs);
+    if (!refusal) setTimeout(() => this.#connect(), reconnectMs);
   }
 
   #receive(message: ServerMessage): void {
