@@ -20,8 +20,8 @@ function openingCommentOf(name) {
 function exportTypesAsTypes(code, values) {
   return code.replace(/^export \{ (.*) \};$/m, (_, names) => {
     const all = names.split(', ');
-    const types = all.filter((name) => !values.includes(name));
-    const others = all.filter((name) => values.includes(name));
+    const others = all.filter((name) => values.includes(name.split(' as ').at(-1)));
+    const types = all.filter((name) => !others.includes(name));
     return `export { ${others.join(', ')} };\nexport type { ${types.join(', ')} };`;
   });
 }
@@ -47,8 +47,8 @@ async function write({ fileName, name, isEntry, code: joined }, codeExtension) {
     const values = Object.keys(await import(`../dist/app/${name}.${codeExtension}`));
     code = `${openingCommentOf(name)}\n${exportTypesAsTypes(code, values)}`;
   }
-  // Without ioredis in the user's project, its types are `any`.
-  code = code.replace(/^import .* from 'ioredis';$/m, '// @ts-ignore: optional\n$&');
+  // Without ioredis or @types/node in the user's project, their types are `any`.
+  code = code.replace(/^import .* from '(ioredis|node:.*)';$/gm, '// @ts-ignore: optional\n$&');
   writeFileSync(`dist/app/${fileName}`, code);
 }
 

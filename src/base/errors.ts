@@ -58,6 +58,11 @@ export const ErrorCode = {
    */
   LETO_LESSON_FAILED: 'LETO_LESSON_FAILED',
   /**
+   * No call fails with this code, which is kept for programs that name it. To see a crash, read the `error`
+   * of the node's status or wait for the event `crashed`.
+   */
+  LETO_NODE_CRASHED: 'LETO_NODE_CRASHED',
+  /**
    * A node cannot do this in its present state: it is dead, paused or not the leader, or there is no
    * leader. Restart or resume it, or wait for a leader.
    */

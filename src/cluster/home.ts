@@ -28,7 +28,7 @@ function userHome(): string {
   throw new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
-function clusterHome(name: string): string {
+export function clusterHome(name: string): string {
   return join(homeFolder(), name);
 }
 

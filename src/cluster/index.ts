@@ -10,6 +10,7 @@ export { ControlServer } from './control-server.js';
 export { DiskHandle } from './disk-handle.js';
 export {
   checkHomeVersion,
+  clusterHome,
   forgetCluster,
   knownClusterNames,
   logPath,

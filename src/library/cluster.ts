@@ -5,8 +5,9 @@
 
 import type { Redis } from 'ioredis';
 import { LetoError } from '../base/index.js';
-import { ClusterVerbs, type LocalCluster, type MetNodes } from '../cluster/index.js';
+import type { LocalCluster, MetNodes } from '../cluster/index.js';
 import {
+  type AnswerTo,
   type Biography,
   type ClientAccess,
   type ClusterEvent,
@@ -16,18 +17,21 @@ import {
   isReady,
   leaderOf,
   type NodeView,
+  type Question,
   resolveNode,
   type Status,
   serviceOf,
 } from '../control/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
+import { DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
 import { eventStream } from './event-stream.js';
 import { followingClient } from './following-client.js';
 import { toLibraryError } from './library-words.js';
-import { closeCluster, keepAliveDuring } from './open-clusters.js';
+import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
 
 const waitMsDefault = 30_000;
 
+/** The options of a wait. A number in their place is `timeoutMs`. */
 export interface WaitOptions {
   /** How long to wait, 30,000 by default. */
   readonly timeoutMs?: number;
@@ -42,7 +46,7 @@ export interface LeaderWaitOptions extends WaitOptions {
  * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
  * Declare it with `await using`, or close it at the end.
  */
-export class Cluster extends ClusterVerbs {
+export class Cluster extends DeprecatedMethods {
   readonly #cluster: LocalCluster;
   readonly #access: ClientAccess;
   readonly #owner: NodeOwner;
@@ -51,14 +55,14 @@ export class Cluster extends ClusterVerbs {
 
   /** @internal */
   constructor(cluster: LocalCluster, access: ClientAccess) {
-    super();
+    super(cluster);
     this.#cluster = cluster;
     this.#access = access;
     this.#owner = {
       verbs: this,
       view: () => this.view(),
       status: () => this.status(),
-      ask: (question) => perform(() => cluster.ask(question)),
+      ask: (question) => this.ask(question),
       urlOf: (port) => this.#urlOf(port),
     };
   }
@@ -70,12 +74,27 @@ export class Cluster extends ClusterVerbs {
     return met;
   }
 
+  /** The option `name`, or `default`. */
+  get name(): string {
+    return this.#cluster.name;
+  }
+
+  /** The folder that holds the data of all nodes. */
+  get dataDir(): string {
+    return this.#cluster.dataDir;
+  }
+
+  /** True when closing the cluster deletes its data, as it does without the option `dataDir`. */
+  get isTemporary(): boolean {
+    return this.#cluster.isTemporary;
+  }
+
   /**
    * Resolves with the node that leads, and waits for one if there is none.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example const leader = await cluster.leader();
    */
-  leader(options: WaitOptions = {}): Promise<ClusterNode> {
+  leader(options: WaitOptions | number = {}): Promise<ClusterNode> {
     return this.waitForLeader(options);
   }
 
@@ -138,10 +157,11 @@ export class Cluster extends ClusterVerbs {
    */
   async waitFor(
     predicate: (view: ClusterView) => boolean,
-    options: WaitOptions & { readonly what?: string } = {},
+    options: (WaitOptions & { readonly what?: string }) | number = {},
   ): Promise<void> {
-    checkOptionNames(options, ['timeoutMs', 'what']);
-    const { timeoutMs = waitMsDefault, what = 'the condition' } = options;
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['timeoutMs', 'what']);
+    const { timeoutMs = waitMsDefault, what = 'the condition' } = given;
     return perform(() =>
       this.#cluster.waitUntil((view) => checkAnswer(predicate(view)), timeoutMs, what),
     );
@@ -152,9 +172,10 @@ export class Cluster extends ClusterVerbs {
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example const next = await cluster.waitForLeader({ not: old });
    */
-  async waitForLeader(options: LeaderWaitOptions = {}): Promise<ClusterNode> {
-    checkOptionNames(options, ['not', 'timeoutMs']);
-    const { not, timeoutMs } = options;
+  async waitForLeader(options: LeaderWaitOptions | number = {}): Promise<ClusterNode> {
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['not', 'timeoutMs']);
+    const { not, timeoutMs } = given;
     const other = typeof not === 'object' ? not.id : not;
     const leaderIn = (view: ClusterView) => {
       const leader = servingLeaderIn(view);
@@ -171,10 +192,10 @@ export class Cluster extends ClusterVerbs {
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.waitForQuorum({ timeoutMs: 5000 });
    */
-  waitForQuorum(options: WaitOptions = {}): Promise<void> {
+  waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
     const isServing = (view: ClusterView) =>
       servingLeaderIn(view) !== null && serviceOf(this.status()).isServing;
-    return this.waitFor(isServing, { what: 'a majority', ...options });
+    return this.waitFor(isServing, { what: 'a majority', ...toWaitOptions(options) });
   }
 
   /**
@@ -183,8 +204,8 @@ export class Cluster extends ClusterVerbs {
    * @example await cluster.restart('all');
    * await cluster.waitForReady();
    */
-  waitForReady(options: WaitOptions = {}): Promise<void> {
-    return this.waitFor(isReady, { what: 'the cluster to be ready', ...options });
+  waitForReady(options: WaitOptions | number = {}): Promise<void> {
+    return this.waitFor(isReady, { what: 'the cluster to be ready', ...toWaitOptions(options) });
   }
 
   /**
@@ -194,6 +215,38 @@ export class Cluster extends ClusterVerbs {
    */
   events(): AsyncIterableIterator<ClusterEvent> {
     return eventStream(this.#cluster);
+  }
+
+  /**
+   * Calls `listener` with each change of the view. Nodes report their messages only while somebody watches.
+   * Returns a function that unsubscribes; until then an open cluster keeps the process alive.
+   * @example const stop = cluster.watch((change) => console.log(change.type));
+   */
+  watch(listener: (change: ViewChange) => void): () => void {
+    const add = (guarded: typeof listener) =>
+      this.#cluster.watch((telemetry) => guarded(toViewChange(telemetry)));
+    return subscribe(this.#cluster, add, listener);
+  }
+
+  /**
+   * Calls `listener` with the new log lines of a node. Returns a function that unsubscribes; until then an
+   * open cluster keeps the process alive.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   * @example const stop = cluster.onLines('n1', (lines) => console.log(lines.join('\n')));
+   */
+  onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
+    return subscribe(this.#cluster, (guarded) => this.#cluster.onLines(node, guarded), listener);
+  }
+
+  /**
+   * Asks one node for its keys, its log entries or its log lines. The question does not go through Raft, so
+   * the answer is what that node alone knows.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_BAD_OPTION,
+   * LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example const { pairs } = await cluster.ask({ type: 'keys', node: 'n2', prefix: 'user:', max: 10 });
+   */
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return perform(() => this.#cluster.ask(question));
   }
 
   /**
@@ -230,7 +283,7 @@ export class Cluster extends ClusterVerbs {
    * console.log(entries.map(({ title, because }) => `${title}: ${because}`));
    */
   why(index: number): Promise<Biography> {
-    return this.#owner.ask({ type: 'why', index, node: null });
+    return this.ask({ type: 'why', index, node: null });
   }
 
   /**
@@ -258,6 +311,10 @@ export class Cluster extends ClusterVerbs {
     const login = password === undefined ? '' : `:${encodeURIComponent(password)}@`;
     return `${tls ? 'rediss' : 'redis'}://${login}127.0.0.1:${port}`;
   }
+}
+
+function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
+  return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
 }
 
 /** Returns the leader if it has committed an entry of its term, as a deposed one never will. */

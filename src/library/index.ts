@@ -15,14 +15,17 @@ export { ErrorCode, LetoError } from '../base/index.js';
 export type { MetNodes } from '../cluster/index.js';
 export type {
   Act,
+  AnswerTo,
   ArmedFaults,
   Biography,
   ClusterEvent,
+  ClusterOptions,
   ClusterView,
   DiskFault,
   EntryBiography,
   FaultyLink,
   HeldEvent,
+  Intent,
   LinkRate,
   LogEntryView,
   MessageNote,
@@ -30,9 +33,22 @@ export type {
   NodeStatus,
   NodeView,
   PeerReport,
+  Question,
   Status,
 } from '../control/index.js';
 export type { Cluster, LeaderWaitOptions, WaitOptions } from './cluster.js';
 export type { ClusterNode } from './cluster-node.js';
+export type { ViewChange } from './deprecated.js';
+export {
+  ControlClient,
+  ControlServer,
+  clusterHome,
+  DiskThread,
+  deleteClusterData,
+  forgetCluster,
+  knownNames,
+  logPath,
+  readHomeRecord,
+} from './deprecated.js';
 export type { StartOptions } from './options.js';
 export { startCluster } from './start-cluster.js';

@@ -1,9 +1,11 @@
 /**
- * The clusters of the library that are not closed. They never keep the process alive, so that a test that
- * fails before its `close()` ends the run; what is left then is closed here.
+ * The clusters of the library that are not closed. They keep the process alive only for a call in
+ * progress or a listener, so that a test that fails before its `close()` ends the run; what is left then is
+ * closed here.
  */
 
 import type { LocalCluster } from '../cluster/index.js';
+import { isEndOfCluster } from '../control/index.js';
 
 /** The clusters, each with the place in the user's code where it was started. */
 const open = new Map<LocalCluster, string>();
@@ -35,12 +37,47 @@ function closeForgotten(): void {
 
 /** Keeps the process alive until the work is done, since nothing of a cluster does. */
 export async function keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
-  const timer = setInterval(() => {}, 60_000);
+  const release = keepAlive();
   try {
     return await work();
   } finally {
-    clearInterval(timer);
+    release();
   }
+}
+
+/** Keeps the process alive until the returned function is called. */
+function keepAlive(): () => void {
+  const timer = setInterval(() => {}, 60_000);
+  return () => clearInterval(timer);
+}
+
+/**
+ * Adds a user's listener with `add`, and returns a function that removes it. The process stays alive until
+ * then, or until the cluster is closed. What the listener throws is an uncaught exception, and never
+ * interrupts the cluster in the middle of a change.
+ */
+export function subscribe<A extends unknown[]>(
+  cluster: LocalCluster,
+  add: (listener: (...args: A) => void) => () => void,
+  listener: (...args: A) => void,
+): () => void {
+  const remove = add((...args) => {
+    try {
+      listener(...args);
+    } catch (error) {
+      process.nextTick(() => {
+        throw error;
+      });
+    }
+  });
+  if (cluster.isClosed) return remove;
+  const release = keepAlive();
+  const removeOwn = cluster.onEvent((event) => isEndOfCluster(event) && release());
+  return () => {
+    remove();
+    removeOwn();
+    release();
+  };
 }
 
 /** Returns the file, line and column that called `callee`, as in `/home/me/a.test.js:12:30`. */

@@ -29,9 +29,9 @@ const checks = {
   nodes: v.number('a number from 1 to 9'),
   port,
   raftPort: port,
-  httpPort: port,
+  httpPort: v.nullable(port),
   transport: oneOf('message-port', 'tcp'),
-  dataDir: text,
+  dataDir: v.nullable(text),
   follower: oneOf(...followerModes),
   reads: oneOf('linearizable', 'lease', 'local'),
   electionTimeoutMs: v.custom<readonly [number, number]>(
@@ -44,7 +44,7 @@ const checks = {
   checkQuorum: flag,
   maxMemoryBytes: v.number('a number of bytes'),
   speed: v.number('a number'),
-  password: text,
+  password: v.nullable(text),
   tls: v.custom<TlsSettings>(
     (value) => v.is(v.strictObject({ cert: v.string(), key: v.string(), ca: v.string() }), value),
     'an object of the PEM texts cert, key and ca',
@@ -60,13 +60,15 @@ const checks = {
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 
 /**
- * Checks names and types, and leaves out what is undefined.
+ * Checks names and types, and leaves out what is undefined, or null where that means none.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkOptions(options: StartOptions): StartOptions {
   const result = v.safeParse(schema, options);
   if (!result.success) throw new LetoError('LETO_BAD_OPTION', complaintOf(result.issues[0]));
-  const given = Object.entries(result.output).filter(([, value]) => value !== undefined);
+  const given = Object.entries(result.output).filter(
+    ([, value]) => value !== undefined && value !== null,
+  );
   return Object.fromEntries(given);
 }
 

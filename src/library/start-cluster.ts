@@ -1,13 +1,16 @@
 /** Starts a cluster for a user of the library. */
 
 import { LocalCluster } from '../cluster/index.js';
-import { isReadyBesideFailed } from '../control/index.js';
+import { isReadyBesideFailed, planCluster } from '../control/index.js';
 import { Cluster } from './cluster.js';
 import { toLibraryError } from './library-words.js';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
 import { checkOptions, type StartOptions } from './options.js';
 
+/** How long a start may take, unless its elections need longer. */
 const readyMsMax = 30_000;
+/** How many election timeouts a start may take. They are long when the options say so, or time runs slowly. */
+const electionsMax = 5;
 
 /**
  * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
@@ -24,7 +27,7 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
     return await keepAliveDuring(async () => {
       const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
       addOpenCluster(cluster, place);
-      await untilReady(cluster, given.speed === 0, signal);
+      await untilReady(cluster, given, signal);
       const { password, tls } = given;
       return new Cluster(cluster, { ...(password && { password }), ...(tls && { tls }) });
     });
@@ -36,15 +39,17 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
 /** Closes the cluster when it does not get ready, or when the signal aborts now or later. */
 async function untilReady(
   cluster: LocalCluster,
-  isTimeStopped: boolean,
+  options: StartOptions,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const close = () => closeCluster(cluster, { force: true });
   signal?.addEventListener('abort', close, { once: true });
   try {
     signal?.throwIfAborted();
-    if (isTimeStopped) return;
-    await cluster.waitUntil(isReadyBesideFailed, readyMsMax, 'the cluster to be ready');
+    const { speed, electionTimeoutMsMax } = planCluster({ port: 0, ...options });
+    if (speed === 0) return;
+    const timeoutMs = Math.max(readyMsMax, (electionsMax * electionTimeoutMsMax) / speed);
+    await cluster.waitUntil(isReadyBesideFailed, timeoutMs, 'the cluster to be ready');
   } catch (error) {
     await close();
     signal?.throwIfAborted();

@@ -51,6 +51,17 @@ test('a client whose handshake was cut off lets the program end', async (t) => {
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });
 });
 
+test('a listener keeps the program alive until it is removed, or the cluster is closed', async (t) => {
+  const listening = await run(t, 'listens');
+  assert.deepEqual([listening.code, listening.stdout], [0, 'killed']);
+  assert.deepEqual(await run(t, 'closes while it listens'), { code: 0, stdout: '', stderr: '' });
+});
+
+test('what a listener throws is an uncaught exception, and the cluster goes on', async (t) => {
+  const { code, stdout } = await run(t, 'has a listener that throws');
+  assert.deepEqual({ code, stdout }, { code: 0, stdout: 'as planned' });
+});
+
 test('signals end a program as they would without a cluster, and the next start clears up', async (t) => {
   const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
   const ends = signals.map(async (signal) => {

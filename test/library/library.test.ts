@@ -122,6 +122,19 @@ test('a wait that asks for the impossible says what it waited for', async () => 
   });
 });
 
+test('every wait takes a number as its limit', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  await cluster.kill('n1');
+  const timedOut = { code: 'LETO_TIMED_OUT', message: /after 0\.01 s/ };
+  await assert.rejects(
+    cluster.waitFor(() => false, 10),
+    timedOut,
+  );
+  for (const wait of ['leader', 'waitForLeader', 'waitForQuorum', 'waitForReady'] as const) {
+    await assert.rejects(cluster[wait](10), timedOut);
+  }
+});
+
 test('events come in order from the call on, also before somebody reads them', async () => {
   const events = cluster.events();
   await cluster.pause('n3');

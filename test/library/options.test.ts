@@ -31,6 +31,11 @@ test('an option that is undefined counts as absent', () => {
   });
 });
 
+test('null stands for no HTTP port, no data folder and no password', () => {
+  const options = { httpPort: null, dataDir: null, password: null };
+  assert.deepEqual(checkOptions(options as unknown as StartOptions), {});
+});
+
 test('messages speak of options and methods, not of flags and verbs', () => {
   assert.equal(inLibraryWords('choose another --data-dir'), 'choose another `dataDir`');
   assert.equal(inLibraryWords('clear them: leto-cluster heal'), 'clear them: cluster.heal()');

@@ -131,6 +131,10 @@ export class Api {
     );
     const project = await app.convert();
     if (!project) throw new Error('typedoc cannot read the library; run npm run build first');
+    // The editor shows what replaces a deprecated name. A newcomer need not read about it.
+    for (const each of project.getReflectionsByKind(ReflectionKind.All)) {
+      if (each.isDeprecated()) project.removeReflection(each);
+    }
     for (const parameter of project.getReflectionsByKind(ReflectionKind.Parameter)) {
       if (parameter.name === '__namedParameters') parameter.name = 'options';
     }
