@@ -30,7 +30,7 @@ type Job = () => Promise<void>;
 const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 
 /** The tests of these folders read the type declarations, which only the compiler can make. */
-const foldersWithDeclarations = ['docs', 'package', 'releases'];
+const foldersWithDeclarations = ['docs', 'package'];
 
 const quickRules: FileRules = {
   msMax: 600_000,
