@@ -1,4 +1,4 @@
-/** Tests of the judge on written histories; random-histories.test.ts has random ones. */
+/** Tests of the judge on written histories; random-histories.slow.test.ts has random ones. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -3,5 +3,4 @@
 import { testKilledLeaders, testKillOfAll } from './kills.js';
 
 testKilledLeaders('message-port', 3);
-testKilledLeaders('tcp', 2);
 testKillOfAll('message-port');

@@ -3,30 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { matchesGlob, patternFinder } from '../../src/kv/index.js';
-import { MachineClient, show } from './transcript.js';
 
 test('a long pattern that almost matches everywhere ends soon', () => {
   const text = 'a'.repeat(1_000_000);
   assert.equal(matchesGlob(`*${'a'.repeat(500_000)}b`, text), false);
   assert.equal(matchesGlob('*a*a*a*a?', text), true);
   assert.equal(matchesGlob(`*${'ab'.repeat(20)}*`, `${text}${'ab'.repeat(20)}`), true);
-});
-
-test('KEYS and SCAN refuse a pattern that almost matches thousands of keys', () => {
-  const client = new MachineClient();
-  const keys = Array.from({ length: 2000 }, (_, at) => 'a'.repeat(300) + at);
-  client.run(['mset', ...keys.flatMap((key) => [key, 'v'])]);
-  client.run(['sadd', 's', ...keys]);
-  const almost = `*${'[a-z]'.repeat(150)}b*`;
-  const longSet = `*[${'b'.repeat(100_000)}]`;
-  for (const pattern of [almost, longSet])
-    for (const words of [
-      ['keys', pattern],
-      ['scan', '0', 'match', pattern, 'count', '5000'],
-      ['sscan', 's', '0', 'match', pattern, 'count', '5000'],
-    ])
-      assert.equal(show(client.run(words)), '(error) ERR the pattern takes too long to compare');
-  assert.match(show(client.run(['keys', '*a*a*1999'])), /a1999/);
 });
 
 test('others still match behind patterns that are retried often', () => {

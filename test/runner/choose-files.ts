@@ -19,7 +19,7 @@ const pureFolders = [
  */
 const sharingFolders = [
   ...pureFolders,
-  ...['check', 'node', 'recording', 'server', 'storage', 'transport', 'tui'],
+  ...['check', 'node', 'recording', 'server', 'sim', 'storage', 'transport', 'tui'],
 ];
 /** These start whole clusters or programs, and come last. */
 const lateFolders = ['cli', 'library', 'cluster', 'releases', 'e2e'];

@@ -29,7 +29,7 @@ type Job = () => Promise<void>;
  */
 const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 
-/** The tests of these folders read the type declarations, which only the compiler can make. */
+/** The slow tests of these folders read the type declarations, which only the compiler can make. */
 const foldersWithDeclarations = ['docs', 'package'];
 
 const quickRules: FileRules = {
@@ -84,7 +84,7 @@ async function runTests(args: readonly string[]): Promise<number> {
 }
 
 function needsDeclarations(file: string): boolean {
-  return foldersWithDeclarations.includes(folderOf(file));
+  return isSlow(file) && foldersWithDeclarations.includes(folderOf(file));
 }
 
 function print(line: string): void {

@@ -99,7 +99,7 @@ if (!isMainThread && workerData === threadName) {
   port.on('message', (batch: Batch) => port.postMessage(runBatch(batch)));
 }
 
-function runBatch({ first, count, steps }: Batch): BatchResult {
+export function runBatch({ first, count, steps }: Batch): BatchResult {
   let totals = noTotals;
   const lines: string[] = [];
   for (let seed = first; seed < first + count; seed += 1) {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noTotals, simulateAll, sumOf } from './parallel.js';
+import { noTotals, runBatch, simulateAll, sumOf } from './parallel.js';
 import { simulate } from './simulation.js';
 
 /** `npm test` runs the seeds up to this one, and `npm run test:all` goes on from there. */
@@ -12,11 +12,7 @@ export const steps = 1000;
 export function testSeeds(first: number, last: number): void {
   const seeds = last - first + 1;
   test(`no invariant breaks in seeds ${first} to ${last}, most of which prove something`, async () => {
-    let totals = noTotals;
-    const range = { first, count: seeds, steps, batchSeeds: 20 };
-    const failedSeed = await simulateAll(range, (batch) => {
-      totals = sumOf(totals, batch.totals);
-    });
+    const { totals, failedSeed } = await run(first, seeds);
     const { invariant, message } = failedSeed
       ? (simulate({ seed: failedSeed, steps }).failure ?? {})
       : {};
@@ -28,4 +24,14 @@ export function testSeeds(first: number, last: number): void {
       assert.ok(value > seeds / 100, `hardly any ${name}: ${value}`);
     }
   });
+}
+
+async function run(first: number, count: number) {
+  // A new thread needs as long to optimize the code as these few seeds take.
+  if (count <= quickSeeds) return runBatch({ first, count, steps });
+  let totals = noTotals;
+  const failedSeed = await simulateAll({ first, count, steps, batchSeeds: 20 }, (batch) => {
+    totals = sumOf(totals, batch.totals);
+  });
+  return { totals, failedSeed };
 }

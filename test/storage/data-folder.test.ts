@@ -1,10 +1,8 @@
 /** Creates, opens and interrupts data folders: ownership, locks, kills, and unusable folders. */
 
 import assert from 'node:assert/strict';
-import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -15,14 +13,14 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import type { LetoError } from '../../src/base/errors.js';
 import { nodeId } from '../../src/raft/index.js';
 import { toDataError } from '../../src/storage/data-errors.js';
 import { DataFolder, type DataOptions } from '../../src/storage/data-folder.js';
 import { DiskStore } from '../../src/storage/disk-store.js';
-import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { temporaryFolder } from '../helpers/resources.js';
 import { crashImage, dataOptions, entries, hardState, logWrite, withData } from './fixtures.js';
+import { startWriter } from './start-writer.js';
 
 const oneWrite = logWrite(hardState(1, 'n1'), entries(1, 1, 1));
 
@@ -238,23 +236,6 @@ for (const { after, leave } of interruptions) {
   });
 }
 
-test('a creation that is killed at any moment is finished by the next start', async (t) => {
-  let interrupted = 0;
-  // On a busy machine this process may look so late that all the first kills come after a creation.
-  for (let round = 0; round < 16 || (interrupted === 0 && round < 160); round += 1) {
-    const options = dataOptions(nodeFolder(t));
-    const writer = startWriter(t, options);
-    // The folder is the first thing that appears; from then on the kill comes later each round.
-    while (!existsSync(options.folder)) await new Promise((resolve) => setImmediate(resolve));
-    for (let wait = 0; wait < (round % 16) * 4; wait += 1) readdirSync(options.folder);
-    writer.kill('SIGKILL');
-    await once(writer, 'exit');
-    if (!existsSync(join(options.folder, 'node.json'))) interrupted += 1;
-    await withData(options, ({ store }) => store.load());
-  }
-  assert.ok(interrupted > 0, 'no kill came in the middle of a creation');
-});
-
 test('a process that is killed while it writes loses no confirmed write (P1)', async (t) => {
   const options = dataOptions(nodeFolder(t));
   for (let round = 1; round <= 8; round += 1) {
@@ -282,9 +263,3 @@ test('a copy of the whole folder replaces the folder', async (t) => {
     oneWrite.entries,
   );
 });
-
-/** Starts a process that writes until it is killed, and sends the index of each durable entry. */
-function startWriter(t: TestContext, options: DataOptions) {
-  const file = fileURLToPath(new URL('./writer-process.js', import.meta.url));
-  return endWithTest(t, fork(file, [JSON.stringify(options)]));
-}

@@ -1,5 +1,5 @@
 /**
- * A process for data-folder.test.ts: it writes one entry after the other until it is killed, and
+ * A process for tests of kills: it writes one entry after the other until it is killed, and
  * sends the index of each durable entry to its parent.
  */
 
