@@ -1,11 +1,14 @@
 /** The process that runs test files, one after the other. Its arguments are their compiled files. */
 
 import { test } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { nextFileTitle } from './reporter.js';
 
-// See lifeline.cjs.
+// This process does not preload it, since its threads would too, and then start otherwise than for users.
+const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
+await import(lifeline.href);
 process.env.TEST_OWNER_PID = String(process.pid);
+process.env.NODE_OPTIONS += ` --require ${JSON.stringify(fileURLToPath(lifeline))}`;
 
 for (const [at, file] of process.argv.slice(2).entries()) {
   if (at > 0) await test(nextFileTitle, () => {});

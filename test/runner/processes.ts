@@ -9,7 +9,6 @@ import type { Message } from './reporter.js';
 
 const entry = fileURLToPath(new URL('import-tests.js', import.meta.url));
 const reporter = new URL('reporter.js', import.meta.url).href;
-const lifeline = fileURLToPath(new URL('../../../test/runner/lifeline.cjs', import.meta.url));
 
 const isWindows = process.platform === 'win32';
 /** How long output may still come after an exit. A stray process can hold the pipes open for ever. */
@@ -85,7 +84,7 @@ function testEnvironment(): NodeJS.ProcessEnv {
   return {
     ...process.env,
     // Reaches the processes that the tests start, too.
-    NODE_OPTIONS: `--disable-warning=ExperimentalWarning --require ${JSON.stringify(lifeline)}`,
+    NODE_OPTIONS: '--disable-warning=ExperimentalWarning',
     NODE_TEST_CONTEXT: undefined,
     TEST_OWNER_PID: String(process.pid),
   };
