@@ -10,7 +10,7 @@ import type { LogIndex } from '../raft/index.js';
 
 /**
  * A key begins with one of these bytes. Then follow, for a chunk its slot and number, and for a run,
- * which only version 0.1.0 wrote, its first and last index. They are big-endian, so that keys sort in
+ * which only format version 1 has, its first and last index. They are big-endian, so that keys sort in
  * the order of the log and of the snapshot.
  */
 const runKind = 1;

@@ -84,7 +84,7 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Opens a store that `create` has made, and verifies all of it. Data of version 0.1.0 is upgraded.
+   * Opens a store that `create` has made, and verifies all of it. Data of format version 1 is upgraded.
    * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN (format version), _LOCKED or _UNWRITABLE
    */
   static async open(location: string): Promise<DiskStore> {

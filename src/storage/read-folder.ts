@@ -41,7 +41,7 @@ export interface StoredFolder {
  * Calls `read` with the content of `folder`, and resolves with what it returns. LevelDB repairs and
  * cleans up when it opens a database, so it opens a copy in the system's temporary folder. The copy
  * only links to the tables, which are never written again. The files of the log and of
- * large snapshots are read where they are; data of version 0.1.0 has none, so the copy is upgraded.
+ * large snapshots are read where they are; data of format version 1 has none, so the copy is upgraded.
  *
  * No node can start in the folder meanwhile, because the lock of the original is held.
  * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the

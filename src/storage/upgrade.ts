@@ -1,5 +1,5 @@
 /**
- * Upgrades the data of version 0.1.0, which kept the log in the database, by copying the log to
+ * Upgrades the data of format version 1, which kept the log in the database, by copying the log to
  * segments. One batch makes the copy count and deletes the original. Until then the old data is
  * untouched, and an interrupted upgrade begins anew.
  */

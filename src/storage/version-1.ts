@@ -1,5 +1,5 @@
 /**
- * Reads the log of version 0.1.0, which was in the database: a record for each run under a key of its
+ * Reads the log of format version 1, which was in the database: a record for each run under a key of its
  * first and last index, and a meta record that matched it. upgrade.ts moves it to segments.
  */
 
