@@ -20,7 +20,8 @@ interface WaitOptions {
 /**
  * Resolves when the node may open its data: immediately if that converts nothing, and otherwise once this node and
  * those that have connected to it are a majority of the voters. A peer's hello is accepted only when both nodes
- * agree on the protocol, the cluster and the secret.
+ * agree on the protocol, the cluster and the secret. A message from a leader is proof too, because a majority has
+ * elected it; the voters may have changed since this node last ran.
  * @throws {LetoError} as `verifyFolder` and `listen` do
  * @throws the reason of `signal` when that is aborted
  */
@@ -42,7 +43,9 @@ export async function untilConversionIsSafe(
   const isBlank = hardState.currentTerm === noTerm && lastIndex === beforeLog;
   const claim = () => ({ isBlank, isAwaitingClaim: false });
   const tcp = await TcpTransport.listen(toTcpOptions(settings, noClientPorts, claim), {
-    onMessage: () => {},
+    onMessage: ({ type }) => {
+      if (type === 'AppendEntries' || type === 'InstallSnapshot') accepted.abort();
+    },
     onPeerLost: () => {},
     onPeerUnreachable: (reason) => notice(`${id} ${reason}`),
     onPeerConnected: (peer, { raft }) => {

@@ -3,7 +3,8 @@
  * names the version, the cluster and both nodes. The proofs that follow are in tcp-proof.ts.
  *
  * For rolling upgrades, a node speaks the protocol of the previous release too. Its hello opens with that older
- * version, and what newer versions add comes at the end, which an older node does not read.
+ * version, and what newer versions add comes at the end, which an older node does not read. A peer is accepted when
+ * both nodes have a version in common.
  */
 
 import { LetoError } from '../base/index.js';
@@ -90,6 +91,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
+  // A hello that opens with a version before 6 has no range: its sender speaks that version alone.
   if (peerVersion < versionMin || peerVersion > versionMax) {
     const spoken = `${versionMin} to ${versionMax}`;
     throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);

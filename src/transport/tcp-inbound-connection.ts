@@ -22,8 +22,8 @@ interface LocalIdentity {
   readonly id: NodeId;
   readonly clusterId: string;
   readonly secret: string | null;
-  /** The rule set by which the node applies its log. */
-  readonly ruleSet: number;
+  /** Returns the rule set by which the node applies its log. */
+  currentRuleSet(): number;
 }
 
 interface InboundHandlers {
@@ -70,11 +70,9 @@ export class TcpInboundConnection {
   }
 
   #handleHello(frame: Buffer): void {
-    const { clusterId, id, secret, ruleSet } = this.#local;
+    const { clusterId, id, secret } = this.#local;
     const hello = decodeHello(frame, clusterId, id);
-    // Such a node could store the log, and so become a voter, but would stop when it applies it.
-    if (hello.ruleSetMax < ruleSet)
-      throw new Refusal('version', `a node without rule set ${ruleSet}`);
+    this.#checkRuleSet(hello);
     if (secret === null) {
       if (hello.wantsProof) throw new Refusal('secretUnexpected', 'a node that requires a secret');
       this.#admit(hello, null);
@@ -97,6 +95,8 @@ export class TcpInboundConnection {
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
     this.#handleFrame = (frame) => {
+      // New rules may have started since the hello, while the peer was no member.
+      this.#checkRuleSet(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
       for (const message of readMessages(reader, hello.from, this.#local.id))
         this.#messages.push(message);
@@ -107,9 +107,16 @@ export class TcpInboundConnection {
     this.#handlers.onAdmitted(hello);
   }
 
+  /** A node without the current rules could store the log, and so become a voter, but would stop when it applies it. */
+  #checkRuleSet({ ruleSetMax }: ReceivedHello): void {
+    const ruleSet = this.#local.currentRuleSet();
+    if (ruleSetMax < ruleSet) throw new Refusal('version', `a node without rule set ${ruleSet}`);
+  }
+
   /** Pulses must not pile up for a peer that does not read. */
   #pulse(): void {
-    if (this.#socket.writableLength === 0) this.#sendAnswer({ type: 'pulse' });
+    if (this.#socket.writable && this.#socket.writableLength === 0)
+      this.#sendAnswer({ type: 'pulse' });
   }
 
   #sendAnswer(answer: HelloAnswer): void {

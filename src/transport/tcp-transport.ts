@@ -166,10 +166,10 @@ export class TcpTransport implements Transport {
   }
 
   #accept(socket: Socket): void {
-    const { id, clusterId, protection } = this.#options;
+    const { id, clusterId, protection, currentRuleSet } = this.#options;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret: protection.secret, ruleSet: this.#options.currentRuleSet() },
+      { id, clusterId, secret: protection.secret, currentRuleSet },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onMessage: (message) => this.#handlers.onMessage(message),

@@ -83,7 +83,7 @@ interface Access {
 }
 
 /**
- * Up to four nodes as in Leto's README: id1 serves Redis clients at the first port, HTTP five ports
+ * Up to five nodes as in Leto's README: id1 serves Redis clients at the first port, HTTP five ports
  * above it, and peers ten ports above it.
  */
 export class LetoNodes {

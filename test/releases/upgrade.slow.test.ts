@@ -109,3 +109,16 @@ test('a node of 7d4de23 converts its data only when a majority runs the new vers
   cluster.run(3, 'new');
   await nodes.answers(3, 'hello', 'get', 'greeting');
 });
+
+test('a node of 7d4de23 that knows none of the other voters converts its data for their leader', async (t) => {
+  const cluster = await MixedCluster.start(t, '7d4de23');
+  const { nodes } = cluster;
+  await nodes.command(1, 'set', 'greeting', 'hello');
+  for (const number of numbers) await cluster.stop(number);
+  for (const number of [1, 2]) cluster.run(number, 'new');
+  for (const number of [4, 5]) await nodes.join(number, 1);
+  for (const number of [1, 2]) await nodes.command(4, 'leave', `id${number}`);
+  for (const number of [1, 2]) await cluster.stop(number);
+  cluster.run(3, 'new');
+  await nodes.answers(3, 'hello', 'get', 'greeting');
+});

@@ -48,8 +48,6 @@ test('RAFT STATUS of a leader shows the progress of its peers', async (t) => {
       ['firstLogIndex', 1],
       ['snapshotIndex', 0],
       ['snapshotTerm', 0],
-      ['ruleSet', 1],
-      ['ruleSetMax', 1],
       ['voters', ['n1', 'n2', 'n3']],
       ['learners', []],
       ['peers', [peer('n2'), peer('n3')]],

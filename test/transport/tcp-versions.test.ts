@@ -34,17 +34,24 @@ test('the previous and the next release are accepted, and no others', () => {
   assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
 });
 
-test('a node that lacks the current rule set is refused', async (t) => {
+test('a node that lacks the current rule set is refused, also on a connection from before', async (t) => {
   const endpoint = new Endpoint(receiver);
   const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
   const claims = { advertisedAddresses: null, protection: open, historyClaim: () => atWork };
-  const options = { ...place, ...claims, ruleSetMax: 2, currentRuleSet: () => 2 };
+  let ruleSet = 1;
+  const options = { ...place, ...claims, ruleSetMax: 2, currentRuleSet: () => ruleSet };
   const { port } = await endWithTest(t, TcpTransport.listen(options, endpoint));
-  const older = await Caller.connect(t, port);
-  older.say(framed(helloOf(6)), framed(frameOf(vote(1))));
-  await older.closed();
-  const newer = await Caller.connect(t, port);
-  newer.say(helloFrame({ ruleSetMax: 2 }), framed(frameOf(vote(2))));
-  await endpoint.heardTerm(2);
-  assert.equal(endpoint.messages.length, 1);
+  const earlier = await Caller.connect(t, port);
+  earlier.say(framed(helloOf(6)), framed(frameOf(vote(1))));
+  await endpoint.heardTerm(1);
+  ruleSet = 2;
+  earlier.say(framed(frameOf(vote(2))));
+  await earlier.closed();
+  const later = await Caller.connect(t, port);
+  later.say(framed(helloOf(6)));
+  await later.closed();
+  const upgraded = await Caller.connect(t, port);
+  upgraded.say(helloFrame({ ruleSetMax: 2 }), framed(frameOf(vote(3))));
+  await endpoint.heardTerm(3);
+  assert.equal(endpoint.messages.length, 2);
 });

@@ -248,7 +248,7 @@ function slaveFields(context: NodeContext): Fields {
 }
 
 function raftSection(context: NodeContext): Record<string, string | number> {
-  const { raftState: raft } = context.replica;
+  const { raftState: raft, machine } = context.replica;
   const { syncedWrites, messagesSent, messagesReceived } = context.raftCounters;
   const leader = knownLeader(context);
   return {
@@ -267,6 +267,8 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_synced_writes: syncedWrites,
     raft_messages_sent: messagesSent,
     raft_messages_received: messagesReceived,
+    raft_rule_set: machine.keyspace.rules.number,
+    raft_rule_set_max: machine.ruleSets.length,
   };
 }
 

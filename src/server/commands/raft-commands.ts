@@ -51,7 +51,7 @@ function showLeader({ node }: CommandContext): Reply {
 }
 
 function showStatus({ node }: CommandContext): Reply {
-  const { raftState: raft, machine } = node.replica;
+  const { raftState: raft } = node.replica;
   return mapReply([
     [bulkReply('id'), bulkReply(raft.id)],
     [bulkReply('role'), bulkReply(raft.role)],
@@ -65,8 +65,6 @@ function showStatus({ node }: CommandContext): Reply {
     [bulkReply('firstLogIndex'), integerReply(raft.log.firstIndex)],
     [bulkReply('snapshotIndex'), integerReply(raft.snapshot.index)],
     [bulkReply('snapshotTerm'), integerReply(raft.snapshot.term)],
-    [bulkReply('ruleSet'), integerReply(machine.keyspace.rules.number)],
-    [bulkReply('ruleSetMax'), integerReply(machine.ruleSets.length)],
     [bulkReply('voters'), arrayReply(raft.configuration.voters.map(bulkReply))],
     [bulkReply('learners'), arrayReply(raft.configuration.learners.map(bulkReply))],
     ...showClusterIdAndAddresses(node),
