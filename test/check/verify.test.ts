@@ -11,7 +11,6 @@ import { FakeMember, type Fiction } from './fake-member.js';
 import { FakeNode, type Reaction } from './fake-node.js';
 
 const entryCount = 1200;
-const { signal } = new AbortController();
 
 function filled(id: string, fiction: Fiction = {}): FakeMember {
   const member = new FakeMember(id, fiction);
@@ -29,10 +28,14 @@ async function verifyWith(
   await using two = await FakeNode.listen(react);
   await using three = await filled('n3').listen();
   const nodes = [one, two, three];
+  // When one reader fails, the others would go on retrying.
+  const ended = new AbortController();
+  const { signal } = ended;
   const readers = nodes.map(({ address }, at) => new NodeReader(`n${at + 1}`, address, signal));
   try {
     return await verify(readers, entryCount, signal, observe);
   } finally {
+    ended.abort();
     for (const reader of readers) reader.close();
   }
 }

@@ -74,14 +74,14 @@ test('newer settings are called newer, wherever their version stands', (t) => {
   });
 });
 
-test('figures that eeee35a saved are read, and new ones follow with a version', async (t) => {
+test('figures that eeee35a saved are read, and new ones follow in the same form', async (t) => {
   const text = fixtureText('eeee35a', 'figures.jsonl');
   const file = fileWith(t, text);
   const saved = await SavedFigures.open(file);
   await saved.append(JSON.parse(text)).finally(() => saved.close());
   assert.deepEqual(saved.latest, JSON.parse(text));
   const added = JSON.parse(readFileSync(file, 'utf8').slice(text.length));
-  assert.deepEqual(added, { formatVersion: 1, ...JSON.parse(text) });
+  assert.deepEqual(added, JSON.parse(text));
 });
 
 test('newer figures are called newer', async (t) => {

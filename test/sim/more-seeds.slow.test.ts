@@ -1,3 +1,3 @@
 import { quickSeeds, testSeeds } from './seed-range.js';
 
-testSeeds(quickSeeds + 1, 3000);
+testSeeds(quickSeeds + 1, 4000);

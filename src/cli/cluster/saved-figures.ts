@@ -7,7 +7,7 @@ import { type FileHandle, open, rm } from 'node:fs/promises';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
 import type { BenchReport } from './bench-report.js';
 
-/** Each line has its version. One without has version 1. */
+/** A later version names itself in each line. A line of version 1 is just what `bench --json` prints. */
 const formatVersion = 1;
 
 export class SavedFigures {
@@ -41,7 +41,7 @@ export class SavedFigures {
   }
 
   async append(report: BenchReport): Promise<void> {
-    await this.#handle.write(`${JSON.stringify({ formatVersion, ...report })}\n`);
+    await this.#handle.write(`${JSON.stringify(report)}\n`);
   }
 
   /** Closes the file. One that is still empty is removed: no run has been saved in it. */
