@@ -4,7 +4,12 @@
  */
 
 import { EventEmitter, once } from 'node:events';
-import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
+import {
+  MessageChannel,
+  type MessagePort,
+  receiveMessageOnPort,
+  type Worker,
+} from 'node:worker_threads';
 import type { Piscina } from 'piscina';
 import { type ErrorData, LetoError, toErrorData, unreachable } from '../base/index.js';
 import type {
@@ -275,12 +280,21 @@ export class NodeLife {
     this.#resolveThread(thread);
   }
 
+  /** The pool reports the end of a task on another channel, which can overtake the thread's last messages. */
+  #handleUnread(): void {
+    const next = () => receiveMessageOnPort(this.#control);
+    for (let unread = next(); unread; unread = next()) this.#handle(unread.message);
+  }
+
   async #untilDead(task: Promise<void>): Promise<Death> {
     let failure: unknown = null;
     try {
       await task;
     } catch (error) {
       failure = error;
+    }
+    this.#handleUnread();
+    if (failure !== null) {
       this.#resolveThread(null);
       if (await this.#thread) await Promise.all([this.#threadExit, this.#controlClosed]);
     }

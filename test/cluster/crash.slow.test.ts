@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { rmdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { Piscina } from 'piscina';
 import { LocalCluster } from '../../src/cluster/local-cluster.js';
 import { leaderOf } from '../../src/control/index.js';
+import type { NodeTask } from '../../src/node/worker.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
 import { patienceMs, writeAnyhow } from './fault-cluster.js';
@@ -48,6 +50,23 @@ for (const { name, reason } of crashes) {
     await assertOthersServe(cluster);
   });
 }
+
+test('a node that crashes while the main thread is busy is reported with its reason', async (t) => {
+  const { run } = Piscina.prototype;
+  t.mock.method(
+    Piscina.prototype,
+    'run',
+    function (this: Piscina, task: NodeTask, options: object) {
+      const result = run.call(this, task, options);
+      // The main thread then learns of the thread's exit before it reads the thread's messages.
+      if (task?.settings.id === 'n2') Atomics.wait(task.pauseCell, 0, 0, 2000);
+      return result;
+    },
+  );
+  await using cluster = await startWithFault('throws');
+  await cluster.waitUntil(() => n2(cluster).state === 'dead', patienceMs, 'the crash');
+  assert.match(n2(cluster).error ?? '', /TypeError: planted/);
+});
 
 test('a pause waits for a node that is stuck in a loop, and fails once the node is killed', async () => {
   await using cluster = await startWithFault('spins-for-ever');
