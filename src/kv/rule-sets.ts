@@ -29,8 +29,13 @@ export const firstRuleSet: RuleSet = {
   grownBytesMax: 128 * 1024 * 1024,
 };
 
+const secondRuleSet: RuleSet = {
+  ...firstRuleSet,
+  number: 2,
+};
+
 /** All that this version supports, in the order of their numbers. */
-export const allRuleSets: readonly RuleSet[] = [firstRuleSet];
+export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet];
 
 /**
  * Returns the rule set that an entry or a snapshot names.
