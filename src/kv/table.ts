@@ -20,9 +20,9 @@ import { listEndCommands } from './lists/end-commands.js';
 import { listCommands } from './lists/list-commands.js';
 import { replyOfRefusal } from './refusal.js';
 import type { Reply } from './reply.js';
-import { CompiledTexts } from './scripts/compiled-texts.js';
 import { functionCommands } from './scripts/function-commands.js';
 import { scriptCommands } from './scripts/script-commands.js';
+import { ScriptEngines } from './scripts/script-engines.js';
 import { setAlgebraCommands } from './sets/set-algebra.js';
 import { setCommands } from './sets/set-commands.js';
 import { addCommands } from './sorted-sets/add-command.js';
@@ -88,11 +88,10 @@ const single = byName(
     ...userCommands,
   ].map(withRefusals),
 );
-const findSingle = (name: string) => findIn(single, name);
-const texts = new CompiledTexts();
+const engines = new ScriptEngines((name) => findIn(single, name));
 const scripts = byName([
-  ...scriptCommands(findSingle, texts),
-  ...functionCommands(findSingle, texts).map(withRefusals),
+  ...scriptCommands((store) => engines.scriptRunner(store)),
+  ...functionCommands((store) => engines.functionRunner(store)).map(withRefusals),
 ]);
 const lone = byName([
   ...single.values(),

@@ -20,25 +20,15 @@ import {
 } from '../reply.js';
 import type { Store } from '../store.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
-import type { CompiledTexts } from './compiled-texts.js';
 import { functionHelp } from './function-help.js';
 import type { FunctionLibrary } from './function-libraries.js';
-import { FunctionRunner } from './function-runner.js';
+import type { FunctionRunner } from './function-runner.js';
 import { readLibraryHeader } from './library-header.js';
 
 type Args = readonly ByteString[];
 
-/** Returns the commands; `find` knows those that a function may call. */
-export function functionCommands(
-  find: (name: string) => CommandSpec | undefined,
-  texts: CompiledTexts,
-): readonly CommandSpec[] {
-  let made: FunctionRunner | null = null;
-  // Most state machines never run a function.
-  const runner = () => {
-    made ??= new FunctionRunner(find, texts);
-    return made;
-  };
+/** Returns the commands; `runner` returns the engine of a store's state machine. */
+export function functionCommands(runner: (store: Store) => FunctionRunner): readonly CommandSpec[] {
   const call = { group: 'scripting', arity: -3, keys: keysAfterCount(2), since: '7.0.0' } as const;
   return [
     {
@@ -48,7 +38,7 @@ export function functionCommands(
       growsMemory: true,
       needsDate: () => true,
       summary: 'Invokes a function.',
-      run: (store, args, nowMs) => runCall(runner(), store, args, nowMs, false),
+      run: (store, args, nowMs) => runCall(runner(store), store, args, nowMs, false),
     },
     {
       ...call,
@@ -56,7 +46,7 @@ export function functionCommands(
       kind: 'read',
       growsMemory: false,
       summary: 'Invokes a read-only function.',
-      run: (store, args, nowMs) => runCall(runner(), store, args, nowMs, true),
+      run: (store, args, nowMs) => runCall(runner(store), store, args, nowMs, true),
     },
     {
       name: 'function',
@@ -70,7 +60,7 @@ export function functionCommands(
       help: functionHelp,
       checkSubcommand: subcommandCheck('function', subcommands),
       run: (store, [word = '', ...args]) =>
-        subcommands[word.toLowerCase()]?.run(store, args, runner()) ?? helpReply(functionHelp),
+        subcommands[word.toLowerCase()]?.run(store, args, runner(store)) ?? helpReply(functionHelp),
     },
   ];
 }

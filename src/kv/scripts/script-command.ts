@@ -28,7 +28,7 @@ const helpLines = [
   '    Prints this help.',
 ] as const;
 
-export function scriptCommand(runner: () => ScriptRunner): CommandSpec {
+export function scriptCommand(runner: (store: Store) => ScriptRunner): CommandSpec {
   return {
     group: 'scripting',
     name: 'script',
@@ -41,7 +41,7 @@ export function scriptCommand(runner: () => ScriptRunner): CommandSpec {
     help: helpLines,
     checkSubcommand,
     check,
-    run: (store, args) => checkSubcommand(args) ?? run(runner(), store, args),
+    run: (store, args) => checkSubcommand(args) ?? run(runner(store), store, args),
   };
 }
 

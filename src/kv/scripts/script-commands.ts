@@ -8,9 +8,9 @@ import { type CommandSpec, keysAfterCount } from '../command.js';
 import { parseInt64 } from '../integers.js';
 import { errorReply, notAnIntegerReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
-import type { CompiledTexts, Script } from './compiled-texts.js';
+import type { Script } from './compiled-texts.js';
 import { scriptCommand } from './script-command.js';
-import { ScriptRunner } from './script-runner.js';
+import type { ScriptRunner } from './script-runner.js';
 
 const noScript = errorReply('NOSCRIPT No matching script. Please use EVAL.');
 const tooManyKeys = errorReply("ERR Number of keys can't be greater than number of args");
@@ -28,21 +28,12 @@ const write = {
 } as const;
 const read = { ...common, kind: 'read', growsMemory: false, since: '7.0.0' } as const;
 
-/** Returns the commands; `find` knows those that a script may call. */
-export function scriptCommands(
-  find: (name: string) => CommandSpec | undefined,
-  texts: CompiledTexts,
-): readonly CommandSpec[] {
-  let made: ScriptRunner | null = null;
-  // Most state machines never run a script.
-  const runner = () => {
-    made ??= new ScriptRunner(find, texts);
-    return made;
-  };
+/** Returns the commands; `runner` returns the engine of a store's state machine. */
+export function scriptCommands(runner: (store: Store) => ScriptRunner): readonly CommandSpec[] {
   return [...writeCommands(runner), ...readCommands(runner), scriptCommand(runner)];
 }
 
-function writeCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
+function writeCommands(runner: (store: Store) => ScriptRunner): readonly CommandSpec[] {
   return [
     {
       ...write,
@@ -50,10 +41,10 @@ function writeCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
       summary: 'Executes a server-side Lua script.',
       check: checkKeyCount,
       run: (store, [body = '', ...args], nowMs) => {
-        const script = runner().load(body);
+        const script = runner(store).load(body);
         if ('type' in script) return script;
         store.scripts.use(script.sha, body);
-        return run(runner(), script, store, args, nowMs, false);
+        return run(runner(store), script, store, args, nowMs, false);
       },
     },
     {
@@ -64,15 +55,15 @@ function writeCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
       run: (store, [hash = '', ...args], nowMs) => {
         const body = store.scripts.get(hash.toLowerCase());
         if (body === undefined) return noScript;
-        const script = runner().load(body) as Script;
+        const script = runner(store).load(body) as Script;
         store.scripts.use(script.sha, body);
-        return run(runner(), script, store, args, nowMs, false);
+        return run(runner(store), script, store, args, nowMs, false);
       },
     },
   ];
 }
 
-function readCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
+function readCommands(runner: (store: Store) => ScriptRunner): readonly CommandSpec[] {
   return [
     {
       ...read,
@@ -81,8 +72,8 @@ function readCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
       run: (store, [body = '', ...args], nowMs) => {
         const refusal = checkKeyCount([body, ...args]);
         if (refusal) return refusal;
-        const script = runner().load(body);
-        return 'type' in script ? script : run(runner(), script, store, args, nowMs, true);
+        const script = runner(store).load(body);
+        return 'type' in script ? script : run(runner(store), script, store, args, nowMs, true);
       },
     },
     {
@@ -93,7 +84,7 @@ function readCommands(runner: () => ScriptRunner): readonly CommandSpec[] {
         const refusal = checkHash([hash, ...args]);
         const body = store.scripts.get(hash.toLowerCase());
         if (refusal || body === undefined) return refusal ?? noScript;
-        return run(runner(), runner().load(body) as Script, store, args, nowMs, true);
+        return run(runner(store), runner(store).load(body) as Script, store, args, nowMs, true);
       },
     },
   ];
