@@ -13,6 +13,7 @@ export { type Command, type CommandSpec, hasRightArity, mayGrowMemory } from './
 export { unknownCommand, wrongArity } from './command-errors.js';
 export { CommandParts, CommandSplitter, decodePart, encodePart } from './command-parts.js';
 export { databaseCount, findDatabase } from './database-number.js';
+export { entryFailure } from './entry-failure.js';
 export type { WatchedKey } from './fingerprint.js';
 export { matchesGlob, patternFinder } from './glob.js';
 export { parseInt64 } from './integers.js';

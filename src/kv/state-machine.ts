@@ -34,6 +34,8 @@ export class StateMachine {
   readonly parts: CommandParts;
   /** The rule sets that this machine supports. The current one is part of the state: `keyspace.rules`. */
   readonly ruleSets: readonly RuleSet[];
+  /** The name of the command that is being foreseen or applied, for `entryFailure`. It is no part of the state. */
+  commandName: string | null = null;
   /** Lets reads within a millisecond draw other random numbers. It is no part of the state. */
   #readCount = 0;
   /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
@@ -90,6 +92,7 @@ export class StateMachine {
   }
 
   #applyCommand(command: Command, { logTimeMs, session, dateMs, ruleSet }: CommandMetadata): Reply {
+    this.commandName = command.spec.name;
     assert(command.spec.kind === 'write', 'the log holds a read', command.spec.name);
     if (ruleSet !== undefined && ruleSet > this.keyspace.rules.number)
       this.keyspace.rules = findRuleSet(this.ruleSets, ruleSet);
@@ -154,10 +157,12 @@ export class StateMachine {
     { kind, data }: { readonly kind: string; readonly data: ByteString },
     known?: Command,
   ): number {
+    this.commandName = known?.spec.name ?? null;
     if (known) return this.foresee(known);
     const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;
     if (!isWhole) return 0;
     this.#foreseen = { data, command: decodeCommand(data) };
+    this.commandName = this.#foreseen.command.spec.name;
     return this.foresee(this.#foreseen.command);
   }
 

@@ -3,13 +3,13 @@
  * member is `backupMember` in src/cli; the file itself is in src/storage/backup.
  */
 
-import { crc32cOfString, LetoError } from '../base/index.js';
-import { StateMachine, StateMachineRestorer } from '../kv/index.js';
+import { crc32cOfString, LetoError, toErrorData } from '../base/index.js';
+import { entryFailure, StateMachine, StateMachineRestorer } from '../kv/index.js';
 import { beforeLog, type Entry } from '../raft/index.js';
 import {
   type BackupHeader,
   BackupReader,
-  type BackupWriter,
+  BackupWriter,
   type DataOptions,
   restoreFolder,
   type StateVisitor,
@@ -34,24 +34,71 @@ export class Replay implements StateVisitor {
     if (isLast) this.#machine = this.#restorer.finish();
   }
 
-  takeEntry({ kind, data }: Entry): void {
-    if (kind === 'noop') this.machine.termBegins();
-    if (kind === 'command') this.machine.apply(data);
+  /** It makes the calls that a node makes, so that it fails wherever the node would. */
+  takeEntry(entry: Entry): void {
+    const { machine } = this;
+    try {
+      machine.foreseeEntry(entry);
+      if (entry.kind === 'noop') machine.termBegins();
+      if (entry.kind === 'command') machine.apply(entry.data);
+    } catch (error) {
+      throw entryFailure(entry.index, machine.commandName, error);
+    }
+  }
+}
+
+/**
+ * Lets `fill` write a backup, and reads it back as a restore would. Only then does the file get its name, so a backup
+ * that fails leaves nothing and replaces nothing.
+ * @throws {LetoError} what `fill` throws; LETO_DATA_UNWRITABLE; LETO_DATA_DAMAGED when it does not restore
+ */
+export async function writeBackup(
+  file: string,
+  options: { readonly replaces: boolean },
+  fill: (writer: BackupWriter) => Promise<BackupHeader>,
+): Promise<{ readonly header: BackupHeader; readonly bytes: number }> {
+  const writer = await BackupWriter.create(file, options);
+  try {
+    const header = await fill(writer);
+    await writer.finish((path) => readBack(file, path));
+    return { header, bytes: writer.bytes };
+  } finally {
+    await writer.discard();
+  }
+}
+
+async function readBack(file: string, temporaryPath: string): Promise<void> {
+  try {
+    const backup = await BackupReader.open(temporaryPath);
+    await restoreState(backup).finally(() => backup.close());
+  } catch (error) {
+    const { code, message } = toErrorData(error);
+    // The advice after the reason is for somebody who restores.
+    const [reason] = message.replace(temporaryPath, 'the file').split('; ');
+    const isNewer = code === 'LETO_DATA_FOREIGN';
+    const advice = isNewer
+      ? "take the backup with the node's own version of leto"
+      : 'check the disk, and try again or with another node';
+    throw new LetoError(
+      isNewer ? code : 'LETO_DATA_DAMAGED',
+      `${file} was not written, because the backup does not restore: ${reason}; ${advice}`,
+    );
   }
 }
 
 /**
  * Writes the state in the data folder of a node that is down, and changes no byte there. It includes
- * all entries of the log, also the last ones, which may not be committed.
- * @throws {LetoError} as `leto -verify` does, and LETO_DATA_UNWRITABLE
+ * all entries of the log, also the last ones, which may not be committed, or those before `beforeIndex`.
+ * @throws {LetoError} as `leto -verify` does; LETO_DATA_UNWRITABLE; LETO_BAD_OPTION for the index
  */
 export async function backupFolder(
   folder: string,
   writer: BackupWriter,
   source: Pick<BackupHeader, 'takenAt' | 'writtenBy'>,
+  beforeIndex?: number,
 ): Promise<BackupHeader> {
   const replay = new Replay();
-  const end = await visitState(folder, replay);
+  const end = await visitState(folder, replay, beforeIndex);
   if (end.index === beforeLog) throw noState(folder);
   const header = { ...end, ...source };
   await writer.begin(header);
@@ -90,11 +137,15 @@ export async function restoreBackup(
   }
 }
 
+async function restoreState(backup: BackupReader): Promise<StateMachine> {
+  const restorer = new StateMachineRestorer();
+  for await (const { data } of backup.chunks()) restorer.take(data);
+  return restorer.finish();
+}
+
 async function countKeys(file: string, backup: BackupReader): Promise<number> {
   try {
-    const restorer = new StateMachineRestorer();
-    for await (const { data } of backup.chunks()) restorer.take(data);
-    return restorer.finish().keyspace.size;
+    return (await restoreState(backup)).keyspace.size;
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
     // The state machine's advice is for a member of a cluster.

@@ -4,12 +4,12 @@ export type { NodeActivity, NodeObserver } from '../server/index.js';
 export { loadHttp } from '../server/index.js';
 export {
   type BackupHeader,
-  BackupWriter,
+  type BackupWriter,
   checkUnused,
   deleteUnusedData,
 } from '../storage/index.js';
 export { toTlsDialOptions } from '../transport/index.js';
-export { type BackupContent, backupFolder, restoreBackup } from './backup.js';
+export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.js';
 export { untilConversionIsSafe } from './before-conversion.js';
 export { describeData } from './data-report.js';
 export { untilAllAreBlank } from './first-start.js';

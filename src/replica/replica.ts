@@ -10,6 +10,7 @@ import {
   encodeCommand,
   encodeTime,
   mayGrowMemory,
+  type Reply,
   StateMachine,
 } from '../kv/index.js';
 import {
@@ -195,7 +196,9 @@ export class Replica {
     const settledBefore = settledConfigurationIndex(this.raftState);
     const ready = this.#raft.drainReady();
     // In this order: reads rely on Raft's `lastApplied`, which already includes these entries.
-    this.#turnOfEntries.apply(ready.committed, this, (entry) => this.#apply(entry));
+    this.#turnOfEntries.apply(ready.committed, this.machine, (entry, reply) =>
+      this.#applied(entry, reply),
+    );
     for (const result of ready.readResults) this.#handleReadResult(result);
     this.#maybeSnapshot();
     // An admin command may wait for the change of members that this turn has settled.
@@ -306,13 +309,11 @@ export class Replica {
     return command.spec.check?.(command.args) ?? null;
   }
 
-  #apply(entry: Entry): void {
-    const { index, kind, data } = entry;
+  #applied(entry: Entry, reply: Reply): void {
+    const { index, kind } = entry;
     this.#snapshotSchedule.applied(entry);
-    if (kind === 'noop') this.machine.termBegins();
     if (kind === 'command') {
       const request = this.#writes.take(entry);
-      const reply = this.machine.apply(data, request?.command);
       this.#logClock.raise(this.machine.logTimeMs, this.raftState.nowMs);
       this.#calendar.hear(this.machine.keyspace.dateAheadMs);
       if (request) this.#answers.add(request, reply, index);

@@ -1,6 +1,6 @@
 /** Ends a turn when its entries have taken long, so that heartbeats leave between them. */
 
-import type { StateMachine } from '../kv/index.js';
+import { entryFailure, okReply, type Reply, type StateMachine } from '../kv/index.js';
 import { type Entry, predecessor, type Raft } from '../raft/index.js';
 import { LongTurns } from './long-turns.js';
 import type { PendingWrites } from './pending-writes.js';
@@ -25,19 +25,23 @@ export class TurnOfEntries {
     this.#longTurns.beginTurn();
   }
 
-  /** Applies entries in their order. When some take long, the others have to wait for the next turn. */
+  /**
+   * Applies entries in their order, and calls `applied` after each. When some take long, the others have to wait for
+   * the next turn.
+   */
   apply(
     entries: readonly Entry[],
-    { machine }: { readonly machine: StateMachine },
-    apply: (entry: Entry) => void,
+    machine: StateMachine,
+    applied: (entry: Entry, reply: Reply) => void,
   ): void {
     let spentSteps = 0;
     for (const entry of entries) {
-      if (this.#mustWait(entry, machine)) {
+      const reply = this.#maybeApply(entry, machine);
+      if (reply === null) {
         this.#raft.postponeAfter(predecessor(entry.index));
         return;
       }
-      apply(entry);
+      applied(entry, reply);
       spentSteps += machine.takeSteps();
       if (spentSteps < stepsPerTurnMax) continue;
       this.#raft.postponeAfter(entry.index);
@@ -45,9 +49,18 @@ export class TurnOfEntries {
     }
   }
 
-  /** Followers tell their leader too, since they may apply an entry later than it does, and take longer. */
-  #mustWait(entry: Entry, machine: StateMachine): boolean {
+  /**
+   * Returns null when the others must be told first. Followers tell their leader too, since they may apply an entry
+   * later than it does, and take longer.
+   */
+  #maybeApply(entry: Entry, machine: StateMachine): Reply | null {
     const known = this.#writes.find(entry)?.command;
-    return !this.#longTurns.mayRun(machine.foreseeEntry(entry, known));
+    try {
+      if (!this.#longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
+      if (entry.kind === 'noop') machine.termBegins();
+      return entry.kind === 'command' ? machine.apply(entry.data, known) : okReply;
+    } catch (error) {
+      throw entryFailure(entry.index, machine.commandName, error);
+    }
   }
 }

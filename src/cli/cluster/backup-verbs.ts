@@ -10,7 +10,7 @@ import {
   resolveLeader,
   resolveNode,
 } from '../../control/index.js';
-import { BackupWriter, restoreBackup, toTlsDialOptions } from '../../node/index.js';
+import { restoreBackup, toTlsDialOptions, writeBackup } from '../../node/index.js';
 import { version } from '../own-files.js';
 import { backupMember } from '../shell/backup-member.js';
 import { backupText, restoredText } from '../shell/backup-text.js';
@@ -62,7 +62,7 @@ export function addBackupVerbs(program: Command): void {
     );
 }
 
-/** @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE; the errors of `backupMember` */
+/** @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE; the errors of `writeBackup` and `backupMember` */
 async function backup(
   file: string,
   { node, passwordFile, tlsCert, tlsKey, tlsCa, force: replaces = false }: BackupFlags,
@@ -76,15 +76,11 @@ async function backup(
     addressOf((await client.watch()).view(), node, tls !== null),
   );
   exitAtSignals();
-  const writer = await BackupWriter.create(file, { replaces });
-  try {
-    const header = await backupMember({ ...address, password, tls }, writer, version);
-    await writer.finish();
-    if (json) printJson({ file, ...header, bytes: writer.bytes });
-    else print(backupText(file, header, writer.bytes));
-  } finally {
-    await writer.discard();
-  }
+  const { header, bytes } = await writeBackup(file, { replaces }, (writer) =>
+    backupMember({ ...address, password, tls }, writer, version),
+  );
+  if (json) printJson({ file, ...header, bytes });
+  else print(backupText(file, header, bytes));
 }
 
 function addressOf(view: ClusterView, name: string | undefined, usesTls: boolean): Address {

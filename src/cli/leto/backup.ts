@@ -1,7 +1,7 @@
 /** What `leto -backup` does, and the beginning of `leto -restore`. */
 
 import { randomUUID } from 'node:crypto';
-import { BackupWriter, backupFolder, restoreBackup, toTlsDialOptions } from '../../node/index.js';
+import { backupFolder, restoreBackup, toTlsDialOptions, writeBackup } from '../../node/index.js';
 import { version } from '../own-files.js';
 import { backupMember } from '../shell/backup-member.js';
 import { backupText, restoredText } from '../shell/backup-text.js';
@@ -9,23 +9,19 @@ import { print } from '../shell/output.js';
 import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
 import { restoredClusterId } from './static-members.js';
 
-/** @throws {LetoError} as `backupMember` and `backupFolder` do */
-export async function backUp({ file, member, folder }: BackupPlan): Promise<void> {
-  const writer = await BackupWriter.create(file, { replaces: false });
-  try {
-    const takenAt = new Date().toISOString();
-    const header = member
-      ? await backupMember(
+/** @throws {LetoError} as `writeBackup`, `backupMember` and `backupFolder` do */
+export async function backUp({ file, member, folder, beforeIndex }: BackupPlan): Promise<void> {
+  const source = { takenAt: new Date().toISOString(), writtenBy: version };
+  const { header, bytes } = await writeBackup(file, { replaces: false }, (writer) =>
+    member
+      ? backupMember(
           { ...member, tls: member.tls && toTlsDialOptions(member.tls) },
           writer,
           version,
         )
-      : await backupFolder(folder, writer, { takenAt, writtenBy: version });
-    await writer.finish();
-    print(backupText(file, header, writer.bytes));
-  } finally {
-    await writer.discard();
-  }
+      : backupFolder(folder, writer, source, beforeIndex),
+  );
+  print(backupText(file, header, bytes));
 }
 
 /**

@@ -29,6 +29,11 @@ const flags = [
       'without -join that of the data in -raftdir, whose node must be down',
   },
   {
+    name: 'before-index',
+    argument: 'index',
+    help: 'with -backup of the data in -raftdir: leave out the log entry at this index and all later ones',
+  },
+  {
     name: 'cluster',
     argument: 'id,host:port;...',
     help: 'all nodes of a static cluster with their Raft addresses; the same list for each node',

@@ -9,7 +9,14 @@ import { withConfigFile } from './config-file.js';
 import { type FlagValues, parseFlags, usage } from './flags.js';
 import { LetoNode } from './leto-node.js';
 import { humanLine, LetoLog } from './log.js';
-import { checkRestore, type LetoPlan, planBackup, planLeto, planVerify } from './plan.js';
+import {
+  checkBeforeIndex,
+  checkRestore,
+  type LetoPlan,
+  planBackup,
+  planLeto,
+  planVerify,
+} from './plan.js';
 import { readAgain } from './read-again.js';
 
 const privateMask = 0o077;
@@ -40,6 +47,7 @@ function chooseAction(args: readonly string[]): () => Promise<void> {
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
   const flags = withConfigFile(given);
+  checkBeforeIndex(flags);
   const backupFile = flags.get('backup');
   const restoreFile = flags.get('restore');
   const isCheck = Boolean(flags.get('verify'));

@@ -102,6 +102,8 @@ export interface BackupPlan {
   readonly file: string;
   readonly member: MemberEndpoint | null;
   readonly folder: string;
+  /** The first entry of the folder's log that is left out. */
+  readonly beforeIndex?: number;
 }
 
 /**
@@ -110,9 +112,28 @@ export interface BackupPlan {
  */
 export function planBackup(flags: FlagValues, file: string): BackupPlan {
   const folder = resolve(flags.get('raftdir') ?? defaultValueOf('raftdir'));
-  if (!flags.has('join')) return { file, member: null, folder };
+  if (!flags.has('join')) return { file, member: null, folder, ...beforeIndexOf(flags) };
   const { protection } = readProtection(flags);
   return { file, member: { ...addressOf(flags, 'join'), ...protection }, folder };
+}
+
+function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
+  const text = flags.get('before-index');
+  if (text === undefined) return {};
+  if (/^[1-9]\d{0,14}$/.test(text)) return { beforeIndex: Number(text) };
+  throw badFlag('before-index', `is "${text}"; give the index of a log entry, such as 1042`);
+}
+
+/**
+ * Refuses -before-index wherever it would have no effect: an operator would take the entry for skipped.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkBeforeIndex(flags: FlagValues): void {
+  if (flags.has('before-index') && (!flags.has('backup') || flags.has('join')))
+    throw badFlag(
+      'before-index',
+      'needs -backup and the -raftdir of a node that is down, without -join',
+    );
 }
 
 /**

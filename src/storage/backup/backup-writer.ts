@@ -61,11 +61,15 @@ export class BackupWriter {
     this.#isWhole = isLast;
   }
 
-  /** Puts the file in its place, durably; must follow the last chunk. */
-  async finish(): Promise<void> {
+  /**
+   * Puts the file in its place, durably; must follow the last chunk. Before that, `check` gets the temporary name, and
+   * may reject the file.
+   */
+  async finish(check?: (path: string) => Promise<void>): Promise<void> {
     assert(this.#isWhole, 'a backup ends without its last chunk');
     await explain(this.#path, syncFile(this.#file));
     await this.#file.close();
+    await check?.(this.#temporaryPath);
     await this.#publish();
     await syncFolder(dirname(resolve(this.#path)));
   }
