@@ -45,10 +45,7 @@ export class KeyMaps {
     return this.#packed[number]?.get(key, hash) ?? this.#shard(number).get(key, hash);
   }
 
-  /**
-   * Sets what a key holds; undefined removes the key. Returns what it held before. For a packed string that is written
-   * over it returns the new one, which is as long: the store needs no more of it.
-   */
+  /** Sets what a key holds; undefined removes the key. Returns what it held before. */
   replace(key: ByteString, stored: StoredValue | undefined): StoredValue | undefined {
     if (this.count > 1) return this.#replaceAmongMany(key, stored);
     const before = this.#replaceInMap(0, key, stored, 0);
@@ -102,11 +99,12 @@ export class KeyMaps {
     const packed = this.#packed[number] as PackedKeys;
     const isShort =
       typeof stored === 'string' && Math.max(key.length, stored.length) <= packedCharsMax;
-    if (isShort && packed.maybeOverwrite(key, stored, hash)) return stored;
-    const taken = packed.take(key, hash);
+    const before = packed.get(key, hash);
+    if (before !== undefined && isShort && packed.maybeOverwrite(key, stored, hash)) return before;
+    if (before !== undefined) packed.take(key, hash);
     const isCrowded = this.#shard(number).size >= this.#unpackedKeysMax;
     const isPacked = isShort && isCrowded && packed.maybeAdd(key, stored, hash);
-    return this.#replaceInMap(number, key, isPacked ? undefined : stored, hash) ?? taken;
+    return this.#replaceInMap(number, key, isPacked ? undefined : stored, hash) ?? before;
   }
 
   #replaceInMap(

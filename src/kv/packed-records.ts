@@ -4,6 +4,7 @@
  */
 
 import { assert, type ByteArray, type ByteString, newByteArray, sliceOf } from '../base/index.js';
+import { digestOf, keyTerm } from './digest.js';
 
 /**
  * The longest key and the longest value of a record. Their lengths take one byte in LEB128. A reply holds a copy of
@@ -96,6 +97,22 @@ export function keysOfRecords(records: ByteString): ByteString[] {
     assert(isShort && at <= records.length, 'a record is malformed');
   }
   return keys;
+}
+
+/** Returns what well-formed records in a row add to the digest of a store. */
+export function digestOfRecords(records: ByteString): number {
+  let digest = 0;
+  for (let at = 0; at < records.length; ) {
+    const keyEnd = at + 1 + records.charCodeAt(at);
+    const end = keyEnd + 1 + records.charCodeAt(keyEnd);
+    const term = keyTerm(
+      digestOf(records.slice(at + 1, keyEnd)),
+      digestOf(records.slice(keyEnd + 1, end)),
+    );
+    digest = (digest + term) | 0;
+    at = end;
+  }
+  return digest;
 }
 
 function valueLengthAt(bytes: ByteArray, at: number): number {

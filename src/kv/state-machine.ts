@@ -18,6 +18,7 @@ import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
 import { allRuleSets, findRuleSet, type RuleSet } from './rule-sets.js';
 import { Sessions } from './sessions.js';
+import { digestOfState } from './state-digest.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 import type { Store } from './store.js';
 import { transactionWords } from './transaction.js';
@@ -175,6 +176,14 @@ export class StateMachine {
     const { spentSteps } = this.keyspace.scripts;
     this.keyspace.scripts.spentSteps = 0;
     return spentSteps;
+  }
+
+  /**
+   * Returns a digest of the state, which is equal on all nodes that have applied the same entries.
+   * @example const isEqual = machine.digest() === other.digest();
+   */
+  digest(): number {
+    return digestOfState(this.keyspace, this.sessions);
   }
 
   /**

@@ -8,16 +8,17 @@ import { AwaitedKeys } from './awaited-keys.js';
 import type { Collection } from './collections/collection.js';
 import type { Ownership } from './collections/ownership.js';
 import { Deadlines } from './deadlines.js';
+import { digestOf, keyTerm } from './digest.js';
 import type { KeyEvents } from './key-events.js';
 import { KeyMaps } from './key-maps.js';
-import { recordOverheadBytes } from './packed-records.js';
+import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
 import { refuseCommand } from './refusal.js';
 import type { RuleSet } from './rule-sets.js';
 import type { ScriptCache } from './scripts/script-cache.js';
 import { keyHash } from './shards.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
-import { bytesOf, deadlineIn, valueIn } from './stored-value.js';
+import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js';
 import { textOf } from './strings/chunked-string.js';
 import type { Users } from './users/users.js';
 
@@ -72,6 +73,7 @@ export class Store {
   #keyCount = 0;
   #deadlines = new Deadlines();
   #usedBytes = 0;
+  #digest = 0;
 
   /** `number` is that by which SELECT finds this database now. */
   constructor(
@@ -123,6 +125,11 @@ export class Store {
     return this.#usedBytes;
   }
 
+  /** The running digest of all keys, including expired ones until they are removed: see digest.ts. */
+  get digest(): number {
+    return this.#digest;
+  }
+
   /** Returns the string of a key, and refuses any other type. */
   get(key: ByteString): ByteString | undefined {
     const value = this.value(key);
@@ -159,11 +166,14 @@ export class Store {
     const before = this.read(key, type);
     const isShared = before !== undefined && this.ownership.isShared(before);
     const collection = isShared ? before.fork() : (before ?? new type());
-    const { changeCount, usedBytes } = collection;
+    const { changeCount, usedBytes, digest } = collection;
     const result = change(collection);
     if (collection.changeCount === changeCount) return result;
-    if (collection === before) this.#noteChange(key, this.#find(key));
-    if (collection === before) this.#usedBytes += collection.usedBytes - usedBytes;
+    if (collection === before) {
+      this.#noteChange(key, this.#find(key));
+      this.#usedBytes += collection.usedBytes - usedBytes;
+      this.#addToDigest(key, collection.digest - digest);
+    }
     // Each change counts once, whether it was made in place or not, since all nodes must agree.
     if (collection === before || collection.isEmpty) this.ownership.changed(collection);
     if (collection !== before || collection.isEmpty)
@@ -197,7 +207,9 @@ export class Store {
 
   /** Sets a key's value and replaces its deadline. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
-    const before = this.#maps.replace(key, this.#newStored(key, value, deadlineMs));
+    const stored = this.#newStored(key, value, deadlineMs);
+    const before = this.#maps.replace(key, stored);
+    this.#addToDigest(key, digestOfStored(stored) - digestOfStored(before));
     this.#noteChange(key, before);
     if (before === undefined) {
       this.#keyCount += 1;
@@ -227,6 +239,7 @@ export class Store {
     this.#keyCount = 0;
     this.#deadlines = new Deadlines();
     this.#usedBytes = 0;
+    this.#digest = 0;
     this.awaited.allChanged();
   }
 
@@ -295,6 +308,7 @@ export class Store {
     const count = this.#maps.restorePacked(shard, records);
     this.#keyCount += count;
     this.#usedBytes += records.length + count * (keyOverheadBytes - recordOverheadBytes);
+    this.#digest = (this.#digest + digestOfRecords(records)) | 0;
   }
 
   /** Only the owner calls this, since a snapshot holds all databases. */
@@ -327,6 +341,10 @@ export class Store {
     this.owner.events.noteChange({ database: this.number, key, before, after });
   }
 
+  #addToDigest(key: ByteString, difference: number): void {
+    this.#digest = (this.#digest + keyTerm(digestOf(key), difference)) | 0;
+  }
+
   #newStored(key: ByteString, given: Value, deadlineMs: number | null): StoredValue {
     const value = typeof given === 'string' ? given : this.ownership.own(given);
     if (typeof value !== 'string') this.awaited.changed(key);
@@ -354,6 +372,7 @@ export class Store {
     );
     this.#noteChange(key, stored);
     this.#release(key, stored);
+    this.#addToDigest(key, -digestOfStored(stored));
     this.#keyCount -= 1;
     this.#usedBytes -= key.length + keyOverheadBytes;
   }

@@ -13,8 +13,10 @@ import { contentOf, entriesOf } from './content.js';
 import { run } from './transcript.js';
 
 /** Returns a copy of everything on which `apply` and `read` depend. */
-export function stateOf({ keyspace, sessions, logTimeMs }: StateMachine) {
+export function stateOf(machine: StateMachine) {
+  const { keyspace, sessions, logTimeMs } = machine;
   return {
+    digest: machine.digest(),
     logTimeMs,
     ruleSet: keyspace.rules.number,
     changeCount: keyspace.ownership.changeCount,

@@ -17,6 +17,7 @@ export abstract class Collection {
    */
   version = 0;
   #usedBytes = 0;
+  #digest = 0;
   #changeCount = 0;
 
   /** True when its key must disappear. */
@@ -29,6 +30,11 @@ export abstract class Collection {
     return this.#usedBytes;
   }
 
+  /** The sum of the digests of its parts: see digest.ts. */
+  get digest(): number {
+    return this.#digest;
+  }
+
   /** Rises with each change. */
   get changeCount(): number {
     return this.#changeCount;
@@ -38,6 +44,7 @@ export abstract class Collection {
   fork(): this {
     const copy = this.copy();
     copy.#usedBytes = this.#usedBytes;
+    copy.#digest = this.#digest;
     return copy;
   }
 
@@ -56,9 +63,10 @@ export abstract class Collection {
   /** Returns a copy of the parts. Later changes of one must spare the other. */
   protected abstract copy(): this;
 
-  /** Must be called with each change, and with the bytes by which it makes the parts larger. */
-  protected changed(addedBytes: number): void {
+  /** Must be called with each change, and with what it adds to the bytes and to the digest of the parts. */
+  protected changed(addedBytes: number, addedDigest: number): void {
     this.#usedBytes += addedBytes;
+    this.#digest = (this.#digest + addedDigest) | 0;
     this.#changeCount += 1;
   }
 }

@@ -3,6 +3,7 @@
 import type { ByteString } from '../../base/index.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from '../collections/collection.js';
 import { Dictionary, type DictionaryEntry } from '../collections/dictionary.js';
+import { combine, digestOf } from '../digest.js';
 
 /** The most fields of a compact hash, as in Redis. */
 const compactFieldsMax = 512;
@@ -39,9 +40,10 @@ export class Hash extends Collection {
   /** Sets the value of a field. Returns whether the field is new. */
   set(name: ByteString, value: ByteString): boolean {
     const before = this.get(name);
-    this.changed(
-      before === undefined ? bytesOfPart(name) + bytesOfPart(value) : value.length - before.length,
-    );
+    const named = digestOf(name);
+    const digest = combine(named, digestOf(value));
+    if (before === undefined) this.changed(bytesOfPart(name) + bytesOfPart(value), digest);
+    else this.changed(value.length - before.length, digest - combine(named, digestOf(before)));
     this.#fields.set(name, value);
     if (Math.max(name.length, value.length) > compactPartBytesMax) this.expand();
     else if (this.size > compactFieldsMax) this.expand();
@@ -52,7 +54,10 @@ export class Hash extends Collection {
   delete(name: ByteString): boolean {
     const value = this.get(name);
     if (value === undefined) return false;
-    this.changed(-bytesOfPart(name) - bytesOfPart(value));
+    this.changed(
+      -bytesOfPart(name) - bytesOfPart(value),
+      -combine(digestOf(name), digestOf(value)),
+    );
     this.#fields.delete(name);
     return true;
   }

@@ -3,6 +3,7 @@
 import type { ByteString } from '../../base/index.js';
 import { bytesOfPart, Collection } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
+import { digestOf } from '../digest.js';
 
 export type End = 'left' | 'right';
 
@@ -19,7 +20,7 @@ export class List extends Collection {
   /** Makes at once what `push` makes of the same elements. */
   static of(elements: readonly ByteString[]): List {
     const list = new List(new Sequence(elements));
-    list.changed(elements.reduce((sum, element) => sum + bytesOfPart(element), 0));
+    for (const element of elements) list.changed(bytesOfPart(element), digestOf(element));
     return list;
   }
 
@@ -55,7 +56,7 @@ export class List extends Collection {
 
   insert(position: number, element: ByteString): void {
     this.#elements.insert(position, element);
-    this.changed(bytesOfPart(element));
+    this.changed(bytesOfPart(element), digestOf(element));
   }
 
   push(end: End, element: ByteString): void {
@@ -63,14 +64,15 @@ export class List extends Collection {
   }
 
   replace(position: number, element: ByteString): void {
-    this.changed(element.length - (this.at(position)?.length ?? 0));
+    const before = this.at(position) ?? '';
+    this.changed(element.length - before.length, digestOf(element) - digestOf(before));
     this.#elements.replace(position, element);
   }
 
   /** Removes elements from a position on, and returns them. */
   remove(position: number, count: number): ByteString[] {
     const removed = this.slice(position, position + count);
-    for (const element of removed) this.changed(-bytesOfPart(element));
+    for (const element of removed) this.changed(-bytesOfPart(element), -digestOf(element));
     this.#elements.remove(position, removed.length);
     return removed;
   }

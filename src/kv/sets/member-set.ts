@@ -4,6 +4,7 @@ import type { ByteString } from '../../base/index.js';
 import { bytesOfPart, Collection } from '../collections/collection.js';
 import { Dictionary, type DictionaryEntry } from '../collections/dictionary.js';
 import { Sequence } from '../collections/sequence.js';
+import { digestOf } from '../digest.js';
 import { parseInt64 } from '../integers.js';
 
 /** The most members of a set of integers that comes in numerical order, as in Redis. */
@@ -26,7 +27,7 @@ export class MemberSet extends Collection {
     const areIntegers =
       entries.length <= orderedIntegersMax && entries.every(({ key }) => parseInt64(key) !== null);
     const set = new MemberSet(areIntegers, new Dictionary(new Sequence(entries)));
-    set.changed(entries.reduce((sum, { key }) => sum + bytesOfPart(key), 0));
+    for (const { key } of entries) set.changed(bytesOfPart(key), digestOf(key));
     return set;
   }
 
@@ -50,7 +51,7 @@ export class MemberSet extends Collection {
   add(member: ByteString): boolean {
     if (this.has(member)) return false;
     this.#members.set(member, null);
-    this.changed(bytesOfPart(member));
+    this.changed(bytesOfPart(member), digestOf(member));
     this.#areIntegers &&= this.size <= orderedIntegersMax && parseInt64(member) !== null;
     return true;
   }
@@ -59,14 +60,14 @@ export class MemberSet extends Collection {
   delete(member: ByteString): boolean {
     if (!this.has(member)) return false;
     this.#members.delete(member);
-    this.changed(-bytesOfPart(member));
+    this.changed(-bytesOfPart(member), -digestOf(member));
     return true;
   }
 
   /** Deletes members that are all in the set. */
   deleteAll(members: readonly ByteString[]): void {
     this.#members.deleteAll(members);
-    for (const member of members) this.changed(-bytesOfPart(member));
+    for (const member of members) this.changed(-bytesOfPart(member), -digestOf(member));
   }
 
   override expand(): void {

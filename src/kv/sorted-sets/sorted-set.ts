@@ -5,6 +5,7 @@ import { bytesOfPart, Collection, compactPartBytesMax } from '../collections/col
 import { Dictionary, type DictionaryEntry, withValue } from '../collections/dictionary.js';
 import { Sequence } from '../collections/sequence.js';
 import { sortByNumber } from '../collections/sorting.js';
+import { combine, digestOfNumber } from '../digest.js';
 import { formatDouble, parseDouble } from '../doubles.js';
 
 /** The most members of a compact sorted set, as in Redis. */
@@ -13,6 +14,14 @@ const scoreBytes = 24;
 
 /** A member, which is the key, and its score, which is the value. */
 export type Scored = DictionaryEntry<number>;
+
+function bytesOf({ key }: Scored): number {
+  return bytesOfPart(key) + scoreBytes;
+}
+
+function digestOfScored({ hash, value }: Scored): number {
+  return combine(hash, digestOfNumber(value));
+}
 
 export class SortedSet extends Collection {
   readonly type = 'zset';
@@ -32,7 +41,7 @@ export class SortedSet extends Collection {
       : found;
     set.#byMember = Dictionary.of(entries);
     set.#byScore = new Sequence(sortByNumber(entries, ({ value }) => value));
-    set.changed(entries.reduce((sum, { key }) => sum + bytesOfPart(key) + scoreBytes, 0));
+    for (const entry of entries) set.changed(bytesOf(entry), digestOfScored(entry));
     return set;
   }
 
@@ -61,8 +70,9 @@ export class SortedSet extends Collection {
     const before = this.#byMember.get(member);
     if (before) this.#byScore.remove(this.#positionOf(before));
     else if (this.size >= compactMembersMax || member.length > compactPartBytesMax) this.expand();
-    this.changed(before ? 0 : bytesOfPart(member) + scoreBytes);
     const entry = this.#byMember.set(member, this.#keptScore(score));
+    if (before) this.changed(0, digestOfScored(entry) - digestOfScored(before));
+    else this.changed(bytesOf(entry), digestOfScored(entry));
     this.#byScore.insert(this.#positionOf(entry), entry);
   }
 
@@ -77,7 +87,7 @@ export class SortedSet extends Collection {
   remove(rank: number, count: number): Scored[] {
     const removed = this.#byScore.slice(rank, rank + count);
     this.#byMember.deleteAll(removed.map(({ key }) => key));
-    for (const { key } of removed) this.changed(-bytesOfPart(key) - scoreBytes);
+    for (const entry of removed) this.changed(-bytesOf(entry), -digestOfScored(entry));
     this.#byScore.remove(rank, removed.length);
     return removed;
   }

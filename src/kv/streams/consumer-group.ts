@@ -6,6 +6,7 @@
 import type { ByteString } from '../../base/index.js';
 import { bytesOfPart } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
+import { combine, digestOf, digestOfBigInt } from '../digest.js';
 
 /** A delivered entry. It never changes, since copies of the group share it. */
 export interface Pending {
@@ -28,11 +29,16 @@ const groupBytes = 500;
 const consumerBytes = 300;
 const pendingBytes = 120;
 
+function digestOfPending({ id, consumer, deliveries }: Pending): number {
+  return combine(combine(digestOfBigInt(id), digestOf(consumer)), deliveries);
+}
+
 export class ConsumerGroup {
   lastId: bigint;
   /** How many entries of the stream it has read. Null when that cannot be known. */
   entriesRead: bigint | null;
   #pending = new Sequence<Pending>();
+  #pendingDigest = 0;
   #consumers = new Map<ByteString, Consumer>();
 
   constructor(lastId: bigint, entriesRead: bigint | null) {
@@ -44,6 +50,10 @@ export class ConsumerGroup {
     let bytes = groupBytes + this.#pending.size * pendingBytes;
     for (const name of this.#consumers.keys()) bytes += consumerBytes + bytesOfPart(name);
     return bytes;
+  }
+
+  get digest(): number {
+    return combine(digestOfBigInt(this.lastId), this.#pendingDigest);
   }
 
   get pendingCount(): number {
@@ -66,6 +76,7 @@ export class ConsumerGroup {
   fork(): ConsumerGroup {
     const copy = new ConsumerGroup(this.lastId, this.entriesRead);
     copy.#pending = this.#pending.fork();
+    copy.#pendingDigest = this.#pendingDigest;
     for (const [name, consumer] of this.#consumers)
       copy.#consumers.set(name, { ...consumer, ids: consumer.ids.fork() });
     return copy;
@@ -104,6 +115,8 @@ export class ConsumerGroup {
   deliver(pending: Pending): void {
     const position = this.#pending.countBefore((other) => other.id < pending.id);
     const before = this.#pending.at(position);
+    const replaced = before?.id === pending.id ? digestOfPending(before) : 0;
+    this.#pendingDigest = (this.#pendingDigest + digestOfPending(pending) - replaced) | 0;
     if (before?.id !== pending.id) this.#pending.insert(position, pending);
     else this.#pending.replace(position, pending);
     if (before?.id === pending.id && before.consumer === pending.consumer) return;
@@ -120,6 +133,7 @@ export class ConsumerGroup {
     const pending = this.find(id);
     if (!pending) return false;
     this.#pending.remove(this.#pending.countBefore((other) => other.id < id));
+    this.#pendingDigest = (this.#pendingDigest - digestOfPending(pending)) | 0;
     this.#disown(pending);
     return true;
   }

@@ -3,6 +3,7 @@
 import type { ByteString } from '../../base/index.js';
 import { bytesOfPart, Collection } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
+import { combine, digestOf, digestOfBigInt, keyTerm } from '../digest.js';
 import type { ConsumerGroup } from './consumer-group.js';
 import { loadPart, type StreamEntry, savedParts } from './saved-stream.js';
 import { idMax } from './stream-id.js';
@@ -11,6 +12,10 @@ const entryBytes = 80;
 
 function bytesOf({ fields }: StreamEntry): number {
   return fields.reduce((sum, field) => sum + bytesOfPart(field), entryBytes);
+}
+
+function digestOfEntry({ id, fields }: StreamEntry): number {
+  return fields.reduce((digest, field) => combine(digest, digestOf(field)), digestOfBigInt(id));
 }
 
 export class Stream extends Collection {
@@ -29,6 +34,10 @@ export class Stream extends Collection {
   /** As in Redis, a stream stays when its last entry goes. */
   override get isEmpty(): boolean {
     return false;
+  }
+
+  override get digest(): number {
+    return (super.digest + digestOfBigInt(this.#lastId)) | 0;
   }
 
   /** The highest ID that it has had. */
@@ -68,7 +77,7 @@ export class Stream extends Collection {
     this.#entries.insert(this.size, entry);
     this.#lastId = entry.id;
     this.#addedCount += 1n;
-    this.changed(bytesOf(entry));
+    this.changed(bytesOf(entry), digestOfEntry(entry));
   }
 
   /** Changes what it knows of its past, as XSETID does. */
@@ -76,7 +85,7 @@ export class Stream extends Collection {
     this.#lastId = lastId;
     this.#deletedIdMax = deletedIdMax;
     this.#addedCount = addedCount;
-    this.changed(0);
+    this.changed(0, 0);
   }
 
   find(id: bigint): StreamEntry | undefined {
@@ -113,7 +122,7 @@ export class Stream extends Collection {
   addGroup(name: ByteString, group: ConsumerGroup): boolean {
     if (this.#groups.has(name)) return false;
     this.#groups.set(name, group);
-    this.changed(group.usedBytes + bytesOfPart(name));
+    this.changed(group.usedBytes + bytesOfPart(name), keyTerm(digestOf(name), group.digest));
     return true;
   }
 
@@ -121,16 +130,16 @@ export class Stream extends Collection {
     const group = this.#groups.get(name);
     if (!group) return false;
     this.#groups.delete(name);
-    this.changed(-group.usedBytes - bytesOfPart(name));
+    this.changed(-group.usedBytes - bytesOfPart(name), -keyTerm(digestOf(name), group.digest));
     return true;
   }
 
   /** Changes a group, which must exist. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
     const group = this.#groups.get(name) as ConsumerGroup;
-    const { usedBytes } = group;
+    const { usedBytes, digest } = group;
     const result = change(group);
-    this.changed(group.usedBytes - usedBytes);
+    this.changed(group.usedBytes - usedBytes, keyTerm(digestOf(name), group.digest - digest));
     return result;
   }
 
@@ -158,7 +167,7 @@ export class Stream extends Collection {
 
   #remove(position: number, count: number): void {
     for (const entry of this.#entries.slice(position, position + count))
-      this.changed(-bytesOf(entry));
+      this.changed(-bytesOf(entry), -digestOfEntry(entry));
     this.#entries.remove(position, count);
   }
 }

@@ -6,6 +6,7 @@
 import type { ByteString } from '../../base/index.js';
 import { Collection } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
+import { combine, digestOfAll } from '../digest.js';
 
 const chunkBytes = 4096;
 /** The estimated memory of a chunk beyond its bytes. */
@@ -88,7 +89,8 @@ export class ChunkedString extends Collection {
 
   #replace(number: number, before: ByteString, chunk: ByteString): void {
     const stored = chunk === zeros ? zeros : chunk;
-    this.changed(bytesOf(stored) - (before === '' ? 0 : bytesOf(before)));
+    this.changed(bytesOf(stored), digestOfChunk(number, stored));
+    if (before !== '') this.changed(-bytesOf(before), -digestOfChunk(number, before));
     if (before === '') this.#chunks.insert(number, stored);
     else this.#chunks.replace(number, stored);
   }
@@ -96,6 +98,10 @@ export class ChunkedString extends Collection {
 
 function bytesOf(chunk: ByteString): number {
   return chunkOverheadBytes + (chunk === zeros ? 0 : chunk.length);
+}
+
+function digestOfChunk(number: number, chunk: ByteString): number {
+  return chunk === zeros ? 0 : combine(number, digestOfAll(chunk));
 }
 
 /** Returns the string that a value is. Undefined when it is none, or there is no value. */
