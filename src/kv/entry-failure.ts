@@ -28,7 +28,7 @@ export function entryFailure(index: number, commandName: string | null, error: u
   return new LetoError(
     code,
     `cannot apply the log entry at index ${index} (${command}): ${causeOf(error)}. This is a bug; please report ` +
-      'it. If other nodes keep running, replace this one. If all fail here, stop them, save the earlier state with ' +
+      'it. If the cluster still has a leader, replace this node. Otherwise stop all nodes, save the earlier state with ' +
       `"leto -backup <file> -raftdir <this node's folder> -before-index ${index}", and restore that file`,
   );
 }
