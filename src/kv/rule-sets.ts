@@ -32,6 +32,7 @@ export const firstRuleSet: RuleSet = {
 const secondRuleSet: RuleSet = {
   ...firstRuleSet,
   number: 2,
+  scriptLimits: { ...defaultLimits, isStrict: true },
 };
 
 /** All that this version supports, in the order of their numbers. */

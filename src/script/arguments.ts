@@ -94,6 +94,5 @@ export function toInteger(value: number): number {
 }
 
 export function toInt(value: number): number {
-  if ((value | 0) === value) return value;
-  return Number(BigInt.asIntN(32, BigInt(toInteger(value))));
+  return (value | 0) === value ? value : toInteger(value) | 0;
 }

@@ -10,8 +10,7 @@ const roundingShift = 2 ** 52 + 2 ** 51;
 export function bitLibrary(check: ArgumentReader): Library {
   const bits = (args: LuaValue[], at: number) => {
     const rounded = check.number(args, at) + roundingShift - roundingShift;
-    if ((rounded | 0) === rounded) return rounded;
-    return Number.isFinite(rounded) ? Number(BigInt.asIntN(32, BigInt(rounded))) : 0;
+    return rounded | 0;
   };
   const joined = (join: (left: number, right: number) => number) => (args: LuaValue[]) => {
     let result = bits(args, 1);

@@ -333,7 +333,9 @@ class FunctionCompiler extends ExpressionCompiler {
     const { interpreter } = this;
     const proceed = iterateStep(control, variables.map(beginVariable), labels);
     const site = { line, names: [] };
+    const surcharge = variables.length >> 2;
     this.emit(site, () => (registers) => {
+      if (surcharge > 0) interpreter.meter.surcharge(surcharge);
       const args = [registers[control + 1] as LuaValue, registers[control + 2] as LuaValue];
       const results = interpreter.enter(registers[control] as LuaValue, args, site);
       return results === null ? otherFrame : proceed(registers, results);

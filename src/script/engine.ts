@@ -102,7 +102,7 @@ export class Engine {
    */
   compile(text: ByteString, source: ByteString): Prototype {
     const { interpreter } = this;
-    interpreter.meter.begin(defaultLimits);
+    this.reset();
     interpreter.meter.spendSteps(text.length * compileStepsPerByte);
     interpreter.meter.spendBytes(text.length * compiledBytesPerByte);
     return compile({ interpreter, globals: this.#globals, chunk: new Chunk(source) }, text);
@@ -113,16 +113,23 @@ export class Engine {
    * @throws {LuaError} when it fails
    * @throws {ScriptLimitError} when it passes a limit
    */
-  run(program: Prototype, { keys, args, seed, limits = defaultLimits }: RunOptions): LuaValue[] {
+  run(program: Prototype, { keys, args, seed, limits }: RunOptions): LuaValue[] {
     const { interpreter } = this;
-    interpreter.meter.begin(limits);
+    this.reset(limits);
     this.#random.seed(seed);
-    Object.assign(this.#jsonOptions, defaultJsonOptions);
     const lists = [keys && this.list(keys), args && this.list(args)] as const;
     this.#globals.set('KEYS', lists[0]);
     this.#globals.set('ARGV', lists[1]);
     interpreter.roots = lists;
-    return interpreter.run(new Closure(interpreter.meter.takeId(), program, []), []);
+    return interpreter.call(new Closure(interpreter.meter.takeId(), program, []), []);
+  }
+
+  /** Forgets the latest run, and so frees its memory. Compiling and running begin with this. */
+  reset(limits = defaultLimits): void {
+    this.interpreter.reset(limits);
+    Object.assign(this.#jsonOptions, defaultJsonOptions);
+    this.#globals.set('KEYS', undefined);
+    this.#globals.set('ARGV', undefined);
   }
 
   /** Makes an array of Lua, of the size that it has after one item was added at a time. */
@@ -153,7 +160,8 @@ export class Engine {
       },
       decode: (args) => {
         single(args);
-        return [new JsonDecoder(interpreter, options, check.text(args, 1)).decode()];
+        const decoder = new JsonDecoder(interpreter, options, check.text(args, 1));
+        return [interpreter.meter.keeping(() => decoder.decode())];
       },
     };
     return this.library(functions, { null: nullPointer, _NAME: 'cjson', _VERSION: '2.1.0' });

@@ -13,10 +13,12 @@ import {
   type ReadList,
   readBinary,
   readConcat,
+  readEnclosed,
   readIndex,
   readList,
   readRegister,
   readUnary,
+  readVarargs,
 } from './reads.js';
 import type { Variable } from './scope.js';
 import {
@@ -43,7 +45,7 @@ import { cellAt, cellFor } from './variables.js';
 const itemsAtOnce = 50;
 
 /** The globals that each run sets anew. The others never change, so their values are part of the code. */
-const changingGlobals = new Set(['KEYS', 'ARGV']);
+const changingGlobals = new Set<LuaValue>(['KEYS', 'ARGV']);
 
 type Call = Extract<Expression, { readonly type: 'call' }>;
 type Composite = Extract<Expression, { readonly type: 'index' | 'call' | 'binary' | 'logical' }>;
@@ -127,9 +129,7 @@ export abstract class ExpressionCompiler {
 
   /** Compiles an expression that gives all its values, in a new array. */
   protected all(node: Expression): ReadList {
-    if (node.type === 'vararg') {
-      return (registers) => (registers[varargRegister] as LuaValue[]).slice();
-    }
+    if (node.type === 'vararg') return readVarargs(this.interpreter);
     if (node.type !== 'call') return readList([this.value(node)]);
     const register = this.#call(node, this.value(node.callee), true);
     return (registers) => registers[register] as LuaValue[];
@@ -176,8 +176,10 @@ export abstract class ExpressionCompiler {
         return this.#global(node.name, siteOf(node));
       case 'function':
         return this.#closure(node.body);
-      case 'single':
-        return this.value(node.inner);
+      case 'single': {
+        const read = this.value(node.inner);
+        return node.size === 1 ? readEnclosed(this.interpreter, read) : read;
+      }
       case 'unary': {
         const operand = this.value(node.operand);
         const read = readUnary(
@@ -255,26 +257,33 @@ export abstract class ExpressionCompiler {
 
   #global(name: ByteString, site: Site): Read {
     const { globals } = this.context;
-    const fixed = changingGlobals.has(name) ? undefined : globals.get(name);
+    const fixed = this.#fixedGlobal(name);
     if (fixed !== undefined) return () => fixed;
     return () => globals.get(name) ?? getIndex(this.interpreter, globals, name, site);
+  }
+
+  #fixedGlobal(name: LuaValue): LuaValue {
+    return changingGlobals.has(name) ? undefined : this.context.globals.get(name);
   }
 
   /** Returns what a library's table holds, since it cannot change. */
   #fixedField(object: Expression, key: Expression): LuaValue {
     if (object.type !== 'global' || key.type !== 'constant') return undefined;
-    const table = this.context.globals.get(object.name);
-    if (changingGlobals.has(object.name) || typeof table !== 'object') return undefined;
+    const table = this.#fixedGlobal(object.name);
+    if (table === this.context.globals) return this.#fixedGlobal(key.value);
+    if (typeof table !== 'object') return undefined;
     return 'isReadonly' in table && table.isReadonly ? table.get(key.value) : undefined;
   }
 
   #closure(body: FunctionBody): Read {
     const prototype = this.function(body);
     const sources = body.scope.cells;
+    const { meter } = this.interpreter;
     return (registers) => {
       const cells = sources.map((source) => cellFor(registers, source));
-      this.interpreter.meter.spendBytes(closureBytes);
-      return new Closure(this.interpreter.meter.takeId(), prototype, cells);
+      meter.spendBytes(closureBytes);
+      if (cells.length > 1) meter.surchargeBytes((cells.length - 1) * cellBytes);
+      return new Closure(meter.takeId(), prototype, cells);
     };
   }
 
@@ -367,8 +376,9 @@ export abstract class ExpressionCompiler {
   }
 }
 
-/** The estimated memory of a closure with a cell. */
+/** The estimated memory of a closure with a cell, and of each further cell. */
 const closureBytes = 160;
+const cellBytes = 32;
 
 /** True when nothing that runs within the same statement can change the value. */
 function isFixed(node: Expression): boolean {

@@ -4,6 +4,7 @@ import type { ByteString } from '../base/index.js';
 import { type ArgumentReader, toInteger } from './arguments.js';
 import type { Interpreter } from './interpreter.js';
 import { formatFixed, formatGeneral, formatScientific } from './numbers.js';
+import { convertPieces, copyPart, TextBuilder } from './texts.js';
 import type { LuaValue } from './values.js';
 
 const flagsMax = 5;
@@ -16,6 +17,10 @@ const paddedBytesMax = 100;
 /** Any item takes about as long as so many instructions. */
 const itemSteps = 20;
 const decimalSteps = 100;
+
+/** Each digit beyond those that a double has takes a long division. */
+const quickDigitsMax = 14;
+const digitSteps = 8;
 
 interface Style {
   readonly flags: string;
@@ -31,14 +36,15 @@ export function format(
 ): ByteString {
   const pattern = check.text(args, 1);
   interpreter.meter.spendSteps(pattern.length >> 4);
-  let text = '';
+  const text = new TextBuilder(interpreter.meter);
   let used = 1;
   for (let at = 0; at < pattern.length; ) {
     const percent = pattern.indexOf('%', at);
-    text += pattern.slice(at, percent === -1 ? undefined : percent);
+    text.add(pattern.slice(at, percent === -1 ? undefined : percent));
     if (percent === -1) break;
     if (pattern[percent + 1] === '%') {
-      text += '%';
+      interpreter.meter.surcharge(2);
+      text.add('%');
       at = percent + 2;
       continue;
     }
@@ -46,11 +52,11 @@ export function format(
     if (used > args.length) throw check.error(used, 'no value');
     const { style, end } = readStyle(interpreter, pattern, percent + 1);
     interpreter.meter.spendSteps(itemSteps);
-    text += formatItem(interpreter, check, pattern[end] ?? '', style, args, used);
+    text.add(formatItem(interpreter, check, pattern[end] ?? '', style, args, used));
     at = end + 1;
   }
   interpreter.meter.spendBytes(text.length);
-  return text;
+  return text.join();
 }
 
 /** Reads what stands between the percent sign and the letter, whose position is `end`. */
@@ -98,6 +104,9 @@ function formatItem(
     case 'g':
     case 'G':
       interpreter.meter.spendSteps(decimalSteps);
+      interpreter.meter.surcharge(
+        digitSteps * Math.max(0, (style.precision ?? 0) - quickDigitsMax),
+      );
       return formatDecimal(check.number(args, at), kind, style);
     case 'q':
       return quote(interpreter, check.text(args, at));
@@ -112,7 +121,7 @@ function formatItem(
 function formatText(text: ByteString, style: Style): ByteString {
   if (style.precision === null && text.length >= paddedBytesMax) return text;
   const [shown = ''] = text.split('\0', 1);
-  return pad(shown.slice(0, style.precision ?? undefined), style);
+  return pad(copyPart(shown, 0, style.precision ?? shown.length), style);
 }
 
 /** As the usual processors do, this makes 0 of what is too large. */
@@ -187,7 +196,13 @@ const quoted: Readonly<Record<string, string>> = {
   '\0': '\\000',
 };
 
+const escapeSteps = 4;
+
 function quote(interpreter: Interpreter, text: ByteString): ByteString {
   interpreter.meter.spendSteps(text.length);
-  return `"${text.replace(/["\\\n\r\0]/g, (char) => quoted[char] as string)}"`;
+  const escapeChar = (char: string) => {
+    interpreter.meter.surcharge(escapeSteps);
+    return quoted[char] as string;
+  };
+  return `"${convertPieces(text, (piece) => piece.replace(/["\\\n\r\0]/g, escapeChar)).join('')}"`;
 }

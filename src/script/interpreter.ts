@@ -7,7 +7,7 @@
 import type { ByteString } from '../base/index.js';
 import { countLiveBytes } from './live-memory.js';
 import { LuaError, type SourcePlace } from './lua-error.js';
-import { Meter, nativeDepthMax } from './meter.js';
+import { Meter, nativeDepthMax, type ScriptLimits } from './meter.js';
 import { Table } from './table.js';
 import {
   Closure,
@@ -21,11 +21,16 @@ import {
   luaTypeOf,
   NativeFunction,
   type OperandName,
+  type Registers,
   type Site,
+  type Values,
 } from './values.js';
 
 /** How many calls may wait for one another, as in Lua 5.1. */
 const callDepthMax = 16_384;
+
+/** How many parentheses may be open in all instructions that wait for a metamethod. One alone has fewer. */
+const parenthesesMax = nativeDepthMax;
 
 /** What an instruction returns instead of a position, when another frame goes on. */
 export const otherFrame = -1;
@@ -45,6 +50,7 @@ export class Interpreter {
   heldBytes = 0;
   #thread = new Coroutine(0, null);
   #nativeDepth = 0;
+  #parentheses = 0;
   /** What called the native function that runs now: an instruction, an operator, or another one. */
   #caller: 'call' | 'operator' | 'native' = 'call';
 
@@ -65,29 +71,46 @@ export class Interpreter {
     return new Table<LuaValue>(this.meter, arraySize, nodeCount);
   }
 
-  newFunction(run: (args: LuaValue[]) => LuaValue[]): NativeFunction {
-    return new NativeFunction(this.meter.takeId(), run);
+  newFunction(run: (args: LuaValue[]) => LuaValue[], kept: Values = []): NativeFunction {
+    return new NativeFunction(this.meter.takeId(), run, kept);
   }
 
-  /** Calls the main function of a program, with no frames of an earlier one. */
-  run(main: Closure, args: LuaValue[]): LuaValue[] {
+  /** Forgets all of the latest run, however it has ended. Every field that a run changes is set here. */
+  reset(limits: ScriptLimits): void {
+    this.meter.begin(limits);
+    this.results = [];
+    this.roots = [];
+    this.heldBytes = 0;
     this.#thread = new Coroutine(0, null);
     this.#thread.status = 'running';
     this.#nativeDepth = 0;
-    this.heldBytes = 0;
-    return this.call(main, args);
+    this.#parentheses = 0;
+    this.#caller = 'call';
+  }
+
+  /** Computes what stands in parentheses within one instruction, which takes the host's stack. */
+  readEnclosed(read: (registers: Registers) => LuaValue, registers: Registers): LuaValue {
+    this.meter.surcharge(1);
+    this.#parentheses += 1;
+    if (this.#parentheses > parenthesesMax)
+      throw new LuaError(`${textOf(this.place)}C stack overflow`, this.place);
+    const value = read(registers);
+    this.#parentheses -= 1;
+    return value;
   }
 
   /** Calls a value from a native function, or from an operator of the script, and returns its results. */
   call(callee: LuaValue, args: LuaValue[], caller: 'operator' | 'native' = 'native'): LuaValue[] {
     this.#nativeDepth += 1;
     this.meter.stepsLeft -= callBackSteps;
+    this.meter.surcharge(args.length >> 2);
     if (this.#nativeDepth >= nativeDepthMax) {
       const where = caller === 'operator' ? textOf(this.place) : '';
       throw new LuaError(`${where}C stack overflow`, this.place);
     }
     const results = this.#callBack(this.#functionOf(callee, args, null), args, caller);
     this.#nativeDepth -= 1;
+    this.meter.surcharge(results.length >> 2);
     return results;
   }
 
@@ -95,7 +118,8 @@ export class Interpreter {
   protect(attempt: () => void): LuaError | null {
     const { frames } = this.#thread;
     const [thread, frameCount] = [this.#thread, frames.length];
-    const [nativeDepth, heldBytes] = [this.#nativeDepth, this.heldBytes];
+    const [nativeDepth, parentheses] = [this.#nativeDepth, this.#parentheses];
+    const { heldBytes } = this;
     try {
       attempt();
       return null;
@@ -104,6 +128,7 @@ export class Interpreter {
       this.#thread = thread;
       frames.length = frameCount;
       this.#nativeDepth = nativeDepth;
+      this.#parentheses = parentheses;
       this.heldBytes = heldBytes;
       this.#caller = 'call';
       this.meter.spendSteps(caughtErrorSteps);
@@ -129,6 +154,7 @@ export class Interpreter {
 
   /** As `enter`, for a call whose results the current frame would only return. */
   replace(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
+    this.meter.surcharge(args.length >> 3);
     const called = this.#functionOf(callee, args, site);
     if (called instanceof Closure) {
       this.#thread.frames.pop();
@@ -203,6 +229,7 @@ export class Interpreter {
       levels.push(frame);
       if (frame.caller !== 'lua') levels.push(null);
     }
+    this.meter.surcharge(levels.length >> 1);
     return textOf(placeOf(levels[level - 1] ?? undefined));
   }
 
@@ -277,6 +304,17 @@ export class Interpreter {
     for (let at = 0; at < passedCount; at += 1) registers[firstLocalRegister + at] = args[at];
     this.meter.stepsLeft -= frameSteps + ((registers.length + args.length) >> 2);
     frames.push({ prototype, registers, at: -1, caller });
+    if (this.meter.isStrict) this.#countFrame(registers.length + (isVararg ? args.length : 0));
+  }
+
+  /** Counts the memory of the latest frame. A small one takes the place of earlier ones at its depth. */
+  #countFrame(slotCount: number): void {
+    const thread = this.#thread;
+    if (thread.frames.length > thread.reachedDepth) {
+      thread.reachedDepth = thread.frames.length;
+      this.meter.spendBytes(frameBytes);
+    }
+    if (slotCount > smallFrameSlotsMax) this.meter.spendBytes(slotCount * slotBytes);
   }
 
   /** Runs frames until only `floor` of them are left, or until the coroutine waits. */
@@ -303,6 +341,11 @@ export class Interpreter {
 const nativeCallSteps = 4;
 const callBackSteps = 6;
 const frameSteps = 4;
+
+/** Estimates of the memory of a frame with few registers, and of each register of a larger one. */
+const frameBytes = 384;
+const smallFrameSlotsMax = 128;
+const slotBytes = 8;
 
 /** Catching an error takes the host about so many times as long as an instruction. */
 const caughtErrorSteps = 100;

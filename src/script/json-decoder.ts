@@ -4,6 +4,7 @@ import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
 import type { JsonOptions } from './json-options.js';
 import { parseNumber } from './numbers.js';
+import { ownCopy } from './texts.js';
 import { type LuaTable, type LuaValue, nullPointer } from './values.js';
 
 interface Token {
@@ -194,6 +195,7 @@ export class JsonDecoder {
     }
     const found =
       isInvalid && !this.#options.decodesInvalidNumbers ? null : (this.#take(numeral)?.[0] ?? null);
+    this.#interpreter.meter.surcharge((found?.length ?? 0) >> 3);
     const value = found === null ? undefined : parseNumber(found);
     if (value === undefined) return { type: 'T_ERROR', value: 'invalid number', at };
     return { type: 'T_NUMBER', value, at };
@@ -214,7 +216,7 @@ export class JsonDecoder {
       }
       if (char === '"') {
         this.#at += 1;
-        return { type: 'T_STRING', value, at };
+        return { type: 'T_STRING', value: ownCopy(value), at };
       }
       const isUnicode = this.#text[this.#at + 1] === 'u';
       const escaped = isUnicode ? this.#unicode() : this.#escape();

@@ -5,6 +5,7 @@ import type { Interpreter } from './interpreter.js';
 import type { JsonOptions } from './json-options.js';
 import { formatGeneral } from './numbers.js';
 import { Table } from './table.js';
+import { convertPieces, TextBuilder } from './texts.js';
 import { type LuaTable, type LuaValue, luaTypeOf, nullPointer } from './values.js';
 
 interface OpenTable {
@@ -39,22 +40,23 @@ export class JsonEncoder {
   readonly #interpreter: Interpreter;
   readonly #options: JsonOptions;
   readonly #open: OpenTable[] = [];
-  #parts: ByteString[] = [];
+  readonly #json: TextBuilder;
 
   constructor(interpreter: Interpreter, options: JsonOptions) {
     this.#interpreter = interpreter;
     this.#options = options;
+    this.#json = new TextBuilder(interpreter.meter);
   }
 
   encode(value: LuaValue): ByteString {
     this.#begin(value);
     for (let open = this.#open.at(-1); open; open = this.#open.at(-1)) this.#proceed(open);
-    return this.#parts.join('');
+    return this.#json.join();
   }
 
   #add(text: ByteString): void {
     this.#interpreter.meter.spendBytes(text.length + 8);
-    this.#parts.push(text);
+    this.#json.add(text);
   }
 
   #fail(value: LuaValue, reason: string) {
@@ -93,7 +95,10 @@ export class JsonEncoder {
     let [max, count] = [0, 0];
     for (let found = table.next(undefined); found; found = table.next(found[0])) {
       const [key] = found;
-      if (!Number.isInteger(key) || (key as number) < 1) return -1;
+      if (!Number.isInteger(key) || (key as number) < 1) {
+        this.#interpreter.meter.surcharge(count);
+        return -1;
+      }
       max = Math.max(max, key as number);
       count += 1;
     }
@@ -138,7 +143,16 @@ export class JsonEncoder {
     const isPlain = !escapedChar.test(text);
     this.#interpreter.meter.spendSteps(isPlain ? text.length >> 4 : 2 * text.length);
     if (isPlain) return `"${text}"`;
-    return `"${text.replace(escapedChars, escapeChar)}"`;
+    const { meter } = this.#interpreter;
+    let length = 0;
+    const pieces = convertPieces(text, (piece) => {
+      const escaped = piece.replace(escapedChars, escapeChar);
+      meter.surcharge(2 * (escaped.length - piece.length));
+      length += escaped.length;
+      meter.checkLength(length);
+      return escaped;
+    });
+    return `"${pieces.join('')}"`;
   }
 
   #number(value: number): ByteString {

@@ -5,12 +5,20 @@
 
 import type { Meter } from './meter.js';
 import { Table } from './table.js';
-import { Closure, Coroutine, type LuaTable, type LuaValue, SharedCell } from './values.js';
+import {
+  Closure,
+  Coroutine,
+  type LuaTable,
+  type LuaValue,
+  NativeFunction,
+  SharedCell,
+} from './values.js';
 
 /** Returns the bytes of all that `roots` lead to. Each value that it visits takes a step. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {
   const seen = new Set<object>();
-  const waiting: unknown[] = [...roots];
+  // A run that is not strict stops counting at a root that is nil, and stored logs rely on that.
+  const waiting: unknown[] = meter.isStrict ? [roots] : [...roots];
   let bytes = 0;
   const visit = (value: unknown) => {
     if (typeof value === 'string') bytes += value.length;
@@ -20,14 +28,16 @@ export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number
     }
   };
   for (let value = waiting.pop(); value !== undefined; value = waiting.pop()) {
+    meter.surcharge(objectSteps);
     if (value instanceof Table) {
       const table = value as LuaTable;
       bytes += table.bytes;
       meter.spendSteps(table.bytes >> 6);
+      meter.surcharge(table.bytes >> 5);
       table.visitAll(visit);
       visit(table.metatable);
     } else {
-      const parts = partsOf(value);
+      const parts = partsOf(value, meter.isStrict);
       bytes += objectBytes + parts.length * slotBytes;
       meter.spendSteps(parts.length);
       for (const part of parts) visit(part);
@@ -40,7 +50,11 @@ export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number
 const objectBytes = 96;
 const slotBytes = 16;
 
-function partsOf(value: unknown): readonly unknown[] {
+/** How long it takes to remember that an object was seen, in steps. */
+const objectSteps = 8;
+
+function partsOf(value: unknown, isStrict: boolean): readonly unknown[] {
+  if (value instanceof NativeFunction) return isStrict ? value.kept : [];
   if (Array.isArray(value)) return value;
   if (value instanceof SharedCell) return [value.value];
   if (value instanceof Closure) return value.cells;

@@ -7,11 +7,15 @@ import { compile } from './compiler.js';
 import type { Interpreter } from './interpreter.js';
 import { LuaError } from './lua-error.js';
 import { toText } from './operators.js';
+import { TextBuilder } from './texts.js';
 import { Chunk, Closure, Coroutine, type LuaTable, type LuaValue } from './values.js';
 
 /** Compiling takes about so long for each byte. */
 export const compileStepsPerByte = 20;
 export const compiledBytesPerByte = 64;
+
+/** What it takes to compile an empty text, in steps. */
+const loadSteps = 200;
 
 export function loadFunctions(
   interpreter: Interpreter,
@@ -24,6 +28,7 @@ export function loadFunctions(
       if (source.startsWith('\u001b')) throw new LuaError('Attempt to load bytecode', null);
       interpreter.meter.spendSteps(source.length * compileStepsPerByte);
       interpreter.meter.spendBytes(source.length * compiledBytesPerByte);
+      interpreter.meter.surcharge(loadSteps);
       const context = { interpreter, globals, chunk: new Chunk(name) };
       const prototype = compile(context, source, interpreter.nativeDepth);
       results = [new Closure(interpreter.meter.takeId(), prototype, [])];
@@ -38,16 +43,16 @@ export function loadFunctions(
     load: (args) => {
       const name = check.optionalText(args, 2, '=(load)');
       const reader = check.function(args, 1);
-      let source = '';
+      const source = new TextBuilder(interpreter.meter);
       for (;;) {
         const [value] = interpreter.call(reader, []);
         const piece = value === undefined ? '' : toText(interpreter.meter, value);
-        if (piece === '') return load(source, name);
+        if (piece === '') return load(source.join(), name);
         if (piece === undefined) {
           throw interpreter.errorInCall('reader function must return a string');
         }
         interpreter.meter.spendBytes(piece.length);
-        source += piece;
+        source.add(piece);
       }
     },
   };
@@ -81,13 +86,13 @@ export function coroutineLibrary(interpreter: Interpreter, check: ArgumentReader
     running: () => [interpreter.thread.id === 0 ? undefined : interpreter.thread],
     wrap: (args) => {
       const target = create(args);
-      const continued = interpreter.newFunction((values) => {
+      const continued = (values: LuaValue[]) => {
         const results = resume(target, values);
         if (!(results instanceof LuaError)) return results;
         const { value } = results;
         throw typeof value === 'string' ? interpreter.errorInCall(value) : results;
-      });
-      return [continued];
+      };
+      return [interpreter.newFunction(continued, [target])];
     },
   };
 }

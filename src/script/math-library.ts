@@ -59,7 +59,7 @@ export function mathLibrary(
       const whole = Math.trunc(x);
       return [whole, Number.isFinite(x) ? copySign(x - whole, x) : copySign(x - x || 0, x)];
     },
-    frexp: (args) => frexp(check.number(args, 1)),
+    frexp: (args) => frexp(meter, check.number(args, 1)),
     ldexp: (args) => [ldexp(check.number(args, 1), check.int(args, 2))],
     max: (args) => [extreme(check, args, (x, max) => x > max)],
     min: (args) => [extreme(check, args, (x, min) => x < min)],
@@ -90,7 +90,7 @@ function extreme(
 }
 
 /** Splits a number into a fraction from 1/2 to 1 and a power of 2. */
-function frexp(x: number): LuaValue[] {
+function frexp(meter: Meter, x: number): LuaValue[] {
   if (x === 0 || !Number.isFinite(x)) return [x, 0];
   let [fraction, power] = [x, 0];
   while (Math.abs(fraction) >= 1) {
@@ -101,6 +101,7 @@ function frexp(x: number): LuaValue[] {
     fraction *= 2;
     power -= 1;
   }
+  meter.surcharge(Math.abs(power) >> 3);
   return [fraction, power];
 }
 

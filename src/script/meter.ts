@@ -3,12 +3,19 @@
  * whatever ran before. No clock and no limit of the host takes part.
  */
 
+import { valueBytesMax } from '../base/index.js';
+
 /** What one run may use. */
 export interface ScriptLimits {
   /** One step takes some ten nanoseconds: an instruction, or a part of a library function. */
   readonly steps: number;
   /** The memory of the values that the run can still reach. */
   readonly bytes: number;
+  /**
+   * True when surcharges count: the work and the memory that the first rule set overlooks. Ordinary scripts pay
+   * next to none. Without them a run is limited only where it would reach a limit of the host.
+   */
+  readonly isStrict?: boolean;
 }
 
 /** The limits of a run that is given no others, and of compiling. Stored logs rely on them, and on all counts. */
@@ -20,6 +27,15 @@ export const nativeDepthMax = 200;
 /** How many bytes are copied in about the time of one step. */
 const bytesPerStep = 64;
 
+/** Just below V8's longest string, which leaves room for a message around it. */
+const hostStringBytesMax = 511 * 1024 * 1024;
+
+/**
+ * How many times its memory a strict run may allocate in all. This bounds what the host keeps and no walk over the
+ * run's values finds, such as the arguments of native calls that wait.
+ */
+const turnoverMax = 16;
+
 /** Ends a run for good: a script cannot catch it. */
 export class ScriptLimitError {
   constructor(readonly message: string) {}
@@ -29,7 +45,12 @@ export class Meter {
   stepsLeft = 0;
   /** Returns an estimate of the memory that the run can still reach. */
   countLiveBytes: () => number = () => Number.POSITIVE_INFINITY;
+  isStrict = false;
   #usedBytes = 0;
+  /** All that the run has allocated, garbage included. */
+  #allocatedBytes = 0;
+  /** What `#allocatedBytes` was when `keeping` began. Null outside of it. */
+  #keptSince: number | null = null;
   #limits = defaultLimits;
   #nextId = 1;
   #firstId = 1;
@@ -37,7 +58,10 @@ export class Meter {
   begin(limits: ScriptLimits): void {
     this.#limits = limits;
     this.stepsLeft = limits.steps;
+    this.isStrict = limits.isStrict ?? false;
     this.#usedBytes = 0;
+    this.#allocatedBytes = 0;
+    this.#keptSince = null;
     this.#nextId = this.#firstId;
   }
 
@@ -67,7 +91,33 @@ export class Meter {
   spendBytes(bytes: number): void {
     if (this.#usedBytes + bytes > this.#limits.bytes) this.#makeRoom(bytes);
     this.#usedBytes += bytes;
+    this.#allocatedBytes += bytes;
     if (bytes >= bytesPerStep) this.spendSteps(Math.floor(bytes / bytesPerStep));
+  }
+
+  /** Spends steps in a strict run only. */
+  surcharge(steps: number): void {
+    if (this.isStrict) this.spendSteps(steps);
+  }
+
+  /** Spends memory in a strict run only. */
+  surchargeBytes(bytes: number): void {
+    if (this.isStrict) this.spendBytes(bytes);
+  }
+
+  /** Calls `build`, which runs no Lua, and counts all that it allocates as alive until it returns. */
+  keeping<T>(build: () => T): T {
+    if (this.isStrict) this.#keptSince = this.#allocatedBytes;
+    try {
+      return build();
+    } finally {
+      this.#keptSince = null;
+    }
+  }
+
+  /** Must be called before a string is made whose length nothing else limits. */
+  checkLength(bytes: number): void {
+    if (bytes > (this.isStrict ? valueBytesMax : hostStringBytesMax)) this.#failBytes();
   }
 
   failSteps(): never {
@@ -81,8 +131,17 @@ export class Meter {
    * made, the other a string as often as there are references to it. So the smaller one counts.
    */
   #makeRoom(bytes: number): void {
-    this.#usedBytes = Math.min(this.#usedBytes, this.countLiveBytes());
-    if (this.#usedBytes + bytes <= this.#limits.bytes) return;
+    const keptBytes = this.#allocatedBytes - (this.#keptSince ?? this.#allocatedBytes);
+    this.#usedBytes = Math.min(this.#usedBytes, keptBytes + this.countLiveBytes());
+    if (this.#usedBytes + bytes > this.#limits.bytes) this.#failBytes();
+    const allocatedBytesMax = turnoverMax * this.#limits.bytes;
+    if (!this.isStrict || this.#allocatedBytes + bytes <= allocatedBytesMax) return;
+    throw new ScriptLimitError(
+      `the script was ended after it allocated ${allocatedBytesMax} bytes; let it do less at once`,
+    );
+  }
+
+  #failBytes(): never {
     throw new ScriptLimitError(
       `the script was ended since it used more than ${this.#limits.bytes} bytes of memory`,
     );

@@ -4,6 +4,7 @@ import type { ByteString } from '../base/index.js';
 import { floatBytes, integerBytes } from './binary.js';
 import type { Interpreter } from './interpreter.js';
 import { Table } from './table.js';
+import { TextBuilder } from './texts.js';
 import type { LuaTable, LuaValue } from './values.js';
 
 /** How long it takes to write a value, in steps. */
@@ -45,16 +46,29 @@ const mapForm: LengthForm = {
   ],
 };
 
-export function encodeMsgpack(interpreter: Interpreter, value: LuaValue, depth = 0): ByteString {
+/** Returns the values, one after the other. */
+export function encodeMsgpack(interpreter: Interpreter, values: readonly LuaValue[]): ByteString {
+  const packed = new TextBuilder(interpreter.meter);
+  for (const value of values) encodeValue(interpreter, packed, value, 0);
+  interpreter.meter.spendBytes(packed.length);
+  return packed.join();
+}
+
+function encodeValue(
+  interpreter: Interpreter,
+  packed: TextBuilder,
+  value: LuaValue,
+  depth: number,
+): void {
   interpreter.meter.spendSteps(valueSteps);
-  if (typeof value === 'number') return encodeNumber(value);
-  if (typeof value === 'string') {
+  if (typeof value === 'number') packed.add(encodeNumber(value));
+  else if (typeof value === 'string') {
     interpreter.meter.spendBytes(value.length);
-    return header(textForm, value.length) + value;
-  }
-  if (value === true || value === false) return value ? '\xc3' : '\xc2';
-  const isEncoded = value instanceof Table && depth < depthMax;
-  return isEncoded ? encodeTable(interpreter, value as LuaTable, depth + 1) : '\xc0';
+    packed.add(header(textForm, value.length) + value);
+  } else if (value === true || value === false) packed.add(value ? '\xc3' : '\xc2');
+  else if (value instanceof Table && depth < depthMax)
+    encodeTable(interpreter, packed, value as LuaTable, depth + 1);
+  else packed.add('\xc0');
 }
 
 function header({ base, baseMax, sized }: LengthForm, length: number): ByteString {
@@ -77,21 +91,24 @@ function encodeNumber(value: number): ByteString {
   return String.fromCharCode(first) + integerBytes(BigInt(value), 2 ** sizeIndex);
 }
 
-function encodeTable(interpreter: Interpreter, table: LuaTable, depth: number): ByteString {
-  const parts: ByteString[] = [];
-  const add = (value: LuaValue) => parts.push(encodeMsgpack(interpreter, value, depth));
+function encodeTable(
+  interpreter: Interpreter,
+  packed: TextBuilder,
+  table: LuaTable,
+  depth: number,
+): void {
+  const add = (value: LuaValue) => encodeValue(interpreter, packed, value, depth);
   const { isArray, count } = inspect(interpreter, table);
   if (isArray) {
-    parts.push(header(arrayForm, count));
+    packed.add(header(arrayForm, count));
     for (let at = 1; at <= count; at += 1) add(table.get(at));
   } else {
-    parts.push(header(mapForm, count));
+    packed.add(header(mapForm, count));
     for (let found = table.next(undefined); found; found = table.next(found[0])) {
       add(found[0]);
       add(found[1]);
     }
   }
-  return parts.join('');
 }
 
 /** An array has the keys from 1 to their number, and no others. */

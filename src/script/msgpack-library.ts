@@ -7,6 +7,7 @@ import { floatFrom, integerFrom } from './binary.js';
 import type { Interpreter } from './interpreter.js';
 import { encodeMsgpack } from './msgpack-encoder.js';
 import { rawSet } from './operators.js';
+import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
 /** How deep tables may be, and how many values one call may return. */
@@ -18,21 +19,13 @@ export function msgpackLibrary(interpreter: Interpreter, check: ArgumentReader):
     const text = check.text(args, 1);
     checkRange(interpreter, text.length, offset, limit ?? 0);
     const decoder = new MsgpackDecoder(interpreter, text, offset);
-    const values: LuaValue[] = [];
-    while (!decoder.isAtEnd && values.length !== limit) {
-      if (values.length >= resultsMax) {
-        throw interpreter.errorInCall('too many return values at once');
-      }
-      values.push(decoder.value(0));
-    }
+    const values = interpreter.meter.keeping(() => decoder.values(limit));
     return limit === null ? values : [decoder.isAtEnd ? -1 : decoder.at, ...values];
   };
   return {
     pack: (args) => {
       if (args.length === 0) throw check.error(0, 'MessagePack pack needs input.');
-      const packed = args.map((value) => encodeMsgpack(interpreter, value)).join('');
-      interpreter.meter.spendBytes(packed.length);
-      return [packed];
+      return [encodeMsgpack(interpreter, args)];
     },
     unpack: (args) => unpack(args, 0, null),
     unpack_one: (args) => unpack(args, check.optionalInteger(args, 2, 0), 1),
@@ -69,7 +62,19 @@ class MsgpackDecoder {
     return this.at === this.#text.length;
   }
 
-  value(depth: number): LuaValue {
+  /** Returns the next `limit` values; without a limit all. */
+  values(limit: number | null): LuaValue[] {
+    const values: LuaValue[] = [];
+    while (!this.isAtEnd && values.length !== limit) {
+      if (values.length >= resultsMax) {
+        throw this.#interpreter.errorInCall('too many return values at once');
+      }
+      values.push(this.#value(0));
+    }
+    return values;
+  }
+
+  #value(depth: number): LuaValue {
     if (depth > depthMax) throw this.#interpreter.errorInCall('too many nested tables in input');
     const first = this.#take(1).charCodeAt(0);
     if (first <= 0x7f) return first;
@@ -123,7 +128,7 @@ class MsgpackDecoder {
     meter.spendSteps(4);
     if (length > 8) meter.spendBytes(length);
     this.at += length;
-    return this.#text.slice(this.at - length, this.at);
+    return copyPart(this.#text, this.at - length, this.at);
   }
 
   #integer(size: number, isSigned: boolean): number {
@@ -132,15 +137,15 @@ class MsgpackDecoder {
 
   #array(length: number, depth: number): LuaValue {
     const table = this.#interpreter.newTable();
-    for (let at = 1; at <= length; at += 1) table.set(at, this.value(depth + 1));
+    for (let at = 1; at <= length; at += 1) table.set(at, this.#value(depth + 1));
     return table;
   }
 
   #map(length: number, depth: number): LuaValue {
     const table = this.#interpreter.newTable();
     for (let count = 0; count < length; count += 1) {
-      const key = this.value(depth + 1);
-      rawSet(this.#interpreter, table, key, this.value(depth + 1), null);
+      const key = this.#value(depth + 1);
+      rawSet(this.#interpreter, table, key, this.#value(depth + 1), null);
     }
     return table;
   }

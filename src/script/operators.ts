@@ -21,6 +21,9 @@ import {
 /** How many `__index` or `__newindex` may follow one another. */
 const handlersMax = 100;
 
+/** How long it takes to follow one of them after the first, in steps. */
+const handlerSteps = 2;
+
 /** Longer strings take time to compare, which is counted. */
 const freelyComparedBytes = 256;
 
@@ -118,6 +121,7 @@ export function getIndex(
       throw interpreter.typeError('index', holder, count === 0 ? site : withoutNames(site));
     }
     if (isFunction(handler)) return interpreter.call(handler, [holder, key], callerAt(site))[0];
+    interpreter.meter.surcharge(Math.min(count, handlerSteps));
     holder = handler;
   }
   throw interpreter.errorAt(site, 'loop in gettable');
@@ -141,6 +145,7 @@ export function setIndex(
       interpreter.call(handler, [holder, key, value], callerAt(site));
       return;
     }
+    interpreter.meter.surcharge(Math.min(count, handlerSteps));
     holder = handler;
   }
   throw interpreter.errorAt(site, 'loop in settable');
@@ -260,6 +265,7 @@ function failOrder(
 
 function spendComparison(interpreter: Interpreter, bytes: number): void {
   if (bytes > freelyComparedBytes) interpreter.meter.spendSteps(bytes >> 6);
+  if (bytes >= 64) interpreter.meter.surcharge(bytes >> 5);
 }
 
 /** Joins values from the right, as the operator binds. */

@@ -2,6 +2,7 @@
 
 import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
+import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
 /** The limits of Lua 5.1. */
@@ -44,13 +45,13 @@ const classTests: Readonly<Record<string, RegExp>> = {
   z: /\0/,
 };
 
-/** For each class the chars that belong to it. */
-const classes = new Map(
-  Object.entries(classTests).map(([letter, test]) => [
-    letter,
-    Array.from({ length: 256 }, (_, code) => test.test(String.fromCharCode(code))),
-  ]),
-);
+const allChars = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code));
+
+/** By the code of a class's letter the chars that belong to it. An upper case letter stands for all others. */
+const classes = allChars.map((letter) => {
+  const test = classTests[letter.toLowerCase()];
+  return test ? allChars.map((char) => test.test(char) === letter >= 'a') : null;
+});
 
 /** Matches one pattern against one text, from any start. */
 export class Matcher {
@@ -77,7 +78,9 @@ export class Matcher {
   /** Returns the captures of the latest match, or the whole match when there are none. */
   captures(start: number, end: number): LuaValue[] {
     const count = Math.max(1, this.#captures.length);
-    return Array.from({ length: count }, (_, at) => this.capture(at, start, end));
+    const values: LuaValue[] = [];
+    for (let at = 0; at < count; at += 1) values.push(this.capture(at, start, end));
+    return values;
   }
 
   /** As `captures`, but nothing when the pattern has none. */
@@ -98,7 +101,7 @@ export class Matcher {
 
   #slice(start: number, end: number): ByteString {
     this.#interpreter.meter.spendBytes(end - start);
-    return this.text.slice(start, end);
+    return copyPart(this.text, start, end);
   }
 
   #error(message: ByteString) {
@@ -277,10 +280,10 @@ export class Matcher {
     }
     if (pattern[patternAt] !== '[') return patternAt + 1;
     let at = patternAt + (pattern[patternAt + 1] === '^' ? 2 : 1);
-    do {
-      if (at >= pattern.length) throw this.#error("malformed pattern (missing ']')");
-      at += pattern[at] === '%' && at + 1 < pattern.length ? 2 : 1;
-    } while (pattern[at] !== ']');
+    do at += pattern[at] === '%' ? 2 : 1;
+    while (at < pattern.length && pattern[at] !== ']');
+    this.#interpreter.meter.surcharge((at - patternAt) >> 3);
+    if (at >= pattern.length) throw this.#error("malformed pattern (missing ']')");
     return at + 1;
   }
 
@@ -325,10 +328,7 @@ export class Matcher {
   }
 }
 
-/** An upper case letter stands for what is not in the class, and another char for itself. */
+/** A char that names no class stands for itself. */
 function isInClass(code: number, letter: number): boolean {
-  const name = String.fromCharCode(letter);
-  const members = classes.get(name.toLowerCase());
-  if (!members) return code === letter;
-  return (members[code] as boolean) === name >= 'a';
+  return classes[letter]?.[code] ?? code === letter;
 }

@@ -15,7 +15,7 @@ export class Random {
 
   /** Only the lower 32 bits of a seed count. */
   seed(seed: number): void {
-    this.#state = (BigInt.asUintN(32, BigInt(seed)) << 16n) + 0x330en;
+    this.#state = (BigInt.asUintN(32, BigInt(Math.trunc(seed))) << 16n) + 0x330en;
   }
 
   /** Returns a real number from 0 to below 1. */

@@ -4,7 +4,7 @@
  */
 
 import { unreachable } from '../base/index.js';
-import type { Interpreter } from './interpreter.js';
+import { type Interpreter, varargRegister } from './interpreter.js';
 import {
   type ArithmeticOperator,
   arithmetic,
@@ -27,6 +27,19 @@ export type ReadList = (registers: Registers) => LuaValue[];
 
 export function readRegister(register: number): Read {
   return (registers) => registers[register] as LuaValue;
+}
+
+/** Parentheses around a large expression do not end the instruction, so they are counted when it runs. */
+export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
+  return (registers) => interpreter.readEnclosed(inner, registers);
+}
+
+export function readVarargs({ meter }: Interpreter): ReadList {
+  return (registers) => {
+    const values = registers[varargRegister] as LuaValue[];
+    meter.surcharge(values.length >> 3);
+    return values.slice();
+  };
 }
 
 export function readIndex(interpreter: Interpreter, object: Read, key: Read, site: Site): Read {

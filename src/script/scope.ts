@@ -38,6 +38,8 @@ export class FunctionScope {
   readonly #visible: Variable[] = [];
   /** For each name the variables that it stands for; the last one hides the others. */
   readonly #named = new Map<ByteString, Variable[]>();
+  /** What names of outer functions stand for, which cannot change while this one is parsed. */
+  readonly #outerNames = new Map<ByteString, Resolution>();
 
   /** `fail` reports that a limit is passed. */
   constructor(
@@ -85,23 +87,21 @@ export class FunctionScope {
   resolve(name: ByteString): Resolution {
     const variable = this.#named.get(name)?.at(-1);
     if (variable) return { type: 'local', variable };
+    const known = this.#outerNames.get(name);
+    if (known) return known;
     const found = this.outer?.resolve(name) ?? null;
     if (found === null) return null;
     found.variable.isShared = true;
     const position = found.type === 'local' ? -1 : found.position;
-    return {
+    this.#check(this.cells.length + 1, upvaluesMax, 'upvalues');
+    const upvalue = {
       type: 'upvalue',
       variable: found.variable,
-      position: this.#cell(found.variable, position),
-    };
-  }
-
-  #cell(variable: Variable, position: number): number {
-    const known = this.cells.findIndex((cell) => cell.variable === variable);
-    if (known !== -1) return known;
-    this.#check(this.cells.length + 1, upvaluesMax, 'upvalues');
-    this.cells.push({ variable, position });
-    return this.cells.length - 1;
+      position: this.cells.length,
+    } as const;
+    this.cells.push({ variable: found.variable, position });
+    this.#outerNames.set(name, upvalue);
+    return upvalue;
   }
 
   #check(count: number, max: number, what: string): void {

@@ -9,8 +9,10 @@ import { isTrue, type LuaTable, type LuaValue } from './values.js';
 
 /** Sorts the items of a table; `order` tells whether its first argument comes first. */
 export function sort(interpreter: Interpreter, table: LuaTable, order: LuaValue): void {
-  new Sorter(interpreter, table, order).sort(1, table.length);
+  new Sorter(interpreter, table, order).sort(table.length);
 }
+
+type Range = readonly [low: number, high: number];
 
 class Sorter {
   readonly #interpreter: Interpreter;
@@ -23,24 +25,23 @@ class Sorter {
     this.#order = order;
   }
 
-  /** Calls itself for the smaller part only, so its depth stays small. */
-  sort(first: number, last: number): void {
-    let [low, high] = [first, last];
-    while (low < high) {
+  /** Sorts the smaller part first. The larger ones wait in a list, since a comparison may sort as well. */
+  sort(length: number): void {
+    const waiting: Range[] = [[1, length]];
+    for (let range = waiting.pop(); range; range = waiting.pop()) {
+      const [low, high] = range;
+      if (low >= high) continue;
       this.#swapUnordered(low, high);
-      if (high - low === 1) return;
+      if (high - low === 1) continue;
       const middle = Math.floor((low + high) / 2);
       if (!this.#swapUnordered(low, middle)) this.#swapUnordered(middle, high);
-      if (high - low === 2) return;
+      if (high - low === 2) continue;
       this.#swap(middle, high - 1);
       const border = this.#partition(low, high);
-      if (border - low < high - border) {
-        this.sort(low, border - 1);
-        low = border + 1;
-      } else {
-        this.sort(border + 1, high);
-        high = border - 1;
-      }
+      const before: Range = [low, border - 1];
+      const behind: Range = [border + 1, high];
+      if (border - low < high - border) waiting.push(behind, before);
+      else waiting.push(before, behind);
     }
   }
 

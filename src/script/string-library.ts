@@ -8,6 +8,7 @@ import type { Interpreter } from './interpreter.js';
 import { getIndex, toText } from './operators.js';
 import { Matcher } from './pattern.js';
 import { Table } from './table.js';
+import { copyPart, reversed, textOfCodes } from './texts.js';
 import { isFunction, isTrue, type LuaValue, luaTypeOf } from './values.js';
 
 const specialChars = /[\^$*+?.([%-]/;
@@ -36,14 +37,15 @@ export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): 
   return {
     len: (args) => [check.text(args, 1).length],
     sub: (args) => made(slice(check, args)),
-    lower: (args) => made(scanned(args).replace(/[A-Z]+/g, (part) => part.toLowerCase())),
-    upper: (args) => made(scanned(args).replace(/[a-z]+/g, (part) => part.toUpperCase())),
-    reverse: (args) => made(scanned(args).split('').reverse().join('')),
+    lower: (args) => made(shiftCase(scanned(args), 'A', 'a')),
+    upper: (args) => made(shiftCase(scanned(args), 'a', 'A')),
+    reverse: (args) => made(reversed(scanned(args))),
     rep: (args) => [repeat(interpreter, check, args)],
     byte: (args) => bytes(interpreter, check, args),
     char: (args) => {
       meter.spendSteps(args.length);
-      return [String.fromCharCode(...args.map((_, at) => charCode(check, args, at + 1)))];
+      meter.surchargeBytes(args.length);
+      return [textOfCodes(args.length, (at) => charCode(check, args, at + 1))];
     },
     format: (args) => [format(interpreter, check, args)],
     find: (args) => find(interpreter, check, args, true),
@@ -57,6 +59,18 @@ export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): 
   };
 }
 
+const letterCount = 26;
+
+/** Replaces the letters of one alphabet by those of another; each is named by its first letter. */
+function shiftCase(text: ByteString, from: string, to: string): ByteString {
+  const first = from.charCodeAt(0);
+  const shift = to.charCodeAt(0) - first;
+  return textOfCodes(text.length, (at) => {
+    const code = text.charCodeAt(at);
+    return code >= first && code < first + letterCount ? code + shift : code;
+  });
+}
+
 /** Negative positions count from the end. */
 function positionIn(length: number, at: number): number {
   return Math.max(0, at < 0 ? at + length + 1 : at);
@@ -66,7 +80,7 @@ function slice(check: ArgumentReader, args: LuaValue[]): ByteString {
   const text = check.text(args, 1);
   const start = positionIn(text.length, check.integer(args, 2));
   const end = positionIn(text.length, check.optionalInteger(args, 3, -1));
-  return text.slice(Math.max(0, start - 1), end);
+  return copyPart(text, Math.max(0, start - 1), end);
 }
 
 function repeat(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): ByteString {
@@ -134,17 +148,46 @@ function findPlain(
   part: ByteString,
   start: number,
 ): LuaValue[] {
-  const at = text.indexOf(part, start);
+  const at = indexOf(interpreter, text, part, start);
   const searched = (at === -1 ? text.length : at) - start;
-  interpreter.meter.spendSteps(Math.floor((searched * Math.min(part.length, 64)) / 8));
+  interpreter.meter.spendSteps(
+    Math.floor((searched * Math.min(part.length, searchedBytesMax)) / 8),
+  );
   return at === -1 ? [undefined] : [at + 1, at + part.length];
 }
+
+/** The host searches for no longer part, which could take it the product of both lengths. */
+const searchedBytesMax = 64;
+
+function indexOf(
+  { meter }: Interpreter,
+  text: ByteString,
+  part: ByteString,
+  start: number,
+): number {
+  if (part.length <= searchedBytesMax) return text.indexOf(part, start);
+  const head = part.slice(0, searchedBytesMax);
+  const last = text.length - part.length;
+  for (
+    let at = text.indexOf(head, start);
+    at !== -1 && at <= last;
+    at = text.indexOf(head, at + 1)
+  ) {
+    meter.surcharge(part.length >> 4);
+    if (text.slice(at, at + part.length) === part) return at;
+  }
+  return -1;
+}
+
+/** The estimated memory of what `gmatch` returns. */
+const iteratorBytes = 384;
 
 function iterateMatches(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]) {
   const [text, pattern] = [check.text(args, 1), check.text(args, 2)];
   const matcher = new Matcher(interpreter, text, patternOf(interpreter, pattern));
   let next = 0;
-  return interpreter.newFunction(() => {
+  interpreter.meter.surchargeBytes(iteratorBytes);
+  const iterate = () => {
     for (let at = next; at <= text.length; at += 1) {
       const end = matcher.match(at, 0);
       if (end === -1) continue;
@@ -153,7 +196,8 @@ function iterateMatches(interpreter: Interpreter, check: ArgumentReader, args: L
     }
     next = text.length + 1;
     return [];
-  });
+  };
+  return interpreter.newFunction(iterate, [text, pattern]);
 }
 
 type Replacement = (matcher: Matcher, start: number, end: number) => LuaValue;
@@ -187,7 +231,7 @@ function replace(interpreter: Interpreter, check: ArgumentReader, args: LuaValue
     } else break;
     if (isAnchored) break;
   }
-  add(text.slice(at));
+  add(copyPart(text, at, text.length));
   interpreter.heldBytes = heldBefore;
   return [parts.join(''), count];
 }
@@ -215,13 +259,33 @@ function replacementFrom(
   }
   const template = toText(interpreter.meter, value);
   if (template === undefined) throw check.error(3, 'string/function/table expected');
+  interpreter.meter.surcharge(template.length >> 6);
   if (!template.includes('%')) return () => template;
-  return (matcher, start, end) => {
-    interpreter.meter.spendSteps(template.length * templateSteps);
-    return template.replace(/%(.?)/gs, (_, char: string) => {
-      if (char < '0' || char > '9') return char === '' ? '\0' : char;
-      if (char === '0') return matcher.text.slice(start, end);
-      return String(matcher.capture(Number(char) - 1, start, end));
-    });
-  };
+  return (matcher, start, end) => fillIn(interpreter, template, matcher, start, end);
+}
+
+/** Returns a template with the captures of a match in place of `%1` and its like. */
+function fillIn(
+  { meter }: Interpreter,
+  template: ByteString,
+  matcher: Matcher,
+  start: number,
+  end: number,
+): ByteString {
+  meter.spendSteps(template.length * templateSteps);
+  // The host copies nothing before the caller has counted the whole length.
+  let filled = '';
+  let at = 0;
+  for (let percent = template.indexOf('%'); percent !== -1; percent = template.indexOf('%', at)) {
+    const char = template[percent + 1] ?? '\0';
+    let part = char;
+    if (char === '0') part = matcher.text.slice(start, end);
+    else if (char >= '1' && char <= '9')
+      part = String(matcher.capture(Number(char) - 1, start, end));
+    meter.checkLength(filled.length + percent - at + part.length);
+    filled += template.slice(at, percent) + part;
+    at = percent + 2;
+  }
+  meter.checkLength(filled.length + template.length - at);
+  return filled + template.slice(at);
 }

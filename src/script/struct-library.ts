@@ -5,6 +5,7 @@ import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import { floatBytes, floatFrom, integerBytes, integerFrom } from './binary.js';
 import type { Interpreter } from './interpreter.js';
+import { copyPart, ownCopy, reversed, TextBuilder } from './texts.js';
 import type { LuaValue } from './values.js';
 
 /** How long it takes to write an option, in steps. */
@@ -82,6 +83,7 @@ class Layout {
   #number(otherwise: number): number {
     const digits = /^\d*/.exec(this.#format.slice(this.#at))?.[0] ?? '';
     this.#at += digits.length;
+    this.#interpreter.meter.surcharge(digits.length >> 2);
     if (Number(digits) > intMax) throw this.#interpreter.errorInCall('integral size overflow');
     return digits === '' ? otherwise : Number(digits);
   }
@@ -122,15 +124,15 @@ class Layout {
 
 function pack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): ByteString {
   const layout = new Layout(interpreter, check, check.text(args, 1));
-  let data = '';
+  const data = new TextBuilder(interpreter.meter);
   let used = 1;
   for (let item = layout.next(0); item; item = layout.next(data.length)) {
     if (item.option !== 'x') used += 1;
     const bytes = packItem(check, args, used, item);
     interpreter.meter.spendBytes(item.padding + bytes.length);
-    data += '\0'.repeat(item.padding) + bytes;
+    data.add('\0'.repeat(item.padding) + bytes);
   }
-  return data;
+  return data.join();
 }
 
 function packItem(
@@ -144,7 +146,7 @@ function packItem(
     const text = check.text(args, at);
     const wanted = size === 0 ? text.length : size;
     if (text.length < wanted) throw check.error(at + 1, 'string too short');
-    return text.slice(0, wanted) + (option === 's' ? '\0' : '');
+    return copyPart(text, 0, wanted) + (option === 's' ? '\0' : '');
   }
   const value = check.number(args, at);
   const isFloat = option === 'f' || option === 'd';
@@ -161,7 +163,7 @@ function packInteger(value: number, size: number): ByteString {
 }
 
 function ordered(bytes: ByteString, isLittle: boolean): ByteString {
-  return isLittle ? bytes.split('').reverse().join('') : bytes;
+  return isLittle ? reversed(bytes) : bytes;
 }
 
 function unpack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): LuaValue[] {
@@ -177,6 +179,7 @@ function unpack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[
     const bytes = data.slice(at, at + size);
     at += size;
     if (item.option === 'x') continue;
+    if (item.option === 'c') interpreter.meter.surchargeBytes(bytes.length);
     values.push(unpackItem(item, bytes));
   }
   return [...values, at + 1];
@@ -192,7 +195,10 @@ function sizeIn(
 ): number {
   if (option === 's') {
     const end = data.indexOf('\0', at);
-    if (end === -1) throw interpreter.errorInCall('unfinished string in data');
+    if (end === -1) {
+      interpreter.meter.surcharge(data.length >> 6);
+      throw interpreter.errorInCall('unfinished string in data');
+    }
     interpreter.meter.spendBytes(end - at);
     return end + 1 - at;
   }
@@ -201,12 +207,14 @@ function sizeIn(
   if (typeof previous !== 'number') {
     throw interpreter.errorInCall("format 'c0' needs a previous size");
   }
-  return previous < 0 ? Number.POSITIVE_INFINITY : Math.trunc(previous);
+  // The count of memory would become NaN, and never reach its limit.
+  const isInvalid = previous < 0 || (Number.isNaN(previous) && interpreter.meter.isStrict);
+  return isInvalid ? Number.POSITIVE_INFINITY : Math.trunc(previous);
 }
 
 function unpackItem({ option, isLittle }: Item, bytes: ByteString): LuaValue {
-  if (option === 's') return bytes.slice(0, -1);
-  if (option === 'c') return bytes;
+  if (option === 's') return ownCopy(bytes.slice(0, -1));
+  if (option === 'c') return ownCopy(bytes);
   const highFirst = ordered(bytes, isLittle);
   if (option === 'f' || option === 'd') return floatFrom(highFirst);
   const isSigned = option === option.toLowerCase();

@@ -4,26 +4,26 @@
  * order depends on the table's own history alone: on its keys, and on how they were set.
  */
 
-import type { ByteString } from '../base/index.js';
 import type { Meter } from './meter.js';
+import { arrayBitsMax, arraySizeFor, ceilLog2, countIndex, hashOf } from './table-places.js';
 
 /** Estimates of the memory that V8 takes for a slot of either part, and for an empty table. */
 const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
-/** The largest array part, as a power of 2. */
-const arrayBitsMax = 26;
-
 /** As far as the search for a border doubles its steps. */
 const searchedIndexMax = 2 ** 31 - 1;
 
-/** A hash part beyond this size is searched by a map, since comparing all keys takes longer. */
+/** A hash part beyond this size is not searched by comparing all keys. */
 const comparedNodesMax = 8;
 
 /** Longer keys take time to find, which is counted. */
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
+
+/** How many nodes of a chain are passed in the time of a step. */
+const linksPerStep = 4;
 
 /** A place in the hash part. It stays when its value becomes nil, until all keys are placed anew. */
 interface Node<Value> {
@@ -45,6 +45,10 @@ export class Table<Value> {
   readonly #array: (Value | undefined)[] = [];
   /** Empty, or a power of 2 long. */
   #nodes: Node<Value>[] = [];
+  /**
+   * The nodes of a large hash part by their keys, except for numbers: V8 hashes those without a secret, so a script
+   * could make them collide uncounted. Nothing is deleted here, since V8 walks over deleted keys as well.
+   */
   #index: Map<Value, Node<Value>> | null = null;
   /** All nodes from here on have been taken. */
   #firstTaken = 0;
@@ -89,6 +93,7 @@ export class Table<Value> {
     if (this.#nodes.length === 0) return length;
     let [present, absent] = [length, length + 1];
     while (this.get(absent as Value) !== undefined) {
+      this.#meter.surcharge(1);
       present = absent;
       absent *= 2;
       if (absent > searchedIndexMax) return this.#firstBorder();
@@ -162,6 +167,7 @@ export class Table<Value> {
     let [present, absent] = [low, high];
     while (absent - present > 1) {
       const middle = Math.floor((present + absent) / 2);
+      if (middle > this.#array.length) this.#meter.surcharge(1);
       if (this.get(middle as Value) === undefined) absent = middle;
       else present = middle;
     }
@@ -170,15 +176,42 @@ export class Table<Value> {
 
   #find(key: Value): Node<Value> | undefined {
     if (typeof key === 'string' && key.length > freelyFoundChars) this.#spendSearch(key.length);
-    if (this.#index) return this.#index.get(key);
-    for (const node of this.#nodes) if (node.key === key) return node;
-    return undefined;
+    if (!this.#index) {
+      for (const node of this.#nodes) if (node.key === key) return node;
+      return undefined;
+    }
+    if (typeof key === 'number') return this.#findInChain(key);
+    const node = this.#index.get(key);
+    return node?.key === key ? node : undefined;
+  }
+
+  #findInChain(key: Value): Node<Value> | undefined {
+    let node: Node<Value> | null = this.#home(hashOf(key), key);
+    let linkCount = 0;
+    for (; node !== null && node.key !== key; node = node.next) linkCount += 1;
+    this.#spendLinks(linkCount);
+    return node ?? undefined;
+  }
+
+  #spendLinks(count: number): void {
+    if (count >= linksPerStep) this.#meter.surcharge(Math.floor(count / linksPerStep));
+  }
+
+  /** Lets the index find a node. Once it has as many former keys as there are nodes, it is made again. */
+  #addToIndex(node: Node<Value>): void {
+    const index = this.#index;
+    if (index === null || typeof node.key === 'number') return;
+    index.set(node.key as Value, node);
+    if (index.size <= 2 * this.#nodes.length) return;
+    this.#index = new Map();
+    for (const each of this.#nodes) if (each.key !== undefined) this.#addToIndex(each);
   }
 
   /** V8 looks at all chars of a long key, and of very long ones it compares all that have the same length. */
   #spendSearch(chars: number): void {
     const comparedCount = chars > hashedCharsMax ? this.#nodes.length : 1;
     this.#meter.spendSteps(comparedCount * (chars >> 6));
+    this.#meter.surcharge(chars >> 5);
   }
 
   #home(hash: number, key: Value): Node<Value> {
@@ -208,11 +241,10 @@ export class Table<Value> {
         this.#move(node, free, home);
       }
     }
-    if (node.key !== undefined) this.#index?.delete(node.key);
     node.key = key;
     node.hash = hash;
     node.value = value;
-    this.#index?.set(key, node);
+    this.#addToIndex(node);
   }
 
   #takeFree(): Node<Value> | null {
@@ -227,13 +259,15 @@ export class Table<Value> {
   /** Moves what is in a node to a free one, in the chain that begins at `home`. */
   #move(node: Node<Value>, free: Node<Value>, home: Node<Value>): void {
     let before = home;
-    while (before.next !== node) before = before.next as Node<Value>;
+    let linkCount = 0;
+    for (; before.next !== node; linkCount += 1) before = before.next as Node<Value>;
+    this.#spendLinks(linkCount);
     before.next = free;
     free.key = node.key;
     free.value = node.value;
     free.hash = node.hash;
     free.next = node.next;
-    this.#index?.set(free.key as Value, free);
+    this.#addToIndex(free);
     node.next = null;
     node.key = undefined;
     node.value = undefined;
@@ -290,49 +324,4 @@ export class Table<Value> {
     this.#index = size > comparedNodesMax ? new Map() : null;
     this.#firstTaken = size;
   }
-}
-
-function ceilLog2(count: number): number {
-  return 32 - Math.clz32(count - 1);
-}
-
-/** Counts a key that may lie in the array part, by the power of 2 that reaches it. */
-function countIndex(counts: number[], key: unknown): void {
-  if (typeof key !== 'number' || !Number.isInteger(key) || key < 1 || key > 2 ** arrayBitsMax)
-    return;
-  const bits = ceilLog2(key);
-  counts[bits] = (counts[bits] as number) + 1;
-}
-
-/** Returns the largest size of which more than half is used, and how many keys that are. */
-function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
-  let below = 0;
-  let best = { size: 0, used: 0 };
-  counts.forEach((count, bits) => {
-    below += count;
-    if (count > 0 && below > 2 ** bits / 2) best = { size: 2 ** bits, used: below };
-  });
-  return best;
-}
-
-const double = new Float64Array(1);
-const halves = new Uint32Array(double.buffer);
-
-function hashOf(key: unknown): number {
-  if (typeof key === 'string') return hashOfString(key);
-  if (typeof key === 'boolean') return Number(key);
-  if (typeof key !== 'number') return (key as { readonly id: number }).id;
-  if (key === 0) return 0;
-  double[0] = key;
-  return ((halves[0] as number) + (halves[1] as number)) >>> 0;
-}
-
-/** Lua's hash, which looks at 32 chars at most. */
-function hashOfString(key: ByteString): number {
-  let hash = key.length;
-  const step = (hash >> 5) + 1;
-  for (let at = key.length; at >= step; at -= step) {
-    hash ^= (hash << 5) + (hash >>> 2) + key.charCodeAt(at - 1);
-  }
-  return hash >>> 0;
 }

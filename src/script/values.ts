@@ -68,7 +68,7 @@ export class Chunk {
 }
 
 function textName(source: ByteString): ByteString {
-  const [firstLine = ''] = source.split(/[\n\r]/, 1);
+  const [firstLine = ''] = source.slice(0, chunkNameBytesMax).split(/[\n\r]/, 1);
   const start = firstLine.slice(0, chunkNameBytesMax - '[string "..."]'.length - 3);
   return `[string "${start}${start === source ? '' : '...'}"]`;
 }
@@ -94,9 +94,11 @@ export class Closure {
 
 /** A function of a library. */
 export class NativeFunction {
+  /** `kept` are the values that `run` keeps in memory. */
   constructor(
     readonly id: number,
     readonly run: (args: LuaValue[]) => LuaValue[],
+    readonly kept: Values,
   ) {}
 }
 
@@ -120,6 +122,8 @@ export class Coroutine {
   nativeDepth = 0;
   /** The coroutine that resumed it last. */
   resumer: Coroutine | null = null;
+  /** The most frames that it has had. */
+  reachedDepth = 0;
 
   /** `body` is called by the first resume, and null for the main program. */
   constructor(

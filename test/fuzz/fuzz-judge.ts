@@ -27,9 +27,19 @@ const baseSteps = 100_000;
  * Runs commands on a new state machine, and returns what each cost.
  * @throws {Error} when a command throws, with that command in the message
  */
-export function runCase(commands: readonly Words[], ruleSet: number): Cost[] {
+export function runCase(
+  commands: readonly Words[],
+  ruleSet: number,
+  scriptStepsMax = Number.POSITIVE_INFINITY,
+): Cost[] {
   const machine = new StateMachine();
   run(machine, ['del', ''], { ...dated, ruleSet });
+  const { rules } = machine.keyspace;
+  if (scriptStepsMax < rules.scriptLimits.steps)
+    machine.keyspace.rules = {
+      ...rules,
+      scriptLimits: { ...rules.scriptLimits, steps: scriptStepsMax },
+    };
   return commands.map((words, at) => {
     const metadata = { logTimeMs: at, session: null, dateMs: dated.dateMs + at };
     const before = process.cpuUsage();
@@ -53,7 +63,8 @@ export function runSeeds(target: FuzzTarget, firstSeed: number, count: number): 
   for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
     const commands = target.draw(seed);
     try {
-      for (const { number } of allRuleSets) runCase(commands, number);
+      for (const { number } of allRuleSets)
+        runCase(commands, number, target.scriptStepsMax?.(seed));
     } catch (cause) {
       throw new Error(`repeat it with: ${repeatCommand(target, seed)}`, { cause });
     }
@@ -84,9 +95,9 @@ export function ratioOf({ cpuUs, steps }: Cost, stepUs: number): number {
 }
 
 /** Runs a case again, and returns the lowest cost of each command: noise only ever adds time. */
-export function remeasure(costs: readonly Cost[]): Cost[] {
+export function remeasure(costs: readonly Cost[], scriptStepsMax?: number): Cost[] {
   const commands = costs.map(({ words }) => words);
-  return runCase(commands, latestRuleSet).map((cost, at) => {
+  return runCase(commands, latestRuleSet, scriptStepsMax).map((cost, at) => {
     const earlier = costs[at] ?? cost;
     return earlier.cpuUs < cost.cpuUs ? earlier : cost;
   });

@@ -10,6 +10,8 @@ export interface FuzzTarget {
   readonly name: string;
   /** Returns the commands of one case, which begins on an empty state machine. The seed alone decides them. */
   draw(seed: number): readonly Words[];
+  /** Returns a lower limit of steps for the scripts of a case, so that endless ones end sooner. */
+  scriptStepsMax?(seed: number): number;
 }
 
 const shownWordsMax = 24;

@@ -61,12 +61,14 @@ function worstOf(costs: readonly Cost[]): Cost | undefined {
 
 function judge(target: FuzzTarget, seed: number): void {
   const commands = target.draw(seed);
-  let costs = runCase(commands, latestRuleSet);
+  const stepsMax = target.scriptStepsMax?.(seed);
+  let costs = runCase(commands, latestRuleSet, stepsMax);
   if (costs.every(({ cpuUs }) => cpuUs <= earlierRulesUsMax))
-    for (let ruleSet = 1; ruleSet < latestRuleSet; ruleSet += 1) runCase(commands, ruleSet);
+    for (let ruleSet = 1; ruleSet < latestRuleSet; ruleSet += 1)
+      runCase(commands, ruleSet, stepsMax);
   const isAbove = (ratio: number) => costs.some((cost) => ratioOf(cost, stepUs) > ratio);
   for (let repeat = 0; repeat < repeatsMax && isAbove(suspectRatio); repeat += 1)
-    costs = remeasure(costs);
+    costs = remeasure(costs, stepsMax);
   // The machine may have become slower.
   if (isAbove(ratioMax)) stepUs = calibrate();
   const cost = worstOf(costs);

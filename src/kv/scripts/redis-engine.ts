@@ -17,7 +17,6 @@ export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 
 export class RedisEngine {
   readonly engine: Engine;
-  readonly #replies: ReplyMaker;
   #scope: ScriptScope | null = null;
 
   /** `find` returns the commands that a program may call, and `extend` adds functions to `redis`. */
@@ -32,7 +31,6 @@ export class RedisEngine {
       extend(engine, redis);
       return { redis };
     });
-    this.#replies = new ReplyMaker(this.engine);
   }
 
   #refuseCalls(): never {
@@ -61,8 +59,7 @@ export class RedisEngine {
     this.#scope = { store, nowMs, isReadOnly, usedBytesMax, protocol: 2 };
     try {
       const [value] = start();
-      this.#replies.protocol = this.#scope.protocol;
-      return this.#replies.make(value);
+      return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
     } catch (error) {
       if (error instanceof ScriptLimitError)
         return errorReply(`ERR ${error.message} script: ${name}`);
@@ -71,6 +68,7 @@ export class RedisEngine {
     } finally {
       store.scripts.spentSteps += this.engine.interpreter.meter.spentSteps;
       this.#scope = null;
+      this.engine.reset();
     }
   }
 }

@@ -1,6 +1,6 @@
 /** The library `redis` of scripts: what they call, and how their errors look. */
 
-import type { ByteString } from '../../base/index.js';
+import { type ByteString, valueBytesMax } from '../../base/index.js';
 import {
   type Engine,
   type Library,
@@ -11,13 +11,12 @@ import {
   sha1,
 } from '../../script/index.js';
 import { type CommandSpec, hasRightArity } from '../command.js';
-import { formatDouble } from '../doubles.js';
 import { errorReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { commandSteps } from './command-steps.js';
 import { plainCommands, readOnlyReply } from './plain-commands.js';
-import { field, type ScriptProtocol, toLua } from './script-replies.js';
+import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
 /** What a run of a script acts on. */
 export interface ScriptScope {
@@ -45,6 +44,9 @@ const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
 
+/** What SHA-1 takes for its last block, in steps. */
+const hashSteps = 100;
+
 const constants = {
   LOG_DEBUG: 0,
   LOG_VERBOSE: 1,
@@ -70,7 +72,7 @@ export function redisLibrary(
     throw new LuaError(errorTable(engine, text), interpreter.place);
   };
   const run = (args: readonly LuaValue[]): LuaValue => {
-    const words = wordsOf(args);
+    const words = wordsOf(engine, args);
     if (typeof words === 'string') return errorTable(engine, words);
     const [name = '', ...rest] = words;
     interpreter.meter.spendSteps(commandSteps(scope().store, name.toLowerCase(), rest));
@@ -84,12 +86,13 @@ export function redisLibrary(
       return [value];
     },
     pcall: (args) => [run(args)],
-    error_reply: (args) => [reply(engine, args, (text) => errorText(text))],
+    error_reply: (args) => [reply(engine, args, errorText)],
     status_reply: (args) => [reply(engine, args, null)],
     sha1hex: (args) => {
       if (args.length !== 1) raise('wrong number of arguments');
       const text = engine.check.text(args, 1);
       interpreter.meter.spendSteps(text.length);
+      interpreter.meter.surcharge(hashSteps);
       return [sha1(text)];
     },
     setresp: (args) => {
@@ -131,7 +134,10 @@ function reply(
   if (args.length !== 1 || typeof text !== 'string') {
     return errorTable(engine, 'wrong number or type of arguments');
   }
-  return convert === null ? field(engine, 'ok', text) : field(engine, 'err', convert(text));
+  if (convert === null) return field(engine, 'ok', text);
+  engine.interpreter.meter.surcharge(text.length >> 2);
+  engine.interpreter.meter.surchargeBytes(text.length);
+  return field(engine, 'err', convert(text));
 }
 
 /** An error begins with a word that names it, after a minus sign that may be missing. */
@@ -150,15 +156,30 @@ function isLineEnd(char: string | undefined): boolean {
 }
 
 /** Returns the words of a command, or the text of an error. */
-function wordsOf(args: readonly LuaValue[]): readonly ByteString[] | string {
+function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString[] | string {
   if (args.length === 0) return 'Please specify at least one argument for this redis lib call';
   const words: ByteString[] = [];
   for (const arg of args) {
     if (typeof arg === 'string') words.push(arg);
-    else if (typeof arg === 'number') words.push(formatDouble(arg));
+    else if (typeof arg === 'number') words.push(showDouble(engine, arg));
     else return 'Lua redis lib command arguments must be strings or integers';
   }
+  if (engine.interpreter.meter.isStrict) checkSize(words);
   return words;
+}
+
+/** How many words one command may have, and how many bytes in all: as many as a script may store. */
+const wordsMax = 1024 * 1024;
+const wordBytesMax = 2 * valueBytesMax;
+
+/** Many references to one string cost a script nothing, but a command reads each. */
+function checkSize(words: readonly ByteString[]): void {
+  const bytes = words.reduce((sum, word) => sum + word.length, 0);
+  if (words.length <= wordsMax && bytes <= wordBytesMax) return;
+  const limit = words.length > wordsMax ? `${wordsMax} arguments` : `${wordBytesMax} bytes`;
+  throw new ScriptLimitError(
+    `the script was ended since it called a command with more than ${limit}`,
+  );
 }
 
 function runCommand(
@@ -186,7 +207,7 @@ function runCommand(
 
 /** The options of XREAD end at the word STREAMS, behind which any name may follow. */
 function hasBlockOption(args: readonly ByteString[]): boolean {
-  const words = args.map((arg) => arg.toLowerCase());
+  const words = args.map((arg) => (arg.length > 'streams'.length ? '' : arg.toLowerCase()));
   const at = words.indexOf('block');
   return at !== -1 && at < words.indexOf('streams');
 }

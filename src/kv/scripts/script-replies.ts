@@ -1,7 +1,13 @@
 /** Converts replies of commands to values of Lua, and what a script returns to a reply, as Redis 7.0 does. */
 
-import { type ByteString, unreachable } from '../../base/index.js';
-import type { Engine, LuaTable, LuaValue } from '../../script/index.js';
+import { type ByteString, unreachable, valueBytesMax } from '../../base/index.js';
+import {
+  type Engine,
+  type LuaTable,
+  type LuaValue,
+  ScriptLimitError,
+  textOfCodes,
+} from '../../script/index.js';
 import { formatDouble, toDouble } from '../doubles.js';
 import {
   arrayReply,
@@ -25,6 +31,13 @@ const replyBytes = 64;
 
 /** How long it takes to make one part of a reply, in steps. */
 const itemSteps = 10;
+
+/**
+ * How large the strings of a reply may be together, which is all that a client can be sent. A run that is not strict
+ * is limited only where the host's memory would end.
+ */
+const textBytesMax = 2 * valueBytesMax;
+const lenientTextBytesMax = 1024 * 1024 * 1024;
 
 const tooDeep = errorReply('ERR reached lua stack limit');
 
@@ -102,11 +115,14 @@ export function field(engine: Engine, name: ByteString, value: LuaValue): LuaTab
 
 /** Makes the reply that the value of a script stands for. What it copies counts for the script's limits. */
 export class ReplyMaker {
-  protocol: ScriptProtocol = 2;
   readonly #engine: Engine;
+  readonly #protocol: ScriptProtocol;
+  #textBytes = 0;
 
-  constructor(engine: Engine) {
+  /** Each reply needs a maker of its own. */
+  constructor(engine: Engine, protocol: ScriptProtocol) {
     this.#engine = engine;
+    this.#protocol = protocol;
   }
 
   make(value: LuaValue, depth = 0): Reply {
@@ -116,11 +132,11 @@ export class ReplyMaker {
     interpreter.meter.spendSteps(itemSteps);
     if (typeof value === 'string') {
       interpreter.meter.spendSteps(value.length >> 6);
-      return bulkReply(value);
+      return bulkReply(this.#counted(value));
     }
     if (typeof value === 'number') return integerReply(toReplyInteger(value));
     if (value === true) return integerReply(1);
-    if (value === false && this.protocol === 3) return integerReply(0);
+    if (value === false && this.#protocol === 3) return integerReply(0);
     if (!isTable(value)) return nullReply;
     return depth > replyDepthMax ? tooDeep : this.#fromTable(value, depth + 1);
   }
@@ -131,12 +147,15 @@ export class ReplyMaker {
     const status = table.get('ok');
     if (typeof status === 'string') return { type: 'simple', text: this.#line(status) };
     const double = table.get('double');
-    if (typeof double === 'number') return doubleReply(formatDouble(double));
+    if (typeof double === 'number') return doubleReply(showDouble(this.#engine, double));
     const bigNumber = table.get('big_number');
-    if (typeof bigNumber === 'string') return bulkReply(onOneLine(bigNumber));
+    if (typeof bigNumber === 'string') {
+      this.#engine.interpreter.meter.surcharge(bigNumber.length);
+      return bulkReply(onOneLine(this.#counted(bigNumber)));
+    }
     const verbatim = table.get('verbatim_string');
     const text = isTable(verbatim) ? verbatim.get('string') : undefined;
-    if (typeof text === 'string') return bulkReply(text);
+    if (typeof text === 'string') return bulkReply(this.#counted(text));
     const map = table.get('map');
     if (isTable(map)) return mapReply(this.#pairsOf(map, depth));
     const set = table.get('set');
@@ -150,7 +169,17 @@ export class ReplyMaker {
 
   #line(text: ByteString): ByteString {
     this.#engine.interpreter.meter.spendSteps(text.length);
-    return onOneLine(text);
+    return onOneLine(this.#counted(text));
+  }
+
+  /** Many references to one string become bytes when the reply is sent, or stored with its session. */
+  #counted(text: ByteString): ByteString {
+    const bytesMax = this.#engine.interpreter.meter.isStrict ? textBytesMax : lenientTextBytesMax;
+    this.#textBytes += text.length;
+    if (this.#textBytes <= bytesMax) return text;
+    throw new ScriptLimitError(
+      `the script was ended since it returned more than ${bytesMax} bytes`,
+    );
   }
 
   #pairsOf(map: LuaTable, depth: number): (readonly [Reply, Reply])[] {
@@ -172,7 +201,20 @@ export class ReplyMaker {
 
 /** A status or an error takes one line, so Redis makes spaces of its line ends. */
 export function onOneLine(text: ByteString): ByteString {
-  return text.replace(/[\r\n]/g, ' ');
+  if (!/[\r\n]/.test(text)) return text;
+  return textOfCodes(text.length, (at) => {
+    const code = text.charCodeAt(at);
+    return code === 0x0d || code === 0x0a ? 0x20 : code;
+  });
+}
+
+/** How long it takes to write a number that is no small integer, in steps. */
+const doubleSteps = 60;
+
+/** Returns a number as Redis writes it in commands and replies. */
+export function showDouble({ interpreter }: Engine, value: number): ByteString {
+  if (!Number.isSafeInteger(value)) interpreter.meter.surcharge(doubleSteps);
+  return formatDouble(value);
 }
 
 export function isTable(value: LuaValue): value is LuaTable {

@@ -1,0 +1,51 @@
+/** The arithmetic by which table.ts places keys as Lua 5.1 does: their hashes, and the size of the array part. */
+
+import type { ByteString } from '../base/index.js';
+
+/** The largest array part, as a power of 2. */
+export const arrayBitsMax = 26;
+
+export function ceilLog2(count: number): number {
+  return 32 - Math.clz32(count - 1);
+}
+
+/** Counts a key that may lie in the array part, by the power of 2 that reaches it. */
+export function countIndex(counts: number[], key: unknown): void {
+  if (typeof key !== 'number' || !Number.isInteger(key) || key < 1 || key > 2 ** arrayBitsMax)
+    return;
+  const bits = ceilLog2(key);
+  counts[bits] = (counts[bits] as number) + 1;
+}
+
+/** Returns the largest size of which more than half is used, and how many keys that are. */
+export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
+  let below = 0;
+  let best = { size: 0, used: 0 };
+  counts.forEach((count, bits) => {
+    below += count;
+    if (count > 0 && below > 2 ** bits / 2) best = { size: 2 ** bits, used: below };
+  });
+  return best;
+}
+
+const double = new Float64Array(1);
+const halves = new Uint32Array(double.buffer);
+
+export function hashOf(key: unknown): number {
+  if (typeof key === 'string') return hashOfString(key);
+  if (typeof key === 'boolean') return Number(key);
+  if (typeof key !== 'number') return (key as { readonly id: number }).id;
+  if (key === 0) return 0;
+  double[0] = key;
+  return ((halves[0] as number) + (halves[1] as number)) >>> 0;
+}
+
+/** Lua's hash, which looks at 32 chars at most. */
+function hashOfString(key: ByteString): number {
+  let hash = key.length;
+  const step = (hash >> 5) + 1;
+  for (let at = key.length; at >= step; at -= step) {
+    hash ^= (hash << 5) + (hash >>> 2) + key.charCodeAt(at - 1);
+  }
+  return hash >>> 0;
+}
