@@ -81,6 +81,11 @@ export const ErrorCode = {
    */
   LETO_PORT_TAKEN: 'LETO_PORT_TAKEN',
   /**
+   * The state of a node differs from that of the majority after the same entries, so the node has stopped. Add a new
+   * node, which fetches everything from the leader, and then remove this one.
+   */
+  LETO_STATE_DIVERGED: 'LETO_STATE_DIVERGED',
+  /**
    * Something did not happen in time, and may still happen. Look at the state of the cluster before you try
    * again, or wait longer.
    */

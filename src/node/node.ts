@@ -209,7 +209,7 @@ export class Node {
         http: this.#http?.addresses ?? new Map(),
       },
       historyClaim: () => this.#historyClaim,
-      currentRuleSet: () => this.#replica.machine.keyspace.rules.number,
+      replica: this.#replica,
       onMessage: (message) => {
         if (message.type === 'Publish') {
           this.#server.subscriptions.deliver(message);
@@ -223,7 +223,6 @@ export class Node {
         this.#driver.nodeAddress(peer, address);
         this.#driver.peerRuleSet(peer, ruleSetMax);
       },
-      hasLeader: () => this.#replica.raftState.leaderId !== null,
     });
   }
 

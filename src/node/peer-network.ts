@@ -15,9 +15,12 @@ import {
   type ToNode,
 } from '../control/index.js';
 import type { Configuration, NodeId } from '../raft/index.js';
+import type { Replica } from '../replica/index.js';
 import {
+  type DigestReport,
   FaultyTransport,
   type HistoryClaim,
+  isOfRaft,
   type PeerMessage,
   PortTransport,
   type TcpHandlers,
@@ -25,6 +28,7 @@ import {
   type Transport,
 } from '../transport/index.js';
 import { type ClientAddresses, MemberLinks } from './member-links.js';
+import { comparisonIntervalMs, StateComparison } from './state-comparison.js';
 import { toTcpOptions } from './tcp-options.js';
 import type { NodeTelemetry } from './telemetry/node-telemetry.js';
 import { UnreachedMembers } from './unreached-members.js';
@@ -36,6 +40,7 @@ const reachCheckIntervalMs = 1000;
 
 interface PeerNetworkOptions {
   readonly settings: NodeSettings;
+  readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly telemetry: NodeTelemetry;
   /** The ports on which this node serves clients; the node announces them to its peers. */
@@ -44,12 +49,10 @@ interface PeerNetworkOptions {
   readonly clientAddresses: ClientAddresses;
   /** Called for every hello to a peer. */
   historyClaim(): HistoryClaim;
-  currentRuleSet(): number;
-  onMessage(message: PeerMessage): void;
+  onMessage(message: Exclude<PeerMessage, DigestReport>): void;
   onPeerLost(peer: NodeId): void;
   /** Called with the Raft address and the rule set that a peer announced; null when it has disconnected. */
   onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
-  hasLeader(): boolean;
 }
 
 export interface PeerNetwork {
@@ -69,12 +72,30 @@ export interface PeerNetwork {
 
 /** @throws {LetoError} as `TcpTransport.listen` does: LETO_PORT_TAKEN, for example */
 export async function openPeerNetwork(options: PeerNetworkOptions): Promise<PeerNetwork> {
-  return options.settings.transport === 'tcp' ? openTcp(options) : openPorts(options);
+  const { settings, replica, telemetry } = options;
+  const comparison = new StateComparison(replica, (message) => telemetry.warn(message));
+  const onMessage = (message: PeerMessage) =>
+    message.type === 'Digests' ? comparison.hear(message) : options.onMessage(message);
+  const open = settings.transport === 'tcp' ? openTcp : openPorts;
+  const network = await open(options, onMessage);
+  const timer = setInterval(
+    () => network.transport.sendAside(comparison.reports()),
+    comparisonIntervalMs,
+  );
+  return {
+    ...network,
+    close: () => {
+      clearInterval(timer);
+      return network.close();
+    },
+  };
 }
 
-function openPorts(options: PeerNetworkOptions): PeerNetwork {
+type OnMessage = TcpHandlers['onMessage'];
+
+function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerNetwork {
   const ports = new PortTransport(options.settings.id, {
-    onMessage: options.onMessage,
+    onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
   });
   const transport = withFaults(options, ports);
@@ -91,13 +112,13 @@ function openPorts(options: PeerNetworkOptions): PeerNetwork {
   };
 }
 
-async function openTcp(options: PeerNetworkOptions): Promise<PeerNetwork> {
-  const { settings, telemetry, clientPorts, clientAddresses, historyClaim } = options;
+async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promise<PeerNetwork> {
+  const { settings, replica, telemetry, clientPorts, clientAddresses, historyClaim } = options;
   // Peers may connect as soon as the port is open, before `listen` has returned.
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const handlers: TcpHandlers = {
-    onMessage: options.onMessage,
+    onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
@@ -108,7 +129,7 @@ async function openTcp(options: PeerNetworkOptions): Promise<PeerNetwork> {
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
   const tcp = await TcpTransport.listen(
-    toTcpOptions(settings, clientPorts, historyClaim, options.currentRuleSet),
+    toTcpOptions(settings, clientPorts, historyClaim, () => replica.machine.keyspace.rules.number),
     handlers,
   );
   const memberLinks = new MemberLinks(settings.id, tcp, clientAddresses);
@@ -133,10 +154,11 @@ async function openTcp(options: PeerNetworkOptions): Promise<PeerNetwork> {
 }
 
 /** Warns about members that cannot be reached. Returns a function that stops the checks. */
-function checkReach({ telemetry, hasLeader }: PeerNetworkOptions, links: MemberLinks): () => void {
+function checkReach({ telemetry, replica }: PeerNetworkOptions, links: MemberLinks): () => void {
   const unreached = new UnreachedMembers();
   const timer = setInterval(() => {
-    const reason = unreached.check(performance.now(), links.members, hasLeader());
+    const hasLeader = replica.raftState.leaderId !== null;
+    const reason = unreached.check(performance.now(), links.members, hasLeader);
     if (reason !== null) telemetry.warn(reason);
   }, reachCheckIntervalMs);
   return () => clearInterval(timer);
@@ -158,6 +180,6 @@ function withFaults(
 ): FaultyTransport {
   const prng = new Prng(settings.prngSeed);
   return new FaultyTransport(telemetry.counted(inner), clock, prng, (message, isLost) => {
-    if (message.type !== 'Publish') telemetry.messageSent(message, isLost);
+    if (isOfRaft(message)) telemetry.messageSent(message, isLost);
   });
 }

@@ -35,9 +35,9 @@ export type {
 export { defaultRaftOptions, type RaftOptions } from './options.js';
 export type { Persist, SnapshotInstall, SnapshotPersist } from './persist.js';
 export type { Progress, ProgressMode } from './progress.js';
+export { majority } from './quorum.js';
 export { Raft } from './raft.js';
 export type { Ready } from './ready.js';
-
 export type {
   CampaignReason,
   ConflictReason,

@@ -9,7 +9,6 @@ import {
   type CommandMetadata,
   encodeCommand,
   encodeTime,
-  mayGrowMemory,
   type Reply,
   StateMachine,
 } from '../kv/index.js';
@@ -33,12 +32,13 @@ import { ownWriteIndex, PendingReads, type ReadIndexRequest } from './pending-re
 import { PendingWrites } from './pending-writes.js';
 import { ReadBudget } from './read-budget.js';
 import type { ReplicaOptions } from './replica-options.js';
-import { type Outcome, outOfMemory, overloaded, type Request } from './request.js';
+import { type Outcome, overloaded, type Request } from './request.js';
 import { RuleSetAgreement } from './rule-set-agreement.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { Snapshots } from './snapshots.js';
 import { TurnAnswers } from './turn-answers.js';
 import { TurnOfEntries } from './turn-of-entries.js';
+import { writeRefusal } from './write-refusal.js';
 
 /**
  * Handles inputs and then gives the effects to carry out.
@@ -108,6 +108,11 @@ export class Replica {
    */
   get logTimeMs(): number {
     return this.#logClock.read(this.raftState.nowMs);
+  }
+
+  /** The digests of the state at recent indexes, the oldest first, which other nodes must have too. */
+  get digests(): ReadonlyMap<LogIndex, number> {
+    return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
   }
 
   /** Calls `visit` with each waiting write whose entry is at `from` or later. */
@@ -240,7 +245,13 @@ export class Replica {
   }
 
   #propose(request: Request): void {
-    const refusal = this.#writeRefusal(request);
+    const refusal = writeRefusal(
+      request,
+      this.#raft,
+      this.machine,
+      this.#largeWrites,
+      this.#options,
+    );
     if (refusal) {
       this.#answers.add(request, refusal);
       return;
@@ -294,19 +305,6 @@ export class Replica {
       if (request.command.spec.kind === 'write') this.#answers.add(request, outcome);
       else this.#handleRequest(request);
     }
-  }
-
-  /** Returns the answer to a write that must not be proposed. Null when it may be. */
-  #writeRefusal({ command, client }: Request): Outcome | null {
-    if (!this.raftState.leadership || client.writeOrder === 'broken') return this.#notLeader();
-    // The target of a transfer may never take over, so it is not named.
-    if (this.#raft.transferTarget !== null) return { type: 'notLeader', leader: null };
-    // What is not applied yet may take memory too, and clients with pipelines send much of it.
-    const { log, lastApplied } = this.raftState;
-    const usedBytes = this.machine.keyspace.usedBytes + log.bytesAfter(lastApplied);
-    if (usedBytes >= this.#options.maxMemoryBytes && mayGrowMemory(command)) return outOfMemory;
-    if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
-    return command.spec.check?.(command.args) ?? null;
   }
 
   #applied(entry: Entry, reply: Reply): void {

@@ -5,11 +5,13 @@ import { type Entry, predecessor, type Raft } from '../raft/index.js';
 import { LongTurns } from './long-turns.js';
 import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
+import { StateDigests } from './state-digests.js';
 
 /** The steps after which no other entry is applied. They take some tens of milliseconds. */
 const stepsPerTurnMax = 2_000_000;
 
 export class TurnOfEntries {
+  readonly digests = new StateDigests();
   readonly #raft: Raft;
   readonly #writes: PendingWrites;
   readonly #longTurns: LongTurns;
@@ -41,6 +43,7 @@ export class TurnOfEntries {
         this.#raft.postponeAfter(predecessor(entry.index));
         return;
       }
+      this.digests.applied(entry.index, machine);
       applied(entry, reply);
       spentSteps += machine.takeSteps();
       if (spentSteps < stepsPerTurnMax) continue;

@@ -87,6 +87,11 @@ export class FaultyTransport implements Transport {
     this.#forward(passing);
   }
 
+  /** Sends messages that only a cut stops. Nobody sees them, so they must not be steps of a stopped clock. */
+  sendAside(messages: readonly PeerMessage[]): void {
+    this.#transport.send(messages.filter(({ to }) => !this.isCut(to)));
+  }
+
   #forward(messages: readonly PeerMessage[]): void {
     for (const message of messages) this.#listener(message, false);
     this.#transport.send(messages);

@@ -4,7 +4,7 @@ export { FaultyTransport, payloadBytesOf } from './faults.js';
 export { withLeanReads } from './lean-reads.js';
 export { listen } from './listen.js';
 export { paceHandshakes } from './paced-handshakes.js';
-export type { PeerMessage, Publication } from './peer-message.js';
+export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.js';
 export { PortTransport } from './port-transport.js';
 export type { AdvertisedAddresses, HistoryClaim } from './tcp-hello.js';
 export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.js';

@@ -1,7 +1,7 @@
-/** What one node sends to another: Raft's messages, and what clients publish for clients of the other. */
+/** What one node sends to another: Raft's messages, what clients publish for clients of the other, and digests. */
 
 import type { ByteString } from '../base/index.js';
-import type { Message, NodeId, Term } from '../raft/index.js';
+import type { LogIndex, Message, NodeId, Term } from '../raft/index.js';
 
 /**
  * A message of PUBLISH or SPUBLISH on its way to the subscribers at another node. Raft never sees it, and
@@ -18,4 +18,17 @@ export interface Publication {
   readonly text: ByteString;
 }
 
-export type PeerMessage = Message | Publication;
+/** The recent digests of the sender's state, by index. Raft never sees them: see node/state-comparison.ts. */
+export interface DigestReport {
+  readonly type: 'Digests';
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly term: Term;
+  readonly digests: ReadonlyMap<LogIndex, number>;
+}
+
+export type PeerMessage = Message | Publication | DigestReport;
+
+export function isOfRaft(message: PeerMessage): message is Message {
+  return message.type !== 'Publish' && message.type !== 'Digests';
+}

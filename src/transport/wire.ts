@@ -50,6 +50,7 @@ const typeNumbers: { readonly [T in Type]: number } = {
   TimeoutNow: 11,
   Publish: 12,
   LongTurn: 13,
+  Digests: 14,
 };
 
 const typesByNumber = new Map(
@@ -204,6 +205,21 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       channel: reader.bytes(),
       text: reader.bytes(),
     }),
+  },
+  Digests: {
+    write(writer, { digests }) {
+      writer.varint(digests.size);
+      for (const [index, digest] of digests) {
+        writer.varint(index);
+        writer.uint32(digest);
+      }
+    },
+    read(reader, envelope) {
+      const digests = new Map<LogIndex, number>();
+      for (let left = reader.varint(); left > 0; left -= 1)
+        digests.set(readIndex(reader), reader.uint32());
+      return { ...envelope, digests };
+    },
   },
 };
 

@@ -114,6 +114,12 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
   TimeoutNow: message('TimeoutNow', fc.record({})),
   LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
+  Digests: message(
+    'Digests',
+    fc.record({
+      digests: fc.array(fc.tuple(index, fc.nat(2 ** 32 - 1))).map((pairs) => new Map(pairs)),
+    }),
+  ),
   ReadIndex: message(
     'ReadIndex',
     fc.record({ readId: number, proof: fc.constantFrom<LeadershipProof>('round', 'lease') }),

@@ -5,7 +5,7 @@
 
 import type { MessageCounts } from '../../control/index.js';
 import type { Message, NodeId } from '../../raft/index.js';
-import type { Transport } from '../../transport/index.js';
+import { isOfRaft, type Transport } from '../../transport/index.js';
 
 export class LinkCounts {
   readonly #sent = new Map<NodeId, number>();
@@ -23,7 +23,7 @@ export class LinkCounts {
   counted(transport: Transport): Transport {
     return {
       send: (messages) => {
-        for (const { type, to } of messages) if (type !== 'Publish') increase(this.#sent, to);
+        for (const message of messages) if (isOfRaft(message)) increase(this.#sent, message.to);
         transport.send(messages);
       },
       close: () => transport.close(),
