@@ -5,6 +5,7 @@
 
 import { assert, type ByteString, encodeNumber, printable } from '../base/index.js';
 import type { Command, CommandSpec } from './command.js';
+import { decodePart } from './command-parts.js';
 import type { CommandReader } from './command-reader.js';
 import { EntryReader } from './entry-reader.js';
 import { encodeBytes, isEncodable } from './leb128.js';
@@ -16,7 +17,7 @@ import { findCommand } from './table.js';
 /** The metadata that a leader adds to a command when it appends the command's entry. */
 export interface CommandMetadata {
   /**
-   * The leader's log time, in whole milliseconds. It continues from the latest that was applied.
+   * The leader's log time, in whole milliseconds. It continues from the latest in the leader's log.
    */
   readonly logTimeMs: number;
   /** Null when the command has no session, and then runs each time that it is in the log. */
@@ -130,6 +131,16 @@ export function decodeTime(data: ByteString): number | null {
   const logTimeMs = reader.takeNumber();
   reader.checkEnd();
   return logTimeMs;
+}
+
+/** Returns the log time in ms of any entry. Null for one of a newer version, which is reported when it is applied. */
+export function decodeLogTime(data: ByteString): number | null {
+  const version = data.charCodeAt(0);
+  if (version > latestVersion) return null;
+  return (
+    decodeTime(data) ??
+    (decodePart(data) ?? readHeader(version, new EntryReader(data, formatVersion.length))).logTimeMs
+  );
 }
 
 function encodeSession(session: SessionSerial | null): ByteString {

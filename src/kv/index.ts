@@ -3,6 +3,7 @@ export {
   type CommandMetadata,
   type CommandStart,
   decodeCommand,
+  decodeLogTime,
   decodeStart,
   decodeTime,
   encodeCommand,

@@ -12,9 +12,15 @@ import type { Request } from './request.js';
  */
 const driftMsMax = 50;
 
+/** How far the date of an entry may be ahead of the leader's own: both clocks are rounded to whole ms. */
+const roundingMs = 1;
+
 export class Calendar {
   #dateMs: number | null = null;
-  #aheadMs = Number.POSITIVE_INFINITY;
+  /** The difference by which the latest entry with a date was made. */
+  #agreedMs = Number.POSITIVE_INFINITY;
+  /** The difference while the clocks of this node disagree with that, as after a delayed message of the leader. */
+  #ownMs = Number.POSITIVE_INFINITY;
 
   /** Must be called with each reading of the clock. `dateMs` is in whole ms since 1970. */
   tell(dateMs: number | null): void {
@@ -23,21 +29,30 @@ export class Calendar {
 
   /** Takes over the difference by which an entry was made. Null when the entry has no date. */
   hear(aheadMs: number | null): void {
-    this.#aheadMs = aheadMs ?? this.#aheadMs;
+    this.#agreedMs = aheadMs ?? this.#agreedMs;
   }
 
-  /** Returns the difference in whole ms. Null when the date is not known. */
-  aheadOf(logTimeMs: number): number | null {
+  /**
+   * Returns the difference in whole ms. Null when the date is not known.
+   * @param earlyMsMax How far the resulting date may be ahead of the date of this machine.
+   */
+  aheadOf(logTimeMs: number, earlyMsMax = driftMsMax): number | null {
     if (this.#dateMs === null) return null;
     const aheadMs = this.#dateMs - logTimeMs;
-    if (Math.abs(aheadMs - this.#aheadMs) > driftMsMax) this.#aheadMs = aheadMs;
-    return this.#aheadMs;
+    if (isWithin(this.#agreedMs - aheadMs, earlyMsMax)) return this.#agreedMs;
+    if (!isWithin(this.#ownMs - aheadMs, earlyMsMax)) this.#ownMs = aheadMs;
+    return this.#ownMs;
   }
 
   /** Returns what the entry of a request says about it, with the date if its command needs one. */
   metadataOf({ command: { spec, args }, session }: Request, logTimeMs: number): CommandMetadata {
-    const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs) : null;
+    // With a date that is ahead, the key of a PXAT would expire early.
+    const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs, roundingMs) : null;
     if (aheadMs === null) return { logTimeMs, session };
     return { logTimeMs, session, dateMs: logTimeMs + aheadMs };
   }
+}
+
+function isWithin(earlyMs: number, earlyMsMax: number): boolean {
+  return earlyMs >= -driftMsMax && earlyMs <= earlyMsMax;
 }

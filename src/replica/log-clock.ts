@@ -2,72 +2,87 @@
  * A node's estimate of the cluster's log time, which runs between the entries that carry it. Only
  * entries move the time of the state machine; this clock says what a leader writes into its next
  * entry, and what TTL shows meanwhile.
+ *
+ * Any node may lead next, so each keeps one rule: its clock is never further ahead of an entry in its log
+ * than the time that has passed since that entry was made. So no key expires early. Time may be lost: the
+ * delay of the leader's last message, and the time during which no node runs.
  */
 
-import type { Message, RaftState } from '../raft/index.js';
+import { decodeLogTime } from '../kv/index.js';
+import { type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.js';
 
-/**
- * How far the estimate may be ahead of what the leader says. A message that was under way for some
- * time is no reason to turn the clock back, but a clock that runs fast must not add up.
- */
-export const aheadMsMax = 500;
+/** Log time was `logTimeMs` when the node's own clock showed `atMs`. */
+interface Reading {
+  readonly logTimeMs: number;
+  readonly atMs: number;
+}
 
-/** Times of the node are in ms of its own clock, log times in ms of log time. */
+/** Everywhere `appliedMs` is the log time of the state machine, which the clock is never behind. */
 export class LogClock {
-  /** Log time was `#baseMs` when the node's clock showed `#sinceMs`. */
-  #baseMs: number;
-  #sinceMs: number;
+  readonly #raft: Readonly<RaftState>;
+  #reading: Reading;
+  /** The latest time that a leader has told, with the term of that leader. */
+  #told: Reading;
+  #toldTerm = noTerm;
 
-  /** When the leader was last heard, what it said then, and what this clock showed before that. */
-  #heardAtMs = Number.NEGATIVE_INFINITY;
-  #toldMs = 0;
-  #shownMs = 0;
-
-  constructor(logTimeMs: number, nowMs: number) {
-    this.#baseMs = logTimeMs;
-    this.#sinceMs = nowMs;
+  constructor(raft: Readonly<RaftState>, appliedMs: number) {
+    this.#raft = raft;
+    this.#reading = { logTimeMs: appliedMs, atMs: raft.nowMs };
+    this.#told = this.#reading;
+    this.raiseToLog();
   }
 
-  /** Returns the log time in whole ms. */
-  read(nowMs: number): number {
-    // In this order, since a sum of fractions could round down to less than `#baseMs`.
-    return this.#baseMs + Math.floor(nowMs - this.#sinceMs);
+  /** The log time by now, in whole ms. */
+  get nowMs(): number {
+    return this.#runOn(this.#reading);
   }
 
-  /** Raises the clock to the time of an entry that was applied. It never lowers the clock. */
-  raise(logTimeMs: number, nowMs: number): void {
-    if (logTimeMs > this.read(nowMs)) this.#set(logTimeMs, nowMs);
-  }
-
-  /**
-   * Takes over the log time that the leader tells with each AppendEntries, but none that is before
-   * `appliedMs`, the time of the state machine.
-   */
-  hear(message: Message, raft: Readonly<RaftState>, appliedMs: number): void {
-    const { leaderId, currentTerm, nowMs } = raft;
-    if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
-    if (message.term !== currentTerm) return;
-    this.follow(Math.max(message.logTimeMs, appliedMs), nowMs);
+  /** Raises the clock to the time of an entry in the log. It never lowers the clock. */
+  raise(logTimeMs: number): void {
+    if (logTimeMs > this.nowMs) this.#reading = { logTimeMs, atMs: this.#raft.nowMs };
   }
 
   /**
-   * Follows the leader, which showed `logTimeMs` when it sent its message. Of several messages in one
-   * turn the latest counts: after a pause the others are old.
+   * Raises the clock to the entries that are not applied yet. A new leader must do so before it makes an entry,
+   * which would otherwise run at a later time than it says, and convert dates wrongly by the difference.
+   * The last entry does not suffice, because time may fall in a log that version 0.1.0 wrote.
    */
-  follow(logTimeMs: number, nowMs: number): void {
-    if (nowMs !== this.#heardAtMs) {
-      this.#heardAtMs = nowMs;
-      this.#toldMs = logTimeMs;
-      this.#shownMs = this.read(nowMs);
+  raiseToLog(): void {
+    const { log, lastApplied } = this.#raft;
+    let latestMs = 0;
+    for (let index = lastApplied + 1; index <= log.lastIndex; index += 1) {
+      const entry = log.entryAt(index as LogIndex);
+      if (entry?.kind === 'command') latestMs = Math.max(latestMs, decodeLogTime(entry.data) ?? 0);
     }
-    this.#toldMs = Math.max(this.#toldMs, logTimeMs);
-    const aheadMs = this.#shownMs - this.#toldMs;
-    const isFollowed = aheadMs < 0 || aheadMs > aheadMsMax;
-    this.#set(isFollowed ? this.#toldMs : this.#shownMs, nowMs);
+    this.raise(latestMs);
   }
 
-  #set(logTimeMs: number, nowMs: number): void {
-    this.#baseMs = logTimeMs;
-    this.#sinceMs = nowMs;
+  /** Follows the log time that the leader tells with each AppendEntries. Raft must have handled the message. */
+  hear(message: Message, appliedMs: number): void {
+    const { leaderId, currentTerm } = this.#raft;
+    if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
+    if (message.term === currentTerm) this.follow(message.logTimeMs, appliedMs);
+  }
+
+  /**
+   * Sets the clock, also back, to a time that the leader has told in a message or a snapshot. A message that a later
+   * one has overtaken tells nothing new.
+   */
+  follow(logTimeMs: number, appliedMs: number): void {
+    const { currentTerm, nowMs, log, following } = this.#raft;
+    if (currentTerm !== this.#toldTerm || logTimeMs > this.#told.logTimeMs) {
+      this.#toldTerm = currentTerm;
+      this.#told = { logTimeMs, atMs: nowMs };
+    }
+    // The leader's clock may be far ahead of entries that it lacks, and this node may yet commit those.
+    const hasOnlyLeadersEntries =
+      log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
+    if (hasOnlyLeadersEntries || this.#runOn(this.#told) < this.nowMs) this.#reading = this.#told;
+    this.raise(appliedMs);
+  }
+
+  #runOn({ logTimeMs, atMs }: Reading): number {
+    // In this order, since a sum of fractions could round down to less than `logTimeMs`.
+    return logTimeMs + Math.floor(this.#raft.nowMs - atMs);
   }
 }

@@ -81,7 +81,7 @@ export class Replica {
     this.#readBudget = new ReadBudget(options, this.#raft);
     this.#turnOfEntries = new TurnOfEntries(options, this.#raft, this.#writes);
     this.#machine = machine;
-    this.#logClock = new LogClock(machine.logTimeMs, nowMs);
+    this.#logClock = new LogClock(this.#raft.state, machine.logTimeMs);
     this.#adminRequests = new PendingAdminRequests(this.#raft);
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
@@ -107,7 +107,7 @@ export class Replica {
    * jump of the system's clock has no effect.
    */
   get logTimeMs(): number {
-    return this.#logClock.read(this.raftState.nowMs);
+    return this.#logClock.nowMs;
   }
 
   /** The digests of the state at recent indexes, the oldest first, which other nodes must have too. */
@@ -154,7 +154,7 @@ export class Replica {
         break;
       case 'message':
         this.#raft.step(input.message);
-        this.#logClock.hear(input.message, this.raftState, this.machine.logTimeMs);
+        this.#logClock.hear(input.message, this.machine.logTimeMs);
         break;
       case 'persisted':
         this.#raft.persisted();
@@ -222,7 +222,7 @@ export class Replica {
   /** Answers the reads that wait for entries of the snapshot, since those are never applied here. */
   #replaceMachine(): void {
     this.#machine = this.#snapshots.takeRestored();
-    this.#logClock.raise(this.machine.logTimeMs, this.raftState.nowMs);
+    this.#logClock.follow(this.machine.logTimeMs, this.machine.logTimeMs);
     this.#snapshotSchedule.restart();
     for (const request of this.#reads.takeWaitingUpTo(this.raftState.snapshot.index))
       this.#read(request);
@@ -312,7 +312,7 @@ export class Replica {
     this.#snapshotSchedule.applied(entry);
     if (kind === 'command') {
       const request = this.#writes.take(entry);
-      this.#logClock.raise(this.machine.logTimeMs, this.raftState.nowMs);
+      this.#logClock.raise(this.machine.logTimeMs);
       this.#calendar.hear(this.machine.keyspace.dateAheadMs);
       if (request) this.#answers.add(request, reply, index);
     }
@@ -346,11 +346,11 @@ export class Replica {
     else this.#reads.waitFor(index, request, this.#deadlineMs());
   }
 
-  /**
-   * The next leader may or may not commit what this one proposed, so those writes are uncertain.
-   */
+  /** The next leader may or may not commit what this one proposed, so those writes are uncertain. */
   #handleLeadershipChange(): void {
     this.#leadership = this.raftState.leadership;
+    if (this.#leadership) this.#logClock.raiseToLog();
+    this.#raft.setLogTime(this.logTimeMs);
     this.#answers.addUncertain(this.#writes.takeAll(), { type: 'leadershipLost' });
     this.#dropLargeWrites(this.#notLeader());
   }

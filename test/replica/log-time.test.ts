@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LogClock } from '../../src/replica/log-clock.js';
 import { n1 } from '../raft/node.js';
 import { connection, type ReplicaNode, threeReplicas } from './replica-node.js';
 
@@ -86,22 +85,6 @@ test('a restart of all nodes gives a deadline back by a second at most', () => {
   for (const node of cluster.members) node.restart();
   cluster.advance(6000);
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
-});
-
-test('a follower whose clock runs fast does not add its lead up', () => {
-  const clock = new LogClock(0, 0);
-  for (let beat = 1; beat <= 1000; beat += 1) clock.follow(beat * 50, beat * 60);
-  assert.ok(clock.read(60_000) <= 50_000 + 500);
-  clock.follow(50_050, 60_000);
-  const before = clock.read(60_000);
-  clock.follow(50_000, 60_000);
-  assert.equal(clock.read(60_000), before, 'a late message does not turn the clock back');
-});
-
-test('what the leader said during a pause does not turn the clock back afterwards', () => {
-  const clock = new LogClock(0, 0);
-  for (let saidMs = 0; saidMs <= 1800; saidMs += 50) clock.follow(saidMs, 2000);
-  assert.equal(clock.read(2000), 2000);
 });
 
 test('a leader without a quorum logs the time at most once, and waits', () => {

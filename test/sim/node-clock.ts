@@ -15,6 +15,8 @@ export interface NodeClock {
   worldMsUntil(clockMs: number, worldMs: number): number;
   /** Tells the replica the time, at the begin of a turn. */
   tell(replica: Replica, worldMs: number): void;
+  /** The date that the replica was told last, in ms since 1970. */
+  readonly toldDateMs: number;
   /** True when the replica will learn at its next turn that time was disturbed. */
   readonly hasNews: boolean;
   /** Called when the node's election timer is forced. */
@@ -28,6 +30,7 @@ export interface NodeClock {
  */
 export class PrivateClock implements NodeClock {
   readonly hasNews = false;
+  toldDateMs = startDateMs;
   readonly #bornAtMs: number;
   #startMs: number;
   readonly #rate: number;
@@ -55,20 +58,24 @@ export class PrivateClock implements NodeClock {
   }
 
   tell(replica: Replica, worldMs: number): void {
-    const dateMs = startDateMs + Math.floor(worldMs + this.#startMs);
-    replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs });
+    this.toldDateMs = startDateMs + Math.floor(worldMs + this.#startMs);
+    replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs: this.toldDateMs });
   }
 }
 
 /** The one clock of a cluster of threads, read by the code that ships. */
 export class SharedClock implements NodeClock {
+  toldDateMs = startDateMs;
   readonly #clock: ClusterClock;
   readonly #reader: ClockReader;
 
   /** `worldMs` returns the time of the world, which the speed of the clock does not change. */
   constructor(clock: ClusterClock, worldMs: () => number) {
     this.#clock = clock;
-    this.#reader = new ClockReader(clock, () => startDateMs + Math.floor(worldMs()));
+    this.#reader = new ClockReader(clock, () => {
+      this.toldDateMs = startDateMs + Math.floor(worldMs());
+      return this.toldDateMs;
+    });
   }
 
   get hasNews(): boolean {

@@ -32,6 +32,7 @@ export const invariants = [
   'lease-reads',
   'log-time',
   'lifetimes',
+  'dates',
   'read-your-writes',
   'true-admin-answers',
   'bounds',

@@ -1,12 +1,6 @@
 /** Passes everything that happens in a simulation to the checkers of its invariants. */
 
-import type {
-  AppendEntries,
-  Configuration,
-  Message,
-  Persist,
-  RaftState,
-} from '../../../src/raft/index.js';
+import type { AppendEntries, Configuration, Message, Persist } from '../../../src/raft/index.js';
 import type { AdminAnswer, Answer, Effects, Replica } from '../../../src/replica/index.js';
 import type { SimAdminRequest } from '../admin-request.js';
 import type { SimNode } from '../node.js';
@@ -16,6 +10,7 @@ import { AdminRequests } from './admin-requests.js';
 import { Bounds } from './bounds.js';
 import { Clients } from './clients.js';
 import { Committed } from './committed.js';
+import { Dates } from './dates.js';
 import { Durability } from './durability.js';
 import { Elections } from './elections.js';
 import { HardStates } from './hard-state.js';
@@ -59,6 +54,7 @@ export class Checkers {
   readonly #bounds: Bounds;
   readonly #snapshotProgress = new SnapshotProgressChecker();
   readonly #logTimes = new LogTimes();
+  readonly #dates = new Dates();
   /** Null when clocks jump, since leases rely on clocks that do not (6.4.1). */
   readonly #leases: Leases | null;
   /** Null when clocks jump. */
@@ -93,7 +89,7 @@ export class Checkers {
     this.snapshots.afterStart(node, replica);
     this.committed.afterStart(node, raft);
     this.#machines.afterStart(node, raft);
-    this.#logTimes.afterStart(node);
+    this.#logTimes.afterStart(node, replica);
   }
 
   afterCrash(node: SimNode): void {
@@ -110,21 +106,24 @@ export class Checkers {
   ): void {
     const { raftState: raft } = replica;
     const logged = this.clients.afterRequest(node, operation, raft, lastIndexBefore);
-    this.#afterStep(node, raft, logged);
+    this.#afterStep(node, replica, logged);
   }
 
   /** Called after every input that is not a request. */
-  afterInput(node: SimNode, { raftState: raft }: Replica): void {
-    this.#afterStep(node, raft, []);
+  afterInput(node: SimNode, replica: Replica): void {
+    this.#afterStep(node, replica, []);
+    this.#logTimes.afterInput(node, replica);
   }
 
-  #afterStep(node: SimNode, raft: Readonly<RaftState>, logged: readonly Operation[]): void {
+  #afterStep(node: SimNode, replica: Replica, logged: readonly Operation[]): void {
+    const { raftState: raft } = replica;
     for (const operation of logged) this.#bounds.afterLogged(node, raft, operation);
     this.#hardStates.afterInput(node, raft);
     const isElected = this.elections.afterInput(node, raft);
     this.#logs.afterInput(node, raft, logged);
     if (isElected) this.committed.afterElection(node, raft);
     this.committed.afterInput(node, raft);
+    this.#dates.afterInput(node, replica);
     this.#lifetimes?.afterInput(raft);
   }
 
@@ -135,7 +134,7 @@ export class Checkers {
   afterEffects(node: SimNode, replica: Replica, effects: Effects, lastIndexBefore: number): void {
     const { raftState: raft } = replica;
     const logged = this.clients.afterAppends(node, raft, lastIndexBefore, effects.answers);
-    this.#afterStep(node, raft, logged);
+    this.#afterStep(node, replica, logged);
     this.#progress.afterEffects(node, raft);
     this.#snapshotProgress.afterEffects(node, raft, effects.persist);
     this.#machines.afterEffects(node, replica);

@@ -3,9 +3,8 @@
  * log-times.ts checks.
  */
 
-import { decodePart, type Keyspace } from '../../../src/kv/index.js';
+import { decodeLogTime, decodePart, type Keyspace } from '../../../src/kv/index.js';
 import type { Entry, RaftState } from '../../../src/raft/index.js';
-import { aheadMsMax } from '../../../src/replica/log-clock.js';
 import { violate } from '../violation.js';
 import type { Clocks } from './checkers.js';
 import type { Committed } from './committed.js';
@@ -13,11 +12,13 @@ import type { Committed } from './committed.js';
 /** How long a key may outlive its deadline, in addition to the time without a leader. */
 const lateMsMax = 1000;
 
+/** How long before its deadline a key may be gone, in addition to the drift of clocks: log time is in whole ms. */
+const earlyMsMax = 2;
+
 /** A deadline, with all times but the first by the clock of the world. */
 interface Lifetime {
   /** In log time. */
   readonly deadlineMs: number;
-  readonly begunAtMs: number;
   /** When it began to run for sure: a leader that cannot commit yet may stop log time. */
   readonly runsFromMs: number;
   readonly lifetimeMs: number;
@@ -45,6 +46,8 @@ export class Lifetimes {
   readonly #appends: { readonly firstIndex: number; readonly atMs: number[] }[] = [];
   readonly #lifetimes = new Map<string, Lifetime>();
   #checked = 0;
+  /** The entry whose log time was the least ahead of the fastest clock that a node may have. */
+  #leastLead = { index: 0, leadMs: Number.POSITIVE_INFINITY };
   /** The sum of the times between the last entry of a leader and the first that the next one applied. */
   #leaderlessMs = 0;
   #lastAppendMs = 0;
@@ -86,8 +89,11 @@ export class Lifetimes {
     if (!committed || !machine) return;
     const { kind, data } = committed.entry;
     if (kind === 'noop') this.#beginTerm();
-    if (kind !== 'command' || decodePart(data) !== null) return;
+    if (kind !== 'command') return;
     const atMs = this.#appendedAtMs(committed.entry);
+    // The last part of a large command runs at the time of the part before it, so its own time is used.
+    this.#checkNotEarly(index, Math.max(machine.logTimeMs, decodeLogTime(data) ?? 0), atMs);
+    if (decodePart(data) !== null) return;
     const isServed = committed.entry.term <= this.#latestServedTerm;
     if (isServed) this.#lastAppendMs = atMs;
     const { keyspace, logTimeMs } = machine;
@@ -98,7 +104,7 @@ export class Lifetimes {
       const lifetimeMs = deadlineMs - logTimeMs;
       const leaderlessMs = this.#leaderlessMs;
       const runsFromMs = Math.max(atMs, this.#termBeganAtMs);
-      const times = { begunAtMs: atMs, runsFromMs, lifetimeMs, leaderlessMs };
+      const times = { runsFromMs, lifetimeMs, leaderlessMs };
       this.#lifetimes.set(key, { deadlineMs, ...times });
     }
   }
@@ -111,8 +117,7 @@ export class Lifetimes {
   ): void {
     for (const [key, lifetime] of this.#lifetimes) {
       const isDue = lifetime.deadlineMs <= logTimeMs;
-      if (isDue) this.#checkNotEarly(key, lifetime, atMs);
-      else if (isServed) this.#checkNotLate(key, lifetime, atMs);
+      if (!isDue && isServed) this.#checkNotLate(key, lifetime, atMs);
       if (isDue || deadlines.get(key) !== lifetime.deadlineMs) this.#lifetimes.delete(key);
     }
   }
@@ -129,11 +134,19 @@ export class Lifetimes {
     return appends?.atMs[index - appends.firstIndex] ?? this.#clocks.nowMs();
   }
 
-  /** The clock of a new leader may be ahead of that of the earlier one. */
-  #checkNotEarly(key: string, { begunAtMs, lifetimeMs }: Lifetime, atMs: number): void {
-    const passedMs = atMs - begunAtMs;
-    if (passedMs * (1 + this.#clocks.driftMax) >= lifetimeMs - aheadMsMax) return;
-    violate('lifetimes', `${key} is gone after ${passedMs} of its ${lifetimeMs} ms`);
+  /**
+   * Checks that no lifetime which an earlier entry could have begun, of a key or of a session, ends early at this one.
+   * It counts from when the leader made that entry, which is after the client sent its command.
+   */
+  #checkNotEarly(index: number, logTimeMs: number, atMs: number): void {
+    const leadMs = logTimeMs - atMs * (1 + this.#clocks.driftMax);
+    if (leadMs < this.#leastLead.leadMs) this.#leastLead = { index, leadMs };
+    const earlyMs = leadMs - this.#leastLead.leadMs;
+    if (earlyMs <= earlyMsMax) return;
+    violate(
+      'lifetimes',
+      `a key of ${this.#leastLead.index} could end ${earlyMs} ms early at ${index}`,
+    );
   }
 
   #checkNotLate(key: string, lifetime: Lifetime, atMs: number): void {
