@@ -4,7 +4,14 @@ export { type ByteArray, copyInto, newByteArray, sliceOf } from './byte-array.js
 export { type ByteString, printable } from './bytes.js';
 export { crc32c, crc32cOfString } from './crc.js';
 export { encodeNumber } from './encode-number.js';
-export { ErrorCode, type ErrorData, fromErrorData, LetoError, toErrorData } from './errors.js';
+export {
+  ErrorCode,
+  type ErrorData,
+  fromErrorData,
+  LetoError,
+  messageOf,
+  toErrorData,
+} from './errors.js';
 export { Fifo } from './fifo.js';
 export { checkFormatVersion } from './format-version.js';
 export { isWithin } from './is-within.js';

@@ -5,6 +5,7 @@ import { parseInt64 } from './integers.js';
 import {
   arrayReply,
   doubleReply,
+  integerReply,
   mapReply,
   nullArrayReply,
   nullReply,
@@ -54,10 +55,11 @@ export function decodeSessionReply(bytes: ByteString): Reply | null {
       return { type: 'simple', text: content };
     case '-':
       return { type: 'error', text: content };
+    // Estimates and counters of streams can exceed 64 bits.
     case ':':
-      return integerOf(content, Number);
+      return `${Number(content)}` === content ? integerReply(Number(content)) : null;
     case '(':
-      return integerOf(content, BigInt);
+      return /^(0|-?[1-9][0-9]{0,38})$/.test(content) ? integerReply(BigInt(content)) : null;
     case '$':
       return { type: 'bulk', bytes: content };
     case '_':
@@ -107,9 +109,4 @@ function arrayOf(content: ByteString, resp3?: Resp3Array): Reply | null {
     at = end;
   }
   return arrayReply(items, resp3);
-}
-
-function integerOf(digits: ByteString, convert: (value: bigint) => number | bigint): Reply | null {
-  const value = parseInt64(digits);
-  return value === null ? null : { type: 'integer', value: convert(value) };
 }

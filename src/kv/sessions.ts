@@ -4,6 +4,7 @@
  */
 
 import { assert, type ByteString } from '../base/index.js';
+import { copiedSlice } from './detached-slice.js';
 import { errorReply, type Reply } from './reply.js';
 import { encodeSessionReply, replyTypeBytes } from './reply-codec.js';
 
@@ -105,7 +106,10 @@ export class Sessions {
   }
 }
 
-function replyToKeep(reply: Reply): Reply {
+/** Returns what a session keeps of a reply. An error may quote a whole value, of which no client is sent so much. */
+export function replyToKeep(reply: Reply): Reply {
+  if ('text' in reply && reply.text.length > keptReplyBytesMax)
+    return { type: reply.type, text: copiedSlice(reply.text, 0, keptReplyBytesMax) };
   if (!['bulk', 'array', 'map'].includes(reply.type)) return reply;
   // To encode it might take more than a string can hold, such as for ten large values that EXEC returns.
   if (contentBytes(reply, keptReplyBytesMax) > keptReplyBytesMax) return replyNotKept;
@@ -116,6 +120,7 @@ function replyToKeep(reply: Reply): Reply {
 /** Returns the size of the texts in a reply, or any number beyond `bytesMax` when they are longer. */
 function contentBytes(reply: Reply, bytesMax: number): number {
   if (reply.type === 'bulk') return reply.bytes.length;
+  if ('text' in reply) return reply.text.length;
   const items =
     reply.type === 'array' ? reply.items : reply.type === 'map' ? reply.pairs.flat() : [];
   let bytes = 0;

@@ -5,6 +5,9 @@
 import { type ByteString, LetoError, valueBytesMax } from '../base/index.js';
 import { detachedSlice } from './detached-slice.js';
 
+/** A field may be longer than any value: earlier versions kept errors in sessions that quote two arguments. */
+const fieldBytesMax = 4 * valueBytesMax;
+
 /**
  * Checks a condition that every undamaged snapshot fulfils. `what` says what is wrong otherwise.
  * @throws {LetoError} LETO_DATA_DAMAGED when the condition does not hold
@@ -51,8 +54,8 @@ export class SnapshotFields {
   #takeLengthByte(byte: number): boolean {
     this.#length += (byte & 0x7f) * this.#factor;
     this.#factor *= 0x80;
-    checkSnapshot(this.#length <= valueBytesMax, 'a length is too large');
-    checkSnapshot(this.#factor <= 0x80 * valueBytesMax, 'a length has no end');
+    checkSnapshot(this.#length <= fieldBytesMax, 'a length is too large');
+    checkSnapshot(this.#factor <= 0x80 * fieldBytesMax, 'a length has no end');
     if (byte >= 0x80) return false;
     this.#missingBytes = this.#length;
     this.#length = 0;
@@ -66,4 +69,25 @@ export class SnapshotFields {
     this.#pieces = [];
     return pieces.reduce((string, piece) => string + piece, '');
   }
+}
+
+/** A generator that receives the fields of the snapshot one at a time. */
+export type Restoration<T> = Generator<undefined, T, ByteString>;
+
+export function* restoreTexts(): Restoration<ByteString[]> {
+  const texts: ByteString[] = [];
+  for (let left = parseDigits(yield); left > 0; left -= 1) texts.push(yield);
+  return texts;
+}
+
+export function parseFlag(digits: ByteString): boolean {
+  checkSnapshot(digits === '0' || digits === '1', 'a flag is neither 0 nor 1');
+  return digits === '1';
+}
+
+export function parseDigits(digits: ByteString): number {
+  const value = Number(digits);
+  const isValid = `${value}` === digits && Number.isSafeInteger(value) && value >= 0;
+  checkSnapshot(isValid, 'a number is invalid');
+  return value;
 }

@@ -12,9 +12,16 @@ import { decodeSessionReply } from './reply-codec.js';
 import { allRuleSets, findRuleSet, firstRuleSet, type RuleSet } from './rule-sets.js';
 import type { FunctionLibraries, LibraryFunction } from './scripts/function-libraries.js';
 import { ScriptCache } from './scripts/script-cache.js';
-import { Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
+import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
 import { shardCount } from './shards.js';
-import { checkSnapshot, SnapshotFields } from './snapshot-fields.js';
+import {
+  checkSnapshot,
+  parseDigits,
+  parseFlag,
+  type Restoration,
+  restoreTexts,
+  SnapshotFields,
+} from './snapshot-fields.js';
 import { StateMachine } from './state-machine.js';
 import {
   snapshotFormatVersion,
@@ -28,10 +35,9 @@ import {
   snapshotFormatVersionWithUsers,
 } from './state-machine-snapshot.js';
 import type { Store } from './store.js';
-import { restoreUsers } from './users/users.js';
-
-/** A generator that receives the fields of the snapshot one at a time. */
-type Restoration<T> = Generator<undefined, T, ByteString>;
+import { restoreUsers } from './users/saved-users.js';
+import { usersOfLines } from './users/user-lines.js';
+import { Users } from './users/users.js';
 
 /**
  * Builds a state machine from the slices of a snapshot, which may be cut anywhere.
@@ -43,9 +49,9 @@ export class StateMachineRestorer {
   readonly #restoration: Restoration<StateMachine>;
   #machine: StateMachine | null = null;
 
-  /** `sessionCountMax` is that of the state that was saved; `ruleSets` are those that the new machine supports. */
-  constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets) {
-    this.#restoration = restoreMachine(sessionCountMax, ruleSets);
+  /** `sessionCountMax` and `keysInOneMapMax` are those of the state that was saved; `ruleSets` are those that the new machine supports. */
+  constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets, keysInOneMapMax?: number) {
+    this.#restoration = restoreMachine(sessionCountMax, ruleSets, keysInOneMapMax);
     this.#restoration.next();
   }
 
@@ -69,6 +75,7 @@ export class StateMachineRestorer {
 function* restoreMachine(
   sessionCountMax: number,
   ruleSets: readonly RuleSet[],
+  keysInOneMapMax: number | undefined,
 ): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
@@ -82,13 +89,11 @@ function* restoreMachine(
   const hasScripts = version >= snapshotFormatVersionWithScripts;
   const scripts = hasScripts ? yield* restoreScripts() : new ScriptCache();
   if (version >= snapshotFormatVersionWithFunctions) yield* restoreLibraries(scripts.libraries);
-  const users =
-    version >= snapshotFormatVersionWithUsers ? restoreUsers(yield* restoreTexts()) : null;
-  checkSnapshot(users !== null || version < snapshotFormatVersionWithUsers, 'a user is invalid');
+  const users = yield* restoreAnyUsers(version);
   const hasParts = version !== snapshotFormatVersion;
   const parts = new CommandParts(hasParts ? yield* restoreTexts() : []);
   const sessions = yield* restoreSessions(logTimeMs, sessionCountMax);
-  const keyspace = new Keyspace(undefined, scripts, users ?? undefined);
+  const keyspace = new Keyspace(keysInOneMapMax, scripts, users);
   const store = keyspace.database(0);
   yield* hasShards ? restoreShards(store, version) : restoreKeys(store, hasTypes);
   if (version >= snapshotFormatVersionWithDatabases) yield* restoreDatabases(keyspace, version);
@@ -101,8 +106,15 @@ function* restoreMachine(
 function* restoreRuleSet(version: number, ruleSets: readonly RuleSet[]): Restoration<RuleSet> {
   if (version < snapshotFormatVersionWithRuleSet) return firstRuleSet;
   const number = parseDigits(yield);
-  checkSnapshot(number > firstRuleSet.number, 'its rule set is invalid');
+  checkSnapshot(number >= firstRuleSet.number, 'its rule set is invalid');
   return findRuleSet(ruleSets, number);
+}
+
+function* restoreAnyUsers(version: number): Restoration<Users> {
+  if (version >= snapshotFormatVersionWithRuleSet) return yield* restoreUsers();
+  return version >= snapshotFormatVersionWithUsers
+    ? usersOfLines(yield* restoreTexts())
+    : new Users();
 }
 
 /** Restores all databases but the first one. */
@@ -115,12 +127,6 @@ function* restoreDatabases(keyspace: Keyspace, version: number): Restoration<voi
     checkSnapshot(!store.hasKeys, 'a database is repeated');
     yield* hasShards ? restoreShards(store, version) : restoreKeys(store, true);
   }
-}
-
-function* restoreTexts(): Restoration<ByteString[]> {
-  const texts: ByteString[] = [];
-  for (let left = parseDigits(yield); left > 0; left -= 1) texts.push(yield);
-  return texts;
 }
 
 function* restoreLibraries(libraries: FunctionLibraries): Restoration<void> {
@@ -165,7 +171,7 @@ function* restoreSessions(logTimeMs: number, countMax: number): Restoration<Sess
     lastUsedMsMin = lastUsedMs;
     const reply = decodeSessionReply(yield);
     checkSnapshot(reply !== null, 'the reply of a session is invalid');
-    sessions.recordUse({ id, serial, reply, lastUsedMs });
+    sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs });
   }
   return sessions;
 }
@@ -240,16 +246,4 @@ function checkGroup<T>(read: () => T): T {
     checkSnapshot(!(error instanceof LetoError), 'a group of keys is invalid');
     throw error;
   }
-}
-
-function parseFlag(digits: ByteString): boolean {
-  checkSnapshot(digits === '0' || digits === '1', 'a flag is neither 0 nor 1');
-  return digits === '1';
-}
-
-function parseDigits(digits: ByteString): number {
-  const value = Number(digits);
-  const isValid = `${value}` === digits && Number.isSafeInteger(value) && value >= 0;
-  checkSnapshot(isValid, 'a number is invalid');
-  return value;
 }

@@ -11,7 +11,15 @@ import { firstRuleSet } from './rule-sets.js';
 import type { FunctionLibrary } from './scripts/function-libraries.js';
 import type { Session, Sessions } from './sessions.js';
 import type { StoreSnapshot } from './store-snapshot.js';
-import { encodeDigits, keyItems, type SnapshotItem, shardItems } from './store-snapshot-items.js';
+import {
+  encodeDigits,
+  keyItems,
+  listItems,
+  type SnapshotItem,
+  shardItems,
+} from './store-snapshot-items.js';
+import { userItems } from './users/saved-users.js';
+import { fitsLine } from './users/user-lines.js';
 
 /**
  * The version of the format that has no parts of a command. A snapshot is a series of byte strings,
@@ -62,7 +70,7 @@ export const snapshotFormatVersionWithFunctions = 7;
 
 /**
  * The version for a state with users. It is like the seventh one, but after the libraries come the number of texts
- * that `Users` makes, and these.
+ * that `Users.toTexts` makes, and these.
  */
 export const snapshotFormatVersionWithUsers = 8;
 
@@ -70,8 +78,8 @@ export const snapshotFormatVersionWithUsers = 8;
 export const snapshotFormatVersionWithGroups = 9;
 
 /**
- * The version for a later rule set than the first, so it is not written while rule-sets.ts has only one. It is like the
- * ninth one, with the number of the rule set after the version.
+ * The version for a later rule set than the first, or for a user whom no line can hold. It is like the ninth one, with
+ * the number of the rule set after the version, and with users as in `userItems`.
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
@@ -153,7 +161,8 @@ function versionFor(
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
-  if (rules.number > firstRuleSet.number) return snapshotFormatVersionWithRuleSet;
+  if (rules.number > firstRuleSet.number || !users.all().every(fitsLine))
+    return snapshotFormatVersionWithRuleSet;
   if (hasShards) return snapshotFormatVersionWithGroups;
   if (users.births > 0) return snapshotFormatVersionWithUsers;
   if (scripts.libraries.size > 0) return snapshotFormatVersionWithFunctions;
@@ -165,7 +174,8 @@ function versionFor(
 
 interface Header {
   readonly version: number;
-  readonly items: readonly SnapshotItem[];
+  /** In the order in which they are written. */
+  readonly sections: readonly Iterable<SnapshotItem>[];
 }
 
 function headerOf(
@@ -191,10 +201,13 @@ function headerOf(
       ...listItems([...scripts.values()]),
     ]),
     ...since(snapshotFormatVersionWithFunctions, () => libraryItems(scripts.libraries.values())),
-    ...since(snapshotFormatVersionWithUsers, () => listItems(users.toTexts())),
-    ...since(snapshotFormatVersionWithParts, () => listItems(parts)),
   ];
-  return { version, items };
+  const savedUsers =
+    version >= snapshotFormatVersionWithRuleSet
+      ? userItems(users)
+      : since(snapshotFormatVersionWithUsers, () => listItems(users.toTexts()));
+  const savedParts = since(snapshotFormatVersionWithParts, () => listItems(parts));
+  return { version, sections: [items, savedUsers, savedParts] };
 }
 
 function libraryItems(libraries: readonly FunctionLibrary[]): SnapshotItem[] {
@@ -210,18 +223,13 @@ function libraryItems(libraries: readonly FunctionLibrary[]): SnapshotItem[] {
   return items;
 }
 
-/** Writes the number of texts, and each of them. */
-function listItems(texts: readonly ByteString[]): SnapshotItem[] {
-  return [[encodeDigits(texts.length)], ...texts.map((text) => [encodeNumber(text.length), text])];
-}
-
 function* snapshotItems(
-  { version, items }: Header,
+  { version, sections }: Header,
   sessions: readonly Session[],
   keys: StoreSnapshot,
   others: readonly DatabaseSnapshot[],
 ): Generator<SnapshotItem, undefined> {
-  yield* items;
+  for (const section of sections) yield* section;
   yield [encodeDigits(sessions.length)];
   for (const { id, serial, lastUsedMs, reply } of sessions) {
     yield [encodeBytes(id), encodeDigits(serial), encodeDigits(lastUsedMs)];

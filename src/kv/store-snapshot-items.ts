@@ -20,6 +20,8 @@ const groupedBytesMax = 4096;
 
 /** A longer part of a collection is not copied into a piece with others. */
 const joinedBytesMax = 1024;
+/** The parts that a stream yields at a time may be more than a string can hold. */
+const pieceBytesMax = 1024 * 1024;
 
 /** The keys of a small store: their number, and each key as in `keyItem`, in no particular order. */
 export function* keyItems(
@@ -87,7 +89,7 @@ function fieldPieces(fields: readonly ByteString[]): ByteString[] {
   let joined = encodeDigits(fields.length);
   for (const field of fields) {
     joined += encodeNumber(field.length);
-    if (field.length <= joinedBytesMax) {
+    if (field.length <= joinedBytesMax && joined.length < pieceBytesMax) {
       joined += field;
       continue;
     }
@@ -99,4 +101,13 @@ function fieldPieces(fields: readonly ByteString[]): ByteString[] {
 
 export function encodeDigits(value: number): ByteString {
   return encodeBytes(`${value}`);
+}
+
+export function textItem(text: ByteString): SnapshotItem {
+  return [encodeNumber(text.length), text];
+}
+
+/** Writes the number of texts, and each of them. */
+export function listItems(texts: readonly ByteString[]): SnapshotItem[] {
+  return [[encodeDigits(texts.length)], ...texts.map(textItem)];
 }

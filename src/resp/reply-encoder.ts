@@ -146,8 +146,17 @@ function encodeAll(replies: readonly Reply[], protocol: 2 | 3): ByteString {
 function encodeInteger(value: number | bigint): ByteString {
   const small = smallIntegers[Number(value)];
   if (small !== undefined) return small;
-  assert(typeof value === 'bigint' || Number.isSafeInteger(value), 'not an integer', value);
-  return `:${value}\r\n`;
+  return `:${typeof value === 'number' && Number.isSafeInteger(value) ? value : toInt64(value)}\r\n`;
+}
+
+/**
+ * RESP has integers of 64 bits. Beyond them a counter of a stream wraps around, and the estimate of a forged HyperLogLog
+ * becomes the lowest integer, as in Redis.
+ */
+function toInt64(value: number | bigint): bigint {
+  if (typeof value === 'bigint') return BigInt.asIntN(64, value);
+  assert(Number.isInteger(value) || Math.abs(value) === Infinity, 'not an integer', value);
+  return Math.abs(value) < 2 ** 63 ? BigInt(value) : -(2n ** 63n);
 }
 
 /**

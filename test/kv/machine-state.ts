@@ -24,7 +24,7 @@ export function stateOf(machine: StateMachine) {
     scriptRuns: keyspace.scripts.runCount,
     scripts: [...keyspace.scripts.values()],
     libraries: keyspace.scripts.libraries.values(),
-    users: keyspace.users.toTexts(),
+    users: [keyspace.users.births, keyspace.users.secret, keyspace.users.all()],
     size: keyspace.size,
     sessions: [...sessions.values()],
     databases: new Map(keyspace.filled().map((store) => [store.number, keysOf(store)])),

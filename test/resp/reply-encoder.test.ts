@@ -101,7 +101,7 @@ test('a long error is truncated', () => {
 });
 
 test('a number that is not an integer is never sent as one', () => {
-  for (const value of [1.5, Number.NaN, 2 ** 53]) {
+  for (const value of [1.5, Number.NaN]) {
     assert.throws(() => encodeReply(integerReply(value), 2), { code: 'LETO_ASSERTION' });
   }
 });

@@ -30,7 +30,8 @@ export function distanceM(a: Place, b: Place): number {
   if (v === 0) return earthRadiusM * Math.abs(latitudeB - latitudeA);
   const u = sine((latitudeB - latitudeA) / 2);
   const square = u * u + cosine(latitudeA) * cosine(latitudeB) * v * v;
-  return 2 * earthRadiusM * arcsine(Math.sqrt(square));
+  // Near the opposite point rounding can exceed 1, of which the arcsine is no number.
+  return 2 * earthRadiusM * arcsine(Math.min(1, Math.sqrt(square)));
 }
 
 /** Returns the distance from the center. Null outside the area. */

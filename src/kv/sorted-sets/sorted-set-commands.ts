@@ -49,7 +49,7 @@ function runZrandMember(store: Store, args: Args): Reply {
 }
 
 function runZscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(words);
+  const { cursor, count, matches } = scanOptionsOf(store, words);
   const found = store.read(key, SortedSet)?.scan(cursor, count) ?? { entries: [], next: 0 };
   const entries = found.entries.filter((entry) => matches(entry.key));
   return scanReply(

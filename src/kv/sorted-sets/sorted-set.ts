@@ -120,7 +120,8 @@ export class SortedSet extends Collection {
   load(fields: readonly ByteString[]): boolean {
     for (let at = 0; at + 1 < fields.length; at += 2) {
       const [member = '', digits = ''] = [fields[at], fields[at + 1]];
-      const score = parseDouble(digits);
+      // Earlier versions stored NaN as the distance of a place on the opposite side of the earth.
+      const score = digits === '-nan' ? Number.POSITIVE_INFINITY : parseDouble(digits);
       if (score === null || this.scoreOf(member) !== undefined) return false;
       this.set(member, score);
     }

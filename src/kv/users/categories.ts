@@ -61,13 +61,17 @@ function words(text: string): ReadonlySet<string> {
   return new Set(text.split(' '));
 }
 
+/** A cache. Scripts and connections know some commands in different groups, so the group is part of its key. */
 const known = new Map<string, ReadonlySet<string>>();
+/** Clients choose what stands for a subcommand. */
+const knownMax = 1000;
+const knownCharsMax = 64;
 
 /** Returns the categories of a command; `word` is its name, or as in `config|get` that of a subcommand. */
 export function categoriesOf(word: string, command: Categorized): ReadonlySet<string> {
-  const found = known.get(word) ?? new Set(categoriesIn(word, command));
-  // Clients choose what stands for a subcommand.
-  if (known.size < 1000) known.set(word, found);
+  const key = `${command.kind} ${command.group} ${word}`;
+  const found = known.get(key) ?? new Set(categoriesIn(word, command));
+  if (known.size < knownMax && key.length <= knownCharsMax) known.set(key, found);
   return found;
 }
 

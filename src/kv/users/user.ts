@@ -42,6 +42,17 @@ export function mayDoAll({ commands, keys, channels }: Selector): boolean {
   return commands.at(-1) === '+@all' && keys[0] === everyKey && channels[0] === everyChannel;
 }
 
+/** Returns how many rules beyond a few a command of this user is compared with. */
+export function ruleCountOf(user: User): number {
+  const count = [user, ...user.selectors].reduce(
+    (sum, { commands, keys, channels }) => sum + commands.length + keys.length + channels.length,
+    0,
+  );
+  return Math.max(0, count - fewRulesMax);
+}
+
+const fewRulesMax = 16;
+
 const errors = {
   syntax: 'Syntax error',
   hash: 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters',
@@ -89,6 +100,14 @@ export function withRule(user: User, rule: ByteString): User {
   const rules = rule.slice(1, -1).split(' ').filter(Boolean);
   const selector = rules.reduce((made, each) => selectorWith(made, each, rule), nothing);
   return { ...user, selectors: [...user.selectors, selector] };
+}
+
+/** Returns how many words rules have, with those of selectors. */
+export function countWords(rules: readonly ByteString[]): number {
+  let count = rules.length;
+  for (const rule of rules.filter((each) => each.startsWith('(')))
+    for (let at = rule.indexOf(' '); at >= 0; at = rule.indexOf(' ', at + 1)) count += 1;
+  return count;
 }
 
 function withPassword(user: User, rule: ByteString): User {
@@ -145,12 +164,17 @@ function withCommand(commands: readonly string[], rule: string): readonly string
   if (rule.slice(1) === '@all') return [rule];
   const word = rule.slice(1);
   const isReplaced = (other: string) =>
-    other.slice(1) === word || other.slice(1).startsWith(`${word}|`);
+    (other.length === rule.length || other[rule.length] === '|') && other.startsWith(word, 1);
   return [...commands.filter((other) => !isReplaced(other)), rule];
 }
 
-/** Returns the line of ACL LIST, whose words after the name make the same user again. */
+/** Returns the line of ACL LIST. */
 export function describeUser(user: User): ByteString {
+  return wordsOfUser(user).join(' ');
+}
+
+/** A selector is one word, with its brackets. */
+export function wordsOfUser(user: User): ByteString[] {
   const { name, isOn, isOpen, passwords, selectors } = user;
   return [
     'user',
@@ -158,17 +182,12 @@ export function describeUser(user: User): ByteString {
     isOn ? 'on' : 'off',
     ...(isOpen ? ['nopass'] : []),
     ...passwords.map((hash) => `#${hash}`),
-    describeSelector(user),
-    ...selectors.map((selector) => `(${describeSelector(selector)})`),
-  ].join(' ');
+    ...wordsOfSelector(user),
+    ...selectors.map((selector) => `(${wordsOfSelector(selector).join(' ')})`),
+  ];
 }
 
-function describeSelector({ commands, keys, channels }: Selector): ByteString {
+function wordsOfSelector({ commands, keys, channels }: Selector): ByteString[] {
   const reset = channels[0] === everyChannel ? [] : ['resetchannels'];
-  return [...keys, ...reset, ...channels, ...commands].join(' ');
-}
-
-/** Splits the rules in a line at blanks; a selector in brackets is one rule. */
-export function rulesIn(text: ByteString): ByteString[] {
-  return text.match(/\([^)]*\)|\S+/g) ?? [];
+  return [...keys, ...reset, ...channels, ...commands];
 }

@@ -5,7 +5,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import { refuseCommand } from '../refusal.js';
-import { describeUser, newUser, rulesIn, type User, withRule } from './user.js';
+import { describeUser, newUser, type User, withRule } from './user.js';
 
 /** How many users there may be, and how long the rules of one. */
 const usersMax = 1000;
@@ -20,15 +20,17 @@ const defaultRules = 'on ~* &* +@all';
 export class Users {
   readonly #users = new Map<ByteString, User>();
   /** By which nodes know each other when they forward commands. Empty while there are no users. */
-  secret: ByteString = '';
+  secret: ByteString;
   /** Rises with each change. It is no part of the state. */
   version = 0;
   /** The user on whose behalf the state machine runs a script now. Null for one who may do all. */
   actor: User | null = null;
   #births: number;
 
-  constructor(births = 0) {
+  constructor(births = 0, secret: ByteString = '', users: readonly User[] = []) {
     this.#births = births;
+    this.secret = secret;
+    for (const user of users) this.#users.set(user.name, user);
   }
 
   get size(): number {
@@ -55,7 +57,8 @@ export class Users {
   preview(name: ByteString, rules: readonly ByteString[], password: ByteString): User {
     const first = name === defaultUserName ? `${defaultRules} ${password}` : '';
     const user =
-      this.#users.get(name) ?? rulesIn(first).reduce(withRule, newUser(name, this.#births + 1));
+      this.#users.get(name) ??
+      (first.match(/\([^)]*\)|\S+/g) ?? []).reduce(withRule, newUser(name, this.#births + 1));
     return rules.reduce(withRule, user);
   }
 
@@ -77,21 +80,9 @@ export class Users {
     return this.#users.delete(name);
   }
 
-  /** Returns the texts from which `restoreUsers` makes the same users. */
+  /** Returns the users as snapshots before version 10 hold them: see user-lines.ts. */
   toTexts(): ByteString[] {
     const lines = this.all().map((user) => `${user.birth} ${describeUser(user)}`);
     return [`${this.#births}`, this.secret, ...lines];
   }
-}
-
-/** Returns the users of a snapshot, or null when its texts are not valid. */
-export function restoreUsers([births, secret = '', ...lines]: readonly ByteString[]): Users | null {
-  const users = new Users(Number(births));
-  users.secret = secret;
-  for (const line of lines) {
-    const [birth, word, name, ...rules] = rulesIn(line);
-    if (word !== 'user' || name === undefined) return null;
-    users.set(rules.reduce(withRule, newUser(name, Number(birth))));
-  }
-  return users;
 }
