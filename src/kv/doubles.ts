@@ -4,8 +4,9 @@ import type { ByteString } from '../base/index.js';
 
 /** The digits that tell any two numbers apart. */
 const digitsMax = 17;
+/** Each digit can match in one place only, so that a long text takes no quadratic time. */
 const numberPattern =
-  /^[+-]?(?:(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
+  /^[+-]?(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
 const zeroPattern = /^[+-]?(0x)?[0.]*(e|$)/i;
 
 /** Returns null when the text is not a number, or one that is too large or too small for 64 bits. */

@@ -29,7 +29,7 @@ const databaseMark = '@';
 export function hasChanged({ owner }: Store, watched: readonly WatchedKey[]): boolean {
   let bytes = 0;
   for (const { key, fingerprint } of watched) {
-    const [, text = '0'] = fingerprint.split(databaseMark);
+    const [, text = '0'] = fingerprint.split(databaseMark, 2);
     const number = findDatabase(text);
     if (typeof number !== 'number') return true;
     const store = owner.database(number);

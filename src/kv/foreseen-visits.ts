@@ -10,6 +10,7 @@ import { foreseenSearches } from './geo/search-commands.js';
 import { countShownValues } from './keys/sort-command.js';
 import { refusalIn } from './refusal.js';
 import { shardCount } from './shards.js';
+import { sizeVisits } from './size-visits.js';
 import { type RangeKind, rangeOf } from './sorted-sets/ranges.js';
 import { SortedSet } from './sorted-sets/sorted-set.js';
 import type { Store } from './store.js';
@@ -164,8 +165,13 @@ const foreseeing: ReadonlyMap<string, Foresee> = new Map([
   ...each('keys', ({ size }) => size),
 ]);
 
-/** Returns how many parts of the store a command will look at, besides its arguments. */
+/** Returns how many visits a command will take, besides one for each argument. */
 export function foreseenVisits(name: string, store: Store, args: Args): number {
+  return foreseenElements(name, store, args) + sizeVisits(name, store, args);
+}
+
+/** Returns how many parts of the store a command will look at, whatever their size. */
+export function foreseenElements(name: string, store: Store, args: Args): number {
   const foresee = foreseeing.get(name);
   if (!foresee) return 0;
   let visits = 0;

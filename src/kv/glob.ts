@@ -4,6 +4,7 @@
  */
 
 import type { ByteString } from '../base/index.js';
+import type { FoundWork } from './found-work.js';
 import { refuseCommand } from './refusal.js';
 
 /** How often a pattern may compare each byte of a text, beside some comparisons for short texts. */
@@ -15,6 +16,9 @@ const setBytesPerComparison = 8;
 const excessMax = 2 ** 24;
 /** What a pattern takes for each byte when it is hardly ever retried. */
 const usualPerByte = 4;
+
+const comparisonsPerVisit = 64;
+const tooSlow = 'ERR the pattern takes too long to compare';
 
 interface Budget {
   comparisonsLeft: number;
@@ -33,14 +37,18 @@ export function matchesGlob(pattern: ByteString, text: ByteString): boolean {
  * Returns what tells whether a pattern matches each of many texts. A pattern that almost matches thousands of keys
  * would take seconds, so it refuses the command then. Whether it does so does not depend on the order of the texts.
  */
-export function globMatcher(pattern: ByteString): (text: ByteString) => boolean {
+export function globMatcher(pattern: ByteString, work: FoundWork): (text: ByteString) => boolean {
   const budget = { comparisonsLeft: 0 };
   let excess = 0;
   return (text) => {
-    budget.comparisonsLeft = comparisonsFor(text);
+    const allowed = Math.min(comparisonsFor(text), 2 * comparisonsPerVisit * work.visitsMax);
+    budget.comparisonsLeft = allowed;
     const isMatch = match(pattern, text, budget);
-    excess += Math.max(0, comparisonsMin - budget.comparisonsLeft);
-    if (excess > excessMax) refuseCommand('ERR the pattern takes too long to compare');
+    const taken = allowed - budget.comparisonsLeft;
+    excess += Math.max(0, taken - comparisonsPerByteMax * text.length);
+    const visits = excess > excessMax ? work.visitsMax + 1 : (taken + 4) / comparisonsPerVisit;
+    work.spend(visits, tooSlow);
+    if (excess > excessMax) refuseCommand(tooSlow);
     return isMatch;
   };
 }

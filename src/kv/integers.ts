@@ -4,6 +4,7 @@ import type { ByteString } from '../base/index.js';
 
 const int64Max = 2n ** 63n - 1n;
 export const int64Min = -(2n ** 63n);
+const charsMax = 20;
 const integerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
 
 /**
@@ -11,7 +12,8 @@ const integerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
  * such an integer.
  */
 export function parseInt64(bytes: ByteString): bigint | null {
-  if (!integerPattern.test(bytes)) return null;
+  // To match a long value, V8 might have to copy it first.
+  if (bytes.length > charsMax || !integerPattern.test(bytes)) return null;
   const value = BigInt(bytes);
   return isInt64(value) ? value : null;
 }

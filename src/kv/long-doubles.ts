@@ -12,7 +12,7 @@ interface LongDouble {
 }
 
 const mantissaBits = 64;
-const numberPattern = /^([+-]?)([0-9]*)\.?([0-9]*)(?:e([+-]?[0-9]{1,5}))?$/i;
+const numberPattern = /^([+-]?)([0-9]*)(?:\.([0-9]*))?(?:e([+-]?[0-9]{1,5}))?$/i;
 /** The largest power of ten, and the longest text that Redis takes. */
 const powerOfTenMax = 4932;
 const charsMax = 5 * 1024 - 1;
@@ -23,8 +23,9 @@ const infinite: LongDouble = { mantissa: 0n, exponent: Number.POSITIVE_INFINITY 
 
 /** Returns null when the text is not a number in range. */
 export function parseLongDouble(text: ByteString): LongDouble | null {
+  if (text.length > charsMax) return null;
   if (/^[+-]?inf(inity)?$/i.test(text)) return infinite;
-  const match = text.length <= charsMax ? numberPattern.exec(text) : null;
+  const match = numberPattern.exec(text);
   const [, sign, whole = '', fraction = '', power = '0'] = match ?? [];
   if (whole + fraction === '') return null;
   const digits = BigInt(whole + fraction) * (sign === '-' ? -1n : 1n);

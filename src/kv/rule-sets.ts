@@ -19,6 +19,8 @@ export interface RuleSet {
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
+  /** True when bytes count too, and not only arguments and elements: see size-visits.ts and found-work.ts. */
+  readonly countsSizes: boolean;
 }
 
 /** The rules of a log or snapshot that names no others. */
@@ -27,12 +29,14 @@ export const firstRuleSet: RuleSet = {
   visitsMax: 2 ** 22,
   scriptLimits: defaultLimits,
   grownBytesMax: 128 * 1024 * 1024,
+  countsSizes: false,
 };
 
 const secondRuleSet: RuleSet = {
   ...firstRuleSet,
   number: 2,
   scriptLimits: { ...defaultLimits, isStrict: true },
+  countsSizes: true,
 };
 
 /** All that this version supports, in the order of their numbers. */

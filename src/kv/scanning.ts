@@ -2,9 +2,11 @@
 
 import type { ByteString } from '../base/index.js';
 import { numberOf, readOptions } from './arguments.js';
+import { FoundWork } from './found-work.js';
 import { globMatcher } from './glob.js';
 import { refuseCommand, refuseSyntax } from './refusal.js';
 import { arrayReply, bulkReply, type Reply } from './reply.js';
+import type { Store } from './store.js';
 
 const countDefault = 10;
 /** One call returns about so many parts at most, so that it takes no long turn. */
@@ -20,6 +22,7 @@ interface ScanOptions {
 }
 
 export function scanOptionsOf(
+  store: Store,
   [cursor = '', ...words]: readonly ByteString[],
   hasType = false,
 ): ScanOptions {
@@ -39,7 +42,7 @@ export function scanOptionsOf(
       if (count < 1) refuseSyntax();
     },
   });
-  const matches = pattern === '*' ? () => true : globMatcher(pattern);
+  const matches = pattern === '*' ? () => true : globMatcher(pattern, new FoundWork(store));
   return { cursor: Number(cursor), count: Math.min(count, countMax), type, matches };
 }
 

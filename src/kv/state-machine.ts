@@ -136,7 +136,21 @@ export class StateMachine {
     this.#readCount += 1;
     this.keyspace.dateAheadMs = dateAheadMs;
     this.keyspace.draws.begin(drawSeed(nowMs, this.#readCount));
-    return runCounted(spec, this.keyspace.database(database), args, nowMs);
+    return this.#byLatestRules(() =>
+      runCounted(spec, this.keyspace.database(database), args, nowMs),
+    );
+  }
+
+  /** What changes no state need not be the same on all nodes, so it has the latest limits even in an old log. */
+  #byLatestRules<T>(look: () => T): T {
+    const { keyspace } = this;
+    const { rules } = keyspace;
+    keyspace.rules = this.ruleSets.at(-1) ?? rules;
+    try {
+      return look();
+    } finally {
+      keyspace.rules = rules;
+    }
   }
 
   /**
@@ -146,8 +160,10 @@ export class StateMachine {
   foresee({ spec, args, database = 0 }: Command): number {
     const store = this.keyspace.database(database);
     const commands = transactionWords(spec.name, args);
-    if (commands === null) return foreseenVisits(spec.name, store, args);
-    return foreseenInTransaction(store, commands);
+    const visits = this.#byLatestRules(() =>
+      commands ? foreseenInTransaction(store, commands) : foreseenVisits(spec.name, store, args),
+    );
+    return Math.min(visits, 2 * this.keyspace.rules.visitsMax);
   }
 
   /**

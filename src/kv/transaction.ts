@@ -58,7 +58,8 @@ export function transactionArgs({ watched, commands }: Transaction): ByteString[
   for (const { spec, args, database = 0 } of commands) {
     if (database !== selected) words.push('2', selection, String(database));
     selected = database;
-    words.push(String(args.length + 1), spec.name, ...args);
+    words.push(String(args.length + 1), spec.name);
+    for (const arg of args) words.push(arg);
   }
   return words;
 }
@@ -121,7 +122,7 @@ function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: numbe
   if (hasChanged(store, watched)) return nullReply;
   const refusal = TransactionVisits.refusalOf(commands, store);
   if (refusal) return refusal;
-  const visits = new TransactionVisits();
+  const visits = new TransactionVisits(store);
   return arrayReply(
     commands.map((command) => {
       const { spec, args, database = 0 } = command;

@@ -5,16 +5,15 @@
  */
 
 import type { ByteString } from '../base/index.js';
-import type { Command, CommandSpec } from './command.js';
+import { type Command, type CommandSpec, mayGrowMemory } from './command.js';
 import { foreseenVisits } from './foreseen-visits.js';
+import { stepsPerVisit, tooManyVisits } from './found-work.js';
 import { errorReply, type Reply } from './reply.js';
 import type { Store } from './store.js';
 
 /** What a command returns costs memory as well. */
 const visitsPerItem = 4;
-/** How many steps of a script take as long as a quick visit, one that only reads. */
-export const stepsPerVisit = 16;
-/** How many take as long as any other. */
+/** How many steps of a script take as long as a visit that does more than to read. */
 const stepsPerSlowVisit = 64;
 
 /** Runs a command, and adds to `spentSteps` how long it takes when that is long for its arguments. */
@@ -26,10 +25,7 @@ export function runCounted(
 ): Reply {
   const visits = foreseenVisits(spec.name, store, args);
   const { visitsMax } = store.owner.rules;
-  if (visits > visitsMax)
-    return errorReply(
-      `ERR the command looks at more than ${visitsMax} elements; take them in parts`,
-    );
+  if (visits > visitsMax) return errorReply(tooManyVisits(visitsMax));
   store.scripts.spentSteps += stepsPerSlowVisit * visits;
   return spec.run(store, args, nowMs);
 }
@@ -49,6 +45,10 @@ function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
   return kind === 'write' && group !== 'scripting' && visits <= fewVisitsMax;
 }
 
+/** The commands that can store far more than their arguments hold. */
+const multiplying =
+  /^(copy|setrange|setbit|bitfield|bitop|sort|georadius|eval|fcall|for_user)|store$/;
+
 function tooLong(visitsMax: number): string {
   return `ERR the transaction is too long: it looks at more than ${visitsMax} elements`;
 }
@@ -56,6 +56,15 @@ function tooLong(visitsMax: number): string {
 /** Counts what the commands of a transaction look at. */
 export class TransactionVisits {
   #visits = 0;
+  /** Those of the quick writes that came beyond the limit. */
+  #lateVisits = 0;
+  readonly #usedBytesMax: number;
+
+  constructor({ owner: { rules, usedBytes } }: Store) {
+    this.#usedBytesMax = rules.countsSizes
+      ? usedBytes + rules.grownBytesMax
+      : Number.POSITIVE_INFINITY;
+  }
 
   /** Returns the error with which all of a transaction is refused, or null. */
   static refusalOf(commands: readonly Command[], store: Store): Reply | null {
@@ -72,11 +81,22 @@ export class TransactionVisits {
    * Runs a command of a transaction. When those before it have made or returned far more than could be foreseen, only
    * quick writes run.
    */
-  run({ spec, args }: Command, store: Store, run: () => Reply): Reply {
+  run(command: Command, store: Store, run: () => Reply): Reply {
+    const { spec, args } = command;
     const visits = foreseenVisits(spec.name, store, args);
     this.#visits += args.length + visits;
-    const { visitsMax } = store.owner.rules;
-    if (this.#visits > visitsMax && !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));
+    const { visitsMax, countsSizes, grownBytesMax } = store.owner.rules;
+    if (this.#visits > visitsMax) {
+      // Thousands of quick writes add up too.
+      this.#lateVisits += isQuick(spec, visits) ? visits : 0;
+      const isLate = countsSizes && visits > 0 && this.#lateVisits > visitsMax;
+      if (isLate || !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));
+    }
+    const isFull = store.owner.usedBytes > this.#usedBytesMax;
+    if (isFull && multiplying.test(spec.name) && mayGrowMemory(command))
+      return errorReply(
+        `ERR the transaction has stored more than ${grownBytesMax} bytes; split it`,
+      );
     const { scripts } = store;
     const spentBefore = scripts.spentSteps;
     const reply = run();

@@ -126,7 +126,7 @@ function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
     .map(({ field: { offset, width } }) => offset + width);
   // As in Redis, the string grows even when no field changes.
   if (ends.length > 0) {
-    const last = (Math.max(...ends) - 1) >> 3;
+    const last = (ends.reduce((max, end) => Math.max(max, end)) - 1) >> 3;
     writeBytes(store, key, last, readBitmapBytes(store, key, last, 1));
   }
   return arrayReply(steps.map((step) => runStep(store, key, step)));

@@ -5,7 +5,7 @@ import type { Store } from '../store.js';
 import { ChunkedString } from '../strings/chunked-string.js';
 
 /** A longer string is kept in chunks once one of its bits has changed. */
-const wholeBytesMax = 16 * 1024;
+export const wholeBytesMax = 16 * 1024;
 
 /** Returns some bytes of a key's string, with zeros beyond its end. */
 export function readBitmapBytes(

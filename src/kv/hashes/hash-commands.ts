@@ -111,7 +111,7 @@ function runHrandField(store: Store, args: Args): Reply {
 }
 
 function runHscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(words);
+  const { cursor, count, matches } = scanOptionsOf(store, words);
   const { fields, next } = store.read(key, Hash)?.scan(cursor, count) ?? { fields: [], next: 0 };
   return scanReply(next, fields.filter(([name]) => matches(name)).flat());
 }

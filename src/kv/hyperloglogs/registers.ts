@@ -4,6 +4,7 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import { murmurHash64 } from './murmur-hash.js';
 
 const registerBits = 14;
 export const registerCount = 2 ** registerBits;
@@ -52,7 +53,7 @@ function decodeDense(text: ByteString): Uint8Array {
 function decodeSparse(text: ByteString): Uint8Array | null {
   const registers = new Uint8Array(registerCount);
   let register = 0;
-  for (let at = headerBytes; at < text.length; at += 1) {
+  for (let at = headerBytes; at < text.length && register <= registerCount; at += 1) {
     const byte = text.charCodeAt(at);
     if (byte >= 0x80) {
       const length = (byte & 3) + 1;
@@ -137,38 +138,14 @@ function tau(share: number): number {
   return sum / 3;
 }
 
-const hashSeed = 0xadc83b19n;
-const multiplier = 0xc6a4a7935bd1e995n;
-const limbMask = 2n ** 64n - 1n;
-
-/** MurmurHash64A. */
-function hashOf(bytes: ByteString): bigint {
-  const multiply = (value: bigint) => (value * multiplier) & limbMask;
-  const wordAt = (at: number, length: number) => {
-    let word = 0n;
-    for (let each = at + length - 1; each >= at; each -= 1)
-      word = (word << 8n) | BigInt(bytes.charCodeAt(each));
-    return word;
-  };
-  const tail = bytes.length % 8;
-  let hash = hashSeed ^ multiply(BigInt(bytes.length));
-  for (let at = 0; at < bytes.length - tail; at += 8) {
-    const word = multiply(wordAt(at, 8));
-    hash = multiply(hash ^ multiply(word ^ (word >> 47n)));
-  }
-  if (tail > 0) hash = multiply(hash ^ wordAt(bytes.length - tail, tail));
-  hash = multiply(hash ^ (hash >> 47n));
-  return hash ^ (hash >> 47n);
-}
-
 /** Returns the register that an element raises, and to which value at least. */
 export function registerPlaceOf(element: ByteString): {
   readonly register: number;
   readonly value: number;
 } {
-  const hash = hashOf(element);
-  let pattern = hash >> BigInt(registerBits);
+  const [high, low] = murmurHash64(element);
+  const pattern = high * 2 ** (32 - registerBits) + (low >>> registerBits);
   let value = 1;
-  for (; value <= patternBits && (pattern & 1n) === 0n; value += 1) pattern >>= 1n;
-  return { register: Number(hash & BigInt(registerCount - 1)), value };
+  for (let rest = pattern; value <= patternBits && rest % 2 === 0; rest /= 2) value += 1;
+  return { register: low & (registerCount - 1), value };
 }

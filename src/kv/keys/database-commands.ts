@@ -2,6 +2,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import type { CommandSpec } from '../command.js';
+import { FoundWork } from '../found-work.js';
 import { globMatcher } from '../glob.js';
 import {
   arrayReply,
@@ -27,18 +28,27 @@ const tooManyKeys = errorReply(
   `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`,
 );
 
+/** How many bytes of a key are compared with others in the time of a visit. */
+const sortedBytesPerVisit = 256;
+
+function inOrder(store: Store, keys: ByteString[]): ByteString[] {
+  new FoundWork(store).spend(keys.reduce((sum, key) => sum + key.length, 0) / sortedBytesPerVisit);
+  return keys.sort();
+}
+
 function runKeys(store: Store, [pattern = '']: readonly ByteString[]): Reply {
   if (store.size > keysComparedMax) return tooManyKeys;
   const { keys } = store.scan(0, Number.POSITIVE_INFINITY);
-  return arrayReply(keys.filter(globMatcher(pattern)).sort().map(bulkReply));
+  const found = keys.filter(globMatcher(pattern, new FoundWork(store)));
+  return arrayReply(inOrder(store, found).map(bulkReply));
 }
 
 function runScan(store: Store, args: readonly ByteString[]): Reply {
-  const { cursor, count, type, matches } = scanOptionsOf(args, true);
+  const { cursor, count, type, matches } = scanOptionsOf(store, args, true);
   const { keys, next } = store.scan(cursor, count);
   const isWanted = (key: ByteString) =>
     matches(key) && (type === null || typeOf(store, key) === type);
-  return scanReply(next ?? 0, keys.filter(isWanted).sort());
+  return scanReply(next ?? 0, inOrder(store, keys.filter(isWanted)));
 }
 
 function checkFlush([mode = 'sync', ...others]: readonly ByteString[]): Reply | null {

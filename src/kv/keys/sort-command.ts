@@ -4,6 +4,7 @@ import type { ByteString } from '../../base/index.js';
 import { checkBy, numberOf, readOptions } from '../arguments.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { toDouble } from '../doubles.js';
+import { FoundWork } from '../found-work.js';
 import { Hash } from '../hashes/hash.js';
 import { List } from '../lists/list.js';
 import { refusalIn, refuseCommand } from '../refusal.js';
@@ -26,6 +27,16 @@ interface SortOptions {
   readonly shown: ByteString[];
   storedIn: ByteString | null;
 }
+
+/** One run of the command. */
+interface Sorting {
+  readonly store: Store;
+  readonly work: FoundWork;
+}
+
+/** How many bytes take as long as a visit: of a key that is made and looked up, and of a weight or part that is sorted. */
+const lookedUpBytesPerVisit = 256;
+const weighedBytesPerVisit = 64;
 
 interface Weighted {
   readonly part: ByteString;
@@ -105,8 +116,13 @@ function partsOf(store: Store, key: ByteString): ByteString[] {
  * Returns the string that a pattern names for a part: `weight_*` is a key, `object_*->name` a field, and
  * `#` the part itself.
  */
-function lookUp(store: Store, pattern: ByteString, part: ByteString): ByteString | undefined {
+function lookUp(
+  { store, work }: Sorting,
+  pattern: ByteString,
+  part: ByteString,
+): ByteString | undefined {
   if (pattern === '#') return part;
+  work.spend((pattern.length + part.length) / lookedUpBytesPerVisit);
   const star = pattern.indexOf('*');
   if (star < 0) return undefined;
   const arrow = pattern.indexOf('->', star + 1);
@@ -117,8 +133,9 @@ function lookUp(store: Store, pattern: ByteString, part: ByteString): ByteString
   return textOf(value);
 }
 
-function weigh(store: Store, part: ByteString, { by, isAlphabetic }: SortOptions): Weighted {
-  const weight = by === null ? part : lookUp(store, by, part);
+function weigh(sorting: Sorting, part: ByteString, { by, isAlphabetic }: SortOptions): Weighted {
+  const weight = by === null ? part : lookUp(sorting, by, part);
+  sorting.work.spend(Math.max(part.length, weight?.length ?? 0) / weighedBytesPerVisit);
   if (isAlphabetic) return { part, weight };
   const score = weight === undefined || weight === '' ? 0 : toDouble(weight);
   return {
@@ -137,7 +154,8 @@ function compare(a: Weighted, b: Weighted, isByPattern: boolean): number {
   return isTie ? 0 : a.part < b.part ? -1 : 1;
 }
 
-function sorted(store: Store, key: ByteString, given: SortOptions): ByteString[] {
+function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteString[] {
+  const { store } = sorting;
   const parts = partsOf(store, key);
   const isConstant = given.by !== null && !given.by.includes('*');
   const isSet = store.value(key) instanceof MemberSet;
@@ -146,22 +164,32 @@ function sorted(store: Store, key: ByteString, given: SortOptions): ByteString[]
   const options = isConstant ? { ...given, by: null, isAlphabetic: true } : given;
   const sign = given.isDescending ? -1 : 1;
   return parts
-    .map((part) => weigh(store, part, options))
+    .map((part) => weigh(sorting, part, options))
     .sort((a, b) => sign * compare(a, b, options.by !== null))
     .map(({ part }) => part);
+}
+
+/** GET patterns can name one large value millions of times. The list would share it, but no snapshot could. */
+function checkStored({ owner }: Store, values: readonly (ByteString | undefined)[]): void {
+  const { countsSizes, grownBytesMax } = owner.rules;
+  const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
+  if (countsSizes && bytes > owner.usedBytes + grownBytesMax)
+    refuseCommand('ERR the result is too large to store; take it in parts with LIMIT');
 }
 
 function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {
   const options = readSort(args, isReadOnly);
   const { offset, count, shown, storedIn } = options;
-  const all = sorted(store, args[0] ?? '', options);
+  const sorting = { store, work: new FoundWork(store) };
+  const all = sorted(sorting, args[0] ?? '', options);
   const parts = all.slice(offset, count < 0 ? all.length : offset + count);
   const found =
     shown.length === 0
       ? parts
-      : parts.flatMap((part) => shown.map((pattern) => lookUp(store, pattern, part)));
+      : parts.flatMap((part) => shown.map((pattern) => lookUp(sorting, pattern, part)));
   if (storedIn === null)
     return arrayReply(found.map((value) => (value === undefined ? nullReply : bulkReply(value))));
+  checkStored(store, found);
   const list = List.of(found.map((value) => value ?? ''));
   store.put(storedIn, list);
   return integerReply(list.size);

@@ -5,10 +5,12 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { thoroughNames } from '../foreseen-visits.js';
+import { foreseenElements, thoroughNames } from '../foreseen-visits.js';
+import { stepsPerVisit } from '../found-work.js';
 import { countShownValues } from '../keys/sort-command.js';
+import { sizeVisits } from '../size-visits.js';
 import type { Store } from '../store.js';
-import { stepsPerVisit } from '../visits.js';
+import { ruleCountOf } from '../users/user.js';
 
 /** What any command takes, each of its arguments, and each key that it looks at, in steps. */
 const callSteps = 40;
@@ -35,12 +37,42 @@ const scannedDefault = 10;
 const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
+/** The commands on streams that look at more than they return, or at more than the entries of their stream. */
+const pendingNames = new Set(['xautoclaim', 'xgroup', 'xinfo', 'xpending']);
+/** Their count is paid for in advance, since a reply of millions is built before the script sees it. */
+const drawingNames = new Set(['hrandfield', 'spop', 'srandmember', 'zrandmember']);
+const fewDrawnMax = 16;
+/** How many bytes of a key are compared with one rule of a user in the time of a step. */
+const judgedBytesPerStep = 8;
+
+/** Returns the steps of a command before it runs. What it finds only then is counted by ../found-work.ts. */
 export function commandSteps(store: Store, name: string, args: readonly ByteString[]): number {
+  const steps = elementSteps(store, name, args) + stepsPerVisit * sizeVisits(name, store, args);
+  if (!store.owner.rules.countsSizes) return steps;
+  const isForeseen =
+    pendingNames.has(name) || (drawingNames.has(name) && Math.abs(Number(args[1])) > fewDrawnMax);
+  const visits = isForeseen ? Math.ceil(foreseenElements(name, store, args)) : 0;
+  return steps + stepsPerVisit * visits + judgingSteps(store, args);
+}
+
+function bytesIn(args: readonly ByteString[]): number {
+  return args.reduce((sum, { length }) => sum + length, 0);
+}
+
+/** Each rule of a restricted user may be compared with each argument. */
+function judgingSteps({ owner: { users } }: Store, args: readonly ByteString[]): number {
+  if (!users.actor) return 0;
+  return (
+    ruleCountOf(users.actor) * (1 + args.length + Math.floor(bytesIn(args) / judgedBytesPerStep))
+  );
+}
+
+function elementSteps(store: Store, name: string, args: readonly ByteString[]): number {
   if (name === 'keys') return callSteps + visitSteps * store.size + patternSteps(store, args[0]);
   if (name === 'randomkey') return callSteps + rankingSteps * keysInMap(store);
   if (name.endsWith('scan')) return callSteps + scanSteps(store, name, args);
   // Each node keeps the message until its subscribers have it.
-  if (name.endsWith('publish')) return callSteps + (args.join('').length >> 4);
+  if (name.endsWith('publish')) return callSteps + Math.floor(bytesIn(args) / 16);
   const steps = keySteps(store, name, args);
   if (name.startsWith('sort')) return steps + stepsPerVisit * countShownValues(store, args);
   return name === 'lcs' ? steps ** 2 : steps;

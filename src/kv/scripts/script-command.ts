@@ -53,11 +53,14 @@ const subcommands: Readonly<Record<string, SubcommandShape>> = {
   debug: { argCount: 1 },
 };
 const checkSubcommand = subcommandCheck('script', subcommands);
-const refusals: Readonly<Record<string, Reply>> = { kill: notBusy, debug: noDebugger };
+const refusals: ReadonlyMap<string, Reply> = new Map([
+  ['kill', notBusy],
+  ['debug', noDebugger],
+]);
 
 function check([name = '', mode = 'sync', ...more]: readonly ByteString[]): Reply | null {
   const subcommand = name.toLowerCase();
-  if (subcommand !== 'flush') return refusals[subcommand] ?? null;
+  if (subcommand !== 'flush') return refusals.get(subcommand) ?? null;
   return /^a?sync$/i.test(mode) && more.length === 0 ? null : flushSyntax;
 }
 

@@ -76,7 +76,14 @@ export function redisLibrary(
     if (typeof words === 'string') return errorTable(engine, words);
     const [name = '', ...rest] = words;
     interpreter.meter.spendSteps(commandSteps(scope().store, name.toLowerCase(), rest));
-    return toLua(engine, runCommand(words, scope(), find), scope().protocol);
+    const { scripts } = scope().store;
+    const { spentSteps } = scripts;
+    const reply = runCommand(words, scope(), find);
+    // What the command was charged while it ran counts as steps of the script.
+    const foundSteps = scripts.spentSteps - spentSteps;
+    scripts.spentSteps = spentSteps;
+    interpreter.meter.spendSteps(foundSteps);
+    return toLua(engine, reply, scope().protocol);
   };
   const functions: Library = {
     call: (args) => {

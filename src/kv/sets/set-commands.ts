@@ -72,7 +72,7 @@ function runSrandMember(store: Store, [key = '', count, ...rest]: Args): Reply {
 }
 
 function runSscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(words);
+  const { cursor, count, matches } = scanOptionsOf(store, words);
   const found = store.read(key, MemberSet)?.scan(cursor, count) ?? { members: [], next: 0 };
   return scanReply(found.next, found.members.filter(matches));
 }

@@ -40,6 +40,7 @@ export class ConsumerGroup {
   #pending = new Sequence<Pending>();
   #pendingDigest = 0;
   #consumers = new Map<ByteString, Consumer>();
+  #consumersBytes = 0;
 
   constructor(lastId: bigint, entriesRead: bigint | null) {
     this.lastId = lastId;
@@ -47,9 +48,7 @@ export class ConsumerGroup {
   }
 
   get usedBytes(): number {
-    let bytes = groupBytes + this.#pending.size * pendingBytes;
-    for (const name of this.#consumers.keys()) bytes += consumerBytes + bytesOfPart(name);
-    return bytes;
+    return groupBytes + this.#pending.size * pendingBytes + this.#consumersBytes;
   }
 
   get digest(): number {
@@ -76,6 +75,7 @@ export class ConsumerGroup {
   fork(): ConsumerGroup {
     const copy = new ConsumerGroup(this.lastId, this.entriesRead);
     copy.#pending = this.#pending.fork();
+    copy.#consumersBytes = this.#consumersBytes;
     copy.#pendingDigest = this.#pendingDigest;
     for (const [name, consumer] of this.#consumers)
       copy.#consumers.set(name, { ...consumer, ids: consumer.ids.fork() });
@@ -95,6 +95,7 @@ export class ConsumerGroup {
     const known = this.#consumers.get(name);
     const ids = known?.ids ?? new Sequence<bigint>();
     this.#consumers.set(name, { name, seenMs: nowMs, ids });
+    if (!known) this.#consumersBytes += consumerBytes + bytesOfPart(name);
     return known === undefined;
   }
 
@@ -102,7 +103,7 @@ export class ConsumerGroup {
   removeConsumer(name: ByteString): number {
     const ids = this.#consumers.get(name)?.ids.slice() ?? [];
     for (const id of ids) this.acknowledge(id);
-    this.#consumers.delete(name);
+    if (this.#consumers.delete(name)) this.#consumersBytes -= consumerBytes + bytesOfPart(name);
     return ids.length;
   }
 

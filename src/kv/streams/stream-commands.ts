@@ -28,6 +28,9 @@ const read = { ...common, kind: 'read', growsMemory: false } as const;
 /** The end of an ID like `5-*`, of which the stream chooses the serial number. */
 const openSerial = /(?<=^[0-9]+)-\*$/;
 
+/** No ID is longer, and `openSerial` takes quadratic time. */
+const idCharsMax = 41;
+
 interface Addition {
   readonly trimming: Trimming | null;
   readonly mayCreate: boolean;
@@ -46,7 +49,7 @@ function readAddition([, ...words]: Args): Addition {
     else break;
   }
   const [id = '', ...fields] = words.slice(at);
-  if (id !== '*') readId(id.replace(openSerial, ''));
+  if (id !== '*') readId(id.length > idCharsMax ? id : id.replace(openSerial, ''));
   const trimming = reader.finish();
   if (fields.length === 0 || fields.length % 2 === 1)
     refuseCommand("ERR wrong number of arguments for 'xadd' command");

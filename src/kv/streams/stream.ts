@@ -14,6 +14,13 @@ function bytesOf({ fields }: StreamEntry): number {
   return fields.reduce((sum, field) => sum + bytesOfPart(field), entryBytes);
 }
 
+/** The visit of an entry covers so many of its names and values. */
+const narrowFieldsMax = 16;
+
+export function wideFieldsOf({ fields }: StreamEntry): number {
+  return Math.max(0, fields.length - narrowFieldsMax);
+}
+
 function digestOfEntry({ id, fields }: StreamEntry): number {
   return fields.reduce((digest, field) => combine(digest, digestOf(field)), digestOfBigInt(id));
 }
@@ -26,6 +33,8 @@ export class Stream extends Collection {
   #lastId = 0n;
   #deletedIdMax = 0n;
   #addedCount = 0n;
+  #wideFields = 0;
+  #memberCount = 0;
 
   get size(): number {
     return this.#entries.size;
@@ -55,6 +64,16 @@ export class Stream extends Collection {
     return this.#addedCount;
   }
 
+  /** The sum of `wideFieldsOf` over its entries. */
+  get wideFields(): number {
+    return this.#wideFields;
+  }
+
+  /** The number of its groups and of their consumers. */
+  get memberCount(): number {
+    return this.#memberCount;
+  }
+
   get first(): StreamEntry | undefined {
     return this.#entries.at(0);
   }
@@ -77,6 +96,7 @@ export class Stream extends Collection {
     this.#entries.insert(this.size, entry);
     this.#lastId = entry.id;
     this.#addedCount += 1n;
+    this.#wideFields += wideFieldsOf(entry);
     this.changed(bytesOf(entry), digestOfEntry(entry));
   }
 
@@ -122,6 +142,7 @@ export class Stream extends Collection {
   addGroup(name: ByteString, group: ConsumerGroup): boolean {
     if (this.#groups.has(name)) return false;
     this.#groups.set(name, group);
+    this.#memberCount += 1 + group.consumerCount;
     this.changed(group.usedBytes + bytesOfPart(name), keyTerm(digestOf(name), group.digest));
     return true;
   }
@@ -130,6 +151,7 @@ export class Stream extends Collection {
     const group = this.#groups.get(name);
     if (!group) return false;
     this.#groups.delete(name);
+    this.#memberCount -= 1 + group.consumerCount;
     this.changed(-group.usedBytes - bytesOfPart(name), -keyTerm(digestOf(name), group.digest));
     return true;
   }
@@ -137,8 +159,9 @@ export class Stream extends Collection {
   /** Changes a group, which must exist. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
     const group = this.#groups.get(name) as ConsumerGroup;
-    const { usedBytes, digest } = group;
+    const { usedBytes, digest, consumerCount } = group;
     const result = change(group);
+    this.#memberCount += group.consumerCount - consumerCount;
     this.changed(group.usedBytes - usedBytes, keyTerm(digestOf(name), group.digest - digest));
     return result;
   }
@@ -158,6 +181,8 @@ export class Stream extends Collection {
     copy.#lastId = this.#lastId;
     copy.#deletedIdMax = this.#deletedIdMax;
     copy.#addedCount = this.#addedCount;
+    copy.#wideFields = this.#wideFields;
+    copy.#memberCount = this.#memberCount;
     return copy as this;
   }
 
@@ -166,8 +191,10 @@ export class Stream extends Collection {
   }
 
   #remove(position: number, count: number): void {
-    for (const entry of this.#entries.slice(position, position + count))
+    for (const entry of this.#entries.slice(position, position + count)) {
       this.changed(-bytesOf(entry), -digestOfEntry(entry));
+      this.#wideFields -= wideFieldsOf(entry);
+    }
     this.#entries.remove(position, count);
   }
 }

@@ -20,33 +20,39 @@ export class ChunkedString extends Collection {
   #chunks = new Sequence<ByteString>();
   /** The number of bytes. */
   #size = 0;
-  /** The whole string, until the next change. */
-  #text: ByteString | null = null;
+  /** All chunks but the first, as `concatenate` makes them, until the next change. */
+  #rest: ByteString | null = null;
 
   get size(): number {
     return this.#size;
   }
 
+  /**
+   * V8 copies the bytes when they are first read, into the string that is returned here. That one is not kept, because
+   * the memory of a string with few bits is counted as far less than its size.
+   */
   get text(): ByteString {
-    this.#text ??= this.#chunks.slice().join('');
-    return this.#text;
+    this.#rest ??= concatenate(this.#chunks.slice(1));
+    return (this.#chunks.at(0) ?? '') + this.#rest;
   }
 
   /** Returns some bytes from a position on; fewer at the end. */
   read(position: number, count: number): ByteString {
     const first = Math.floor(position / chunkBytes);
-    const start = position - first * chunkBytes;
-    const last = Math.floor((position + count) / chunkBytes);
-    return this.#chunks
-      .slice(first, last + 1)
-      .join('')
-      .slice(start, start + count);
+    const end = position + count;
+    const chunks = this.#chunks.slice(first, Math.ceil(end / chunkBytes));
+    return concatenate(
+      chunks.map((chunk, at) => {
+        const start = (first + at) * chunkBytes;
+        return chunk.slice(Math.max(0, position - start), end - start);
+      }),
+    );
   }
 
   /** Writes bytes at a position, up to which the string grows by zeros. */
   write(position: number, bytes: ByteString): void {
     this.#grow(position + bytes.length);
-    this.#text = null;
+    this.#rest = null;
     for (let written = 0; written < bytes.length; ) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
@@ -73,7 +79,7 @@ export class ChunkedString extends Collection {
     const copy = new ChunkedString();
     copy.#chunks = this.#chunks.fork();
     copy.#size = this.#size;
-    copy.#text = this.#text;
+    copy.#rest = this.#rest;
     return copy as this;
   }
 
@@ -96,6 +102,11 @@ export class ChunkedString extends Collection {
   }
 }
 
+/** Unlike `join`, this copies no byte. */
+function concatenate(chunks: readonly ByteString[]): ByteString {
+  return chunks.reduce((text, chunk) => text + chunk, '');
+}
+
 function bytesOf(chunk: ByteString): number {
   return chunkOverheadBytes + (chunk === zeros ? 0 : chunk.length);
 }
@@ -108,4 +119,10 @@ function digestOfChunk(number: number, chunk: ByteString): number {
 export function textOf(value: ByteString | Collection | undefined): ByteString | undefined {
   if (value instanceof ChunkedString) return value.text;
   return typeof value === 'string' ? value : undefined;
+}
+
+/** Returns the length of the string that a value is, and 0 for any other. */
+export function lengthOf(value: ByteString | Collection | undefined): number {
+  if (value instanceof ChunkedString) return value.size;
+  return typeof value === 'string' ? value.length : 0;
 }

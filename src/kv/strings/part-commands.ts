@@ -1,7 +1,9 @@
 /** The commands on a part of a string, or on its length. */
 
 import { type ByteString, valueBytesMax } from '../../base/index.js';
+import { readBitmapBytes } from '../bitmaps/bytes.js';
 import { type CommandSpec, oneKey } from '../command.js';
+import { copiedSlice } from '../detached-slice.js';
 import { parseInt64 } from '../integers.js';
 import {
   bulkReply,
@@ -11,7 +13,9 @@ import {
   type Reply,
   stringTooLongReply,
 } from '../reply.js';
+import { keptReplyBytesMax } from '../sessions.js';
 import type { Store } from '../store.js';
+import { lengthOf } from './chunked-string.js';
 
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
@@ -39,9 +43,18 @@ function runGetRange(
   const [from, to] = [parseInt64(first), parseInt64(last)];
   if (from === null || to === null) return notAnIntegerReply;
   if (from < 0n && to < 0n && from > to) return bulkReply('');
-  const value = store.get(key) ?? '';
-  const positionOf = (at: bigint) => Math.max(0, Number(at < 0n ? at + BigInt(value.length) : at));
-  return bulkReply(value.slice(positionOf(from), positionOf(to) + 1));
+  const length = lengthAt(store, key);
+  const positionOf = (at: bigint) =>
+    Math.min(length, Math.max(0, Number(at < 0n ? at + BigInt(length) : at)));
+  const start = positionOf(from);
+  const count = Math.max(0, Math.min(length, positionOf(to) + 1) - start);
+  const part = readBitmapBytes(store, key, start, count);
+  // A session keeps a short reply, which must not keep the whole value.
+  return bulkReply(count <= keptReplyBytesMax ? copiedSlice(part, 0, count) : part);
+}
+
+function lengthAt(store: Store, key: ByteString): number {
+  return lengthOf(store.value(key)) || (store.get(key) ?? '').length;
 }
 
 function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply | null {
@@ -87,7 +100,7 @@ export const stringPartCommands: readonly CommandSpec[] = [
     arity: 2,
     keys: oneKey,
     summary: 'Returns the length of a string value.',
-    run: (store, [key = '']) => integerReply(store.get(key)?.length ?? 0),
+    run: (store, [key = '']) => integerReply(lengthAt(store, key)),
   },
   {
     ...write,

@@ -7,7 +7,7 @@ import type { ByteString } from '../../base/index.js';
 import { type Command, type CommandSpec, hasRightArity, mayGrowMemory } from '../command.js';
 import { errorReply, integerReply, okReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
-import type { User } from './user.js';
+import { countWords, ruleCountOf, type User } from './user.js';
 
 type FindCommand = (name: string) => CommandSpec | undefined;
 
@@ -25,6 +25,20 @@ function runSet(
   // Nodes that know the first secret stay connected.
   if (users.secret === '') users.secret = secret;
   return okReply;
+}
+
+/** How many rules are compared with a new one in the time of a visit. */
+const rulesPerVisit = 64;
+
+/** Foresees `runSet`: each word of a rule is compared with those before it. */
+export function userVisits(
+  { owner: { users } }: Store,
+  [, , name = '', ...rules]: readonly ByteString[],
+): number {
+  const user = users.get(name);
+  const held = user ? ruleCountOf(user) + user.passwords.length : 0;
+  const words = countWords(rules);
+  return held + (words * (held + words / 2)) / rulesPerVisit;
 }
 
 function runDelete({ owner: { users } }: Store, names: readonly ByteString[]): Reply {
