@@ -5,6 +5,7 @@
 
 import { inspect, parseArgs } from 'node:util';
 import { runInNewContext } from 'node:vm';
+import { commandTarget, quickCommandTarget } from './command-target.js';
 import {
   type Cost,
   calibrate,
@@ -17,7 +18,7 @@ import {
 import { describeWords, type FuzzTarget } from './fuzz-target.js';
 import { luaTarget } from './lua-target.js';
 
-const allTargets: readonly FuzzTarget[] = [luaTarget];
+const allTargets: readonly FuzzTarget[] = [luaTarget, commandTarget, quickCommandTarget];
 
 /** A command fails when it takes this many times as long as an ordinary script with as many steps. */
 const ratioMax = 10;
