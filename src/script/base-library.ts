@@ -104,10 +104,10 @@ function errorFunctions(interpreter: Interpreter, check: ArgumentReader): Librar
     },
     pcall: (args) => {
       // Redis' own `pcall` calls its first result when there is nothing to call.
-      const [callee = args.length === 0 ? true : undefined, ...rest] = args;
+      const callee = args.length === 0 ? true : args[0];
       let results: LuaValue[] = [];
       const error = interpreter.protect(() => {
-        results = interpreter.call(callee, rest);
+        results = interpreter.call(callee, args.slice(1));
       });
       return error === null
         ? [true, ...results]

@@ -4,7 +4,11 @@ import type { ByteString } from '../base/index.js';
 
 const view = new DataView(new ArrayBuffer(8));
 
+/** The host's bits of a NaN depend on whether it has optimized the code. These are the usual ones of 0/0. */
+const nanBytes = { 4: '\xff\xc0\0\0', 8: '\xff\xf8\0\0\0\0\0\0' } as const;
+
 export function floatBytes(value: number, size: 4 | 8): ByteString {
+  if (Number.isNaN(value)) return nanBytes[size];
   if (size === 4) view.setFloat32(0, value);
   else view.setFloat64(0, value);
   let bytes = '';

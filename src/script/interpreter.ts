@@ -7,7 +7,7 @@
 import type { ByteString } from '../base/index.js';
 import { countLiveBytes } from './live-memory.js';
 import { LuaError, type SourcePlace } from './lua-error.js';
-import { Meter, nativeDepthMax, type ScriptLimits } from './meter.js';
+import { Meter, nativeDepthMax, type ScriptLimits, unwindingSteps } from './meter.js';
 import { Table } from './table.js';
 import {
   Closure,
@@ -116,17 +116,20 @@ export class Interpreter {
 
   /** Calls `attempt`, and returns the error that it threw, or null. Errors of limits pass through. */
   protect(attempt: () => void): LuaError | null {
-    const { frames } = this.#thread;
-    const [thread, frameCount] = [this.#thread, frames.length];
-    const [nativeDepth, parentheses] = [this.#nativeDepth, this.#parentheses];
+    const thread = this.#thread;
+    const frameCount = thread.frames.length;
+    const nativeDepth = this.#nativeDepth;
+    const parentheses = this.#parentheses;
     const { heldBytes } = this;
     try {
       attempt();
       return null;
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
+      const leftCount = this.#nativeDepth - nativeDepth + this.#parentheses - parentheses;
+      this.meter.surcharge(Math.max(0, leftCount - 2) * unwindingSteps);
       this.#thread = thread;
-      frames.length = frameCount;
+      thread.frames.length = frameCount;
       this.#nativeDepth = nativeDepth;
       this.#parentheses = parentheses;
       this.heldBytes = heldBytes;

@@ -24,6 +24,9 @@ export const defaultLimits: ScriptLimits = { steps: 10_000_000, bytes: 64 * 1024
 /** How many native functions and metamethods may call one another, as in Lua 5.1. */
 export const nativeDepthMax = 200;
 
+/** How long an error takes to leave one level of the host's recursion, in steps. */
+export const unwindingSteps = 30;
+
 /** How many bytes are copied in about the time of one step. */
 const bytesPerStep = 64;
 

@@ -5,6 +5,7 @@ import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import { floatFrom, integerFrom } from './binary.js';
 import type { Interpreter } from './interpreter.js';
+import { unwindingSteps } from './meter.js';
 import { encodeMsgpack } from './msgpack-encoder.js';
 import { rawSet } from './operators.js';
 import { copyPart } from './texts.js';
@@ -13,6 +14,9 @@ import type { LuaValue } from './values.js';
 /** How deep tables may be, and how many values one call may return. */
 const depthMax = 256;
 const resultsMax = 8000;
+
+/** As deep as `pack` goes. */
+const shallowDepthMax = 16;
 
 export function msgpackLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
   const unpack = (args: LuaValue[], offset: number, limit: number | null): LuaValue[] => {
@@ -75,6 +79,8 @@ class MsgpackDecoder {
   }
 
   #value(depth: number): LuaValue {
+    // An error may have to leave this level.
+    if (depth > shallowDepthMax) this.#interpreter.meter.surcharge(unwindingSteps);
     if (depth > depthMax) throw this.#interpreter.errorInCall('too many nested tables in input');
     const first = this.#take(1).charCodeAt(0);
     if (first <= 0x7f) return first;
@@ -132,6 +138,7 @@ class MsgpackDecoder {
   }
 
   #integer(size: number, isSigned: boolean): number {
+    if (size === 8) this.#interpreter.meter.surcharge(size);
     return Number(integerFrom(this.#take(size), isSigned));
   }
 

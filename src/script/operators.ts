@@ -69,7 +69,8 @@ export function arithmetic(
   site: Site | null,
 ): LuaValue {
   const { meter } = interpreter;
-  const [a, b] = [toNumber(meter, left), toNumber(meter, right)];
+  const a = toNumber(meter, left);
+  const b = toNumber(meter, right);
   if (a !== undefined && b !== undefined) return compute(interpreter, operator, a, b);
   const event = arithmeticEvents[operator];
   const handler = interpreter.metamethod(left, event) ?? interpreter.metamethod(right, event);
@@ -291,7 +292,8 @@ function join(
   at: number,
 ): LuaValue {
   const { meter } = interpreter;
-  const [head, tail] = [toText(meter, left), toText(meter, right)];
+  const head = toText(meter, left);
+  const tail = toText(meter, right);
   if (head !== undefined && tail !== undefined) {
     meter.spendSteps(2);
     meter.spendBytes(head.length);

@@ -2,6 +2,7 @@
 
 import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
+import { unwindingSteps } from './meter.js';
 import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
@@ -70,7 +71,7 @@ export class Matcher {
   /** Returns where a match from `start` on ends, or -1. `patternAt` skips an anchor. */
   match(start: number, patternAt: number): number {
     this.#captures = [];
-    this.#depth = 0;
+    this.#depth = -1;
     this.#interpreter.meter.spendSteps(attemptSteps);
     return this.#match(start, patternAt);
   }
@@ -105,24 +106,22 @@ export class Matcher {
   }
 
   #error(message: ByteString) {
+    this.#interpreter.meter.surcharge(Math.max(0, this.#depth) * unwindingSteps);
     return this.#interpreter.errorInCall(message);
   }
 
-  #nested(start: number, patternAt: number): number {
+  /** Matches the rest of the pattern. It calls itself for items that have several ways to match. */
+  #match(at: number, patternAt: number): number {
     this.#depth += 1;
     if (this.#depth > matchDepthMax) throw this.#error('pattern too complex');
-    const end = this.#match(start, patternAt);
+    const cursor = { at, patternAt };
+    let end: number | null = null;
+    while (end === null) {
+      this.#interpreter.meter.spendSteps(1);
+      end = this.#step(cursor);
+    }
     this.#depth -= 1;
     return end;
-  }
-
-  #match(start: number, patternStart: number): number {
-    const cursor = { at: start, patternAt: patternStart };
-    for (;;) {
-      this.#interpreter.meter.spendSteps(1);
-      const end = this.#step(cursor);
-      if (end !== null) return end;
-    }
   }
 
   /**
@@ -165,7 +164,7 @@ export class Matcher {
         return this.#matchLeast(at, patternAt, itemEnd);
       case '?': {
         const isMatch = this.#isMatch(at, patternAt, itemEnd);
-        const end = isMatch ? this.#nested(at + 1, itemEnd + 1) : -1;
+        const end = isMatch ? this.#match(at + 1, itemEnd + 1) : -1;
         cursor.patternAt = itemEnd + 1;
         return end === -1 ? null : end;
       }
@@ -234,7 +233,7 @@ export class Matcher {
     if (this.#captures.length >= capturesMax) throw this.#error('too many captures');
     const depth = this.#captures.length;
     this.#captures.push({ start: at, length: isPosition ? positionLength : openLength });
-    const end = this.#nested(at, isPosition ? patternAt + 1 : patternAt);
+    const end = this.#match(at, isPosition ? patternAt + 1 : patternAt);
     if (end === -1) this.#captures.length = depth;
     return end;
   }
@@ -243,7 +242,7 @@ export class Matcher {
     const capture = this.#captures.findLast(({ length }) => length === openLength);
     if (!capture) throw this.#error('invalid pattern capture');
     capture.length = at - capture.start;
-    const end = this.#nested(at, patternAt);
+    const end = this.#match(at, patternAt);
     if (end === -1) capture.length = openLength;
     return end;
   }
@@ -255,7 +254,7 @@ export class Matcher {
       at += 1;
     }
     for (; at >= start + countMin; at -= 1) {
-      const end = this.#nested(at, itemEnd + 1);
+      const end = this.#match(at, itemEnd + 1);
       if (end !== -1) return end;
     }
     return -1;
@@ -263,7 +262,7 @@ export class Matcher {
 
   #matchLeast(start: number, patternAt: number, itemEnd: number): number {
     for (let at = start; ; at += 1) {
-      const end = this.#nested(at, itemEnd + 1);
+      const end = this.#match(at, itemEnd + 1);
       if (end !== -1) return end;
       if (!this.#isMatch(at, patternAt, itemEnd)) return -1;
     }

@@ -12,7 +12,10 @@ export function sort(interpreter: Interpreter, table: LuaTable, order: LuaValue)
   new Sorter(interpreter, table, order).sort(table.length);
 }
 
-type Range = readonly [low: number, high: number];
+interface Range {
+  readonly low: number;
+  readonly high: number;
+}
 
 class Sorter {
   readonly #interpreter: Interpreter;
@@ -27,9 +30,9 @@ class Sorter {
 
   /** Sorts the smaller part first. The larger ones wait in a list, since a comparison may sort as well. */
   sort(length: number): void {
-    const waiting: Range[] = [[1, length]];
+    const waiting: Range[] = [{ low: 1, high: length }];
     for (let range = waiting.pop(); range; range = waiting.pop()) {
-      const [low, high] = range;
+      const { low, high } = range;
       if (low >= high) continue;
       this.#swapUnordered(low, high);
       if (high - low === 1) continue;
@@ -38,8 +41,8 @@ class Sorter {
       if (high - low === 2) continue;
       this.#swap(middle, high - 1);
       const border = this.#partition(low, high);
-      const before: Range = [low, border - 1];
-      const behind: Range = [border + 1, high];
+      const before = { low, high: border - 1 };
+      const behind = { low: border + 1, high };
       if (border - low < high - border) waiting.push(behind, before);
       else waiting.push(before, behind);
     }
@@ -48,7 +51,8 @@ class Sorter {
   /** Moves the items around the pivot, which is the last but one, and returns where the pivot ends. */
   #partition(low: number, high: number): number {
     const pivot = this.#table.get(high - 1);
-    let [left, right] = [low, high - 1];
+    let left = low;
+    let right = high - 1;
     for (;;) {
       left += 1;
       while (this.#isBefore(this.#table.get(left), pivot)) {

@@ -203,13 +203,16 @@ function iterateMatches(interpreter: Interpreter, check: ArgumentReader, args: L
 type Replacement = (matcher: Matcher, start: number, end: number) => LuaValue;
 
 function replace(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): LuaValue[] {
-  const [text, pattern] = [check.text(args, 1), patternOf(interpreter, check.text(args, 2))];
+  const text = check.text(args, 1);
+  const pattern = patternOf(interpreter, check.text(args, 2));
   const replacement = replacementFrom(interpreter, check, args);
   const countMax = args[3] === undefined ? text.length + 1 : toInt(check.number(args, 4));
   const isAnchored = pattern.startsWith('^');
   const matcher = new Matcher(interpreter, text, pattern);
   const parts: ByteString[] = [];
-  let [at, count, length] = [0, 0, 0];
+  let at = 0;
+  let count = 0;
+  let length = 0;
   const heldBefore = interpreter.heldBytes;
   const add = (part: ByteString) => {
     length += part.length;

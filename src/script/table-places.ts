@@ -17,6 +17,29 @@ export function countIndex(counts: number[], key: unknown): void {
   counts[bits] = (counts[bits] as number) + 1;
 }
 
+/** Counts the keys of an array part as `countIndex` does, and returns their number. */
+export function countItems(counts: number[], array: readonly unknown[]): number {
+  let total = 0;
+  for (let bits = 0, at = 0; at < array.length; bits += 1) {
+    const before = total;
+    const end = Math.min(array.length, 2 ** bits);
+    for (; at < end; at += 1) if (array[at] !== undefined) total += 1;
+    counts[bits] = (counts[bits] as number) + total - before;
+  }
+  return total;
+}
+
+/** Returns the border that a binary search finds in an array part whose last slot is empty. */
+export function borderIn(array: readonly unknown[]): number {
+  let present = 0;
+  for (let absent = array.length; absent - present > 1; ) {
+    const middle = (present + absent) >>> 1;
+    if (array[middle - 1] === undefined) absent = middle;
+    else present = middle;
+  }
+  return present;
+}
+
 /** Returns the largest size of which more than half is used, and how many keys that are. */
 export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
   let below = 0;
@@ -35,7 +58,8 @@ export function hashOf(key: unknown): number {
   if (typeof key === 'string') return hashOfString(key);
   if (typeof key === 'boolean') return Number(key);
   if (typeof key !== 'number') return (key as { readonly id: number }).id;
-  if (key === 0) return 0;
+  // The bits of a NaN differ between hosts.
+  if (key === 0 || Number.isNaN(key)) return 0;
   double[0] = key;
   return ((halves[0] as number) + (halves[1] as number)) >>> 0;
 }

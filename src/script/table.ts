@@ -5,7 +5,15 @@
  */
 
 import type { Meter } from './meter.js';
-import { arrayBitsMax, arraySizeFor, ceilLog2, countIndex, hashOf } from './table-places.js';
+import {
+  arrayBitsMax,
+  arraySizeFor,
+  borderIn,
+  ceilLog2,
+  countIndex,
+  countItems,
+  hashOf,
+} from './table-places.js';
 
 /** Estimates of the memory that V8 takes for a slot of either part, and for an empty table. */
 const arraySlotBytes = 8;
@@ -87,9 +95,7 @@ export class Table<Value> {
   /** Returns a border: a count n such that n is 0 or has a value, and n + 1 has none. */
   get length(): number {
     const { length } = this.#array;
-    if (length > 0 && this.#array[length - 1] === undefined) {
-      return this.#border(0, length);
-    }
+    if (length > 0 && this.#array[length - 1] === undefined) return borderIn(this.#array);
     if (this.#nodes.length === 0) return length;
     let [present, absent] = [length, length + 1];
     while (this.get(absent as Value) !== undefined) {
@@ -167,7 +173,7 @@ export class Table<Value> {
     let [present, absent] = [low, high];
     while (absent - present > 1) {
       const middle = Math.floor((present + absent) / 2);
-      if (middle > this.#array.length) this.#meter.surcharge(1);
+      this.#meter.surcharge(1);
       if (this.get(middle as Value) === undefined) absent = middle;
       else present = middle;
     }
@@ -277,12 +283,7 @@ export class Table<Value> {
   #rehash(added: Value): void {
     this.#meter.spendSteps(this.#array.length + this.#nodes.length);
     const counts = new Array<number>(arrayBitsMax + 1).fill(0);
-    let total = 1;
-    this.#array.forEach((value, at) => {
-      if (value === undefined) return;
-      total += 1;
-      countIndex(counts, at + 1);
-    });
+    let total = 1 + countItems(counts, this.#array);
     for (const { key, value } of this.#nodes) {
       if (value === undefined) continue;
       total += 1;
