@@ -39,7 +39,8 @@ export class Keyspace implements DatabaseOwner {
   dateAheadMs: number | null = null;
   /** Null while nobody wants to know what happens to keys. It is no part of the state. */
   events: KeyEvents | null = null;
-  readonly #keysInOneMapMax: number;
+  /** Tests lower it, so that a few keys are spread and packed. All nodes need the same. */
+  readonly keysInOneMapMax: number;
   /** By number. */
   readonly #stores: (Store | undefined)[] = [];
   /** The same without gaps. */
@@ -48,7 +49,7 @@ export class Keyspace implements DatabaseOwner {
   #snapshotted: readonly Store[] | null = null;
 
   constructor(oneMapMax = keysInOneMapMax, scripts = new ScriptCache(), users = new Users()) {
-    this.#keysInOneMapMax = oneMapMax;
+    this.keysInOneMapMax = oneMapMax;
     this.scripts = scripts;
     this.users = users;
   }
@@ -60,7 +61,7 @@ export class Keyspace implements DatabaseOwner {
 
   #open(number: number): Store {
     assert(number < databaseCount, 'there is no such database', number);
-    const store = new Store(this, number, this.#keysInOneMapMax);
+    const store = new Store(this, number, this.keysInOneMapMax);
     this.#stores[number] = store;
     this.#used = [...this.#used, store];
     return store;

@@ -10,7 +10,8 @@ import type { MemoryDisk } from '../raft/index.js';
  */
 export function machineOn({ chunks }: MemoryDisk, empty = new StateMachine()): StateMachine {
   if (chunks.length === 0) return empty;
-  const restorer = new StateMachineRestorer(empty.sessions.countMax, empty.ruleSets);
+  const { sessions, ruleSets, keyspace } = empty;
+  const restorer = new StateMachineRestorer(sessions.countMax, ruleSets, keyspace.keysInOneMapMax);
   for (const { data } of chunks) restorer.take(data);
   return restorer.finish();
 }

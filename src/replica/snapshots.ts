@@ -25,9 +25,10 @@ export class Snapshots {
     this.#chunkBytesMax = chunkBytesMax;
     const {
       sessions: { countMax },
+      keyspace: { keysInOneMapMax },
       ruleSets,
     } = machine;
-    this.#newRestorer = () => new StateMachineRestorer(countMax, ruleSets);
+    this.#newRestorer = () => new StateMachineRestorer(countMax, ruleSets, keysInOneMapMax);
   }
 
   begin(machine: StateMachine): void {

@@ -16,6 +16,9 @@ const manyVotersShare = 0.08;
 /** The share of the seeds in which sessions are forgotten because there are too many. */
 const fewSessionsShare = 0.1;
 
+/** The share of the seeds with packed keys. Such a seed takes many times as long. */
+const packedKeysShare = 0.01;
+
 /** The share of the seeds in which replies come late. */
 const lateRepliesShare = 0.15;
 
@@ -44,10 +47,6 @@ const limits = {
   snapshotLogEntriesMin: 500_000,
 };
 
-/**
- * Gives entries weight in a share of the seeds. A turn within its limits takes at most a quarter of
- * the smallest election timeout; a large value that is handled at once takes longer than all of it.
- */
 /** Begins with 6 to 9 voters in a share of the seeds. */
 export function withManyVoters(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(manyVotersShare)) return settings;
@@ -79,6 +78,21 @@ export function withLateReplies(settings: Settings, prng: Prng): Settings {
   return { ...settings, faults: { ...faults, kinds: [...faults.kinds, 'lateReplies'] } };
 }
 
+/** The snapshot of such a store has a field for each of its 1,024 maps, so it needs larger chunks. */
+export function withPackedKeys(settings: Settings, prng: Prng): Settings {
+  const { replica, workload, driver } = settings;
+  if (!prng.chance(packedKeysShare) || driver.msPerByte > 0) return settings;
+  return {
+    ...settings,
+    replica: { ...replica, snapshotChunkBytesMax: 4096 },
+    workload: { ...workload, packsKeys: true },
+  };
+}
+
+/**
+ * Gives entries weight in a share of the seeds. A turn within its limits takes at most a quarter of
+ * the smallest election timeout; a large value that is handled at once takes longer than all of it.
+ */
 export function withLoad(settings: Settings, prng: Prng): Settings {
   // At a high speed of time a node cannot do its work between two heartbeats.
   if (!prng.chance(loadShare) || sharesTime(settings.faults.kinds)) return settings;

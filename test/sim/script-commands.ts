@@ -12,11 +12,16 @@ const writingScripts = [
   "return redis.call('set', KEYS[1], math.random(1000))",
   "return redis.call('time')",
   "return redis.call('nonsense')",
+  // It would store what a read-only script has left in the engine of one node.
+  "return redis.call('set', KEYS[1], cjson.encode(1 / 3) .. tostring({}) .. math.random(1000))",
+  // A limit ends it, so its writes are undone.
+  "redis.call('del', KEYS[1], 'h') redis.call('rpush', 'l', ARGV[1]) return ('x'):rep(1e9)",
 ];
 
 const readingScripts = [
   "return redis.call('get', KEYS[1])",
   "return {redis.call('exists', KEYS[1]), ARGV[1]}",
+  'pcall(cjson.encode_number_precision, 3) math.randomseed(7) return {{}, {ARGV[1]}}',
 ];
 
 /** Each library has a function that writes and one that reads. */

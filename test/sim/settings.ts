@@ -79,6 +79,8 @@ export interface WorkloadSettings {
   readonly sessionCount: number;
   /** The number of sessions that the state machine keeps. */
   readonly sessionsKeptMax: number;
+  /** True when a store spreads and packs its keys from the first one on, as large ones do. */
+  readonly packsKeys: boolean;
 }
 
 export type AdminKind = 'snapshot' | 'transfer' | 'membership';
@@ -330,6 +332,7 @@ function drawWorkload(prng: Prng, heartbeatMs: number, { kinds }: FaultSettings)
     echoChance: prng.pick([0.1, 0.3, 0.6]),
     sessionCount: prng.pick([0, 0, Math.ceil(clientCount / 2), clientCount]),
     sessionsKeptMax: sessionsMax,
+    packsKeys: false,
     rareShare: 0,
     rareSeed: 0,
   };
@@ -368,7 +371,8 @@ function drawFaultKinds(prng: Prng, weather: Weather, changesMembers: boolean): 
 
 /** Returns the state machine of a new node. */
 export function newMachine({ workload }: Settings): StateMachine {
-  return new StateMachine(new Keyspace(), new Sessions(workload.sessionsKeptMax));
+  const keyspace = new Keyspace(workload.packsKeys ? 0 : undefined);
+  return new StateMachine(keyspace, new Sessions(workload.sessionsKeptMax));
 }
 
 /** Returns how long one long turn may take. Returns 0 for a run that has no long turns. */

@@ -10,6 +10,7 @@ import {
   withLateReplies,
   withLoad,
   withManyVoters,
+  withPackedKeys,
   withRareCommands,
 } from './load-settings.js';
 import {
@@ -92,6 +93,7 @@ export function simulate(options: SimulationOptions): SimulationResult {
     withFewSessions,
     withRareCommands,
     withEviction,
+    withPackedKeys,
   ].reduce((sum, withMore) => withMore(sum, load), timed);
   const settings = withDrift(withFaults(loaded, options.faultKinds));
   const world = new DisturbedCluster(settings, prng, { trace, createReplica });

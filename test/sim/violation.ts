@@ -15,6 +15,7 @@ export const invariants = [
   'quorum-durable',
   'commit-rule',
   'state-machine-safety',
+  'state-digest',
   'snapshot-consistent',
   'snapshot-progress',
   'configuration-in-force',

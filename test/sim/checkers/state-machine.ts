@@ -46,6 +46,10 @@ export class StateMachines {
     if (!isSameState(machine, ghost)) {
       violate('state-machine-safety', `${node.id} differs at index ${raft.lastApplied}`);
     }
+    // A node with another digest would be stopped although its state is right.
+    if (machine.digest() !== ghost.digest()) {
+      violate('state-digest', `${node.id} has another digest at index ${raft.lastApplied}`);
+    }
   }
 }
 

@@ -10,6 +10,7 @@ import { membershipMutants } from './membership-mutants.js';
 import type { Mutant } from './mutant.js';
 import { readMutants } from './read-mutants.js';
 import { snapshotMutants } from './snapshot-mutants.js';
+import { stateMutants } from './state-mutants.js';
 import { timeMutants } from './time-mutants.js';
 
 export const mutants: readonly Mutant[] = [
@@ -23,4 +24,5 @@ export const mutants: readonly Mutant[] = [
   ...timeMutants,
   ...readMutants,
   ...loadMutants,
+  ...stateMutants,
 ];
