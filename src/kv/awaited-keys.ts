@@ -36,6 +36,15 @@ export class AwaitedKeys {
     for (const key of this.#counts.keys()) this.#changed.add(key);
   }
 
+  get changedCount(): number {
+    return this.#changed.size;
+  }
+
+  /** Forgets the changes since `changedCount` was `count`, because they were undone. */
+  forgetChangesAfter(count: number): void {
+    if (this.#changed.size > count) this.#changed = new Set([...this.#changed].slice(0, count));
+  }
+
   /** Returns the awaited keys that have changed since the last call. */
   takeChanged(): ReadonlySet<ByteString> {
     const changed = this.#changed;

@@ -111,6 +111,11 @@ export class CommandParts {
     return parts;
   }
 
+  /** Undoes the `take` that has returned these parts. */
+  putBack(parts: readonly ByteString[]): void {
+    this.#parts = parts.slice(0, -1);
+  }
+
   /** Drops the unfinished command. */
   clear(): void {
     if (this.#parts.length > 0) this.#parts = [];

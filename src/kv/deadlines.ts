@@ -27,10 +27,15 @@ export class Deadlines {
   }
 
   add(key: ByteString, atMs: number): Deadline {
-    const deadline = { key, atMs, position: this.#heap.length };
-    this.#heap.push(deadline);
-    this.#siftUp(deadline);
+    const deadline = { key, atMs, position: 0 };
+    this.putBack(deadline);
     return deadline;
+  }
+
+  /** Adds a deadline that is not in the heap. */
+  putBack(deadline: Deadline): void {
+    this.#place(deadline, this.#heap.length);
+    this.#siftUp(deadline);
   }
 
   remove(deadline: Deadline): void {

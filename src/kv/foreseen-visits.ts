@@ -182,21 +182,17 @@ export function foreseenElements(name: string, store: Store, args: Args): number
   return refusal ? 0 : Math.max(0, visits) || 0;
 }
 
-/** How many visits take as long as the longest script (see script/meter.ts). */
-const visitsPerScript = 100_000;
-
 /**
- * Foresees a transaction by the words of its commands, which begins on the database of `store`. A single script counts
- * as little as it does without a transaction.
+ * Foresees a transaction by the words of its commands, which begins on the database of `store`. For its scripts see
+ * scripts/trial.ts.
  */
 export function foreseenInTransaction(store: Store, commands: readonly Args[]): number {
   let selected: Store = store;
-  let [visits, scripts] = [0, 0];
+  let visits = 0;
   for (const [name = '', ...args] of commands) {
     const database = name === 'select' ? findDatabase(args[0] ?? '') : null;
     if (typeof database === 'number') selected = store.owner.database(database);
-    else if (/^(eval|fcall|for_user)/.test(name)) scripts += 1;
     else visits += foreseenVisits(name, selected, args);
   }
-  return visits + visitsPerScript * Math.max(0, scripts - 1);
+  return visits;
 }

@@ -118,16 +118,36 @@ function endOf(word = ''): string {
   return word.toLowerCase() === 'left' ? 'l' : 'r';
 }
 
+/** The memory of the events that one script may hold back. Subscribers could not take more, so later ones are lost. */
+const heldBytesMax = 256 * 1024 * 1024;
+const eventBytes = 64;
+
 export class KeyEvents {
-  readonly #emit: (event: KeyEvent) => void;
+  readonly #deliver: (event: KeyEvent) => void;
+  /** The events of writes that may be undone. Null when there are no such writes. */
+  #held: KeyEvent[] | null = null;
+  #heldBytes = 0;
   /** By database and key, in the order in which the keys changed. */
   readonly #changes = new Map<string, Change>();
 
   /** The streams in which the command that runs has made a consumer. */
   readonly #withNewConsumer: Pick<KeyEvent, 'database' | 'key'>[] = [];
 
-  constructor(emit: (event: KeyEvent) => void) {
-    this.#emit = emit;
+  constructor(deliver: (event: KeyEvent) => void) {
+    this.#deliver = deliver;
+  }
+
+  /** Holds all events back until `endHold`. */
+  hold(): void {
+    this.#held = [];
+    this.#heldBytes = 0;
+  }
+
+  endHold(delivers: boolean): void {
+    const held = this.#held ?? [];
+    this.#held = null;
+    if (delivers) for (const event of held) this.#deliver(event);
+    else this.#changes.clear();
   }
 
   /** Must be called before a key changes. Only the first change by a command counts. */
@@ -166,6 +186,15 @@ export class KeyEvents {
   expired(database: number, key: ByteString): void {
     this.#changes.clear();
     this.#emit({ database, key, kind: 'x', name: 'expired' });
+  }
+
+  #emit(event: KeyEvent): void {
+    if (this.#held === null) {
+      this.#deliver(event);
+      return;
+    }
+    this.#heldBytes += eventBytes + event.key.length;
+    if (this.#heldBytes <= heldBytesMax) this.#held.push(event);
   }
 
   #tellPair(

@@ -53,10 +53,6 @@ export class KeyMaps {
     return before;
   }
 
-  clear(): void {
-    this.#replaceShards([new Map()], []);
-  }
-
   /** Returns the wanted keys of one map; none when there is no such map any more. All packed keys are wanted. */
   keysOf(number: number, isWanted: (stored: StoredValue) => boolean): ByteString[] {
     const keys = this.#packed[number]?.keys() ?? [];
@@ -72,6 +68,14 @@ export class KeyMaps {
       Array.from({ length: shardCount }, () => new PackedKeys()),
     );
     for (const [key, stored] of all) this.replace(key, stored);
+  }
+
+  /** Undoes `spread`. There must be no more keys than a single map may hold. */
+  gather(): void {
+    const all = new Map<ByteString, StoredValue>();
+    for (let number = 0; number < this.count; number += 1)
+      for (const key of this.keysOf(number, () => true)) all.set(key, this.get(key) as StoredValue);
+    this.#replaceShards([all], []);
   }
 
   /** Gives one of many maps its packed keys, as `PackedKeys.restore` does. */

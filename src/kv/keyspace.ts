@@ -3,7 +3,7 @@
  * random numbers and the scripts. Most clients use database 0 alone, so the others are made when needed.
  */
 
-import { assert } from '../base/index.js';
+import { assert, assertPresent } from '../base/index.js';
 import { Ownership } from './collections/ownership.js';
 import { databaseCount } from './database-number.js';
 import type { KeyEvents } from './key-events.js';
@@ -12,6 +12,7 @@ import { firstRuleSet } from './rule-sets.js';
 import { ScriptCache } from './scripts/script-cache.js';
 import { type DatabaseOwner, Store } from './store.js';
 import type { StoreSnapshot } from './store-snapshot.js';
+import { Undo } from './undo.js';
 import { Users } from './users/users.js';
 
 /**
@@ -39,6 +40,8 @@ export class Keyspace implements DatabaseOwner {
   dateAheadMs: number | null = null;
   /** Null while nobody wants to know what happens to keys. It is no part of the state. */
   events: KeyEvents | null = null;
+  undo: Undo | null = null;
+  trialEndSteps: number | null = null;
   /** Tests lower it, so that a few keys are spread and packed. All nodes need the same. */
   readonly keysInOneMapMax: number;
   /** By number. */
@@ -115,6 +118,28 @@ export class Keyspace implements DatabaseOwner {
   /** Removes the keys of all databases. */
   clear(): void {
     for (const store of this.#used) store.clear();
+  }
+
+  /**
+   * Lets the writes until `endUndo` be undone, with their messages, events and wake-ups. That covers the keys of all
+   * databases, but not `swap`, users, functions and cached scripts, which no script can change.
+   */
+  beginUndo(): void {
+    assert(this.undo === null, 'other writes may still be undone');
+    this.undo = new Undo(this.ownership.changeCount, this.scripts.published.count);
+    this.ownership.undoCount = this.ownership.changeCount;
+    this.events?.hold();
+  }
+
+  endUndo(outcome: 'keep' | 'undo'): void {
+    const undo = assertPresent(this.undo, 'no writes can be undone');
+    this.undo = null;
+    this.ownership.undoCount = 0;
+    this.events?.endHold(outcome === 'keep');
+    if (outcome === 'keep') return;
+    undo.restoreDatabases();
+    this.ownership.changeCount = undo.changeCount;
+    this.scripts.published.dropAfter(undo.messageCount);
   }
 
   /** Fixes one moment of database 0, and of all others that differ from a new one. */

@@ -21,6 +21,10 @@ export interface RuleSet {
   readonly grownBytesMax: number;
   /** True when bytes count too, and not only arguments and elements: see size-visits.ts and found-work.ts. */
   readonly countsSizes: boolean;
+  /** How much one script may publish, in bytes. */
+  readonly publishedBytesMax: number;
+  /** Whether the writes and messages of a script are undone when a limit ends it. */
+  readonly undoesEndedScripts: boolean;
 }
 
 /** The rules of a log or snapshot that names no others. */
@@ -30,12 +34,16 @@ export const firstRuleSet: RuleSet = {
   scriptLimits: defaultLimits,
   grownBytesMax: 128 * 1024 * 1024,
   countsSizes: false,
+  publishedBytesMax: Number.POSITIVE_INFINITY,
+  undoesEndedScripts: false,
 };
 
 const secondRuleSet: RuleSet = {
   ...firstRuleSet,
   number: 2,
-  scriptLimits: { ...defaultLimits, isStrict: true },
+  scriptLimits: { ...defaultLimits, steps: 60_000_000, isStrict: true },
+  publishedBytesMax: 128 * 1024 * 1024,
+  undoesEndedScripts: true,
   countsSizes: true,
 };
 

@@ -67,12 +67,19 @@ export class Sessions {
     return this.#sessions.values();
   }
 
-  /** Forgets the sessions that have not been used for sessionTtlMs. */
-  expire(logTimeMs: number): void {
-    for (const { id, lastUsedMs } of this.#sessions.values()) {
-      if (logTimeMs - lastUsedMs < sessionTtlMs) return;
-      this.#sessions.delete(id);
+  /** Forgets the sessions that have not been used for sessionTtlMs, and adds them to `forgotten`. */
+  expire(logTimeMs: number, forgotten?: Session[]): void {
+    for (const session of this.#sessions.values()) {
+      if (logTimeMs - session.lastUsedMs < sessionTtlMs) return;
+      this.#sessions.delete(session.id);
+      forgotten?.push(session);
     }
+  }
+
+  /** Undoes `expire`. */
+  putBack(forgotten: readonly Session[]): void {
+    if (forgotten.length === 0) return;
+    for (const session of [...forgotten, ...this.values()]) this.recordUse(session);
   }
 
   /**

@@ -17,12 +17,13 @@ import { foreseenInTransaction, foreseenVisits } from './foreseen-visits.js';
 import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
 import { allRuleSets, findRuleSet, type RuleSet } from './rule-sets.js';
-import { Sessions } from './sessions.js';
+import { longestScriptUs, scriptUseOf, trialEnded } from './scripts/trial.js';
+import { type Session, Sessions } from './sessions.js';
 import { digestOfState } from './state-digest.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 import type { Store } from './store.js';
 import { transactionWords } from './transaction.js';
-import { runCounted } from './visits.js';
+import { runCounted, stepsPerSlowVisit } from './visits.js';
 
 /**
  * `apply` depends on the state and the entry alone. So all nodes that have applied the same entries
@@ -42,6 +43,8 @@ export class StateMachine {
   /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
   #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
     null;
+  /** The entry that `applyIfShort` has found to be long, and that is still to be applied. */
+  #long: { readonly data: ByteString; readonly foreseenUs: number } | null = null;
 
   constructor(
     keyspace = new Keyspace(),
@@ -74,22 +77,91 @@ export class StateMachine {
    * @example if (entry.kind === 'command') machine.apply(entry.data);
    */
   apply(data: ByteString, known: Command | null = null): Reply {
+    return this.#apply(data, known, null) as Reply;
+  }
+
+  /**
+   * Applies an entry as `apply` does, unless it turns out to take more than `stepsMax`, which `foreseeEntry` could not
+   * know. Then it changes nothing and returns null. From then on `foreseeEntry` knows, and the next call applies the
+   * entry however long it takes.
+   * @example const reply = machine.applyIfShort(entry.data, null, 2_000_000);
+   */
+  applyIfShort(data: ByteString, known: Command | null, stepsMax: number): Reply | null {
+    return this.#apply(data, known, this.#long?.data === data ? null : stepsMax);
+  }
+
+  #apply(data: ByteString, known: Command | null, stepsMax: number | null): Reply | null {
     this.keyspace.dateAheadMs = null;
+    this.#long = null;
     const foreseen = this.#foreseen;
     this.#foreseen = null;
-    if (foreseen?.data === data) return this.#applyCommand(foreseen.command, foreseen.command);
+    if (foreseen?.data === data)
+      return this.#tryCommand(data, foreseen.command, foreseen.command, stepsMax);
     const timeMs = decodeTime(data);
     if (timeMs !== null) return this.#applyTime(timeMs);
     const part = decodePart(data);
     if (part === null) {
-      if (known) return this.#applyCommand(known, decodeMetadata(data, known));
+      if (known) return this.#tryCommand(data, known, decodeMetadata(data, known), stepsMax);
       const command = decodeCommand(data);
-      return this.#applyCommand(command, command);
+      return this.#tryCommand(data, command, command, stepsMax);
     }
     const parts = this.parts.take(part);
     if (parts === null) return this.#applyTime(part.logTimeMs);
     const command = decodePieces(parts);
-    return this.#applyCommand(command, command);
+    this.commandName = command.spec.name;
+    const isLong = stepsMax !== null && this.foresee(command) * stepsPerSlowVisit > stepsMax;
+    const reply = isLong
+      ? this.#postpone(data, command)
+      : this.#tryCommand(data, command, command, stepsMax);
+    if (reply === null) this.parts.putBack(parts);
+    return reply;
+  }
+
+  #tryCommand(
+    data: ByteString,
+    command: Command,
+    metadata: CommandMetadata,
+    stepsMax: number | null,
+  ): Reply | null {
+    if (stepsMax === null || scriptUseOf(command) !== 'tried')
+      return this.#applyCommand(command, metadata);
+    const { keyspace, sessions } = this;
+    const { rules, logTimeMs, scripts } = keyspace;
+    const { runCount } = scripts;
+    // A single script is cached only when it has run.
+    const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
+    const expired: Session[] = [];
+    if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
+    const reply = this.#onTrial(stepsMax, () => this.#applyCommand(command, metadata));
+    if (reply !== null) return reply;
+    Object.assign(keyspace, { rules, logTimeMs });
+    scripts.runCount = runCount;
+    restoreScripts?.();
+    sessions.putBack(expired);
+    return this.#postpone(data, command);
+  }
+
+  #postpone(data: ByteString, command: Command): null {
+    this.#long = { data, foreseenUs: this.foresee(command, true) };
+    return null;
+  }
+
+  /** Returns null when a script reaches a limit. Then all that `run` did to the keys is undone. */
+  #onTrial(stepsMax: number, run: () => Reply): Reply | null {
+    const { keyspace } = this;
+    keyspace.trialEndSteps = keyspace.scripts.spentSteps + stepsMax;
+    keyspace.beginUndo();
+    let isEnded = false;
+    try {
+      return run();
+    } catch (error) {
+      if (error !== trialEnded) throw error;
+      isEnded = true;
+      return null;
+    } finally {
+      keyspace.trialEndSteps = null;
+      keyspace.endUndo(isEnded ? 'undo' : 'keep');
+    }
   }
 
   #applyCommand(command: Command, { logTimeMs, session, dateMs, ruleSet }: CommandMetadata): Reply {
@@ -154,16 +226,36 @@ export class StateMachine {
   }
 
   /**
-   * Returns about how many microseconds a command will take that looks at much. Other commands take 0.
+   * Runs a read as `read` does, unless its scripts take more than `stepsMax`. Then it returns null.
+   * @example const reply = machine.readIfShort({ spec, args }, nowMs, null, 2_000_000);
+   */
+  readIfShort(
+    command: Command,
+    nowMs: number,
+    dateAheadMs: number | null,
+    stepsMax: number,
+  ): Reply | null {
+    if (scriptUseOf(command) !== 'tried') return this.read(command, nowMs, dateAheadMs);
+    return this.#onTrial(stepsMax, () => this.read(command, nowMs, dateAheadMs));
+  }
+
+  /**
+   * Returns about how many microseconds a command will take that looks at much. Other commands take 0, and so do
+   * scripts, unless they cannot be tried or `wasLong` on trial.
    * @example const foreseenUs = machine.foresee({ spec, args: ['lamp'] });
    */
-  foresee({ spec, args, database = 0 }: Command): number {
+  foresee(command: Command, wasLong = false): number {
+    const { spec, args, database = 0 } = command;
     const store = this.keyspace.database(database);
     const commands = transactionWords(spec.name, args);
     const visits = this.#byLatestRules(() =>
       commands ? foreseenInTransaction(store, commands) : foreseenVisits(spec.name, store, args),
     );
-    return Math.min(visits, 2 * this.keyspace.rules.visitsMax);
+    const use = scriptUseOf(command, commands);
+    const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
+    // The command may be the one that starts the latest rule set.
+    const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
+    return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
   }
 
   /**
@@ -174,6 +266,7 @@ export class StateMachine {
     { kind, data }: { readonly kind: string; readonly data: ByteString },
     known?: Command,
   ): number {
+    if (this.#long?.data === data) return this.#long.foreseenUs;
     this.commandName = known?.spec.name ?? null;
     if (known) return this.foresee(known);
     const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;

@@ -7,19 +7,19 @@ import { assertPresent, type ByteString } from '../base/index.js';
 import { AwaitedKeys } from './awaited-keys.js';
 import type { Collection } from './collections/collection.js';
 import type { Ownership } from './collections/ownership.js';
-import { Deadlines } from './deadlines.js';
 import { digestOf, keyTerm } from './digest.js';
 import type { KeyEvents } from './key-events.js';
-import { KeyMaps } from './key-maps.js';
 import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
 import { refuseCommand } from './refusal.js';
 import type { RuleSet } from './rule-sets.js';
 import type { ScriptCache } from './scripts/script-cache.js';
 import { keyHash } from './shards.js';
+import { emptyContent, type StoreContent } from './store-content.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
 import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js';
 import { textOf } from './strings/chunked-string.js';
+import type { Undo } from './undo.js';
 import type { Users } from './users/users.js';
 
 /** The estimated memory of a key beyond its bytes and its value's: the map's slot, the objects. */
@@ -50,6 +50,12 @@ export interface DatabaseOwner {
   readonly usedBytes: number;
   /** Null while nobody wants to know what happens to keys. */
   readonly events: KeyEvents | null;
+  /** Null unless the writes that run may have to be undone. */
+  readonly undo: Undo | null;
+  /** The `spentSteps` at which the trial ends that runs (scripts/trial.ts). Null outside of one. */
+  readonly trialEndSteps: number | null;
+  beginUndo(): void;
+  endUndo(outcome: 'keep' | 'undo'): void;
   database(number: number): Store;
   swap(first: number, second: number): void;
   clear(): void;
@@ -69,11 +75,9 @@ export class Store {
   awaited = new AwaitedKeys();
   /** How many keys were removed since they had expired. It is no part of the state. */
   expiredCount = 0;
-  readonly #maps: KeyMaps;
-  #keyCount = 0;
-  #deadlines = new Deadlines();
-  #usedBytes = 0;
-  #digest = 0;
+  /** Only this class and undo.ts may use it. */
+  content: StoreContent;
+  readonly #keysInOneMapMax: number;
 
   /** `number` is that by which SELECT finds this database now. */
   constructor(
@@ -82,7 +86,8 @@ export class Store {
     keysInOneMapMax: number,
   ) {
     ({ ownership: this.ownership, draws: this.draws, scripts: this.scripts } = owner);
-    this.#maps = new KeyMaps(keysInOneMapMax);
+    this.#keysInOneMapMax = keysInOneMapMax;
+    this.content = emptyContent(keysInOneMapMax);
   }
 
   /** The highest log time that was applied, in whole ms. */
@@ -92,7 +97,7 @@ export class Store {
 
   /** False when there is no key, not even an expired one that is still to be removed. */
   get hasKeys(): boolean {
-    return this.#keyCount > 0;
+    return this.content.keyCount > 0;
   }
 
   /**
@@ -100,7 +105,7 @@ export class Store {
    * are still to be removed. Null when no key has a deadline.
    */
   get nextDeadlineMs(): number | null {
-    return this.#deadlines.first?.atMs ?? null;
+    return this.content.deadlines.first?.atMs ?? null;
   }
 
   /**
@@ -108,26 +113,26 @@ export class Store {
    * are counted until they are removed, as in Redis: to search for all would take long.
    */
   get size(): number {
-    return this.#keyCount - this.#expiredCount;
+    return this.content.keyCount - this.#expiredCount;
   }
 
   /** The number of those keys that have a deadline. */
   get expiringSize(): number {
-    return this.#deadlines.size - this.#expiredCount;
+    return this.content.deadlines.size - this.#expiredCount;
   }
 
   get #expiredCount(): number {
-    return this.#deadlines.countPassed(this.logTimeMs, expiredCountMax);
+    return this.content.deadlines.countPassed(this.logTimeMs, expiredCountMax);
   }
 
   /** The estimated memory of all keys, in bytes, including expired ones until they are removed. */
   get usedBytes(): number {
-    return this.#usedBytes;
+    return this.content.usedBytes;
   }
 
   /** The running digest of all keys, including expired ones until they are removed: see digest.ts. */
   get digest(): number {
-    return this.#digest;
+    return this.content.digest;
   }
 
   /** Returns the string of a key, and refuses any other type. */
@@ -171,7 +176,7 @@ export class Store {
     if (collection.changeCount === changeCount) return result;
     if (collection === before) {
       this.#noteChange(key, this.#find(key));
-      this.#usedBytes += collection.usedBytes - usedBytes;
+      this.content.usedBytes += collection.usedBytes - usedBytes;
       this.#addToDigest(key, collection.digest - digest);
     }
     // Each change counts once, whether it was made in place or not, since all nodes must agree.
@@ -207,13 +212,15 @@ export class Store {
 
   /** Sets a key's value and replaces its deadline. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
+    const saved = this.owner.undo?.save(this);
     const stored = this.#newStored(key, value, deadlineMs);
-    const before = this.#maps.replace(key, stored);
+    const before = this.content.maps.replace(key, stored);
+    saved?.replaced(key, before);
     this.#addToDigest(key, digestOfStored(stored) - digestOfStored(before));
     this.#noteChange(key, before);
     if (before === undefined) {
-      this.#keyCount += 1;
-      this.#usedBytes += key.length + keyOverheadBytes;
+      this.content.keyCount += 1;
+      this.content.usedBytes += key.length + keyOverheadBytes;
     } else {
       this.#release(key, before);
     }
@@ -235,18 +242,15 @@ export class Store {
 
   /** Removes all keys. */
   clear(): void {
-    this.#maps.clear();
-    this.#keyCount = 0;
-    this.#deadlines = new Deadlines();
-    this.#usedBytes = 0;
-    this.#digest = 0;
+    this.owner.undo?.save(this);
+    this.content = emptyContent(this.#keysInOneMapMax);
     this.awaited.allChanged();
   }
 
   /** Removes some of the expired keys. It must be called once for each applied entry. */
   removeExpired(): void {
     for (let count = 0; count < removedPerEntryMax; count += 1) {
-      const { first } = this.#deadlines;
+      const { first } = this.content.deadlines;
       if (!first || first.atMs > this.logTimeMs) return;
       this.#remove(first.key);
       this.expiredCount += 1;
@@ -259,7 +263,7 @@ export class Store {
    * Fast writers cannot keep it from ending, since they add few keys to the map that it is at.
    */
   *keys(): IterableIterator<ByteString> {
-    const { count } = this.#maps;
+    const { count } = this.content.maps;
     for (let number = 0; number < count; number += 1) yield* this.#keysOf(number);
   }
 
@@ -275,9 +279,9 @@ export class Store {
   ): { readonly keys: ByteString[]; readonly next: number | null } {
     const keys: ByteString[] = [];
     let at = from;
-    for (; at < this.#maps.count && keys.length < keysMin; at += 1)
+    for (; at < this.content.maps.count && keys.length < keysMin; at += 1)
       for (const key of this.#keysOf(at)) keys.push(key);
-    return { keys, next: at < this.#maps.count ? at : null };
+    return { keys, next: at < this.content.maps.count ? at : null };
   }
 
   /**
@@ -285,7 +289,7 @@ export class Store {
    * Null when there is none.
    */
   pickKey(seed: number): ByteString | null {
-    const start = keyHash('', seed) % this.#maps.count;
+    const start = keyHash('', seed) % this.content.maps.count;
     const found = this.scan(start, 1).keys;
     const keys = found.length > 0 ? found : this.scan(0, 1).keys;
     const ranked = keys.map((key) => ({ key, rank: keyHash(key, seed) }));
@@ -295,37 +299,37 @@ export class Store {
 
   /** True when the keys are in many maps. It is part of the state, since SCAN and RANDOMKEY depend on it. */
   get isSpread(): boolean {
-    return this.#maps.count > 1;
+    return this.content.maps.count > 1;
   }
 
   /** Lets an empty store begin with many maps, as the one had that it is restored from. */
   spread(): void {
-    this.#maps.spread();
+    this.content.maps.spread();
   }
 
   /** Gives one of many maps the packed keys of a snapshot, before any other key. */
   restorePacked(shard: number, records: ByteString): void {
-    const count = this.#maps.restorePacked(shard, records);
-    this.#keyCount += count;
-    this.#usedBytes += records.length + count * (keyOverheadBytes - recordOverheadBytes);
-    this.#digest = (this.#digest + digestOfRecords(records)) | 0;
+    const count = this.content.maps.restorePacked(shard, records);
+    this.content.keyCount += count;
+    this.content.usedBytes += records.length + count * (keyOverheadBytes - recordOverheadBytes);
+    this.content.digest = (this.content.digest + digestOfRecords(records)) | 0;
   }
 
   /** Only the owner calls this, since a snapshot holds all databases. */
   beginSnapshot(): StoreSnapshot {
-    return this.#maps.beginSnapshot(this.#keyCount);
+    return this.content.maps.beginSnapshot(this.content.keyCount);
   }
 
   endSnapshot(): void {
-    this.#maps.endSnapshot();
+    this.content.maps.endSnapshot();
   }
 
   #keysOf(number: number): ByteString[] {
-    return this.#maps.keysOf(number, (stored) => this.#isUnexpired(stored));
+    return this.content.maps.keysOf(number, (stored) => this.#isUnexpired(stored));
   }
 
   #find(key: ByteString): StoredValue | undefined {
-    const stored = this.#maps.get(key);
+    const stored = this.content.maps.get(key);
     return stored !== undefined && this.#isUnexpired(stored) ? stored : undefined;
   }
 
@@ -342,16 +346,16 @@ export class Store {
   }
 
   #addToDigest(key: ByteString, difference: number): void {
-    this.#digest = (this.#digest + keyTerm(digestOf(key), difference)) | 0;
+    this.content.digest = (this.content.digest + keyTerm(digestOf(key), difference)) | 0;
   }
 
   #newStored(key: ByteString, given: Value, deadlineMs: number | null): StoredValue {
     const value = typeof given === 'string' ? given : this.ownership.own(given);
     if (typeof value !== 'string') this.awaited.changed(key);
-    this.#usedBytes += bytesOf(value);
+    this.content.usedBytes += bytesOf(value);
     if (deadlineMs !== null) {
-      this.#usedBytes += deadlineBytes;
-      return { value, deadline: this.#deadlines.add(key, deadlineMs) };
+      this.content.usedBytes += deadlineBytes;
+      return { value, deadline: this.content.deadlines.add(key, deadlineMs) };
     }
     return typeof value === 'string' ? value : { value, deadline: null };
   }
@@ -359,22 +363,24 @@ export class Store {
   /** Gives up what a key held: its value and its deadline. */
   #release(key: ByteString, stored: StoredValue): void {
     this.awaited.released(key, valueIn(stored));
-    this.#usedBytes -= bytesOf(valueIn(stored));
+    this.content.usedBytes -= bytesOf(valueIn(stored));
     if (typeof stored === 'string' || stored.deadline === null) return;
-    this.#deadlines.remove(stored.deadline);
-    this.#usedBytes -= deadlineBytes;
+    this.content.deadlines.remove(stored.deadline);
+    this.content.usedBytes -= deadlineBytes;
   }
 
   #remove(key: ByteString): void {
+    const saved = this.owner.undo?.save(this);
     const stored = assertPresent(
-      this.#maps.replace(key, undefined),
+      this.content.maps.replace(key, undefined),
       'a key that is removed is missing',
     );
+    saved?.removed(key, stored);
     this.#noteChange(key, stored);
     this.#release(key, stored);
     this.#addToDigest(key, -digestOfStored(stored));
-    this.#keyCount -= 1;
-    this.#usedBytes -= key.length + keyOverheadBytes;
+    this.content.keyCount -= 1;
+    this.content.usedBytes -= key.length + keyOverheadBytes;
   }
 }
 

@@ -14,7 +14,7 @@ import type { Store } from './store.js';
 /** What a command returns costs memory as well. */
 const visitsPerItem = 4;
 /** How many steps of a script take as long as a visit that does more than to read. */
-const stepsPerSlowVisit = 64;
+export const stepsPerSlowVisit = 64;
 
 /** Runs a command, and adds to `spentSteps` how long it takes when that is long for its arguments. */
 export function runCounted(

@@ -3,10 +3,12 @@
  * serves could take so long that the next heartbeats come late.
  */
 
+import type { Reply, StateMachine } from '../kv/index.js';
 import type { Raft } from '../raft/index.js';
 import { LongTurns } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';
 import type { Request } from './request.js';
+import { stepsPerTurnMax } from './turn-of-entries.js';
 
 /** The number of keys that the reads of one turn look up; a larger read runs alone. */
 export const readKeysPerTurnMax = 8192;
@@ -17,6 +19,8 @@ const stepsPerKey = 16;
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
   #postponed: Request[] = [];
+  /** The reads whose scripts were too long for a trial. */
+  readonly #long = new WeakSet<Request>();
   readonly #longTurns: LongTurns;
 
   constructor(options: ReplicaOptions, raft: Raft) {
@@ -27,22 +31,27 @@ export class ReadBudget {
     return this.#postponed.length > 0;
   }
 
-  /**
-   * Spends the keys of a read that runs now, which will take about `foreseenUs`. Returns false when it is postponed
-   * instead.
-   */
-  maySpend(request: Request, foreseenUs: number): boolean {
-    if (this.#keysLeft <= 0 || !this.#longTurns.mayRun(foreseenUs)) {
+  /** Runs a read and returns its reply, or postpones it and returns null. The times are those of `StateMachine.read`. */
+  maybeRead(
+    request: Request,
+    machine: StateMachine,
+    nowMs: number,
+    dateAheadMs: number | null,
+  ): Reply | null {
+    const { command } = request;
+    const wasLong = this.#long.has(request);
+    if (this.#keysLeft <= 0 || !this.#longTurns.mayRun(machine.foresee(command, wasLong))) {
       this.#postponed.push(request);
-      return false;
+      return null;
     }
-    this.#keysLeft -= request.command.args.length;
-    return true;
-  }
-
-  /** Spends what a read has taken beyond looking up its keys. */
-  spendSteps(steps: number): void {
-    this.#keysLeft -= steps / stepsPerKey;
+    const reply = wasLong
+      ? machine.read(command, nowMs, dateAheadMs)
+      : machine.readIfShort(command, nowMs, dateAheadMs, stepsPerTurnMax);
+    this.#keysLeft -= command.args.length + machine.takeSteps() / stepsPerKey;
+    if (reply !== null) return reply;
+    this.#long.add(request);
+    this.#postponed.push(request);
+    return null;
   }
 
   /** Begins a turn with a new budget, and returns the reads that were postponed. */

@@ -321,11 +321,10 @@ export class Replica {
   }
 
   #read(request: Request): void {
-    if (!this.#readBudget.maySpend(request, this.machine.foresee(request.command))) return;
     const { logTimeMs } = this;
     const aheadMs = this.#calendar.aheadOf(logTimeMs);
-    this.#answers.add(request, this.machine.read(request.command, logTimeMs, aheadMs));
-    this.#readBudget.spendSteps(this.machine.takeSteps());
+    const reply = this.#readBudget.maybeRead(request, this.machine, logTimeMs, aheadMs);
+    if (reply !== null) this.#answers.add(request, reply);
   }
 
   #requestReads(indexRequests: readonly ReadIndexRequest[]): void {

@@ -7,8 +7,11 @@ import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { StateDigests } from './state-digests.js';
 
-/** The steps after which no other entry is applied. They take some tens of milliseconds. */
-const stepsPerTurnMax = 2_000_000;
+/**
+ * The steps after which no other entry is applied, and which a script may take before the others must be told. They take
+ * some tens of milliseconds.
+ */
+export const stepsPerTurnMax = 2_000_000;
 
 export class TurnOfEntries {
   readonly digests = new StateDigests();
@@ -61,7 +64,9 @@ export class TurnOfEntries {
     try {
       if (!this.#longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
       if (entry.kind === 'noop') machine.termBegins();
-      return entry.kind === 'command' ? machine.apply(entry.data, known) : okReply;
+      return entry.kind === 'command'
+        ? machine.applyIfShort(entry.data, known ?? null, stepsPerTurnMax)
+        : okReply;
     } catch (error) {
       throw entryFailure(entry.index, machine.commandName, error);
     }

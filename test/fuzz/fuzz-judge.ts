@@ -4,6 +4,7 @@
  */
 
 import { allRuleSets, findCommand, StateMachine } from '../../src/kv/index.js';
+import { findRuleSet } from '../../src/kv/rule-sets.js';
 import { dated, run } from '../kv/transcript.js';
 import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
 
@@ -32,14 +33,12 @@ export function runCase(
   ruleSet: number,
   scriptStepsMax = Number.POSITIVE_INFINITY,
 ): Cost[] {
-  const machine = new StateMachine();
-  run(machine, ['del', ''], { ...dated, ruleSet });
-  const { rules } = machine.keyspace;
-  if (scriptStepsMax < rules.scriptLimits.steps)
-    machine.keyspace.rules = {
-      ...rules,
-      scriptLimits: { ...rules.scriptLimits, steps: scriptStepsMax },
-    };
+  const ruleSets = allRuleSets.map((rules) => {
+    const steps = Math.min(rules.scriptLimits.steps, scriptStepsMax);
+    return { ...rules, scriptLimits: { ...rules.scriptLimits, steps } };
+  });
+  const machine = new StateMachine(undefined, undefined, undefined, ruleSets);
+  machine.keyspace.rules = findRuleSet(ruleSets, ruleSet);
   return commands.map((words, at) => {
     const metadata = { logTimeMs: at, session: null, dateMs: dated.dateMs + at };
     const before = process.cpuUsage();

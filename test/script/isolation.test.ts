@@ -22,11 +22,12 @@ function outcomeOf(machine: StateMachine, words: Words) {
 
 /** Runs commands on a machine, and each also on a copy of it whose engines are new. */
 function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void {
-  const machine = new StateMachine();
-  machine.keyspace.rules = rules;
+  // Reads run by the latest rule set that a machine supports.
+  const withRules = ({ keyspace, sessions, parts }: StateMachine) =>
+    new StateMachine(Object.assign(keyspace, { rules }), sessions, parts, [rules]);
+  const machine = withRules(new StateMachine());
   for (const words of commands) {
-    const copy = restore(slicesOf(machine.beginSnapshot(), 1 << 20));
-    copy.keyspace.rules = rules;
+    const copy = withRules(restore(slicesOf(machine.beginSnapshot(), 1 << 20)));
     assert.deepEqual(outcomeOf(machine, words), outcomeOf(copy, words));
   }
 }

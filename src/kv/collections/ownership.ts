@@ -1,6 +1,6 @@
 /**
- * Which collections a store may change in place. One that a snapshot in progress or another key still
- * needs as it was is forked first.
+ * Which collections a store may change in place. One that a snapshot in progress, an undo or another key
+ * still needs as it was is forked first.
  */
 
 import type { Collection } from './collection.js';
@@ -10,6 +10,8 @@ export class Ownership {
   changeCount = 0;
   /** That number when the snapshot in progress began; 0 when there is none. */
   #snapshotCount = 0;
+  /** That number before the writes that may be undone; 0 when there are none. */
+  undoCount = 0;
 
   beginSnapshot(): void {
     this.#snapshotCount = this.changeCount;
@@ -20,7 +22,7 @@ export class Ownership {
   }
 
   isShared(collection: Collection): boolean {
-    return collection.version <= this.#snapshotCount;
+    return collection.version <= Math.max(this.#snapshotCount, this.undoCount);
   }
 
   /** Must be called after a change of a collection that belongs to a key. */

@@ -10,13 +10,34 @@ const compactFieldsMax = 512;
 
 export type Field = readonly [name: ByteString, value: ByteString];
 
+type Fields = Map<ByteString, ByteString> | Dictionary<ByteString>;
+
+/**
+ * Copies of a compact hash share its map. The first one to change takes the map, and saves the fields for the others.
+ * That is many times faster than to copy a map, and the others are seldom read again: each script forks the hashes
+ * that it changes, in case it is undone.
+ */
+interface Sharing {
+  saved: { readonly names: ByteString[]; readonly values: ByteString[] } | null;
+}
+
 /**
  * A compact hash is in the order in which its fields were added, as users of Redis expect it. A larger one
  * is a dictionary, and stays one.
  */
 export class Hash extends Collection {
   readonly type = 'hash';
-  #fields: Map<ByteString, ByteString> | Dictionary<ByteString> = new Map();
+  #stored: Fields = new Map();
+  /** Null unless a copy may have the same map. */
+  #sharing: Sharing | null = null;
+
+  get #fields(): Fields {
+    const saved = this.#sharing?.saved;
+    if (!saved) return this.#stored;
+    this.#stored = new Map(saved.names.map((name, at) => [name, saved.values[at] as ByteString]));
+    this.#sharing = null;
+    return this.#stored;
+  }
 
   get encoding(): string {
     return this.#fields instanceof Map ? 'listpack' : 'hashtable';
@@ -28,7 +49,10 @@ export class Hash extends Collection {
 
   protected copy(): this {
     const copy = new Hash();
-    copy.#fields = this.#fields instanceof Map ? new Map(this.#fields) : this.#fields.fork();
+    const fields = this.#fields;
+    if (fields instanceof Map) this.#sharing ??= { saved: null };
+    copy.#stored = fields instanceof Map ? fields : fields.fork();
+    copy.#sharing = this.#sharing;
     return copy as this;
   }
 
@@ -44,7 +68,7 @@ export class Hash extends Collection {
     const digest = combine(named, digestOf(value));
     if (before === undefined) this.changed(bytesOfPart(name) + bytesOfPart(value), digest);
     else this.changed(value.length - before.length, digest - combine(named, digestOf(before)));
-    this.#fields.set(name, value);
+    this.#ownFields().set(name, value);
     if (Math.max(name.length, value.length) > compactPartBytesMax) this.expand();
     else if (this.size > compactFieldsMax) this.expand();
     return before === undefined;
@@ -58,8 +82,16 @@ export class Hash extends Collection {
       -bytesOfPart(name) - bytesOfPart(value),
       -combine(digestOf(name), digestOf(value)),
     );
-    this.#fields.delete(name);
+    this.#ownFields().delete(name);
     return true;
+  }
+
+  #ownFields(): Fields {
+    const fields = this.#fields;
+    if (this.#sharing && fields instanceof Map)
+      this.#sharing.saved = { names: [...fields.keys()], values: [...fields.values()] };
+    this.#sharing = null;
+    return fields;
   }
 
   /** Makes a dictionary of a compact hash. */
@@ -67,7 +99,8 @@ export class Hash extends Collection {
     if (!(this.#fields instanceof Map)) return;
     const dictionary = new Dictionary<ByteString>();
     for (const [name, value] of this.#fields) dictionary.set(name, value);
-    this.#fields = dictionary;
+    this.#stored = dictionary;
+    this.#sharing = null;
   }
 
   /** Returns all fields in parts. */

@@ -67,10 +67,8 @@ export class FunctionRunner {
 
   run(library: FunctionLibrary, name: ByteString, call: FunctionCall, scope: RunScope): Reply {
     const program = this.#compile(library.code);
-    return this.#redis.run(name, scope, () => {
-      const callback = this.#register(program, call.seed, scope.store.owner.rules.scriptLimits).get(
-        name,
-      )?.callback;
+    return this.#redis.run(name, scope, (limits) => {
+      const callback = this.#register(program, call.seed, limits).get(name)?.callback;
       const { engine } = this.#redis;
       const lists = [engine.list(call.keys), engine.list(call.args)];
       engine.interpreter.roots = [callback, ...lists];

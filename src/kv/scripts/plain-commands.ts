@@ -1,6 +1,7 @@
 /** Commands that a connection answers without the state machine, as scripts see them. */
 
 import type { ByteString } from '../../base/index.js';
+import { ScriptLimitError } from '../../script/index.js';
 import { findDatabase } from '../database-number.js';
 import { arrayReply, bulkReply, errorReply, integerReply, okReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
@@ -9,11 +10,15 @@ export const readOnlyReply = errorReply(
   'ERR Write commands are not allowed from read-only scripts.',
 );
 
-/** What such a command may read and change: the time and the selected database of the script. */
+/** The estimated memory of a message beyond its bytes. */
+const messageBytes = 64;
+
+/** What such a command may read and change of a script's run. */
 interface PlainScope {
   readonly nowMs: number;
   readonly isReadOnly: boolean;
   store: Store;
+  publishedBytes: number;
 }
 
 type PlainCommand = (args: readonly ByteString[], scope: PlainScope) => Reply;
@@ -33,8 +38,15 @@ export const plainCommands = new Map<string, readonly [number, number, PlainComm
  * has heard the message.
  */
 function publishCommand(isSharded: boolean): PlainCommand {
-  return ([channel = '', text = ''], { store, isReadOnly }) => {
+  return ([channel = '', text = ''], scope) => {
+    const { store, isReadOnly } = scope;
     if (isReadOnly) return readOnlyReply;
+    const { publishedBytesMax } = store.owner.rules;
+    scope.publishedBytes += messageBytes + channel.length + text.length;
+    if (scope.publishedBytes > publishedBytesMax)
+      throw new ScriptLimitError(
+        `the script was ended since it published more than ${publishedBytesMax} bytes`,
+      );
     store.scripts.published.add({ isSharded, channel, text });
     return integerReply(0);
   };

@@ -21,6 +21,15 @@ export class Publications {
     if (this.isHeard) this.#messages.push(message);
   }
 
+  get count(): number {
+    return this.#messages.length;
+  }
+
+  /** Drops the messages since there were `count`, because their script was undone. */
+  dropAfter(count: number): void {
+    this.#messages.length = count;
+  }
+
   /** Returns the messages since the last call, in their order. */
   take(): readonly ScriptMessage[] {
     const messages = this.#messages;

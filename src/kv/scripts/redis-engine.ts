@@ -7,11 +7,14 @@ import {
   type LuaTable,
   type LuaValue,
   ScriptLimitError,
+  type ScriptLimits,
 } from '../../script/index.js';
 import type { CommandSpec } from '../command.js';
 import { errorReply, type Reply } from '../reply.js';
+import type { Store } from '../store.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.js';
+import { trialEnded } from './trial.js';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 
@@ -52,17 +55,42 @@ export class RedisEngine {
 
   /**
    * Calls `start`, which runs a program, and returns its result as a reply. `name` stands in errors. When the
-   * program fails, what it has written stays, as in Redis.
+   * program fails, what it has written stays, as in Redis. Redis never ends a program that has written, so when a
+   * limit does, that is undone.
+   * @throws trialEnded
    */
-  run(name: string, { store, nowMs, isReadOnly }: RunScope, start: () => LuaValue[]): Reply {
-    const usedBytesMax = store.owner.usedBytes + store.owner.rules.grownBytesMax;
-    this.#scope = { store, nowMs, isReadOnly, usedBytesMax, protocol: 2 };
+  run(name: string, scope: RunScope, start: (limits: ScriptLimits) => LuaValue[]): Reply {
+    const { owner } = scope.store;
+    const isTrial = owner.trialEndSteps !== null;
+    // A trial undoes its whole entry.
+    const mayUndo = owner.rules.undoesEndedScripts && !isTrial;
+    if (mayUndo) owner.beginUndo();
+    let isEnded = false;
     try {
-      const [value] = start();
+      return this.#run(name, scope, start);
+    } catch (error) {
+      if (!(error instanceof ScriptLimitError)) throw error;
+      if (isTrial) throw trialEnded;
+      isEnded = true;
+      return errorReply(
+        `ERR ${error.message}${mayUndo ? '; nothing was changed.' : ''} script: ${name}`,
+      );
+    } finally {
+      if (mayUndo) owner.endUndo(isEnded ? 'undo' : 'keep');
+    }
+  }
+
+  #run(
+    name: string,
+    { store, nowMs, isReadOnly }: RunScope,
+    start: (limits: ScriptLimits) => LuaValue[],
+  ): Reply {
+    const usedBytesMax = store.owner.usedBytes + store.owner.rules.grownBytesMax;
+    this.#scope = { store, nowMs, isReadOnly, usedBytesMax, protocol: 2, publishedBytes: 0 };
+    try {
+      const [value] = start(limitsOf(store));
       return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
     } catch (error) {
-      if (error instanceof ScriptLimitError)
-        return errorReply(`ERR ${error.message} script: ${name}`);
       if (!(error instanceof LuaError)) throw error;
       return errorReply(errorText(error, name));
     } finally {
@@ -71,6 +99,13 @@ export class RedisEngine {
       this.engine.reset();
     }
   }
+}
+
+function limitsOf({ owner: { rules, trialEndSteps }, scripts }: Store): ScriptLimits {
+  const limits = rules.scriptLimits;
+  if (trialEndSteps === null) return limits;
+  const stepsLeft = Math.max(0, Math.floor(trialEndSteps - scripts.spentSteps));
+  return { ...limits, steps: Math.min(limits.steps, stepsLeft) };
 }
 
 /** Returns the text of an error that no part of the program has caught. */

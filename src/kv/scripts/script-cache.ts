@@ -60,6 +60,15 @@ export class ScriptCache {
     while (this.size > scriptsMax || this.#bytes > scriptBytesMax) this.#evictOldest();
   }
 
+  /** Returns a function that makes the scripts what they are now. */
+  save(): () => void {
+    const bodies = [...this.#bodies];
+    return () => {
+      this.clear();
+      for (const [sha, body] of bodies) this.use(sha, body);
+    };
+  }
+
   clear(): void {
     this.#bodies.clear();
     this.#bytes = 0;

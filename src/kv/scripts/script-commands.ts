@@ -43,8 +43,7 @@ function writeCommands(runner: (store: Store) => ScriptRunner): readonly Command
       run: (store, [body = '', ...args], nowMs) => {
         const script = runner(store).load(body);
         if ('type' in script) return script;
-        store.scripts.use(script.sha, body);
-        return run(runner(store), script, store, args, nowMs, false);
+        return runAndCache(runner(store), script, body, store, args, nowMs);
       },
     },
     {
@@ -56,8 +55,7 @@ function writeCommands(runner: (store: Store) => ScriptRunner): readonly Command
         const body = store.scripts.get(hash.toLowerCase());
         if (body === undefined) return noScript;
         const script = runner(store).load(body) as Script;
-        store.scripts.use(script.sha, body);
-        return run(runner(store), script, store, args, nowMs, false);
+        return runAndCache(runner(store), script, body, store, args, nowMs);
       },
     },
   ];
@@ -99,6 +97,20 @@ function checkKeyCount([, digits = '', ...words]: readonly ByteString[]): Reply 
 
 function checkHash(args: readonly ByteString[]): Reply | null {
   return args[0]?.length === shaDigits ? checkKeyCount(args) : noScript;
+}
+
+/** Caches the script last, so that a trial which ends leaves the cache as it was. */
+function runAndCache(
+  runner: ScriptRunner,
+  script: Script,
+  body: ByteString,
+  store: Store,
+  args: readonly ByteString[],
+  nowMs: number,
+): Reply {
+  const reply = run(runner, script, store, args, nowMs, false);
+  store.scripts.use(script.sha, body);
+  return reply;
 }
 
 /** `args` are the number of keys, the keys, and what else the script gets. */

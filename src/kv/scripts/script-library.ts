@@ -28,6 +28,7 @@ export interface ScriptScope {
   /** The memory of the store at which the script ends. */
   readonly usedBytesMax: number;
   protocol: ScriptProtocol;
+  publishedBytes: number;
 }
 
 /** The names that Redis knows, but does not run in a script. */

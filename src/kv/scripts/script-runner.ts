@@ -47,8 +47,7 @@ export class ScriptRunner {
   run({ program, sha, isReadOnly }: Script, call: ScriptCall, scope: RunScope): Reply {
     const own = { ...scope, isReadOnly: scope.isReadOnly || isReadOnly };
     const { keys, args, seed } = call;
-    const limits = scope.store.owner.rules.scriptLimits;
-    return this.#redis.run(sha, own, () =>
+    return this.#redis.run(sha, own, (limits) =>
       this.#redis.engine.run(program, { keys, args, seed, limits }),
     );
   }

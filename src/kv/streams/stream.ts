@@ -30,6 +30,8 @@ export class Stream extends Collection {
   readonly encoding = 'stream';
   #entries = new Sequence<StreamEntry>();
   #groups = new Map<ByteString, ConsumerGroup>();
+  /** The groups that no copy shares. Null while a copy may have the same map of groups. */
+  #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
   #deletedIdMax = 0n;
   #addedCount = 0n;
@@ -141,6 +143,7 @@ export class Stream extends Collection {
   /** Adds a group. Returns false when there is one with this name. */
   addGroup(name: ByteString, group: ConsumerGroup): boolean {
     if (this.#groups.has(name)) return false;
+    this.#ownGroups().add(group);
     this.#groups.set(name, group);
     this.#memberCount += 1 + group.consumerCount;
     this.changed(group.usedBytes + bytesOfPart(name), keyTerm(digestOf(name), group.digest));
@@ -150,6 +153,7 @@ export class Stream extends Collection {
   removeGroup(name: ByteString): boolean {
     const group = this.#groups.get(name);
     if (!group) return false;
+    this.#ownGroups().delete(group);
     this.#groups.delete(name);
     this.#memberCount -= 1 + group.consumerCount;
     this.changed(-group.usedBytes - bytesOfPart(name), -keyTerm(digestOf(name), group.digest));
@@ -158,7 +162,7 @@ export class Stream extends Collection {
 
   /** Changes a group, which must exist. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
-    const group = this.#groups.get(name) as ConsumerGroup;
+    const group = this.#ownGroup(name);
     const { usedBytes, digest, consumerCount } = group;
     const result = change(group);
     this.#memberCount += group.consumerCount - consumerCount;
@@ -177,13 +181,31 @@ export class Stream extends Collection {
   protected copy(): this {
     const copy = new Stream();
     copy.#entries = this.#entries.fork();
-    for (const [name, group] of this.#groups) copy.#groups.set(name, group.fork());
+    copy.#groups = this.#groups;
+    this.#ownedGroups = null;
     copy.#lastId = this.#lastId;
     copy.#deletedIdMax = this.#deletedIdMax;
     copy.#addedCount = this.#addedCount;
     copy.#wideFields = this.#wideFields;
     copy.#memberCount = this.#memberCount;
     return copy as this;
+  }
+
+  /** Must be called before the map of groups changes. */
+  #ownGroups(): Set<ConsumerGroup> {
+    if (this.#ownedGroups === null) this.#groups = new Map(this.#groups);
+    this.#ownedGroups ??= new Set();
+    return this.#ownedGroups;
+  }
+
+  #ownGroup(name: ByteString): ConsumerGroup {
+    const owned = this.#ownGroups();
+    const group = this.#groups.get(name) as ConsumerGroup;
+    if (owned.has(group)) return group;
+    const copy = group.fork();
+    this.#groups.set(name, copy);
+    owned.add(copy);
+    return copy;
   }
 
   #countBefore(id: bigint): number {
