@@ -77,6 +77,7 @@ export function describeEvent(id: NodeId | null, event: RawEvent): string {
     case 'voteRefused':
     case 'preVoteRefused':
     case 'truncated':
+    case 'followerLostEntries':
     case 'snapshotTaken':
     case 'snapshotInstalled':
     case 'configurationChanged':
@@ -110,6 +111,8 @@ function describeRaftEvent(node: string, event: RaftEvent): string {
       return `${node} refused ${event.candidate} a PreVote for term ${event.term}: ${refusalText(node, event.candidate, event.reason)}`;
     case 'truncated':
       return `${node} dropped ${entriesText(event)}: ${conflictText(event.reason)}`;
+    case 'followerLostEntries':
+      return `${node} repairs the log of ${event.follower}: ${event.follower} had confirmed the entries up to ${event.reason.matchIndex} as stored, but its disk has lost some of them`;
     case 'snapshotTaken':
       return `${node} took a snapshot of its state at index ${event.index}: the log up to there is no longer needed`;
     case 'snapshotInstalled':

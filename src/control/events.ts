@@ -112,6 +112,7 @@ export interface ClusterEvent extends Partial<LinkFault>, EventPlace {
   readonly term?: number;
   readonly leader?: NodeId | null;
   readonly candidate?: NodeId;
+  readonly follower?: NodeId;
   readonly from?: number | NodeId;
   readonly to?: number | NodeId;
   readonly oneWay?: boolean;

@@ -18,6 +18,7 @@ const turns: Readonly<
   voteRefused: ['refused', 'will refuse'],
   preVoteRefused: ['refused', 'will refuse'],
   truncated: ['dropped', 'will drop'],
+  followerLostEntries: ['repairs', 'will repair'],
   snapshotInstalled: ['installed', 'will install'],
   entryCommitted: ['committed', 'will commit'],
 };

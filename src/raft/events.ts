@@ -9,6 +9,7 @@ import type {
   CampaignReason,
   ConflictReason,
   FollowerReason,
+  LossReason,
   VoteReason,
   VoteRefusal,
   VoteTally,
@@ -62,6 +63,13 @@ export type RaftEvent =
       readonly from: LogIndex;
       readonly to: LogIndex;
       readonly reason: ConflictReason;
+    }
+  /** A leader has found that `follower` lacks entries that it had acknowledged, and sends them again. */
+  | {
+      readonly type: 'followerLostEntries';
+      readonly term: Term;
+      readonly follower: NodeId;
+      readonly reason: LossReason;
     }
   | { readonly type: 'snapshotTaken'; readonly index: LogIndex }
   | { readonly type: 'snapshotInstalled'; readonly index: LogIndex; readonly leader: NodeId }

@@ -19,14 +19,17 @@ export type ProgressMode = 'probe' | 'replicate' | 'snapshot';
 export interface Progress {
   mode: ProgressMode;
   nextIndex: LogIndex;
+  /** It only rises, unless the peer proves to have lost entries (see lost-entries.ts). */
   matchIndex: LogIndex;
+  /** The leader's latest round when matchIndex last rose. An answer to a later one is newer than that acknowledgement. */
+  matchRound: number;
   /** True in probe mode, until the peer replies to the probe or the next heartbeat is due. */
   probeIsSent: boolean;
   /**
-   * The round with which the peer joined. Answers to earlier ones are from a time before it was removed, and
-   * tell nothing about the disk that it has now.
+   * The round with which the peer joined, or which began when it was found to have lost entries. Answers to earlier
+   * ones tell nothing about the disk that it has now.
    */
-  readonly firstRound: number;
+  firstRound: number;
   /** The highest round that the peer has answered. */
   ackedRound: number;
   /**
@@ -82,6 +85,7 @@ export function newProgress(lastIndex: LogIndex, nowMs: number, firstRound: numb
     mode: 'probe',
     nextIndex: successor(lastIndex),
     matchIndex: beforeLog,
+    matchRound: 0,
     probeIsSent: false,
     firstRound,
     ackedRound: 0,

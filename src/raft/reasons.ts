@@ -83,3 +83,9 @@ export interface ConflictReason {
   /** The term of the entry that takes the place of the first of them. */
   readonly newTerm: Term;
 }
+
+/** Why a follower must have lost entries: it had acknowledged the log up to `matchIndex` as durable (3.8). */
+export interface LossReason {
+  readonly type: 'acknowledgedBefore';
+  readonly matchIndex: LogIndex;
+}

@@ -10,6 +10,7 @@ import { recordContact } from './contact.js';
 import type { RaftLog } from './log.js';
 import { appendEntry, commitThrough, truncateFrom } from './log-changes.js';
 import { matchIndexMinOf } from './log-eviction.js';
+import { forgetMatchIndex, hasLostEntries } from './lost-entries.js';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Rejection } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { send } from './outbox.js';
@@ -267,8 +268,10 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
   assert(message.matchIndex <= state.log.lastIndex, "a peer's matchIndex is past the leader's log");
   recordContact(state, leadership, progress, message);
   progress.ackedRound = Math.max(progress.ackedRound, message.round);
+  if (hasLostEntries(progress, message)) forgetMatchIndex(state, leadership, progress, message);
   if (message.rejection) handleRejection(state, progress, message.rejection);
   else if (message.matchIndex >= state.log.base.index || progress.mode !== 'snapshot') {
+    if (message.matchIndex > progress.matchIndex) progress.matchRound = leadership.rounds.latest;
     recordMatch(progress, message.matchIndex);
   }
   maybeAdvanceCommitIndex(state);

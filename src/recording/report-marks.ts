@@ -23,6 +23,7 @@ const marks: Partial<Record<ClusterEvent['event'], Mark>> = {
   snapshotInstalled: { glyph: '◇', label: 'installed a snapshot' },
   diskChanged: { glyph: '◍', label: 'disk fault changed' },
   truncated: { glyph: '✂', label: 'dropped entries' },
+  followerLostEntries: { glyph: '✚', label: 'repaired a follower that lost entries' },
   electionFailed: { glyph: '∅', label: 'did not win an election' },
   clientAnswered: { glyph: '≈', label: 'answered UNCERTAIN' },
   transferStarted: { glyph: '⇒', label: 'started a leadership transfer' },

@@ -100,6 +100,12 @@ const examples: { readonly [T in RawEvent['type']]: Extract<RawEvent, { readonly
     reason: { type: 'leadershipLost' },
   },
   snapshotTaken: { type: 'snapshotTaken', index: to },
+  followerLostEntries: {
+    type: 'followerLostEntries',
+    term,
+    follower: n2,
+    reason: { type: 'acknowledgedBefore', matchIndex: to },
+  },
   snapshotInstalled: { type: 'snapshotInstalled', index: to, leader: n2 },
   configurationChanged: { type: 'configurationChanged', index: to, voters: [n1, n2], learners: [] },
   transferStarted: { type: 'transferStarted', term, target: n2 },

@@ -13,6 +13,7 @@ const turningPoints: readonly RawEvent['type'][] = [
   'voteRefused',
   'preVoteRefused',
   'truncated',
+  'followerLostEntries',
   'snapshotInstalled',
   'entryCommitted',
 ];

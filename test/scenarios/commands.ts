@@ -171,6 +171,10 @@ const commands: Readonly<Record<string, (stage: Stage, words: Words) => void>> =
   crash: (stage, [id = '']) => stage.crash(nodeId(id)),
   restart: (stage, [id = '']) => stage.restart(nodeId(id)),
   wipe: (stage, [id = '']) => stage.wipe(nodeId(id)),
+  lose: (stage, [id = '', , index]) => {
+    stage.node(nodeId(id)).store.loseAfter(Number(index));
+    stage.crash(nodeId(id));
+  },
   pause: (stage, [id = '']) => stage.cluster.pause(nodeId(id)),
   resume: (stage, [id = '']) => stage.cluster.resume(nodeId(id)),
   slow: (stage, [id = '']) => {

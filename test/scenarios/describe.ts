@@ -56,6 +56,8 @@ export function describeEvent(event: RaftEvent): string {
       return `installs the snapshot of ${event.leader} up to index ${event.index}`;
     case 'configurationChanged':
       return `now has the members ${describeMembers(event.voters, event.learners)}`;
+    case 'followerLostEntries':
+      return `finds that ${event.follower} lost entries: it had acknowledged ${event.reason.matchIndex}`;
     case 'transferStarted':
       return `starts a transfer to ${event.target}`;
     case 'transferFailed':

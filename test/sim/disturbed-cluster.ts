@@ -85,6 +85,15 @@ export class DisturbedCluster extends Cluster {
     return this.checkers.committed.isForgotten(node);
   }
 
+  loseTail(node: SimNode): void {
+    this.crash(node);
+    const countMax = this.checkers.committed.countSpareEntries(node);
+    if (countMax === 0) return;
+    const count = 1 + this.prng.below(countMax);
+    this.trace?.add(this.nowMs, node.id, `loses its last ${count} entries`);
+    node.loseTail(count);
+  }
+
   transferAndCut(leader: SimNode, target: SimNode): void {
     this.leaderToCutOff = leader;
     this.#sendAdmin(newAdminRequest(leader, { type: 'transfer', target: target.id }));

@@ -24,6 +24,8 @@ interface FaultTarget {
   /** Returns whether the node has certainly left the cluster, so that its disk may be lost. */
   mayWipe(node: SimNode): boolean;
   wipe(node: SimNode): void;
+  /** Kills the node, and removes entries that it has synced, if Raft can do without its copies. */
+  loseTail(node: SimNode): void;
   /** Prevents other faults until then. */
   leaveAlone(untilMs: number): void;
   /** Starts a leadership transfer, and cuts the leader off as the target is about to campaign. */
@@ -73,6 +75,9 @@ export class Faults {
         break;
       case 'wipe':
         this.#wipe(world);
+        break;
+      case 'loseTail':
+        world.loseTail(other);
         break;
       case 'pause':
         world.pause(victim, world.nowMs + this.#drawLastsMs());

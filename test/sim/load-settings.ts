@@ -22,6 +22,9 @@ const packedKeysShare = 0.01;
 /** The share of the seeds in which replies come late. */
 const lateRepliesShare = 0.15;
 
+/** The share of the seeds in which disks lose entries that they have synced. */
+const lostTailsShare = 0.15;
+
 /**
  * The most bytes that a leader handles in one turn with the limits below: what it writes, sends and
  * applies.
@@ -76,6 +79,13 @@ export function withLateReplies(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(lateRepliesShare)) return settings;
   const { faults } = settings;
   return { ...settings, faults: { ...faults, kinds: [...faults.kinds, 'lateReplies'] } };
+}
+
+/** Lets followers return with less than they had acknowledged. */
+export function withLostTails(settings: Settings, prng: Prng): Settings {
+  if (!prng.chance(lostTailsShare)) return settings;
+  const { faults } = settings;
+  return { ...settings, faults: { ...faults, kinds: [...faults.kinds, 'loseTail'] } };
 }
 
 /** The snapshot of such a store has a field for each of its 1,024 maps, so it needs larger chunks. */

@@ -14,6 +14,8 @@ export class SimNode extends VirtualNode {
    * The sequence number at the wipe. Earlier messages are lost: a new server has new connections.
    */
   wipedAtSequence = 0;
+  /** How often its disk has lost synced entries, and the highest index among them. */
+  readonly lostTails = { count: 0, lastIndex: 0 };
   clock: NodeClock = new PrivateClock(0, 0, 1);
   /** The end of its latest pause. */
   pausedUntilMs = 0;
@@ -40,6 +42,14 @@ export class SimNode extends VirtualNode {
     this.disk.writeNumber = writeNumber;
     this.diskNumber += 1;
     this.wipedAtSequence = sequence;
+  }
+
+  /** Removes the last entries from the disk of a dead node. */
+  loseTail(entryCount: number): void {
+    const { lostTails, disk } = this;
+    lostTails.count += 1;
+    lostTails.lastIndex = Math.max(lostTails.lastIndex, disk.lastIndex);
+    disk.entries.length -= entryCount;
   }
 
   override die(): void {

@@ -96,6 +96,7 @@ export type FaultKind =
   | 'crashAtInstall'
   | 'leaveBehind'
   | 'wipe'
+  | 'loseTail'
   | 'crashAll'
   | 'pause'
   | 'partition'

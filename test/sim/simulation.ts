@@ -9,6 +9,7 @@ import {
   withFewSessions,
   withLateReplies,
   withLoad,
+  withLostTails,
   withManyVoters,
   withPackedKeys,
   withRareCommands,
@@ -94,6 +95,7 @@ export function simulate(options: SimulationOptions): SimulationResult {
     withRareCommands,
     withEviction,
     withPackedKeys,
+    withLostTails,
   ].reduce((sum, withMore) => withMore(sum, load), timed);
   const settings = withDrift(withFaults(loaded, options.faultKinds));
   const world = new DisturbedCluster(settings, prng, { trace, createReplica });

@@ -47,6 +47,12 @@ export class MemoryStore implements LogStore {
     if (install) this.#install(install);
   }
 
+  /** Loses the entries after an index, as a disk that lied does. */
+  loseAfter(index: number): void {
+    const { entries } = this.#state;
+    this.#state = { ...this.#state, entries: entries.filter((entry) => entry.index <= index) };
+  }
+
   #check({ hardState, entries, snapshot }: Persist): void {
     const { base } = this.#state;
     const lastIndex = (base.index + this.#state.entries.length) as LogIndex;

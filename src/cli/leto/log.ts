@@ -24,6 +24,7 @@ const minSeverity: Readonly<Record<LogLevel, Severity>> = {
 
 const severities: Readonly<Record<NodeEvent['type'] | NodeActivity['type'], Severity>> = {
   warned: 'warn',
+  followerLostEntries: 'warn',
   becameLeader: 'info',
   becameFollower: 'info',
   becameCandidate: 'info',

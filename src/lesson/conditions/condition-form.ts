@@ -27,6 +27,7 @@ export const eventNames = [
   'voteRefused',
   'preVoteRefused',
   'truncated',
+  'followerLostEntries',
   'snapshotTaken',
   'snapshotInstalled',
   'configurationChanged',

@@ -58,6 +58,7 @@ const markedEvents: ReadonlySet<string> = new Set([
   'crashed',
   'restarted',
   'truncated',
+  'followerLostEntries',
   'linkChanged',
 ]);
 

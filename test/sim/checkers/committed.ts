@@ -119,6 +119,23 @@ export class Committed {
     return this.#nodes.every((other) => other === node || beginsBehind(other, goneBy));
   }
 
+  /**
+   * Returns how many entries a dead node can lose from the end of its disk without harm. A majority of the voters must
+   * hold them besides it. They must be committed, or a leader could yet count the lost copies. And they must follow the
+   * latest configuration, by which that majority is counted.
+   */
+  countSpareEntries({ id, disk }: SimNode): number {
+    const { lastIndex, lastTerm } = disk;
+    if (this.termAt(lastIndex) !== lastTerm) return 0;
+    const { index, configuration } = this.membersAt(this.lastIndex);
+    const { voters } = configuration;
+    const holders = this.#nodes.filter(
+      (node) => node.id !== id && voters.includes(node.id) && node.disk.holds(lastIndex, lastTerm),
+    );
+    if (holders.length < majority(voters.length)) return 0;
+    return Math.max(0, lastIndex - Math.max(index, disk.snapshot.index));
+  }
+
   afterStart(node: SimNode, { commitIndex }: Readonly<RaftState>): void {
     this.#commitIndexes[node.index] = commitIndex;
   }

@@ -78,10 +78,10 @@ export class Durability {
 
   /** Checks that a transfer target has the whole log (3.10), unless a removed leader asks it. */
   #checkTarget({ id, replica }: SimNode, { to }: TimeoutNow): void {
-    const target = this.#nodes.get(to)?.disk;
+    const target = this.#nodes.get(to);
     if (!target || !replica?.raftState.configuration.voters.includes(id)) return;
     const { lastIndex, lastTerm } = replica.raftState.log;
-    if (target.holds(lastIndex, lastTerm)) return;
+    if (target.disk.holds(lastIndex, lastTerm) || lastIndex <= target.lostTails.lastIndex) return;
     violate('valid-messages', `${id} sends TimeoutNow to ${to}, which lacks ${lastIndex}`);
   }
 

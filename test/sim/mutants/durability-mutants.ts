@@ -3,7 +3,7 @@
 import type { LogIndex, Message } from '../../../src/raft/index.js';
 import { maxIndex } from '../../../src/raft/types.js';
 import type { Effects, Input } from '../../../src/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart } from './mutant.js';
+import { type Mutant, OpenReplica, plant, plantAtStart, under } from './mutant.js';
 
 /** Confirms writes without writing anything. */
 class WritesNothing extends OpenReplica {
@@ -72,6 +72,26 @@ class RewritesCommitted extends OpenReplica {
   }
 }
 
+/** Has a wrong idea of how old the acknowledgements of its peers are. */
+abstract class MisdatesMatches extends OpenReplica {
+  protected abstract readonly matchRound: number;
+
+  protected override handleMessage(message: Message): void {
+    const progress = this.state.leadership?.progress.get(message.from);
+    if (progress) progress.matchRound = this.matchRound;
+    super.handleMessage(message);
+  }
+}
+
+/** Takes every rejection of an acknowledged entry for a late one. */
+class RepairsNoLoss extends MisdatesMatches {
+  protected readonly matchRound = Number.POSITIVE_INFINITY;
+}
+
+class BelievesLateRejections extends MisdatesMatches {
+  protected readonly matchRound = 0;
+}
+
 export const durabilityMutants: readonly Mutant[] = [
   plant('confirms a write that it never makes', WritesNothing, 'durable-before-sent'),
   plant(
@@ -89,6 +109,11 @@ export const durabilityMutants: readonly Mutant[] = [
     'quorum-durable',
   ),
   plant('counts committed entries as matched by every peer', CountsTooMuch, 'match-index'),
+  under(
+    ['loseTail', 'heal'],
+    plant('never sends entries again that a follower has lost', RepairsNoLoss, 'convergence'),
+  ),
+  plant('takes a late rejection for a loss of entries', BelievesLateRejections, 'match-index'),
   plant(
     'removes committed entries from its disk',
     RewritesCommitted,
