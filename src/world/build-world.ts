@@ -1,10 +1,11 @@
 /** Puts the parts of a world together, and starts its nodes. */
 
 import { memoryBudget, newClusterView } from '../control/index.js';
-import { defaultReplicaOptions } from '../replica/index.js';
+import { defaultReplicaOptions, Replica } from '../replica/index.js';
 import { Journal } from './journal.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
+import { Version1Replica } from './version-1-replica.js';
 import { WorldCluster } from './world-cluster.js';
 import { WorldNode } from './world-node.js';
 import { WorldOperator, type WorldParts } from './world-operator.js';
@@ -12,7 +13,11 @@ import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
-export function buildWorld(plan: WorldPlan): WorldParts & { readonly operator: WorldOperator } {
+/** `version` is that of the world's recipe. */
+export function buildWorld(
+  plan: WorldPlan,
+  version: number,
+): WorldParts & { readonly operator: WorldOperator } {
   const { name, speed, seed, ids, latencyMs, reads, maxMemoryBytes } = plan;
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = plan;
   const { preVote, checkQuorum, fastFailover } = plan;
@@ -23,7 +28,7 @@ export function buildWorld(plan: WorldPlan): WorldParts & { readonly operator: W
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(
-    { seed, latencyMs, reads, options },
+    { replicaClass: version === 1 ? Version1Replica : Replica, seed, latencyMs, reads, options },
     {
       turnTaken: (node, effects) => watch.turnTaken(node, effects),
       turnEnded: ({ adminAnswers, answers }) => {

@@ -17,9 +17,10 @@ export type WorldAct =
 /**
  * A recipe holds no results: the code that replays it decides them. So a change of that code which gives
  * a recipe other terms, leaders, logs or keys needs a new version, and must leave older recipes as they
- * were. test/releases/world-links.test.ts finds such a change.
+ * were. test/releases/world-links.test.ts finds such a change. Version 2 has the log clock and the repair
+ * of followers of 0.2.0; version-1-replica.ts keeps version 1 as it was.
  */
-export const recipeVersion = 1;
+export const recipeVersion = 2;
 
 /** It is plain data, so that it can be kept as JSON, in a file or a link. */
 export interface WorldRecipe {

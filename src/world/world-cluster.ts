@@ -10,7 +10,7 @@ import {
   type Effects,
   type Input,
   machineOn,
-  Replica,
+  type Replica,
   type ReplicaOptions,
 } from '../replica/index.js';
 import type { Scheduled } from './event-queue.js';
@@ -21,6 +21,8 @@ import type { WorldNode } from './world-node.js';
 import type { OpenRequest } from './world-request.js';
 
 interface ClusterSettings {
+  /** The class of the replicas, which depends on the version of the recipe. */
+  readonly replicaClass: typeof Replica;
   readonly seed: number;
   readonly latencyMs: readonly [min: number, max: number];
   readonly reads: ReadMode;
@@ -51,12 +53,15 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   readonly links: Links;
   /** How clients read. */
   readonly reads: ReadMode;
+  readonly #replicaClass: typeof Replica;
   readonly #seed: number;
   readonly #options: ClusterSettings['options'];
   readonly #listener: ClusterListener;
 
-  constructor({ seed, latencyMs, reads, options }: ClusterSettings, listener: ClusterListener) {
+  constructor(settings: ClusterSettings, listener: ClusterListener) {
     super();
+    const { replicaClass, seed, latencyMs, reads, options } = settings;
+    this.#replicaClass = replicaClass;
     this.#seed = seed;
     this.reads = reads;
     this.links = new Links(seed, latencyMs);
@@ -89,7 +94,12 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   /** Begins a life from what the disk of the node holds. */
   begin(node: WorldNode): Replica {
     const options = { ...this.#options, id: node.id, prngSeed: lifeSeed(this.#seed, node) };
-    const replica = new Replica(options, node.disk.load(), this.nowMs, machineOn(node.disk));
+    const replica = new this.#replicaClass(
+      options,
+      node.disk.load(),
+      this.nowMs,
+      machineOn(node.disk),
+    );
     node.replica = replica;
     this.scheduleTick(node, replica);
     return replica;

@@ -65,13 +65,15 @@ const stepsPerMs = 1000;
  */
 export class World {
   readonly #options: WorldOptions;
+  readonly #version: number;
   readonly #parts: WorldParts;
   readonly #operator: WorldOperator;
   readonly #acts: WorldAct[] = [];
 
-  constructor(options: WorldOptions = {}) {
+  constructor(options: WorldOptions = {}, version = recipeVersion) {
+    this.#version = version;
     this.#options = options;
-    const { operator, ...parts } = buildWorld(planWorld(options));
+    const { operator, ...parts } = buildWorld(planWorld(options), version);
     this.#operator = operator;
     this.#parts = parts;
   }
@@ -211,7 +213,7 @@ export class World {
   /** How this world came about. `replayWorld` makes the same one again. */
   get recipe(): WorldRecipe {
     const acts = [...this.#acts];
-    return { version: recipeVersion, options: this.#options, acts, nowMs: this.nowMs };
+    return { version: this.#version, options: this.#options, acts, nowMs: this.nowMs };
   }
 
   /**
@@ -230,7 +232,7 @@ export class World {
     if (!isWithin(untilMs, 0, nowMs)) {
       throw new LetoError('LETO_BAD_OPTION', `the moment is ${untilMs} ms; give 0 to ${nowMs}`);
     }
-    const world = new World(options);
+    const world = new World(options, version ?? 1);
     for (const act of acts) {
       if (act.atMs > untilMs) break;
       world.#runUntil(act.atMs);

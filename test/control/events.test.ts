@@ -140,6 +140,12 @@ const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
       'n1 now uses the configuration at log index 9: voters n1; learners n2',
     ],
   ],
+  followerLostEntries: [
+    [
+      { reason: { type: 'acknowledgedBefore', matchIndex: 21 } },
+      'n1 repairs the log of n2: n2 had confirmed the entries up to 21 as stored, but its disk has lost some of them',
+    ],
+  ],
   transferStarted: [[{}, 'n1 starts transferring leadership to n2']],
   transferFailed: [[{}, 'n1 remains the leader of term 2: n2 did not take over in time']],
   removed: [[{}, 'n1 was removed from the cluster; its data stays on disk, so it can rejoin']],

@@ -10,9 +10,10 @@ import { createWorld, replayWorld, type World, type WorldRecipe } from '../../sr
 import { fixtureText, newerError } from './format-fixtures.js';
 import { momentOf } from './world-moment.js';
 
-const links: Record<string, { link: string; moment: unknown }> = JSON.parse(
-  fixtureText('eeee35a', 'world-links.json'),
-);
+const links: Record<string, { link: string; moment: unknown }> = {
+  ...JSON.parse(fixtureText('eeee35a', 'world-links.json')),
+  ...JSON.parse(fixtureText('eeee35a', 'world-links-with-lifetimes.json')),
+};
 
 function open(link: string): World {
   const recipe = fromWorldLink(link);

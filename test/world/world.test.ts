@@ -208,6 +208,28 @@ test('a disk that is full ends its node, and one that lies forgets', () => {
   assert.equal(stateOf(lying)?.report?.lastLogIndex, lastIndex - 1);
 });
 
+test('a follower whose disk lied is repaired, and an event says so', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  const [target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
+  world.act({ type: 'disk', target, fault: { type: 'lying' } });
+  world.request('leader', 'SET a 1');
+  world.advance(200);
+  world.act({ type: 'kill', target });
+  world.act({ type: 'restart', target });
+  world.advance(500);
+  const repairs = world.view.events.filter(({ event }) => event === 'followerLostEntries');
+  assert.deepEqual(
+    repairs.map(({ node, follower }) => [node, follower]),
+    [[leader, target]],
+  );
+  const { pairs } = world.ask({ type: 'keys', node: target, prefix: '', max: 10 });
+  assert.deepEqual(
+    pairs.map(({ key }) => key),
+    ['a'],
+  );
+});
+
 test('what was done can be undone', () => {
   const world = readyWorld();
   world.act({ type: 'partition', groups: [['n1'], ['n2', 'n3']] });
