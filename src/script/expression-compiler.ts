@@ -27,6 +27,7 @@ import {
   isMultiple,
   leftOf,
   type TableField,
+  withoutParentheses,
 } from './syntax.js';
 import {
   type Chunk,
@@ -177,8 +178,8 @@ export abstract class ExpressionCompiler {
       case 'function':
         return this.#closure(node.body);
       case 'single': {
-        const read = this.value(node.inner);
-        return node.size === 1 ? readEnclosed(this.interpreter, read) : read;
+        const { inner, isLarge } = withoutParentheses(node);
+        return isLarge ? readEnclosed(this.interpreter, this.value(inner)) : this.value(inner);
       }
       case 'unary': {
         const operand = this.value(node.operand);

@@ -2,6 +2,7 @@
 export type { ArgumentReader } from './arguments.js';
 export type { Library } from './base-library.js';
 export { Engine } from './engine.js';
+export { compileSteps } from './load-library.js';
 export { LuaError } from './lua-error.js';
 export { defaultLimits, ScriptLimitError, type ScriptLimits } from './meter.js';
 export { sha1 } from './sha1.js';

@@ -157,6 +157,9 @@ export class JsonEncoder {
 
   #number(value: number): ByteString {
     const { invalidNumbers, digits } = this.#options;
+    if (Number.isInteger(value) && !Object.is(value, -0) && Math.abs(value) < 10 ** digits)
+      return String(value);
+    this.#interpreter.meter.surcharge(valueSteps);
     if (Number.isFinite(value)) return formatGeneral(value, digits);
     if (invalidNumbers === 'off') throw this.#fail(value, 'must not be NaN or Inf');
     if (invalidNumbers === 'null') return 'null';

@@ -17,6 +17,16 @@ export const compiledBytesPerByte = 64;
 /** What it takes to compile an empty text, in steps. */
 const loadSteps = 200;
 
+/** Dense code takes twice as long as `compileStepsPerByte` says. */
+function compileSurcharge({ length }: ByteString): number {
+  return loadSteps + length * compileStepsPerByte;
+}
+
+/** Returns all the steps that a strict run pays for compiling a text. */
+export function compileSteps(text: ByteString): number {
+  return text.length * compileStepsPerByte + compileSurcharge(text);
+}
+
 export function loadFunctions(
   interpreter: Interpreter,
   check: ArgumentReader,
@@ -28,7 +38,7 @@ export function loadFunctions(
       if (source.startsWith('\u001b')) throw new LuaError('Attempt to load bytecode', null);
       interpreter.meter.spendSteps(source.length * compileStepsPerByte);
       interpreter.meter.spendBytes(source.length * compiledBytesPerByte);
-      interpreter.meter.surcharge(loadSteps);
+      interpreter.meter.surcharge(compileSurcharge(source));
       const context = { interpreter, globals, chunk: new Chunk(name) };
       const prototype = compile(context, source, interpreter.nativeDepth);
       results = [new Closure(interpreter.meter.takeId(), prototype, [])];

@@ -90,12 +90,19 @@ export function expression(
   const isCall = shape.type === 'call' || shape.type === 'table';
   const size = parts.reduce((sum, part) => sum + part.size, 1);
   const isLong = isCall || size > operatorsMax || parts.some((part) => part.isLong);
-  return { ...shape, line, size: isCall || size > operatorsMax ? 1 : size, isLong };
+  return Object.assign(shape, { line, size: isCall || size > operatorsMax ? 1 : size, isLong });
 }
 
 /** True for what can give any number of values. */
 export function isMultiple({ type }: Expression): boolean {
   return type === 'call' || type === 'vararg';
+}
+
+/** Returns what stands in parentheses, and whether one pair of them was too large for an instruction. */
+export function withoutParentheses(node: Expression): { inner: Expression; isLarge: boolean } {
+  let [inner, isLarge] = [node, false];
+  for (; inner.type === 'single'; inner = inner.inner) isLarge ||= inner.size === 1;
+  return { inner, isLarge };
 }
 
 /** Returns the expression with which another one begins, as `a` in `a.b`. Chains of them have no limit. */

@@ -3,15 +3,17 @@
 import type { ByteString } from '../base/index.js';
 
 /** The largest array part, as a power of 2. */
-export const arrayBitsMax = 26;
+const arrayBitsMax = 26;
+
+/** A copy of this counts the keys that may lie in the array part, by the power of 2 that reaches them. */
+export const noCounts: readonly number[] = Array.from({ length: arrayBitsMax + 1 }, () => 0);
 
 export function ceilLog2(count: number): number {
   return 32 - Math.clz32(count - 1);
 }
 
-/** Counts a key that may lie in the array part, by the power of 2 that reaches it. */
 export function countIndex(counts: number[], key: unknown): void {
-  if (typeof key !== 'number' || !Number.isInteger(key) || key < 1 || key > 2 ** arrayBitsMax)
+  if (typeof key !== 'number' || !Number.isInteger(key) || key < 1 || key > 1 << arrayBitsMax)
     return;
   const bits = ceilLog2(key);
   counts[bits] = (counts[bits] as number) + 1;
@@ -22,7 +24,7 @@ export function countItems(counts: number[], array: readonly unknown[]): number 
   let total = 0;
   for (let bits = 0, at = 0; at < array.length; bits += 1) {
     const before = total;
-    const end = Math.min(array.length, 2 ** bits);
+    const end = Math.min(array.length, 1 << bits);
     for (; at < end; at += 1) if (array[at] !== undefined) total += 1;
     counts[bits] = (counts[bits] as number) + total - before;
   }
@@ -44,10 +46,11 @@ export function borderIn(array: readonly unknown[]): number {
 export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
   let below = 0;
   let best = { size: 0, used: 0 };
-  counts.forEach((count, bits) => {
+  for (let bits = 0; bits <= arrayBitsMax; bits += 1) {
+    const count = counts[bits] as number;
     below += count;
-    if (count > 0 && below > 2 ** bits / 2) best = { size: 2 ** bits, used: below };
-  });
+    if (count > 0 && 2 * below > 1 << bits) best = { size: 1 << bits, used: below };
+  }
   return best;
 }
 

@@ -6,13 +6,13 @@
 
 import type { Meter } from './meter.js';
 import {
-  arrayBitsMax,
   arraySizeFor,
   borderIn,
   ceilLog2,
   countIndex,
   countItems,
   hashOf,
+  noCounts,
 } from './table-places.js';
 
 /** Estimates of the memory that V8 takes for a slot of either part, and for an empty table. */
@@ -27,8 +27,13 @@ const searchedIndexMax = 2 ** 31 - 1;
 const comparedNodesMax = 8;
 
 /** Longer keys take time to find, which is counted. */
+const shortKeyChars = 64;
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
+
+/** A larger hash part does not fit into the processor's cache. */
+const cachedNodesMax = 8192;
+const cacheMissSteps = 3;
 
 /** How many nodes of a chain are passed in the time of a step. */
 const linksPerStep = 4;
@@ -181,11 +186,12 @@ export class Table<Value> {
   }
 
   #find(key: Value): Node<Value> | undefined {
-    if (typeof key === 'string' && key.length > freelyFoundChars) this.#spendSearch(key.length);
+    if (typeof key === 'string' && key.length > shortKeyChars) this.#spendSearch(key.length);
     if (!this.#index) {
       for (const node of this.#nodes) if (node.key === key) return node;
       return undefined;
     }
+    if (this.#nodes.length > cachedNodesMax) this.#meter.surcharge(cacheMissSteps);
     if (typeof key === 'number') return this.#findInChain(key);
     const node = this.#index.get(key);
     return node?.key === key ? node : undefined;
@@ -216,8 +222,8 @@ export class Table<Value> {
   /** V8 looks at all chars of a long key, and of very long ones it compares all that have the same length. */
   #spendSearch(chars: number): void {
     const comparedCount = chars > hashedCharsMax ? this.#nodes.length : 1;
-    this.#meter.spendSteps(comparedCount * (chars >> 6));
-    this.#meter.surcharge(chars >> 5);
+    if (chars > freelyFoundChars) this.#meter.spendSteps(comparedCount * (chars >> 6));
+    this.#meter.surcharge(chars >> 4);
   }
 
   #home(hash: number, key: Value): Node<Value> {
@@ -282,7 +288,7 @@ export class Table<Value> {
   /** Finds the sizes of both parts anew when the hash part is full: more than half of the array is used. */
   #rehash(added: Value): void {
     this.#meter.spendSteps(this.#array.length + this.#nodes.length);
-    const counts = new Array<number>(arrayBitsMax + 1).fill(0);
+    const counts = noCounts.slice();
     let total = 1 + countItems(counts, this.#array);
     for (const { key, value } of this.#nodes) {
       if (value === undefined) continue;
@@ -298,7 +304,7 @@ export class Table<Value> {
     const before = this.#nodes;
     if (arraySize > this.#array.length) this.#growArray(arraySize);
     this.#newNodes(nodeCount);
-    const vanishing = this.#array.splice(arraySize);
+    const vanishing = arraySize < this.#array.length ? this.#array.splice(arraySize) : [];
     vanishing.forEach((value, at) => {
       if (value !== undefined) this.set((arraySize + at + 1) as Value, value);
     });
@@ -315,7 +321,7 @@ export class Table<Value> {
   }
 
   #newNodes(count: number): void {
-    const size = count === 0 ? 0 : 2 ** ceilLog2(count);
+    const size = count === 0 ? 0 : 1 << ceilLog2(count);
     this.#meter.spendBytes(size * nodeBytes);
     const nodes: Node<Value>[] = [];
     for (let position = 0; position < size; position += 1) {

@@ -45,6 +45,9 @@ const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
 
+/** No command has a longer name, but looking for one takes time. */
+const nameBytesMax = 32;
+
 /** What SHA-1 takes for its last block, in steps. */
 const hashSteps = 100;
 
@@ -76,6 +79,7 @@ export function redisLibrary(
     const words = wordsOf(engine, args);
     if (typeof words === 'string') return errorTable(engine, words);
     const [name = '', ...rest] = words;
+    interpreter.meter.surcharge(name.length > nameBytesMax ? name.length >> 2 : 0);
     interpreter.meter.spendSteps(commandSteps(scope().store, name.toLowerCase(), rest));
     const { scripts } = scope().store;
     const { spentSteps } = scripts;

@@ -209,7 +209,7 @@ export function onOneLine(text: ByteString): ByteString {
 }
 
 /** How long it takes to write a number that is no small integer, in steps. */
-const doubleSteps = 60;
+const doubleSteps = 100;
 
 /** Returns a number as Redis writes it in commands and replies. */
 export function showDouble({ interpreter }: Engine, value: number): ByteString {
