@@ -30,7 +30,7 @@ const shortElementBytes = 256;
 /** A stream with so many groups and consumers is still copied or described in no time. */
 const fewMembersMax = 16;
 /** To decode or to encode the registers of one HyperLogLog. */
-const registersVisits = 48;
+const registersVisits = 64;
 /** No heap holds a reply with more fields, so rule set 1 has never applied a command that returns them. */
 const repliedFieldsMax = 2 ** 27;
 
@@ -144,6 +144,7 @@ const rows: readonly (readonly [names: string, count: Count])[] = [
     (store, [key = '', name = '', by]) => digits(field(store, key, name)) + digits(by),
   ],
   ['pfadd pfcount pfmerge', () => registersVisits],
+  ['pfcount pfmerge', () => registersVisits],
   ['pfcount pfmerge', ofKeys(() => 2 * registersVisits)],
   ['pfadd', ofArguments(readBytes / 2)],
   ['expire expireat pexpire pexpireat persist rename renamenx move copy', ofKey(0, forked)],

@@ -103,6 +103,7 @@ const largeSizes: readonly Sizes[] = [
 export const commandTarget: FuzzTarget = {
   name: 'commands',
   draw: (seed) => drawCase(seed, largeSizes),
+  scriptStepsMax: () => 5_000_000,
 };
 
 /** The same with sizes that the first rule set, which counts no bytes, gets through quickly. */

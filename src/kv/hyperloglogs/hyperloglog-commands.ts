@@ -48,9 +48,9 @@ function runPfAdd(store: Store, [key = '', ...elements]: Args): Reply {
 function merged(store: Store, keys: Args): Uint8Array {
   const highest = new Uint8Array(registerCount);
   for (const key of keys) {
-    registersOf(store, key)?.forEach((value, register) => {
-      if (value > (highest[register] as number)) highest[register] = value;
-    });
+    const registers = registersOf(store, key);
+    for (let at = 0; registers && at < registerCount; at += 1)
+      highest[at] = Math.max(highest[at] as number, registers[at] as number);
   }
   return highest;
 }

@@ -106,7 +106,10 @@ function zeroRun(length: number): readonly number[] {
 /** Returns the estimated number of different elements (Ertl, "New cardinality estimation algorithms"). */
 export function estimate(registers: Uint8Array): number {
   const counts = new Array<number>(patternBits + 2).fill(0);
-  for (const register of registers) counts[register] = (counts[register] ?? 0) + 1;
+  for (let at = 0; at < registerCount; at += 1) {
+    const register = registers[at] as number;
+    counts[register] = (counts[register] ?? 0) + 1;
+  }
   const countOf = (value: number) => counts[value] as number;
   let sum = registerCount * tau(1 - countOf(patternBits + 1) / registerCount);
   for (let value = patternBits; value >= 1; value -= 1) sum = (sum + countOf(value)) * 0.5;

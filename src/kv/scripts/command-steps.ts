@@ -37,8 +37,11 @@ const scannedDefault = 10;
 const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
-/** The commands on streams that look at more than they return, or at more than the entries of their stream. */
-const pendingNames = new Set(['xautoclaim', 'xgroup', 'xinfo', 'xpending']);
+/** The commands whose time follows from their estimate, rather than from their keys or their reply. */
+const foreseenNames = /^(geosearch|georadius|lcs$|xautoclaim$|xgroup$|xinfo$|xpending$)/;
+/** The commands that take tens of microseconds even on small keys: they compute places or decimals, or build collections. */
+const slowNames = /^(geo|bitfield|sort|[sz](union|inter|diff)|zrangestore$)|float$/;
+const slowArgumentSteps = 48;
 /** Their count is paid for in advance, since a reply of millions is built before the script sees it. */
 const drawingNames = new Set(['hrandfield', 'spop', 'srandmember', 'zrandmember']);
 const fewDrawnMax = 16;
@@ -50,9 +53,12 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
   const steps = elementSteps(store, name, args) + stepsPerVisit * sizeVisits(name, store, args);
   if (!store.owner.rules.countsSizes) return steps;
   const isForeseen =
-    pendingNames.has(name) || (drawingNames.has(name) && Math.abs(Number(args[1])) > fewDrawnMax);
+    foreseenNames.test(name) || (drawingNames.has(name) && Math.abs(Number(args[1])) > fewDrawnMax);
   const visits = isForeseen ? Math.ceil(foreseenElements(name, store, args)) : 0;
-  return steps + stepsPerVisit * visits + judgingSteps(store, args);
+  const slowSteps = slowNames.test(name) ? slowArgumentSteps * (2 + args.length) : 0;
+  const showsPlaces = name.startsWith('geo') && args.some((arg) => /^withcoord$/i.test(arg));
+  const foreseenSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
+  return steps + foreseenSteps + slowSteps + judgingSteps(store, args);
 }
 
 function bytesIn(args: readonly ByteString[]): number {

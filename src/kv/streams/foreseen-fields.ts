@@ -7,7 +7,7 @@ import type { ByteString } from '../../base/index.js';
 import { refusalIn } from '../refusal.js';
 import type { Store } from '../store.js';
 import { attemptsPerEntry, autoClaimedDefault } from './claim-commands.js';
-import { readReading } from './read-command.js';
+import { type Reading, readReading } from './read-command.js';
 import type { StreamEntry } from './saved-stream.js';
 import { Stream, wideFieldsOf } from './stream.js';
 import { idMax, parseId, readId, readRangeEnd, readRangeStart } from './stream-id.js';
@@ -40,23 +40,26 @@ function inRange(isReverse: boolean): Find {
   };
 }
 
+function readFrom(stream: Stream, from: ByteString, { countMax, group: reader }: Reading): Returned {
+  const group = reader ? stream.group(reader.name) : undefined;
+  if (!group || from === '>')
+    return stream.range((group?.lastId ?? readId(from)) + 1n, idMax, countMax);
+  const ids = group.consumer(reader?.consumer ?? '')?.ids;
+  const after = readId(from);
+  const start = ids?.countBefore((id) => id <= after) ?? 0;
+  return ids?.slice(start, start + countMax).map((id) => stream.find(id)) ?? [];
+}
+
 function* read(store: Store, args: Args, isGroup: boolean): Iterable<Returned> {
-  const { countMax, group: reader, sources } = readReading(args, isGroup);
+  const reading = readReading(args, isGroup);
   const delivering = new Set<ByteString>();
-  for (const { key, from } of sources) {
+  for (const { key, from } of reading.sources) {
     const stream = store.read(key, Stream);
     if (!stream || from === '$') continue;
-    const group = reader ? stream.group(reader.name) : undefined;
     // What is returned now depends on what the same command has just delivered.
     if (delivering.has(key))
-      yield stream.wideFields + fieldsPerVisit * Math.min(stream.size, countMax);
-    else if (stream.wideFields === 0) yield 0;
-    else if (group && from !== '>') {
-      const ids = group.consumer(reader?.consumer ?? '')?.ids;
-      const after = readId(from);
-      const start = ids?.countBefore((id) => id <= after) ?? 0;
-      yield ids?.slice(start, start + countMax).map((id) => stream.find(id)) ?? [];
-    } else yield stream.range((group?.lastId ?? readId(from)) + 1n, idMax, countMax);
+      yield stream.wideFields + fieldsPerVisit * Math.min(stream.size, reading.countMax);
+    else if (stream.wideFields > 0) yield readFrom(stream, from, reading);
     if (from === '>') delivering.add(key);
   }
 }
@@ -92,6 +95,11 @@ const finders: ReadonlyMap<string, Find> = new Map([
   ['xinfo', described],
 ]);
 
+function fieldsIn(returned: Returned): number {
+  if (typeof returned === 'number') return returned;
+  return returned.reduce((sum, entry) => sum + (entry ? wideFieldsOf(entry) : 0), 0);
+}
+
 /** Returns the number of fields, or Infinity when there are more than `countMax`. It is 0 for other commands. */
 export function countWideFields(name: string, store: Store, args: Args, countMax: number): number {
   const find = name.startsWith('x') ? finders.get(name) : undefined;
@@ -99,11 +107,8 @@ export function countWideFields(name: string, store: Store, args: Args, countMax
   let [count, searched] = [0, 0];
   const refusal = refusalIn(() => {
     for (const returned of find(store, args)) {
-      if (typeof returned === 'number') count += returned;
-      else {
-        searched += returned.length;
-        for (const entry of returned) count += entry ? wideFieldsOf(entry) : 0;
-      }
+      count += fieldsIn(returned);
+      searched += typeof returned === 'number' ? 0 : returned.length;
       if (count <= countMax && searched <= countMax) continue;
       count = Number.POSITIVE_INFINITY;
       return;

@@ -16,7 +16,7 @@ import { formatId, idMax, readId } from './stream-id.js';
 
 type Args = readonly ByteString[];
 
-interface Reading {
+export interface Reading {
   readonly countMax: number;
   readonly group: { readonly name: ByteString; readonly consumer: ByteString } | null;
   readonly isAcknowledged: boolean;
