@@ -4,12 +4,24 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import type { Prototype } from '../../script/index.js';
+import { compileSteps, type Prototype } from '../../script/index.js';
+import type { Store } from '../store.js';
 
-/** How many texts are kept compiled. */
-export const compiledTextsMax = 1000;
+/** How many texts are kept compiled: as many as there can be scripts and libraries. */
+export const compiledTextsMax = 2000;
 /** How large these texts may be together. Compiled they take up to 64 times as much memory. */
 export const compiledTextBytesMax = 2 * 1024 * 1024;
+
+/**
+ * The latest scripts up to this size count as compiled, and so do all libraries while they are not larger together.
+ * What a node really keeps must not decide any steps, so this goes by the state.
+ */
+export const warmBytesMax = compiledTextBytesMax / 2;
+
+/** Counts the compiling of a text for the turn and the transaction, but not against the script's own limit. */
+export function chargeCompiling({ scripts, owner }: Store, text: ByteString): void {
+  if (owner.rules.scriptLimits.isStrict && text !== '') scripts.spentSteps += compileSteps(text);
+}
 
 export interface Script {
   readonly sha: string;

@@ -20,6 +20,7 @@ import {
 } from '../reply.js';
 import type { Store } from '../store.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { chargeCompiling } from './compiled-texts.js';
 import { functionHelp } from './function-help.js';
 import type { FunctionLibrary } from './function-libraries.js';
 import type { FunctionRunner } from './function-runner.js';
@@ -106,18 +107,16 @@ const subcommands: Readonly<Record<string, SubcommandShape & { readonly run: Run
   restore: { argCount: { min: 1, max: 2 }, run: refusePayload },
 };
 
-function load(
-  { scripts: { libraries }, owner: { rules } }: Store,
-  args: Args,
-  runner: FunctionRunner,
-): Reply {
+function load(store: Store, args: Args, runner: FunctionRunner): Reply {
+  const { libraries } = store.scripts;
   const code = args.at(-1) ?? '';
   const unknown = args.slice(0, -1).find((word) => word.toLowerCase() !== 'replace');
   if (unknown !== undefined) return refuseCommand(`ERR Unknown option given: ${unknown}`);
+  chargeCompiling(store, code);
   const { name: libraryName } = readLibraryHeader(code);
   if (args.length === 1 && libraries.has(libraryName))
     return refuseCommand(`ERR Library '${libraryName}' already exists`);
-  const library = runner.load(code, rules.scriptLimits);
+  const library = runner.load(store, code);
   for (const { name } of library.functions) {
     const owner = libraries.find(name)?.library;
     if (owner && owner.name !== library.name)

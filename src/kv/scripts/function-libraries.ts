@@ -43,6 +43,10 @@ export class FunctionLibraries {
     return this.#libraries.size;
   }
 
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   get functionCount(): number {
     return this.#functions.size;
   }

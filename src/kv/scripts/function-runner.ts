@@ -18,7 +18,8 @@ import {
 import type { CommandSpec } from '../command.js';
 import { refuseCommand } from '../refusal.js';
 import type { Reply } from '../reply.js';
-import type { CompiledTexts } from './compiled-texts.js';
+import type { Store } from '../store.js';
+import { type CompiledTexts, chargeCompiling, warmBytesMax } from './compiled-texts.js';
 import { type FunctionLibrary, functionsMax, type LibraryFunction } from './function-libraries.js';
 import { invalidName, isLibraryName, readLibraryHeader } from './library-header.js';
 import { messageOf, RedisEngine, type RunScope } from './redis-engine.js';
@@ -50,10 +51,13 @@ export class FunctionRunner {
   }
 
   /** Returns what a library holds, and refuses one that is not valid. */
-  load(code: ByteString, limits: ScriptLimits): FunctionLibrary {
+  load({ scripts, owner }: Store, code: ByteString): FunctionLibrary {
     const { name } = readLibraryHeader(code);
+    const program = this.#compile(code);
+    const { engine } = this.#redis;
+    const limits = owner.rules.scriptLimits;
     try {
-      const functions = this.#register(this.#compile(code), 0, limits);
+      const functions = this.#register(program, 0, limits);
       if (functions.size === 0) return refuseCommand('ERR No functions registered');
       const facts = [...functions.values()].map(({ callback: _, ...each }) => each);
       return { name, code, functions: facts };
@@ -61,11 +65,18 @@ export class FunctionRunner {
       if (error instanceof ScriptLimitError)
         return refuseCommand(`ERR Error registering functions: ERR ${error.message}`);
       if (!(error instanceof LuaError)) throw error;
-      return refuseCommand(onOneLine(`ERR Error registering functions: ${messageOf(error)}`));
+      return refuseCommand(
+        onOneLine(`ERR Error registering functions: ${messageOf(error, engine)}`),
+      );
+    } finally {
+      if (limits.isStrict) scripts.spentSteps += engine.interpreter.meter.spentSteps;
+      engine.reset();
     }
   }
 
   run(library: FunctionLibrary, name: ByteString, call: FunctionCall, scope: RunScope): Reply {
+    if (scope.store.scripts.libraries.bytes > warmBytesMax)
+      chargeCompiling(scope.store, library.code);
     const program = this.#compile(library.code);
     return this.#redis.run(name, scope, (limits) => {
       const callback = this.#register(program, call.seed, limits).get(name)?.callback;

@@ -92,7 +92,7 @@ export class RedisEngine {
       return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
-      return errorReply(errorText(error, name));
+      return errorReply(errorText(error, name, this.engine));
     } finally {
       store.scripts.spentSteps += this.engine.interpreter.meter.spentSteps;
       this.#scope = null;
@@ -109,15 +109,19 @@ function limitsOf({ owner: { rules, trialEndSteps }, scripts }: Store): ScriptLi
 }
 
 /** Returns the text of an error that no part of the program has caught. */
-function errorText(error: LuaError, name: string): ByteString {
+function errorText(error: LuaError, name: string, engine: Engine): ByteString {
   const { place } = error;
   const where = place && ` script: ${name}, on ${place.chunk.source}:${place.line}.`;
-  return onOneLine(messageOf(error) + (where ?? ''));
+  return onOneLine(messageOf(error, engine) + (where ?? ''));
 }
 
+/** A strict run's error is cut here, since it is put on one line when no steps are counted any longer. */
+const messageBytesMax = 64 * 1024;
+
 /** Returns the text of an error with the word that names it. */
-export function messageOf({ value }: LuaError): ByteString {
-  return isTable(value) ? messageIn(value) : `ERR ${shown(value)}`;
+export function messageOf({ value }: LuaError, { interpreter }: Engine): ByteString {
+  const message = isTable(value) ? messageIn(value) : `ERR ${shown(value)}`;
+  return interpreter.meter.isStrict ? message.slice(0, messageBytesMax) : message;
 }
 
 function messageIn(error: LuaTable): ByteString {

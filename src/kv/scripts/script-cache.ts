@@ -48,6 +48,17 @@ export class ScriptCache {
     return this.#bodies.get(sha);
   }
 
+  /** Returns whether a script is among the most recently used ones that have `bytesMax` together. */
+  isRecent(sha: string, bytesMax: number): boolean {
+    let bytes = this.#bytes;
+    for (const [older, body] of this.#bodies) {
+      if (bytes <= bytesMax) return this.#bodies.has(sha);
+      if (older === sha) break;
+      bytes -= body.length;
+    }
+    return false;
+  }
+
   /** Returns the bodies, the least recently used first. */
   values(): IterableIterator<ByteString> {
     return this.#bodies.values();

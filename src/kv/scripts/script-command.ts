@@ -74,7 +74,7 @@ function run(
     case 'help':
       return helpReply(helpLines);
     case 'load': {
-      const script = runner.load(first);
+      const script = runner.load(store, first);
       if ('type' in script) return script;
       store.scripts.use(script.sha, first);
       return bulkReply(script.sha);

@@ -41,7 +41,7 @@ function writeCommands(runner: (store: Store) => ScriptRunner): readonly Command
       summary: 'Executes a server-side Lua script.',
       check: checkKeyCount,
       run: (store, [body = '', ...args], nowMs) => {
-        const script = runner(store).load(body);
+        const script = runner(store).load(store, body);
         if ('type' in script) return script;
         return runAndCache(runner(store), script, body, store, args, nowMs);
       },
@@ -54,7 +54,8 @@ function writeCommands(runner: (store: Store) => ScriptRunner): readonly Command
       run: (store, [hash = '', ...args], nowMs) => {
         const body = store.scripts.get(hash.toLowerCase());
         if (body === undefined) return noScript;
-        const script = runner(store).load(body) as Script;
+        const script = runner(store).load(store, body);
+        if ('type' in script) return script;
         return runAndCache(runner(store), script, body, store, args, nowMs);
       },
     },
@@ -70,7 +71,7 @@ function readCommands(runner: (store: Store) => ScriptRunner): readonly CommandS
       run: (store, [body = '', ...args], nowMs) => {
         const refusal = checkKeyCount([body, ...args]);
         if (refusal) return refusal;
-        const script = runner(store).load(body);
+        const script = runner(store).load(store, body);
         return 'type' in script ? script : run(runner(store), script, store, args, nowMs, true);
       },
     },
@@ -82,7 +83,8 @@ function readCommands(runner: (store: Store) => ScriptRunner): readonly CommandS
         const refusal = checkHash([hash, ...args]);
         const body = store.scripts.get(hash.toLowerCase());
         if (refusal || body === undefined) return refusal ?? noScript;
-        return run(runner(store), runner(store).load(body) as Script, store, args, nowMs, true);
+        const script = runner(store).load(store, body);
+        return 'type' in script ? script : run(runner(store), script, store, args, nowMs, true);
       },
     },
   ];

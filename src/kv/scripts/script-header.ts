@@ -12,6 +12,9 @@ export const scriptFlags = [
   'allow-cross-slot-keys',
 ];
 
+/** The longest first line of a script or library. Splitting it takes 32 times as much memory. */
+export const headerBytesMax = 4 * 1024 * 1024;
+
 interface ScriptHeader {
   /** What follows the first line, or everything when there is no such line. */
   readonly text: ByteString;
@@ -22,7 +25,7 @@ interface ScriptHeader {
 export function readHeader(body: ByteString): ScriptHeader | Reply {
   if (!body.startsWith('#!')) return { text: body, isReadOnly: false };
   const end = body.indexOf('\n');
-  if (end === -1) return errorReply('ERR Invalid script shebang');
+  if (end === -1 || end > headerBytesMax) return errorReply('ERR Invalid script shebang');
   const [engine, ...options] = splitWords(body.slice(0, end)) ?? [];
   if (engine === undefined) return errorReply('ERR Invalid engine in script shebang');
   if (engine !== '#!lua') {

@@ -4,7 +4,13 @@ import type { ByteString } from '../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../script/index.js';
 import type { CommandSpec } from '../command.js';
 import { errorReply, type Reply } from '../reply.js';
-import type { CompiledTexts, Script } from './compiled-texts.js';
+import type { Store } from '../store.js';
+import {
+  type CompiledTexts,
+  chargeCompiling,
+  type Script,
+  warmBytesMax,
+} from './compiled-texts.js';
 import { RedisEngine, type RunScope } from './redis-engine.js';
 import { readHeader } from './script-header.js';
 import { onOneLine } from './script-replies.js';
@@ -28,7 +34,16 @@ export class ScriptRunner {
   }
 
   /** Returns a script that is ready to run, or the error reply when it is not valid. */
-  load(body: ByteString): Script | Reply {
+  load(store: Store, body: ByteString): Script | Reply {
+    const script = this.#compile(body);
+    const isWarm = !('type' in script) && store.scripts.isRecent(script.sha, warmBytesMax);
+    // The header is read each time.
+    const header = body.startsWith('#!') ? body.slice(0, body.indexOf('\n')) : '';
+    chargeCompiling(store, isWarm ? header : body);
+    return script;
+  }
+
+  #compile(body: ByteString): Script | Reply {
     const header = readHeader(body);
     if ('type' in header) return header;
     const { text, isReadOnly } = header;
