@@ -1,42 +1,31 @@
 /**
- * The data folder of a cluster: a folder for each node, and a record of which nodes belong to it.
- * What a node's folder holds is up to storage/data-folder.ts.
+ * The data folder of a cluster: a folder for each node, and a record of which nodes belong to it
+ * (cluster-record.ts). It has one owner, from `openClusterFolder` until `close`. What a node's folder holds is up to storage/data-folder.ts.
  */
 
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { link, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
+import { readdir, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { checkFormatVersion, LetoError } from '../base/index.js';
-import { type ClusterPlan, isValidName, type NodeId, nodeId } from '../control/index.js';
+import { LetoError } from '../base/index.js';
+import { type ClusterPlan, type NodeId, nodeId } from '../control/index.js';
+import { claimFolder, type Lock } from '../lock/index.js';
+import {
+  type ClusterRecord,
+  formatVersion,
+  isNameList,
+  readFields,
+  recordName,
+  repairAdvice,
+  startingError,
+  toRecord,
+  writeFirstRecord,
+  writeRecord,
+} from './cluster-record.js';
 import { createFolder } from './create-folder.js';
 import { ownProcess, stateOfProcess } from './process-name.js';
 import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
-
-const formatVersion = 1;
-const recordName = 'cluster.json';
-
-/** `nodes` and `former` keep their meaning in every version, so that any build can delete the data. */
-interface ClusterRecord {
-  readonly formatVersion: number;
-  readonly clusterId: string;
-  readonly nodes: readonly string[];
-  /** True once every node has created its data. From then on, an empty node folder is damage. */
-  readonly isComplete: boolean;
-  /**
-   * The process that creates the data. It holds no lock on a node's data before that exists, so this keeps
-   * another cluster out meanwhile.
-   */
-  readonly creator?: string | null;
-  /** Nodes that were added later and may not have created their data yet. */
-  readonly joining: readonly string[];
-  /**
-   * Nodes that were removed. Their data stays, since an id may only come back with its old data: a
-   * server that lost its state could vote twice in a term (3.8).
-   */
-  readonly former: readonly string[];
-}
 
 interface FolderOrigin {
   readonly isTemporary: boolean;
@@ -44,6 +33,8 @@ interface FolderOrigin {
   readonly isNew: boolean;
   /** True when the folder did not exist before. */
   readonly isFolderNew: boolean;
+  /** Null for a temporary folder, which nobody else knows. */
+  readonly claim: Lock | null;
 }
 
 export class ClusterFolder {
@@ -145,8 +136,9 @@ export class ClusterFolder {
     if (isNew) await deleteRecorded(this.path, this.#record, { keepsFolder: !isFolderNew });
   }
 
-  /** Deletes the folder if it is temporary. */
-  async deleteIfTemporary(): Promise<void> {
+  /** Frees the folder for another owner, or deletes it if it is temporary. */
+  async close(): Promise<void> {
+    await this.#origin.claim?.release();
     if (this.isTemporary) await deleteTemporaryFolder(this.path);
   }
 }
@@ -162,7 +154,7 @@ interface OpenOptions {
 /**
  * Opens the data folder of a plan, or creates it.
  * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED, LETO_BAD_OPTION;
- * LETO_DATA_LOCKED while another cluster creates its data there
+ * LETO_DATA_LOCKED while another cluster uses it
  */
 export async function openClusterFolder(
   plan: ClusterPlan,
@@ -170,10 +162,12 @@ export async function openClusterFolder(
 ): Promise<ClusterFolder> {
   if (plan.dataDir === null) return openTemporaryFolder(plan);
   const path = resolve(plan.dataDir);
+  let claim: Lock | null = null;
   try {
     const isFolderNew = await createFolder(path);
+    claim = await claimCluster(path);
     const fields = await readFields(path);
-    const known = fields && toRecord(path, fields);
+    const known = fields && (await toRecord(path, fields));
     if (known) {
       checkCreator(path, known);
       checkNodes(path, known, plan);
@@ -184,10 +178,25 @@ export async function openClusterFolder(
       isTemporary: false,
       isNew: known === null,
       isFolderNew,
+      claim,
     });
   } catch (error) {
+    await claim?.release();
     throw error instanceof LetoError ? error : unwritableError(path, error);
   }
+}
+
+/** @throws {LetoError} LETO_DATA_LOCKED */
+async function claimCluster(path: string): Promise<Lock> {
+  // This is read first, because the other cluster goes on while the claim is tried.
+  const isComplete = (await readFields(path))?.isComplete;
+  const claim = await claimFolder(path);
+  if (claim) return claim;
+  if (!isComplete) throw startingError(path);
+  const message =
+    `${path} is in use by another process; stop that process, or close the cluster that uses it ` +
+    'in this one, or choose another --data-dir';
+  throw new LetoError('LETO_DATA_LOCKED', message);
 }
 
 async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
@@ -195,33 +204,15 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
     const path = await createTemporaryFolder();
     const record = await newRecord(path, plan);
     await writeRecord(path, record);
-    return new ClusterFolder(path, record, { isTemporary: true, isNew: true, isFolderNew: true });
+    return new ClusterFolder(path, record, {
+      isTemporary: true,
+      isNew: true,
+      isFolderNew: true,
+      claim: null,
+    });
   } catch (error) {
     throw unwritableError(tmpdir(), error);
   }
-}
-
-/** Returns null when the folder has no record, and no fields when that is not JSON. */
-async function readFields(path: string): Promise<Partial<ClusterRecord> | null> {
-  const file = join(path, recordName);
-  if (!existsSync(file)) return null;
-  try {
-    return { ...JSON.parse(await readFile(file, 'utf8')) };
-  } catch (error) {
-    if (error instanceof SyntaxError) return {};
-    throw error;
-  }
-}
-
-function toRecord(path: string, fields: Partial<ClusterRecord>): ClusterRecord {
-  const file = join(path, recordName);
-  const advice = 'upgrade leto-cluster, or choose another --data-dir';
-  checkFormatVersion(file, fields.formatVersion, formatVersion, advice);
-  const hasLists = [fields.nodes, fields.joining, fields.former].every(Array.isArray);
-  if (fields.formatVersion === formatVersion && fields.clusterId && hasLists)
-    return fields as ClusterRecord;
-  const message = `${file} is damaged; restore it from a backup, or choose another --data-dir`;
-  throw new LetoError('LETO_DATA_DAMAGED', message);
 }
 
 async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
@@ -230,44 +221,15 @@ async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord
   if (names.includes(recordName)) throw startingError(path);
   if (names.some((name) => !name.endsWith('.new'))) {
     const message = `${path} is not empty and holds no cluster; choose another --data-dir`;
-    throw new LetoError('LETO_DATA_FOREIGN', message);
+    throw new LetoError('LETO_DATA_FOREIGN', message + (await repairAdvice(path)));
   }
   const clusterId = randomUUID();
   const lists = { nodes: plan.ids, joining: [], former: [] };
   return { formatVersion, clusterId, ...lists, isComplete: false, creator: ownProcess() };
 }
 
-async function writeRecord(path: string, record: ClusterRecord): Promise<void> {
-  const file = join(path, recordName);
-  await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
-  await rename(`${file}.new`, file);
-}
-
-/**
- * Writes the record of a new cluster, unless another one has written its own since the folder was read: a
- * link replaces no file.
- */
-async function writeFirstRecord(path: string, record: ClusterRecord): Promise<void> {
-  const own = join(path, `${recordName}.${record.clusterId}.new`);
-  await writeFile(own, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
-  try {
-    await link(own, join(path, recordName));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw startingError(path);
-    // Some file systems have no links.
-    await writeRecord(path, record);
-  } finally {
-    await rm(own, { force: true });
-  }
-}
-
 function checkCreator(path: string, { isComplete, creator }: ClusterRecord): void {
   if (!isComplete && creator && stateOfProcess(creator) === 'running') throw startingError(path);
-}
-
-function startingError(path: string): LetoError {
-  const message = `another cluster is starting with the data in ${path}; choose another --data-dir`;
-  return new LetoError('LETO_DATA_LOCKED', message);
 }
 
 function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): void {
@@ -282,18 +244,23 @@ function unwritableError(path: string, error: unknown): LetoError {
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
-/** Deletes everything that a cluster created in its folder, and the folder itself if empty. */
+/**
+ * Deletes everything that a cluster created in its folder, and the folder itself if empty.
+ * @throws {LetoError} LETO_DATA_LOCKED while a cluster uses it
+ */
 export async function deleteClusterData(path: string): Promise<void> {
+  if (!existsSync(join(path, recordName))) return;
+  const claim = await claimCluster(path);
+  await deleteClaimed(path).finally(() => claim.release());
+}
+
+async function deleteClaimed(path: string): Promise<void> {
   const fields = await readFields(path);
   if (!fields) return;
   const { nodes, former, formatVersion: version = 0 } = fields;
   const isNewerWithNodes = version > formatVersion && isNameList(nodes) && isNameList(former);
-  const record = isNewerWithNodes ? { nodes, former } : toRecord(path, fields);
+  const record = isNewerWithNodes ? { nodes, former } : await toRecord(path, fields);
   await deleteRecorded(path, record, { keepsFolder: false });
-}
-
-function isNameList(list: unknown): list is readonly string[] {
-  return Array.isArray(list) && list.every((name) => typeof name === 'string' && isValidName(name));
 }
 
 async function deleteRecorded(

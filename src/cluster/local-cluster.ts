@@ -70,18 +70,21 @@ export class LocalCluster extends ClusterVerbs {
     threads: Partial<Threads> = {},
   ): Promise<LocalCluster> {
     const plan = planCluster(options);
-    const cluster = new LocalCluster(plan, await openClusterFolder(plan), {
-      ...defaultThreads,
-      ...threads,
-    });
+    const folder = await openClusterFolder(plan);
+    let cluster: LocalCluster | null = null;
     try {
+      cluster = new LocalCluster(plan, folder, { ...defaultThreads, ...threads });
       await Promise.all([cluster.#supervisor.start(), deleteAbandonedFolders()]);
+      return cluster;
     } catch (error) {
-      await cluster.close({ force: true });
-      await cluster.#folder.discardIfNew();
+      try {
+        if (cluster) await cluster.#supervisor.close(true);
+        await folder.discardIfNew();
+      } finally {
+        await folder.close();
+      }
       throw error;
     }
-    return cluster;
   }
 
   get name(): string {
@@ -244,8 +247,7 @@ export class LocalCluster extends ClusterVerbs {
   }
 
   async #close(): Promise<void> {
-    await this.#supervisor.close(this.#isForced);
-    await this.#folder.deleteIfTemporary();
+    await this.#supervisor.close(this.#isForced).finally(() => this.#folder.close());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

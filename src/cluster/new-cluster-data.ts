@@ -16,7 +16,7 @@ interface NewNode {
  * the data of all of them; when it fails, nothing is left. When the process is killed meanwhile, what is
  * left counts as no cluster: nodes with and without the data would elect a leader and differ for ever.
  * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE or LETO_DATA_FOREIGN, also when the folder
- * is not empty
+ * is not empty; LETO_DATA_LOCKED
  */
 export async function createClusterData<T>(
   { dataDir, nodes }: { readonly dataDir: string; readonly nodes: number },
@@ -24,8 +24,8 @@ export async function createClusterData<T>(
 ): Promise<T> {
   const plan = planCluster({ dataDir, nodes });
   const folder = await openClusterFolder(plan, { isRecordedLast: true });
-  if (!folder.isNew) throw folderInUse(folder.path);
   try {
+    if (!folder.isNew) throw folderInUse(folder.path);
     const result = await fill(
       folder.clusterId,
       folder.ids.map((nodeId) => ({ nodeId, folder: join(folder.path, nodeId) })),
@@ -35,6 +35,8 @@ export async function createClusterData<T>(
   } catch (error) {
     await folder.discardIfNew();
     throw error;
+  } finally {
+    await folder.close();
   }
 }
 

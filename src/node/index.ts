@@ -5,8 +5,8 @@ export { loadHttp } from '../server/index.js';
 export {
   type BackupHeader,
   type BackupWriter,
-  checkUnused,
   deleteUnusedData,
+  whileUnused,
 } from '../storage/index.js';
 export { toTlsDialOptions } from '../transport/index.js';
 export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.js';

@@ -14,7 +14,7 @@ import {
   type NodeSettings,
 } from '../control/index.js';
 import type { HttpParts, NodeObserver } from '../server/index.js';
-import { DiskClient, readIdentity } from '../storage/index.js';
+import { DiskClient, readOwner } from '../storage/index.js';
 import { Node } from './node.js';
 import { recover } from './recover.js';
 
@@ -77,6 +77,6 @@ export async function startNode(
  * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for another format version
  */
 export async function clusterIdIn(folder: string): Promise<string | null> {
-  const identity = await readIdentity(folder);
+  const identity = await readOwner(folder);
   return identity?.clusterId ?? null;
 }

@@ -15,8 +15,9 @@ const textLengthMax = 500;
  */
 const stayDown =
   'this node stays down so that it cannot vote from a wrong log, and the other nodes keep ' +
-  'running; restore its whole data folder from a copy of its latest state, or start a new ' +
-  'cluster in another data folder';
+  'running; to repair it, remove it from the cluster (LEAVE, or leto-cluster remove), move its ' +
+  'data folder away and add it again (-join, or leto-cluster add); without a majority, restore ' +
+  'that folder from a copy of its latest state, or a backup into a new cluster';
 
 /** Damage whose message names the file or folder. That of the codec knows only what is wrong. */
 class LocatedDamage extends LetoError {}
@@ -43,7 +44,7 @@ export function dataOfNewerVersion(path: string, found: unknown, known: number):
   );
 }
 
-function dataLocked(path: string): LetoError {
+export function dataLocked(path: string): LetoError {
   return new LetoError(
     'LETO_DATA_LOCKED',
     `${path} is in use by another process; stop that process, or choose another data folder`,

@@ -10,8 +10,11 @@ import { existsSync } from 'node:fs';
 import { readdir, rename, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
+import type { Lock } from '../lock/index.js';
 import { type AddressesById, beforeLog, nodeId, noTerm } from '../raft/index.js';
-import { dataDamaged, dataForeign, dataUnwritable, toDataError } from './data-errors.js';
+import { dataDamaged, dataUnwritable, toDataError } from './data-errors.js';
+import { databaseName } from './database.js';
+import { claimData, whileUnused } from './database-lock.js';
 import { DiskStore } from './disk-store.js';
 import { makeFolder, syncFolder } from './durable-file.js';
 import {
@@ -21,6 +24,8 @@ import {
   readIdentity,
   writeIdentity,
 } from './identity.js';
+import { inspectUnlocked } from './inspect-store.js';
+import { nothingExpected } from './verify-content.js';
 
 /** The place of a node's data, and the contents to create it with when there is none yet. */
 export interface DataOptions {
@@ -35,7 +40,6 @@ export interface DataOptions {
   readonly isNew: boolean;
 }
 
-export const databaseName = 'raft-log';
 const stagingPrefix = `${databaseName}.new-`;
 
 /**
@@ -47,14 +51,16 @@ const stagingPrefix = `${databaseName}.new-`;
  * finished. A database with writes but no identity, and an identity without a database, have lost
  * a part: both are refused.
  *
- * Only the process that holds LevelDB's lock writes the identity.
+ * Only the owner of the folder (database-lock.ts) changes anything in it.
  */
 export class DataFolder {
   readonly store: DiskStore;
   readonly #options: DataOptions;
+  readonly #claim: Lock;
 
-  private constructor(options: DataOptions, store: DiskStore) {
+  private constructor(options: DataOptions, store: DiskStore, claim: Lock) {
     this.#options = options;
+    this.#claim = claim;
     this.store = store;
   }
 
@@ -68,9 +74,11 @@ export class DataFolder {
     } catch (error) {
       throw dataUnwritable(options.folder, error);
     }
+    const claim = await claimData(options.folder);
     try {
-      return new DataFolder(options, await openStore(options));
+      return new DataFolder(options, await openStore(options), claim);
     } catch (error) {
+      await claim.release();
       throw error instanceof LetoError ? error : toDataError(options.folder, error);
     }
   }
@@ -81,7 +89,7 @@ export class DataFolder {
       await this.store.flush();
       if (!this.store.hasFailed) await updateIdentity(this.#options, this.store);
     } finally {
-      await this.store.close();
+      await this.store.close().finally(() => this.#claim.release());
     }
   }
 }
@@ -89,11 +97,41 @@ export class DataFolder {
 /**
  * Deletes the closed data of a node that never ran, and the folder too if nothing else is in it. An
  * interruption leaves a database without an identity, whose creation the next start finishes.
+ * @throws {LetoError} LETO_DATA_LOCKED when another node has started there since
  */
-export async function deleteUnusedData(folder: string): Promise<void> {
-  await rm(identityPath(folder), { force: true });
-  await rm(join(folder, databaseName), { recursive: true, force: true });
-  await rmdir(folder).catch(() => {});
+export function deleteUnusedData(folder: string): Promise<void> {
+  return whileUnused([folder], async () => {
+    await rm(identityPath(folder), { force: true });
+    await rm(join(folder, databaseName), { recursive: true, force: true });
+    await rmdir(folder).catch(() => {});
+  });
+}
+
+/**
+ * Reads the identity of the data in `folder`. Returns null when no node has been served there.
+ * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE
+ */
+export async function readOwner(folder: string): Promise<Identity | null> {
+  const identity = await readIdentity(folder);
+  if (identity || !existsSync(join(folder, databaseName))) return identity;
+  const claim = await claimData(folder);
+  await checkNeverServed(folder).finally(() => claim.release());
+  return null;
+}
+
+/** Checks a database that has no identity. */
+async function checkNeverServed(folder: string): Promise<void> {
+  const { old, content } = await inspectUnlocked(join(folder, databaseName), nothingExpected);
+  const writes = old ? old.meta.writes : content.log.end.number + content.meta.batches;
+  if (writes > 0) throw identityMissing(folder);
+}
+
+export function identityMissing(folder: string): LetoError {
+  return dataDamaged(identityPath(folder), 'it is missing, although the database has been in use');
+}
+
+export function databaseMissing(folder: string): LetoError {
+  return dataDamaged(folder, `its database ${databaseName} is missing`);
 }
 
 async function openStore(options: DataOptions): Promise<DiskStore> {
@@ -102,13 +140,15 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
   const identity = await readIdentity(folder);
   if (identity) checkOwner(folder, identity, options);
   if (!existsSync(location)) {
-    if (identity || !options.isNew) throw dataDamaged(folder, 'its database is missing');
+    if (identity || !options.isNew) throw databaseMissing(folder);
     await createDatabase(folder, location, async () => {});
+  } else if (!identity) {
+    if (!options.isNew) throw identityMissing(folder);
+    await checkNeverServed(folder);
   }
-  const store = await DiskStore.open(location);
+  const store = await DiskStore.open(location, identity ?? nothingExpected);
   try {
-    if (identity) checkStore(location, store, identity);
-    else await initializeStore(options, store);
+    if (!identity) await initializeStore(options, store);
     await updateIdentity(options, store);
     return store;
   } catch (error) {
@@ -136,31 +176,10 @@ export async function createDatabase<T>(
   return result;
 }
 
-/**
- * Checks that a database is the one that its identity was written for.
- * @throws {LetoError} LETO_DATA_FOREIGN, or LETO_DATA_DAMAGED when the database is an older one
- */
-export function checkStore(
-  location: string,
-  store: Pick<DiskStore, 'storeId' | 'records' | 'batches'>,
-  { storeId, writes, batches }: Identity,
-): void {
-  if (store.storeId !== storeId) throw dataForeign(location, 'is the database of another node');
-  if (store.records < writes) {
-    throw dataDamaged(location, `it holds only ${store.records} of its ${writes} writes`);
-  }
-  if (store.batches < batches) {
-    const what = `its database holds only ${store.batches} of its ${batches} batches`;
-    throw dataDamaged(location, what);
-  }
-}
-
 /** Finishes the creation of the data, which an earlier start may have begun. */
 async function initializeStore(options: DataOptions, store: DiskStore): Promise<void> {
   const { folder } = options;
-  if (store.records + store.batches > 0 || !options.isNew) {
-    throw dataDamaged(identityPath(folder), 'it is missing, although the database has been in use');
-  }
+  if (store.records + store.batches > 0) throw identityMissing(folder);
   const members = { voters: options.voters.map(nodeId), learners: [] };
   const { addresses } = options;
   const configuration = addresses ? { ...members, addresses } : members;

@@ -1,6 +1,7 @@
 /**
- * Checks the files of a database before LevelDB opens it: their versions first, then LevelDB's own formats. What
- * they hold is checked after that, by verify-content.ts.
+ * Reads a database from its files, without LevelDB. LevelDB mistakes many kinds of damage for an older or empty
+ * database, and it rewrites and deletes files whenever it opens one. So it gets only data that has passed all checks.
+ * What the records hold is checked by verify-content.ts.
  */
 
 import { readdir, readFile } from 'node:fs/promises';
@@ -9,59 +10,120 @@ import type { ByteString } from '../base/index.js';
 import { damaged, toBuffer, toByteString } from '../codec/index.js';
 import { chunkFileNames } from './chunk-files.js';
 import { dataDamaged, toDataError } from './data-errors.js';
-import { metaKey } from './database.js';
+import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.js';
 import { checkFileVersion } from './file-version.js';
+import { type Manifest, readManifest } from './manifest-file.js';
 import { checkMetaVersion } from './meta-record.js';
 import { listSegmentNames, segmentsName } from './segment-file.js';
-import { checkTable } from './table-file.js';
-import { WriteAheadLogScan } from './write-ahead-log.js';
+import { markName } from './synced-mark.js';
+import { readTable } from './table-file.js';
+import { visitWrite, WriteAheadLogScan } from './write-ahead-log.js';
+
+/** What LevelDB will find when it opens a database. */
+export interface StoredDatabase {
+  /** In the order of their keys. */
+  readonly records: readonly DatabaseRecord[];
+  /** Names the files that hold the latest writes, for messages. */
+  readonly logNames: string;
+  readonly manifestPath: string;
+  readonly manifest: Manifest;
+}
 
 /**
- * Checks the files at `location` and changes none. This must precede the opening, because LevelDB
- * mistakes many kinds of damage for an older or empty database, and deletes files accordingly. It also rewrites
- * the files of a sound database, which must not happen to those of a newer version.
+ * Reads the database at `location`, and changes no file.
  * @throws {LetoError} LETO_DATA_FOREIGN for a newer version, LETO_DATA_DAMAGED, or LETO_DATA_UNWRITABLE when a
  * file cannot be read
  */
-export async function checkDatabaseFiles(location: string): Promise<void> {
-  const names = (await readdir(location)).sort();
+export async function readDatabase(location: string): Promise<StoredDatabase> {
   await checkFileVersions(location);
-  const onRecord = (key: ByteString, value: ByteString) => {
-    if (key === toByteString(metaKey)) checkMetaVersion(location, toBuffer(value));
-  };
-  const logs = names.filter((name) => name.endsWith('.log'));
-  const scan = new WriteAheadLogScan(onRecord);
-  for (const name of logs) {
-    await checkFile(join(location, name), async (path) => {
-      scan.take(await readFile(path));
-      if (scan.hasHole) throw damaged('it holds a damaged write with later writes after it');
-    });
-  }
-  for (const name of names.filter((name) => name.endsWith('.ldb'))) {
-    await checkFile(join(location, name), async (path) =>
-      checkTable(await readFile(path), onRecord),
-    );
-  }
+  const names = await readdir(location);
   if (!names.includes('CURRENT')) throw dataDamaged(location, 'its file CURRENT is missing');
-  if (logs.length === 0) throw dataDamaged(location, 'its .log file is missing');
+  const manifestName = await readAs(join(location, 'CURRENT'), readCurrent);
+  checkPresent(location, names, manifestName, 'CURRENT');
+  const manifestPath = join(location, manifestName);
+  const manifest = await readAs(manifestPath, readManifest);
+  const latest = new LatestRecords(location);
+  for (const [number, bytes] of manifest.tables) {
+    const name = fileName(number, '.ldb');
+    checkPresent(location, names, name, manifestName);
+    await readAs(join(location, name), (table) => readTable(table, bytes, latest.take));
+  }
+  const logs = logsFrom(manifest.logNumber, names);
+  checkPresent(location, logs, fileName(manifest.logNumber, '.log'), manifestName);
+  const scan = new WriteAheadLogScan((write) => visitWrite(write, latest.take));
+  for (const name of logs) await readAs(join(location, name), (log) => scan.take(log));
+  return { records: latest.sorted(), logNames: logs.join(' or '), manifestPath, manifest };
+}
+
+/** Keeps the latest version of each record. */
+class LatestRecords {
+  readonly #location: string;
+  readonly #versions = new Map<ByteString, { sequence: number; value: Uint8Array | null }>();
+
+  constructor(location: string) {
+    this.#location = location;
+  }
+
+  readonly take: RecordVisitor = (key, sequence, value) => {
+    if (value && key === toByteString(metaKey)) checkMetaVersion(this.#location, value);
+    const known = this.#versions.get(key);
+    if (!known || known.sequence < sequence) this.#versions.set(key, { sequence, value });
+  };
+
+  sorted(): DatabaseRecord[] {
+    return [...this.#versions]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .flatMap(([key, { value }]): DatabaseRecord[] => (value ? [[toBuffer(key), value]] : []));
+  }
+}
+
+function readCurrent(file: Buffer): string {
+  const [, name] = /^(MANIFEST-\d+)\n$/.exec(toByteString(file)) ?? [];
+  if (name === undefined) throw damaged('it names no MANIFEST');
+  return name;
+}
+
+function fileName(number: number, ending: string): string {
+  return `${number}`.padStart(6, '0') + ending;
+}
+
+function logsFrom(first: number, names: readonly string[]): string[] {
+  const numberOf = (name: string) => Number.parseInt(name, 10);
+  return names
+    .filter((name) => /^\d+\.log$/.test(name) && numberOf(name) >= first)
+    .sort((a, b) => numberOf(a) - numberOf(b));
+}
+
+/** A list that has lost its end names files that were deleted since, so either file may be the damaged one. */
+function checkPresent(location: string, names: readonly string[], name: string, list: string) {
+  if (!names.includes(name))
+    throw dataDamaged(location, `${name} is missing, or ${list}, which names it, is wrong`);
+}
+
+async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
+  try {
+    return parse(await readFile(path));
+  } catch (error) {
+    throw toDataError(path, error);
+  }
 }
 
 /** Files that are not in use count too, since this program would delete them or write over them. */
 async function checkFileVersions(location: string): Promise<void> {
-  for (const name of chunkFileNames) await checkFile(join(location, name), checkFileVersion);
-  await checkFile(join(location, segmentsName), async (folder) => {
+  for (const name of [...chunkFileNames, markName])
+    await checkIfPresent(join(location, name), checkFileVersion);
+  await checkIfPresent(join(location, segmentsName), async (folder) => {
     for (const name of await listSegmentNames(folder)) {
-      await checkFile(join(folder, name), checkFileVersion);
+      await checkIfPresent(join(folder, name), checkFileVersion);
     }
   });
 }
 
-async function checkFile(path: string, check: (path: string) => Promise<void>): Promise<void> {
+async function checkIfPresent(path: string, check: (path: string) => Promise<void>): Promise<void> {
   try {
     await check(path);
   } catch (error) {
-    // A file that the data needs is missed later. Another process that deletes one meanwhile holds the lock
-    // that LevelDB asks for next.
+    // A file that the data needs is missed later.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw toDataError(path, error);
   }

@@ -17,6 +17,9 @@ const runKind = 1;
 const metaKind = 2;
 const chunkKind = 3;
 
+/** The folder of the database, inside the data folder of a node. */
+export const databaseName = 'raft-log';
+
 /** The number of bytes that LevelDB reads ahead in an iteration. */
 export const readAheadBytes = 256 * 1024;
 
@@ -26,8 +29,10 @@ export type BatchOperation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array };
 
-/** Takes a record that was found in a file of the database. A later write may have replaced it. */
-export type RecordVisitor = (key: ByteString, value: ByteString) => void;
+export type DatabaseRecord = readonly [key: Uint8Array, value: Uint8Array];
+
+/** Takes a record that was found in a file; null is a deletion. One with a higher sequence number replaces it. */
+export type RecordVisitor = (key: ByteString, sequence: number, value: Uint8Array | null) => void;
 
 /** One slot holds the snapshot in force, while the next snapshot is written to the other. */
 export type Slot = 0 | 1;
@@ -83,7 +88,7 @@ export async function openDatabase(
   const { Level } = await import('level');
   const database: Database = new Level(location, {
     ...options,
-    // `checkTable` reads the tables itself, and cannot decompress them.
+    // `readTable` reads the tables itself, and cannot decompress them.
     compression: false,
     keyEncoding: 'view',
     valueEncoding: 'view',

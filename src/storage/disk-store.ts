@@ -5,7 +5,6 @@
  * The identity beside them is kept by data-folder.ts.
  */
 
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { assert, crc32c } from '../base/index.js';
 import { ByteWriter, damaged } from '../codec/index.js';
@@ -20,34 +19,27 @@ import {
   successor,
 } from '../raft/index.js';
 import { checkChunks, checkWrite } from './check-write.js';
-import { ChunkFiles, chunkFileNames } from './chunk-files.js';
+import { ChunkFiles } from './chunk-files.js';
 import { diskFailed, toDataError } from './data-errors.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './database.js';
-import { checkDatabaseFiles } from './database-files.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 import { type EncodedPersist, encodePersist } from './encoded-persist.js';
 import { type DiskChange, FaultyDisk } from './faulty-disk.js';
 import { gatherParts, type LogPart } from './log-part.js';
-import { storeMarkOf } from './log-record.js';
 import type { LogStore } from './log-store.js';
 import { encodeMeta, newMeta } from './meta-record.js';
+import { type OpenStore, openStore, reopenContent } from './open-store.js';
 import type { Run } from './run-list.js';
 import { createSegments, segmentsName } from './segment-file.js';
-import { SegmentLog } from './segment-log.js';
+import type { SegmentLog } from './segment-log.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshot-chunk.js';
-import { filedBytesOf, otherSlot } from './snapshot-slots.js';
-import { StoreContent } from './store-content.js';
-import { upgradeDatabase } from './upgrade.js';
-import { verifyContent } from './verify-content.js';
+import { filedBytesOf } from './snapshot-slots.js';
+import type { StoreContent } from './store-content.js';
+import type { SyncedMark } from './synced-mark.js';
+import { type Expected, nothingExpected } from './verify-content.js';
 
 /** A part of the log ends with the run that brings it to this size. */
 const partBytesMax = 1024 * 1024;
-
-/** What is on the disk, as far as later writes depend on it. */
-interface Opened {
-  readonly content: StoreContent;
-  readonly log: SegmentLog;
-}
 
 /**
  * Stores the log, the hard state and snapshots. The thread that has a store open must never be
@@ -58,18 +50,21 @@ export class DiskStore implements LogStore {
   readonly #database: Database;
   readonly #disk: FaultyDisk;
   readonly #chunkFiles: ChunkFiles;
+  readonly #mark: SyncedMark;
   readonly #writer = new ByteWriter();
   #content: StoreContent;
   #log: SegmentLog;
   #state: 'ready' | 'writing' | 'failed' = 'ready';
 
-  private constructor(location: string, database: Database, { content, log }: Opened) {
+  private constructor(location: string, { database, content, log, mark }: OpenStore) {
     this.#location = location;
     this.#database = database;
     this.#disk = new FaultyDisk(database);
     this.#chunkFiles = new ChunkFiles(location);
     this.#content = content;
     this.#log = log;
+    this.#mark = mark;
+    this.#markSynced();
   }
 
   /** Creates the files of a new store in an empty folder; `initialize` gives it its base. */
@@ -84,20 +79,13 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Opens a store that `create` has made, and verifies all of it. Data of format version 1 is upgraded.
+   * Opens a store that `create` has made, and verifies all of it before it changes any file. Data of
+   * format version 1 is upgraded.
    * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN (format version), _LOCKED or _UNWRITABLE
    */
-  static async open(location: string): Promise<DiskStore> {
-    await checkDatabaseFiles(location);
+  static async open(location: string, expected: Expected = nothingExpected): Promise<DiskStore> {
     try {
-      const database = await openDatabase(location, { createIfMissing: false });
-      try {
-        await upgradeDatabase(location, database);
-        return new DiskStore(location, database, await openContent(location, database));
-      } catch (error) {
-        await database.close();
-        throw error;
-      }
+      return new DiskStore(location, await openStore(location, expected));
     } catch (error) {
       throw toDataError(location, error);
     }
@@ -223,6 +211,7 @@ export class DiskStore implements LogStore {
     } catch (error) {
       throw this.#fail(error);
     }
+    this.#markSynced();
     this.#log.release(this.#content.meta.start);
     return true;
   }
@@ -251,7 +240,7 @@ export class DiskStore implements LogStore {
     await this.#log.close();
     this.#chunkFiles.close();
     try {
-      const { content, log } = await openContent(this.#location, this.#database);
+      const { content, log } = await reopenContent(this.#location, this.#database);
       this.#content = content;
       this.#log = log;
     } catch (error) {
@@ -262,7 +251,15 @@ export class DiskStore implements LogStore {
   async close(): Promise<void> {
     await this.#log.close();
     this.#chunkFiles.close();
+    await this.#mark.close();
     await this.#database.close();
+  }
+
+  /** Must follow the sync of a write, and precede its confirmation. */
+  #markSynced(): void {
+    if (this.#disk.hasUnsynced) return;
+    const { records, firstFullSize, lastSegment } = this.#log;
+    this.#mark.write({ records, batches: this.batches, firstFullSize, lastSegment });
   }
 
   get #lastIndex(): LogIndex {
@@ -320,6 +317,7 @@ export class DiskStore implements LogStore {
     this.#state = 'writing';
     try {
       await write();
+      this.#markSynced();
       this.#state = 'ready';
     } catch (error) {
       throw this.#fail(error);
@@ -330,20 +328,6 @@ export class DiskStore implements LogStore {
     this.#state = 'failed';
     return diskFailed(this.#location, cause);
   }
-}
-
-/** Verifies the data, and deletes the chunks of a snapshot that was not written to its end. */
-async function openContent(location: string, database: Database): Promise<Opened> {
-  const { leftovers, log, ...verified } = await verifyContent(location, database);
-  const removals = leftovers.map((key) => ({ type: 'del' as const, key }));
-  if (removals.length > 0) await database.batch(removals, { sync: true });
-  const { storeId, snapshot } = verified.meta;
-  // The other slot holds an older or an unfinished snapshot, which only takes room.
-  await rm(join(location, chunkFileNames[otherSlot(snapshot.slot)]), { force: true });
-  return {
-    content: new StoreContent(verified),
-    log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), log),
-  };
 }
 
 function concatenate(pieces: readonly Uint8Array[], length: number): Uint8Array<ArrayBuffer> {

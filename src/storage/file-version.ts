@@ -1,5 +1,5 @@
 /**
- * The version of a segment, with all its records, and of a chunk file. A file of version 1 has no header. A file
+ * The version of a segment, with all its records, of a chunk file and of the synced mark. A file of version 1 has no header. A file
  * of any later version begins with the text `leto-version`, its version, and the CRC-32C of both; the numbers
  * are four bytes each, little-endian. Clients decide none of the first four bytes of a file, so no value can pass
  * for a header. The version of the whole folder is in format-version.ts.

@@ -6,8 +6,8 @@
 export type { BackupHeader } from './backup/backup-format.js';
 export { BackupReader } from './backup/backup-reader.js';
 export { BackupWriter } from './backup/backup-writer.js';
-export { type DataOptions, deleteUnusedData } from './data-folder.js';
-export { checkUnused } from './database-lock.js';
+export { type DataOptions, deleteUnusedData, readOwner } from './data-folder.js';
+export { whileUnused } from './database-lock.js';
 export { DiskClient } from './disk-client.js';
 export type { DiskCommand, DiskReport } from './disk-messages.js';
 export { formatVersion } from './format-version.js';

@@ -144,7 +144,7 @@ export class RecordEncoder {
 
 /**
  * Reads the record at `at`, or `seal`. Returns null when there is none that continues the chain, or
- * when it is not whole.
+ * when it is not whole; `cut` when its head is whole, but the segment ends before the record does.
  * @throws {LetoError} LETO_DATA_DAMAGED for a whole record that makes no sense
  */
 export function readRecord(
@@ -152,13 +152,15 @@ export function readRecord(
   at: number,
   mark: number,
   previous: ChainEnd,
-): LogRecord | 'seal' | null {
+): LogRecord | 'seal' | 'cut' | null {
   if (readRecordNumber(segment, at, mark) !== previous.number + 1) return null;
   const headLength = segment.readUInt32LE(at + headBytesAt);
   const length = segment.readUInt32LE(at + recordBytesAt);
-  if (headLength < headerBytes || length < headLength || at + length > segment.length) return null;
+  if (headLength < headerBytes || length < headLength || at + headLength > segment.length)
+    return null;
   const checksum = crc32c(segment, at + checkedFrom, at + headLength, previous.checksum);
   if (segment.readUInt32LE(at + checksumAt) !== checksum) return null;
+  if (at + length > segment.length) return 'cut';
   if (headLength === headerBytes) return 'seal';
   const reader = new ByteReader(segment.subarray(at + headerBytes, at + headLength));
   const hardState = reader.uint8() === 1 ? readHardState(reader) : null;

@@ -4,25 +4,24 @@
  */
 
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, mkdtemp, readdir, realpath, rm, symlink } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
 import type { Entry } from '../raft/index.js';
-import { chunkFileNames } from './chunk-files.js';
-import { dataDamaged, toDataError } from './data-errors.js';
-import { checkStore, databaseName } from './data-folder.js';
-import { type Database, openDatabase } from './database.js';
-import { checkDatabaseFiles } from './database-files.js';
-import { holdLock, lockName } from './database-lock.js';
+import { toDataError } from './data-errors.js';
+import { databaseMissing, identityMissing } from './data-folder.js';
+import { type DatabaseRecord, databaseName, metaKey } from './database.js';
+import { claimData, lockDatabase } from './database-lock.js';
 import { decodeRuns } from './encoded-run.js';
 import { type Identity, identityPath, readIdentity } from './identity.js';
+import { inspectStore } from './inspect-store.js';
 import type { MetaRecord } from './meta-record.js';
 import type { StoredLog } from './read-segments.js';
 import type { Run } from './run-list.js';
 import { SegmentFile, segmentsName } from './segment-file.js';
 import { markFinished, markUnfinished } from './unfinished-files.js';
-import { upgradeDatabase } from './upgrade.js';
+import { convertLog } from './upgrade.js';
 import { verifyContent } from './verify-content.js';
 
 /** The content of a sound data folder. */
@@ -30,7 +29,8 @@ export interface StoredFolder {
   readonly identity: Identity;
   readonly meta: MetaRecord;
   readonly log: StoredLog;
-  readonly database: Database;
+  /** The records of the database, in the order of their keys. */
+  readonly records: readonly DatabaseRecord[];
   /** The folder with the files of snapshots. */
   readonly location: string;
   /** The folder with the segments of the log. */
@@ -38,12 +38,10 @@ export interface StoredFolder {
 }
 
 /**
- * Calls `read` with the content of `folder`, and resolves with what it returns. LevelDB repairs and
- * cleans up when it opens a database, so it opens a copy in the system's temporary folder. The copy
- * only links to the tables, which are never written again. The files of the log and of
- * large snapshots are read where they are; data of format version 1 has none, so the copy is upgraded.
+ * Calls `read` with the content of `folder`, and resolves with what it returns. The files are read where they are.
+ * Only the log of format version 1 is converted first, into the system's temporary folder.
  *
- * No node can start in the folder meanwhile, because the lock of the original is held.
+ * No node can start in the folder meanwhile, because its locks are held.
  * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the
  * folder holds no data
  */
@@ -56,22 +54,16 @@ export async function readFolder<T>(
     if (!existsSync(identityPath(folder))) throw noData(folder);
     // A newer version may keep its data elsewhere, and says so in the identity.
     await wrapReadErrors(folder, () => readIdentity(folder));
-    throw dataDamaged(folder, 'its database is missing');
+    throw databaseMissing(folder);
   }
-  const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-verify-'));
-  markUnfinished(scratchFolder);
+  const claim = await claimData(folder);
   try {
-    const lock = await wrapReadErrors(location, () =>
-      holdLock(location, join(scratchFolder, 'lock')),
+    const lock = await lockDatabase(location);
+    return await wrapReadErrors(location, () => readLocked(folder, location, read)).finally(() =>
+      lock.release(),
     );
-    try {
-      return await readLocked(folder, location, join(scratchFolder, 'copy'), read);
-    } finally {
-      await lock.close();
-    }
   } finally {
-    await rm(scratchFolder, { recursive: true });
-    markFinished(scratchFolder);
+    await claim.release();
   }
 }
 
@@ -104,45 +96,23 @@ async function wrapReadErrors<T>(location: string, read: () => Promise<T>): Prom
 async function readLocked<T>(
   folder: string,
   location: string,
-  copyFolder: string,
   read: (stored: StoredFolder) => Promise<T>,
 ): Promise<T> {
   const identity = await readIdentity(folder);
-  if (!identity) throw dataDamaged(identityPath(folder), 'it is missing');
-  await checkDatabaseFiles(location);
-  return wrapReadErrors(location, async () => {
-    await copyDatabase(location, copyFolder);
-    const database = await openDatabase(copyFolder, { createIfMissing: false });
-    try {
-      const isUpgraded = await upgradeDatabase(copyFolder, database);
-      const place = isUpgraded ? copyFolder : location;
-      const { meta, log } = await verifyContent(place, database);
-      const { storeId, batches } = meta;
-      checkStore(location, { storeId, records: log.end.number, batches }, identity);
-      return await read({
-        identity,
-        meta,
-        log,
-        database,
-        location,
-        segments: join(place, segmentsName),
-      });
-    } finally {
-      await database.close();
-    }
-  });
-}
-
-/** What is not copied: the log, large snapshots, LevelDB's own log output, and the lock, which is held. */
-const excludedFiles = [segmentsName, ...chunkFileNames, lockName, 'LOG', 'LOG.old'];
-
-async function copyDatabase(from: string, to: string): Promise<void> {
-  await mkdir(to);
-  for (const name of await readdir(from)) {
-    if (excludedFiles.includes(name)) continue;
-    const [source, copy] = [join(from, name), join(to, name)];
-    if (name.endsWith('.ldb')) await symlink(await realpath(source), copy);
-    else await copyFile(source, copy);
+  if (!identity) throw identityMissing(folder);
+  const { database, old, content } = await inspectStore(location, identity);
+  const stored = { identity, location, records: database.records };
+  if (content) return read({ ...stored, ...content, segments: join(location, segmentsName) });
+  const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-verify-'));
+  markUnfinished(scratchFolder);
+  try {
+    const records = [[metaKey, await convertLog(old, scratchFolder)] as const, ...old.chunks];
+    const converted = await verifyContent(scratchFolder, { ...database, records }, identity);
+    const segments = join(scratchFolder, segmentsName);
+    return await read({ ...stored, ...converted, records, segments });
+  } finally {
+    await rm(scratchFolder, { recursive: true });
+    markFinished(scratchFolder);
   }
 }
 

@@ -3,7 +3,9 @@
  * offline check uses it too. segment-log.ts goes on from what it returns.
  */
 
-import type { LetoError } from '../base/index.js';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { assertPresent, type LetoError } from '../base/index.js';
 import { damaged } from '../codec/index.js';
 import { type HardState, successor } from '../raft/index.js';
 import {
@@ -19,10 +21,13 @@ import { RunList } from './run-list.js';
 import {
   listSegments,
   readSegment,
+  SegmentFile,
   type SegmentSize,
   segmentBytesMin,
+  segmentBytesOf,
   segmentName,
 } from './segment-file.js';
+import type { Synced } from './synced-mark.js';
 
 /** A segment that the log uses. */
 export interface LogSegment extends SegmentSize {
@@ -46,26 +51,57 @@ export interface StoredLog {
 /**
  * Reads the records from `start` on. The last write may have been torn, and is then left out: it was
  * never confirmed. A write that was complete, but not confirmed, is kept.
- * @throws {LetoError} LETO_DATA_DAMAGED when a record is damaged and later ones follow it, and when a
- * segment is missing
+ * @throws {LetoError} LETO_DATA_DAMAGED when a record is damaged and later ones follow it, when a
+ * segment is missing or cut short, and when the log holds less than was `synced`
  */
 export async function readSegments(
   folder: string,
   mark: number,
   start: LogStart,
+  synced: Synced,
 ): Promise<StoredLog> {
+  if (!existsSync(folder)) throw damaged(`its folder ${basename(folder)} is missing`);
   const segments = await listSegments(folder);
   const reader = new LogReader(folder, mark, start);
   for (let number = start.segment; reader.goesOn; number += 1) {
     const segment = segments.find((each) => each.number === number);
-    if (!segment) throw damaged(`${segmentName(number)} is missing, which its log needs`);
-    if (segment.bytes < segmentBytesMin) throw damaged(`${segmentName(number)} is cut short`);
+    if (!segment) {
+      const name = join(basename(folder), segmentName(number));
+      throw damaged(`${name} is missing, which its log needs`);
+    }
+    const isFullSize = number >= synced.firstFullSize && number <= synced.lastSegment;
+    if (segment.bytes < (isFullSize ? segmentBytesOf(number) : segmentBytesMin))
+      throw cutShort(segment);
     await reader.take(segment);
   }
   const unused = segments.filter(({ number }) => number > reader.lastSegment);
   for (const { number } of unused) await reader.checkUnused(number);
+  const { number: records } = reader.log.end;
+  if (records < synced.records) {
+    const name = segmentName(reader.lastSegment);
+    throw damaged(
+      `it holds only ${records} of its ${synced.records} writes: ${name} has lost records`,
+    );
+  }
   const obsolete = segments.filter(({ number }) => number < start.segment);
   return { ...reader.log, discardedUpTo: start.discardedUpTo, unused, obsolete };
+}
+
+/** Returns true when a record or a seal has been begun where `log` ended when it was read. */
+export function hasGrown(folder: string, mark: number, log: StoredLog): boolean {
+  const { number } = assertPresent(log.segments.at(-1), 'a log has no segment');
+  const file = new SegmentFile(folder, number, 'r');
+  const header = Buffer.alloc(sealBytes);
+  try {
+    file.read(header, log.position);
+  } finally {
+    file.close();
+  }
+  return readRecordNumber(header, 0, mark) === log.end.number + 1;
+}
+
+function cutShort({ number, bytes }: SegmentSize): LetoError {
+  return damaged(`${segmentName(number)} is cut short, to ${bytes} bytes`);
 }
 
 /** Follows the chain of records through the segments. */
@@ -111,10 +147,13 @@ class LogReader {
     const segment = await readSegment(this.#folder, number, bytes);
     this.#segments.push({ number, bytes, previous: this.#end });
     this.#position = 0;
-    for (;;) {
+    for (let count = 0; ; count += 1) {
       const record = readRecord(segment, this.#position, this.#mark, this.#end);
       if (record === 'seal') return;
-      if (record === null) break;
+      // Only the first record may make a segment grow. Any other was written where it and a seal had room.
+      const lacksRoom = count > 1 && this.#position + sealBytes > bytes;
+      if (lacksRoom || (record === 'cut' && count > 0)) throw cutShort({ number, bytes });
+      if (record === null || record === 'cut') break;
       this.#takeRecord(record);
     }
     this.#goesOn = false;

@@ -13,12 +13,9 @@ import {
 } from '../raft/index.js';
 import type { BackupReader } from './backup/backup-reader.js';
 import { toDataError } from './data-errors.js';
-import {
-  createDatabase,
-  type DataOptions,
-  databaseName,
-  removeStagedDatabases,
-} from './data-folder.js';
+import { createDatabase, type DataOptions, removeStagedDatabases } from './data-folder.js';
+import { databaseName } from './database.js';
+import { claimData } from './database-lock.js';
 import { DiskStore } from './disk-store.js';
 import { makeFolder } from './durable-file.js';
 import { identityPath, writeIdentity } from './identity.js';
@@ -29,18 +26,36 @@ const chunksPerWriteMax = 16;
 /**
  * Creates the data of one node of a new cluster, whose members are `voters`. All of them must begin
  * with the same backup, or without data.
- * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the folder holds data; LETO_DATA_DAMAGED when the
+ * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the folder holds data; LETO_DATA_LOCKED; LETO_DATA_DAMAGED when the
  * backup is damaged, and then the folder holds no data
  */
 export async function restoreFolder(
   options: Omit<DataOptions, 'isNew'>,
   backup: BackupReader,
 ): Promise<void> {
+  const { folder } = options;
+  checkEmpty(folder);
+  await makeFolder(folder).catch((error) => {
+    throw toDataError(folder, error);
+  });
+  const claim = await claimData(folder);
+  await restoreClaimed(options, backup).finally(() => claim.release());
+}
+
+function checkEmpty(folder: string): void {
+  if (existsSync(join(folder, databaseName)) || existsSync(identityPath(folder)))
+    throw folderInUse(folder);
+}
+
+async function restoreClaimed(
+  options: Omit<DataOptions, 'isNew'>,
+  backup: BackupReader,
+): Promise<void> {
   const { folder, clusterId, nodeId: id } = options;
   const location = join(folder, databaseName);
-  if (existsSync(location) || existsSync(identityPath(folder))) throw folderInUse(folder);
+  // Another owner may have come and gone before the claim.
+  checkEmpty(folder);
   try {
-    await makeFolder(folder);
     // A restore that was killed leaves as much as it had read.
     await removeStagedDatabases(folder);
     const counts = await createDatabase(folder, location, (staging) =>

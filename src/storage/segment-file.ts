@@ -24,6 +24,18 @@ export const firstSegment = 1;
 /** The smallest size of a segment, and that of the first one. */
 export const segmentBytesMin: number = 256 * 1024;
 
+/** Each segment is larger than the one before, up to this size, so that a small log needs little room. */
+export const segmentBytesMax: number = 16 * 1024 * 1024;
+const growthFactor = 4;
+
+/**
+ * Returns the size with which a segment is allocated. A large record may make it grow. Release eeee35a also used
+ * smaller ones, when a crash had interrupted their allocation.
+ */
+export function segmentBytesOf(number: number): number {
+  return Math.min(segmentBytesMin * growthFactor ** (number - firstSegment), segmentBytesMax);
+}
+
 /** Zeros are synced in pieces of this size, so that the writes of the log get their turn. */
 const pieceBytes = 1024 * 1024;
 /**
@@ -96,6 +108,22 @@ export async function preallocateSegment(
     throw error;
   } finally {
     await handle.close();
+  }
+  await syncFolder(folder);
+}
+
+/**
+ * Syncs the segments at the end of a log. A process that was killed leaves its last write and a new segment in the
+ * system's cache, where the next start finds them and takes them for durable.
+ */
+export async function syncSegments(
+  folder: string,
+  { segments, unused }: Record<'segments' | 'unused', readonly SegmentSize[]>,
+): Promise<void> {
+  // The one before the last may have just been sealed.
+  for (const { number } of [...segments.slice(-2), ...unused]) {
+    const handle = await open(segmentPath(folder, number), 'r+');
+    await syncFileData(handle).finally(() => handle.close());
   }
   await syncFolder(folder);
 }

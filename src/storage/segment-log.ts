@@ -19,7 +19,7 @@ import {
 import type { LogStart } from './log-start.js';
 import type { LogSegment, StoredLog } from './read-segments.js';
 import type { RunList } from './run-list.js';
-import { SegmentFile } from './segment-file.js';
+import { SegmentFile, segmentBytesOf } from './segment-file.js';
 import { SegmentSupply } from './segment-supply.js';
 
 /** A segment that the log uses, with its file. */
@@ -30,6 +30,8 @@ interface OpenSegment extends LogSegment {
 /** The log in its segments. After a failed change the segments must be read again. */
 export class SegmentLog {
   readonly runs: RunList;
+  /** The number of the segment from which on all have their full size. */
+  readonly firstFullSize: number;
   readonly #folder: string;
   readonly #encoder: RecordEncoder;
   readonly #supply: SegmentSupply;
@@ -41,6 +43,8 @@ export class SegmentLog {
 
   constructor(folder: string, mark: number, log: StoredLog) {
     this.runs = log.runs;
+    const short = log.segments.findLast(({ number, bytes }) => bytes < segmentBytesOf(number));
+    this.firstFullSize = (short?.number ?? 0) + 1;
     this.#folder = folder;
     this.#encoder = new RecordEncoder(mark);
     this.#segments = log.segments.map((segment) => this.#open(segment));
@@ -59,6 +63,11 @@ export class SegmentLog {
   /** The number of records since the log was created. */
   get records(): number {
     return this.#end.number;
+  }
+
+  /** The number of the segment in use. */
+  get lastSegment(): number {
+    return this.#current.number;
   }
 
   /**

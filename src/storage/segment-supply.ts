@@ -8,16 +8,10 @@ import { syncFolder } from './durable-file.js';
 import {
   preallocateSegment,
   type SegmentSize,
-  segmentBytesMin,
+  segmentBytesMax,
+  segmentBytesOf,
   segmentPath,
 } from './segment-file.js';
-
-/**
- * Each segment is larger than the one before, up to this size, because a small log needs little room,
- * and a new node should start at once.
- */
-const segmentBytesMax = 16 * 1024 * 1024;
-const growthFactor = 4;
 
 /** Given up segments are kept for reuse up to this number, which limits the room that they take. */
 const readyMax = 4;
@@ -36,7 +30,7 @@ export class SegmentSupply {
     this.#folder = folder;
     // What does not follow in order, or was not finished, is written anew when its turn comes.
     const isReady = ({ number, bytes }: SegmentSize, at: number) =>
-      number === current.number + 1 + at && bytes >= segmentBytesMin;
+      number === current.number + 1 + at && bytes >= segmentBytesOf(number);
     const end = unused.findIndex((segment, at) => !isReady(segment, at));
     this.#ready = unused.slice(0, end === -1 ? unused.length : end);
     this.#last = this.#ready.at(-1) ?? current;
@@ -64,7 +58,6 @@ export class SegmentSupply {
     if (segments.length === 0) return;
     void this.#run(async () => {
       for (const segment of segments) await this.#recycle(segment);
-      await syncFolder(this.#folder);
     });
   }
 
@@ -82,10 +75,7 @@ export class SegmentSupply {
   async #preallocate(): Promise<void> {
     if (this.#ready.length > 0) return;
     const number = this.#last.number + 1;
-    const bytes = Math.min(
-      Math.max(this.#last.bytes * growthFactor, segmentBytesMin),
-      segmentBytesMax,
-    );
+    const bytes = segmentBytesOf(number);
     await preallocateSegment(this.#folder, number, bytes);
     this.#add({ number, bytes });
   }
@@ -98,6 +88,8 @@ export class SegmentSupply {
     }
     const next = this.#last.number + 1;
     await rename(path, segmentPath(this.#folder, next));
+    // A power loss must not take the new name back once the segment holds records.
+    await syncFolder(this.#folder);
     this.#add({ number: next, bytes });
   }
 

@@ -1,5 +1,5 @@
 /**
- * Checks LevelDB's table files (.ldb) by their documented format: blocks, each followed by a type
+ * Reads LevelDB's table files (.ldb) by their documented format: blocks, each followed by a type
  * byte and a masked CRC-32C, and a footer that locates two blocks, which in turn locate all
  * others.
  */
@@ -12,8 +12,9 @@ import { maskedChecksum } from './masked-checksum.js';
 const footerBytes = 48;
 const magic = Buffer.from('57fb808b247547db', 'hex');
 const trailerBytes = 5;
-/** LevelDB appends a sequence number and the type of the operation to each key. */
+/** LevelDB appends the type of the operation and a sequence number to each key. */
 const keySuffixBytes = 8;
+const put = 1;
 
 interface Handle {
   readonly offset: number;
@@ -21,21 +22,22 @@ interface Handle {
 }
 
 /**
- * Checks each block of an uncompressed table. LevelDB does so only on demand, and aborts the whole
- * process when it reads an invalid block.
- *
- * A table without a valid footer is left to LevelDB, which ignores it if the process died while it
- * wrote the table, and refuses it otherwise.
+ * Reads an uncompressed table that was written with `bytes` bytes, and checks each block. LevelDB does so only on
+ * demand, and aborts the whole process when it reads an invalid block.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
-export function checkTable(table: Buffer, onRecord: RecordVisitor): void {
-  if (table.length < footerBytes || !table.subarray(-magic.length).equals(magic)) return;
+export function readTable(file: Buffer, bytes: number, onRecord: RecordVisitor): void {
+  if (file.length < bytes) throw damaged(`it is cut short to ${file.length} of its ${bytes} bytes`);
+  const table = file.subarray(0, bytes);
+  if (!table.subarray(-magic.length).equals(magic)) throw damaged('its footer is invalid');
   const footer = new ByteReader(table.subarray(-footerBytes));
   const [filters, records] = [readHandle(footer), readHandle(footer)];
   for (const handle of handlesIn(checkBlock(table, filters))) checkBlock(table, handle);
   for (const handle of handlesIn(checkBlock(table, records))) {
     for (const [key, value] of entriesIn(checkBlock(table, handle))) {
-      onRecord(key.slice(0, -keySuffixBytes), value);
+      const suffix = Buffer.from(key.slice(-keySuffixBytes), 'latin1');
+      const sequence = Number(suffix.readBigUInt64LE() >> 8n);
+      onRecord(key.slice(0, -keySuffixBytes), sequence, suffix[0] === put ? value : null);
     }
   }
 }
@@ -58,16 +60,17 @@ function handlesIn(index: Buffer): Handle[] {
  * Yields the entries of a block. An entry is three varints (the lengths of the key part that is shared with
  * the entry before, of the rest of the key and of the value), then the rest of the key and the value.
  */
-function* entriesIn(block: Buffer): Generator<[key: ByteString, value: ByteString]> {
+function* entriesIn(block: Buffer): Generator<[key: ByteString, value: Buffer]> {
   const restarts = block.readUInt32LE(block.length - 4);
   let key = '';
-  for (let rest = block.toString('latin1', 0, block.length - 4 - 4 * restarts); rest.length > 0; ) {
-    const reader = new ByteReader(rest);
+  const text = block.toString('latin1', 0, block.length - 4 - 4 * restarts);
+  for (let at = 0; at < text.length; ) {
+    const reader = new ByteReader(text.slice(at));
     const [sharedBytes, keyBytes, valueBytes] = [reader.varint(), reader.varint(), reader.varint()];
-    const valueAt = reader.at + keyBytes;
-    key = key.slice(0, sharedBytes) + rest.slice(reader.at, valueAt);
-    yield [key, rest.slice(valueAt, valueAt + valueBytes)];
-    rest = rest.slice(valueAt + valueBytes);
+    const valueAt = at + reader.at + keyBytes;
+    key = key.slice(0, sharedBytes) + block.toString('latin1', at + reader.at, valueAt);
+    at = valueAt + valueBytes;
+    yield [key, block.subarray(valueAt, at)];
   }
 }
 

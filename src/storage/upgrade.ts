@@ -8,65 +8,67 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ByteWriter } from '../codec/index.js';
 import type { HardState } from '../raft/index.js';
-import { type BatchOperation, type Database, metaKey, readAheadBytes } from './database.js';
+import { type BatchOperation, type Database, metaKey } from './database.js';
 import type { EncodedRun } from './encoded-run.js';
-import { FaultyDisk } from './faulty-disk.js';
 import { storeMarkOf } from './log-record.js';
 import { firstStart } from './log-start.js';
-import { encodeMeta, openMeta } from './meta-record.js';
+import { encodeMeta } from './meta-record.js';
 import { readSegments } from './read-segments.js';
 import { createSegments, segmentsName } from './segment-file.js';
 import { SegmentLog } from './segment-log.js';
-import { readVersion1Meta, Version1Log, type Version1Meta } from './version-1.js';
+import { nothingSynced } from './synced-mark.js';
+import type { DatabaseContent, Expected } from './verify-content.js';
+import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
 
 /** Runs are copied in records of about this size, because each record costs a sync. */
 const recordBytesMin = 1024 * 1024;
 
 /**
- * Upgrades a database of format version 1. Returns false for any other, which is left as it is.
+ * Upgrades an open database of format version 1, whose records are `content`. Any other is left as it is.
  * @throws {LetoError} LETO_DATA_DAMAGED when the old log is damaged
  */
-export async function upgradeDatabase(location: string, database: Database): Promise<boolean> {
-  const record = await database.get(metaKey);
-  if (record === undefined) return false;
-  const reader = openMeta(record);
-  if (reader.uint8() !== 1) return false;
-  const meta = readVersion1Meta(reader);
-  const { storeId, writes, snapshot, base } = meta;
+export async function upgradeDatabase(
+  location: string,
+  content: DatabaseContent,
+  database: Database,
+  expected: Expected,
+): Promise<void> {
+  const old = await verifyVersion1(location, content, expected);
+  if (!old) return;
+  const value = await convertLog(old, location);
+  const removals = old.runs.map(([key]): BatchOperation => ({ type: 'del', key }));
+  await database.batch([...removals, { type: 'put', key: metaKey, value }], { sync: true });
+}
+
+/** Copies the log to new segments in `location`. Returns the meta record that goes with them. */
+export async function convertLog(old: Version1Content, location: string): Promise<Uint8Array> {
+  const { storeId, writes, snapshot, base } = old.meta;
   // The records go on from the old number of writes, which the identity knows.
   const start = firstStart(writes);
   const folder = join(location, segmentsName);
   await rm(folder, { recursive: true, force: true });
   await createSegments(folder);
   const mark = storeMarkOf(storeId);
-  const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start));
-  const removals = await copyLog(database, meta, log).finally(() => log.close());
-  const value = encodeMeta(new ByteWriter(), { storeId, batches: 0, snapshot, base, start });
-  removals.push({ type: 'put', key: metaKey, value });
-  await database.batch(removals, { sync: true });
-  return true;
+  const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start, nothingSynced));
+  await copyLog(old, log).finally(() => log.close());
+  return encodeMeta(new ByteWriter(), { storeId, batches: 0, snapshot, base, start });
 }
 
-/** Copies the hard state and all runs. Returns the operations that delete the runs. */
-async function copyLog(
-  database: Database,
-  meta: Version1Meta,
-  log: SegmentLog,
-): Promise<BatchOperation[]> {
-  const disk = new FaultyDisk(database);
-  const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) =>
-    disk.write(await log.append({ hardState, runs }));
+/** Copies the hard state and all runs. */
+async function copyLog({ meta, runs: records }: Version1Content, log: SegmentLog): Promise<void> {
+  const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) => {
+    for (const { file, bytes, position } of await log.append({ hardState, runs })) {
+      file.write(bytes, position);
+      file.sync();
+    }
+    log.closeRead();
+  };
   await write(meta.hardState, []);
-  const verifier = new Version1Log(meta);
-  const removals: BatchOperation[] = [];
+  const reader = new Version1Log(meta);
   let runs: EncodedRun[] = [];
   let bytes = 0;
-  for await (const [key, record] of database.iterator({
-    lt: metaKey,
-    highWaterMarkBytes: readAheadBytes,
-  })) {
-    const run = verifier.take(key, record);
-    removals.push({ type: 'del', key });
+  for (const [key, record] of records) {
+    const run = reader.take(key, record);
     runs.push(run);
     bytes += run.bytes.length;
     if (bytes < recordBytesMin) continue;
@@ -75,6 +77,4 @@ async function copyLog(
     bytes = 0;
   }
   if (runs.length > 0) await write(null, runs);
-  verifier.end();
-  return removals;
 }

@@ -1,18 +1,21 @@
 /**
- * Checks the content of an open database and of the segments against its meta record. The files of
- * the database are checked before, by database-files.ts; the identity beside it by data-folder.ts.
+ * Checks the records of a database and the files beside it against its meta record, and against what is known to have
+ * been synced. The files of the database itself are read by database-files.ts.
  */
 
 import { join } from 'node:path';
 import { damaged } from '../codec/index.js';
 import { successor } from '../raft/index.js';
-import { type Database, metaKey, readAheadBytes } from './database.js';
+import { dataForeign } from './data-errors.js';
+import { type DatabaseRecord, metaKey } from './database.js';
+import type { StoredDatabase } from './database-files.js';
 import { storeMarkOf } from './log-record.js';
 import { decodeMeta, type MetaRecord } from './meta-record.js';
 import { readSegments, type StoredLog } from './read-segments.js';
 import { segmentsName } from './segment-file.js';
 import type { StoredChunk } from './snapshot-slots.js';
-import { SnapshotVerifier } from './verify-snapshot.js';
+import { readSynced } from './synced-mark.js';
+import { verifySnapshot } from './verify-snapshot.js';
 
 /** The content of sound data, without the bytes of its log and its snapshot. */
 export interface VerifiedContent {
@@ -20,33 +23,67 @@ export interface VerifiedContent {
   readonly log: StoredLog;
   /** The chunks of the snapshot in force. */
   readonly chunks: readonly StoredChunk[];
+  /** The keys of the chunks of a snapshot that was not written to its end. */
+  readonly leftovers: readonly Uint8Array[];
 }
 
+/** What the identity of a node says of its store. */
+export interface Expected {
+  readonly storeId: string | null;
+  readonly writes: number;
+  readonly batches: number;
+}
+
+export const nothingExpected: Expected = { storeId: null, writes: 0, batches: 0 };
+
+export type DatabaseContent = Pick<StoredDatabase, 'records' | 'logNames'>;
+
 /**
- * Reads the whole database, record by record, and the other files of `location`. `leftovers` are the
- * chunk keys of a snapshot that was not written to its end.
- * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for an unknown format version
+ * Checks the records of the database, and reads the other files of `location`.
+ * @throws {LetoError} LETO_DATA_DAMAGED; LETO_DATA_FOREIGN for an unknown format version, or another store
  */
 export async function verifyContent(
   location: string,
-  database: Database,
-): Promise<VerifiedContent & { leftovers: readonly Uint8Array[] }> {
-  const record = await database.get(metaKey);
-  if (record === undefined) throw damaged('its meta record is missing');
-  const meta = decodeMeta(location, record);
-  const snapshot = new SnapshotVerifier(meta.snapshot);
-  const options = { highWaterMarkBytes: readAheadBytes };
-  for await (const [key, value] of database.iterator(options)) {
-    if (key.length !== metaKey.length || key[0] !== metaKey[0]) snapshot.take(key, value);
+  database: DatabaseContent,
+  expected: Expected,
+): Promise<VerifiedContent> {
+  const meta = decodeMeta(location, metaRecordIn(database));
+  checkStoreId(location, meta.storeId, expected);
+  const mark = storeMarkOf(meta.storeId);
+  const synced = await readSynced(location, mark);
+  // This comes first: an older meta record would make sound files look damaged.
+  const batches = Math.max(synced.batches, expected.batches);
+  if (meta.batches < batches) {
+    throw damaged(
+      `its database holds only ${meta.batches} of its ${batches} batches: ` +
+        `${database.logNames} has lost writes, or a later .log file is missing`,
+    );
   }
-  await snapshot.end(location);
-  const log = await readSegments(
-    join(location, segmentsName),
-    storeMarkOf(meta.storeId),
-    meta.start,
-  );
+  const chunkRecords = database.records.filter((record) => !isMeta(record));
+  const snapshot = await verifySnapshot(location, meta.snapshot, chunkRecords);
+  const log = await readSegments(join(location, segmentsName), mark, meta.start, {
+    ...synced,
+    records: Math.max(synced.records, expected.writes),
+  });
   fitLog(log, meta);
-  return { meta, log, chunks: snapshot.chunks, leftovers: snapshot.leftovers };
+  return { meta, log, ...snapshot };
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED */
+export function metaRecordIn({ records, logNames }: DatabaseContent): Uint8Array {
+  const [, record] = records.find(isMeta) ?? [];
+  if (!record) throw damaged(`its meta record is missing: ${logNames} has lost writes`);
+  return record;
+}
+
+function isMeta([key]: DatabaseRecord): boolean {
+  return Buffer.compare(key, metaKey) === 0;
+}
+
+/** @throws {LetoError} LETO_DATA_FOREIGN */
+export function checkStoreId(location: string, found: string, { storeId }: Expected): void {
+  if (storeId !== null && found !== storeId)
+    throw dataForeign(location, 'is the database of another node');
 }
 
 /**

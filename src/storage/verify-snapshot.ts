@@ -3,16 +3,27 @@
 import { crc32c } from '../base/index.js';
 import { damaged } from '../codec/index.js';
 import { chunkFileNames, readChunkFile } from './chunk-files.js';
-import { parseChunkKey } from './database.js';
+import { type DatabaseRecord, parseChunkKey } from './database.js';
 import type { SnapshotMeta } from './meta-record.js';
 import { databaseBytesMax, type StoredChunk } from './snapshot-slots.js';
 
 /**
  * Checks the numbers of the chunks of the snapshot in force, and their count, length and checksum
- * against the meta record. Call `take` for each chunk of the database in order, then `end`.
- * @throws {LetoError} LETO_DATA_DAMAGED, from `take` and `end`
+ * against the meta record. `records` are the chunks in the database, in order.
+ * @throws {LetoError} LETO_DATA_DAMAGED
  */
-export class SnapshotVerifier {
+export async function verifySnapshot(
+  location: string,
+  meta: SnapshotMeta,
+  records: readonly DatabaseRecord[],
+): Promise<{ chunks: StoredChunk[]; leftovers: Uint8Array[] }> {
+  const verifier = new SnapshotVerifier(meta);
+  for (const [key, bytes] of records) verifier.take(key, bytes);
+  await verifier.end(location);
+  return { chunks: verifier.chunks, leftovers: verifier.leftovers };
+}
+
+class SnapshotVerifier {
   readonly chunks: StoredChunk[] = [];
   /** The keys of the chunks in the other slot, left by a snapshot that was not finished. */
   readonly leftovers: Uint8Array[] = [];

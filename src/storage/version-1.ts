@@ -14,15 +14,22 @@ import {
   successor,
   type Term,
 } from '../raft/index.js';
-import { parseRunKey } from './database.js';
+import { type DatabaseRecord, metaKey, parseRunKey } from './database.js';
 import { decodeRuns, type EncodedRun } from './encoded-run.js';
 import { readHardState } from './hard-state.js';
-import { readLogBase, readSnapshot, type SnapshotMeta } from './meta-record.js';
+import { openMeta, readLogBase, readSnapshot, type SnapshotMeta } from './meta-record.js';
+import {
+  checkStoreId,
+  type DatabaseContent,
+  type Expected,
+  metaRecordIn,
+} from './verify-content.js';
+import { verifySnapshot } from './verify-snapshot.js';
 
 const checksumBytes = 4;
 
 /** The content of the meta record. */
-export interface Version1Meta {
+interface Version1Meta {
   readonly storeId: string;
   /** The number of writes since the store was created. */
   readonly writes: number;
@@ -36,8 +43,41 @@ export interface Version1Meta {
   readonly logChecksum: number;
 }
 
+/** The records of a sound database of format version 1. */
+export interface Version1Content {
+  readonly meta: Version1Meta;
+  readonly runs: readonly DatabaseRecord[];
+  readonly chunks: readonly DatabaseRecord[];
+}
+
+/**
+ * Checks a database of format version 1. Returns null for any other.
+ * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for another store
+ */
+export async function verifyVersion1(
+  location: string,
+  database: DatabaseContent,
+  expected: Expected,
+): Promise<Version1Content | null> {
+  const reader = openMeta(metaRecordIn(database));
+  if (reader.uint8() !== 1) return null;
+  const meta = readVersion1Meta(reader);
+  checkStoreId(location, meta.storeId, expected);
+  if (meta.writes < expected.writes) {
+    const counts = `${meta.writes} of its ${expected.writes} writes`;
+    throw damaged(`it holds only ${counts}: ${database.logNames} has lost some`);
+  }
+  const runs = database.records.filter(([key]) => Buffer.compare(key, metaKey) < 0);
+  const chunks = database.records.slice(runs.length + 1);
+  const log = new Version1Log(meta);
+  for (const [key, record] of runs) log.take(key, record);
+  log.end();
+  await verifySnapshot(location, meta.snapshot, chunks);
+  return { meta, runs, chunks };
+}
+
 /** Reads what follows the version in the meta record. */
-export function readVersion1Meta(reader: ByteReader): Version1Meta {
+function readVersion1Meta(reader: ByteReader): Version1Meta {
   return {
     storeId: readText(reader),
     writes: reader.varint(),

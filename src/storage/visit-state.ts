@@ -69,15 +69,15 @@ export async function visitStored(
   return visitLog(stored, visitor, beforeIndex);
 }
 
-async function visitSnapshot({ meta, database, location }: StoredFolder, visitor: StateVisitor) {
+async function visitSnapshot({ meta, records, location }: StoredFolder, visitor: StateVisitor) {
   const { slot, chunkCount } = meta.snapshot;
   let number = 0;
   const visit = (chunk: Uint8Array) => {
     number += 1;
     visitor.takeChunk(toByteString(chunk), number === chunkCount);
   };
-  const range = { gte: chunkKey({ slot, number }), lt: chunkKey({ slot, number: chunkCount }) };
-  for await (const chunk of database.values(range)) visit(chunk);
+  for (const [key, chunk] of records)
+    if (Buffer.compare(key, chunkKey({ slot, number })) === 0) visit(chunk);
   for await (const { bytes } of readChunkFile(location, slot, chunkCount - number)) visit(bytes);
 }
 

@@ -117,7 +117,7 @@ test('the home.json and cluster.json of each release are read', async (t) => {
     writeFileSync(setHome(temporaryFolder(t)), fixtureText(commit, 'home.json'));
     assert.equal(stoppedDataDirOf(await readHomeRecord(name)), '/tmp/leto-demo');
     const dataDir = dataWith(t, fixtureText(commit, 'cluster.json'));
-    const { ids, isComplete } = await openClusterFolder(planCluster({ dataDir }));
+    const { ids, isComplete } = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
     assert.deepEqual([ids, isComplete], [['n1'], true]);
   }
 });

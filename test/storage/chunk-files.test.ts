@@ -5,8 +5,8 @@ import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { chunkFileNames } from '../../src/storage/chunk-files.js';
-import { type DataFolder, databaseName } from '../../src/storage/data-folder.js';
-import { chunkKey, openDatabase } from '../../src/storage/database.js';
+import type { DataFolder } from '../../src/storage/data-folder.js';
+import { chunkKey, databaseName, openDatabase } from '../../src/storage/database.js';
 import { databaseBytesMax } from '../../src/storage/snapshot-slots.js';
 import { verifyFolder } from '../../src/storage/verify-folder.js';
 import { visitState } from '../../src/storage/visit-state.js';

@@ -1,10 +1,11 @@
 /**
- * Kills a store in the middle of random writes, so that any part of the unsynced bytes is lost, and
- * flips bits. The memory twin says what the next start must find.
+ * Cuts the power of a store in the middle of random writes: any part of the unsynced bytes is lost, the
+ * mark lags or is torn, and the next segment is half made. It also flips bits after a kill.
+ * The memory twin says what the next start must find.
  */
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { LetoError } from '../../src/base/errors.js';
@@ -12,7 +13,7 @@ import type { DurableState, Persist } from '../../src/raft/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import { fc } from '../helpers/fast-check.js';
 import { temporaryFolder } from '../helpers/resources.js';
-import { crashImage, dataOptions } from './fixtures.js';
+import { crashImage, dataOptions, markIn } from './fixtures.js';
 import { MemoryStore } from './memory-store.js';
 import {
   type Append,
@@ -30,6 +31,11 @@ interface Crash {
   readonly lostFrom: number;
   readonly lostTo: number;
   readonly flipped: number;
+  /** Which of the marks so far has reached the disk, and how much of it. */
+  readonly mark: number;
+  readonly markKept: number;
+  /** How much of a segment without records has been allocated. */
+  readonly allocated: number;
 }
 
 const part = fc.double({ min: 0, max: 1, noNaN: true });
@@ -41,6 +47,9 @@ const crash: fc.Arbitrary<Crash> = fc.record({
   lostFrom: part,
   lostTo: fc.oneof(fc.constant(1), part),
   flipped: part,
+  mark: fc.oneof(fc.constant(1), part),
+  markKept: fc.oneof(fc.constant(1), fc.constant(1), part),
+  allocated: part,
 });
 
 function writesOf(state: DurableState, next: Crash['writes'][number]): Persist[] {
@@ -95,6 +104,17 @@ async function loadIn(folder: string): Promise<DurableState | LetoError> {
   }
 }
 
+/** Takes back what the background had not synced. `marks` are those from before the last write. */
+function loseBackgroundWrites(image: string, marks: Buffer[], crash: Crash): void {
+  const mark = Buffer.from(marks[Math.round(crash.mark * (marks.length - 1))] ?? []);
+  writeFileSync(markIn(image), mark.fill(0, Math.floor(crash.markKept * mark.length)));
+  const segments = [...segmentsOf(image)];
+  const [name, bytes] = segments.at(-1) ?? [];
+  const isSpare = segments.length > 1 && bytes?.subarray(0, 4).every((byte) => byte === 0);
+  if (name && bytes && isSpare)
+    truncateSync(join(image, segmentsPath, name), Math.floor(crash.allocated * bytes.length));
+}
+
 /** Loses a part of the last write, as a crash before its sync does. */
 async function checkTorn(image: string, before: Segments, states: States, crash: Crash) {
   const after = segmentsOf(image);
@@ -117,8 +137,8 @@ interface States {
   readonly after: DurableState;
 }
 
-/** Flips a bit of the log. Only the last write may be dropped for it. */
-async function checkFlipped(image: string, states: States, crash: Crash): Promise<void> {
+/** Flips a bit of the log. No confirmed write may be dropped for it. */
+async function checkFlipped(image: string, state: DurableState, crash: Crash): Promise<void> {
   const [name, bytes] = [...segmentsOf(image)][0] ?? [];
   assert.ok(name && bytes);
   const used = bytes.findLastIndex((byte) => byte !== 0) + 1;
@@ -127,16 +147,7 @@ async function checkFlipped(image: string, states: States, crash: Crash): Promis
   writeFileSync(join(image, segmentsPath, name), bytes);
   const found = await loadIn(image);
   if (found instanceof Error) assert.equal(found.code, 'LETO_DATA_DAMAGED');
-  else assert.ok([states.before, states.after].some((state) => isEqual(found, state)));
-}
-
-function isEqual(a: unknown, b: unknown): boolean {
-  try {
-    assert.deepEqual(a, b);
-    return true;
-  } catch {
-    return false;
-  }
+  else assert.deepEqual(found, state);
 }
 
 /** Makes the writes, and then crashes a copy of the folder in the middle of the last one. */
@@ -144,12 +155,14 @@ async function checkCrash(
   data: DataFolder,
   twin: MemoryStore,
   folder: string,
+  marks: Buffer[],
   crash: Crash,
 ): Promise<void> {
   let last: { state: DurableState; segments: Segments; persist: Persist } | null = null;
   for (const next of crash.writes) {
     for (const persist of writesOf(twin.state, next).filter((each) => !isEmpty(each))) {
       last = { state: twin.state, segments: segmentsOf(folder), persist };
+      marks.push(readFileSync(markIn(folder)));
       twin.write(persist);
       await data.store.persist(persist);
     }
@@ -159,8 +172,9 @@ async function checkCrash(
   const states = { before: last.state, after: twin.state };
   const image = crashImage(folder, `${folder}-image`);
   const copy = crashImage(image, `${folder}-flipped`);
+  loseBackgroundWrites(image, marks, crash);
   await checkTorn(image, last.segments, states, crash);
-  await checkFlipped(copy, states, crash);
+  await checkFlipped(copy, states.after, crash);
   for (const each of [image, copy]) rmSync(each, { recursive: true });
 }
 
@@ -172,7 +186,8 @@ test('a crash in any write leaves the state before it, and a flipped bit no othe
     const folder = join(parent, `${folders}`);
     const data = await DataFolder.open(dataOptions(folder));
     const twin = new MemoryStore(await data.store.load());
-    for (const crash of crashes) await checkCrash(data, twin, folder, crash);
+    const marks: Buffer[] = [];
+    for (const crash of crashes) await checkCrash(data, twin, folder, marks, crash);
     await data.close();
     rmSync(folder, { recursive: true });
   };

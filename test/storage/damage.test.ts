@@ -1,6 +1,7 @@
 /**
  * Damages each kind of file that LevelDB keeps in a data folder, and the identity, and checks that the
- * next start refuses the folder. Damage to the log is in segment-damage.test.ts.
+ * next start refuses the folder. Damage to the log is in segment-damage.test.ts, and
+ * damage-table.slow.test.ts cuts, zeroes and removes every file.
  */
 
 import assert from 'node:assert/strict';
@@ -12,6 +13,7 @@ import type { DurableState } from '../../src/raft/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import {
+  beforeWrite,
   crashImage,
   dataOptions,
   entries,
@@ -29,7 +31,7 @@ interface Written {
   readonly stateBeforeLastWrite: DurableState;
 }
 
-/** Writes data in two runs, of which the second is closed or killed. */
+/** Writes data in two runs, of which the second is closed, or killed before its last write is synced. */
 async function writeData(t: TestContext, end: 'close' | 'kill', pad = 30): Promise<Written> {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
@@ -40,9 +42,10 @@ async function writeData(t: TestContext, end: 'close' | 'kill', pad = 30): Promi
   for (let term = 7; term <= 11; term += 1) await writeTerm(second, term, pad);
   await writeEntries(second, 12);
   const stateBeforeLastWrite = await second.store.load();
+  const interrupt = beforeWrite(folder);
   await writeSnapshot(second, 12, pad);
   const state = await second.store.load();
-  const killed = crashImage(folder, join(parent, 'killed'));
+  const killed = interrupt(crashImage(folder, join(parent, 'killed')));
   await second.close();
   return { folder: end === 'kill' ? killed : folder, state, stateBeforeLastWrite };
 }
@@ -144,12 +147,6 @@ for (const end of ['close', 'kill'] as const) {
     );
   });
 
-  test(`a deleted write-ahead log is refused, after a ${end}`, async (t) => {
-    const { folder } = await writeData(t, end);
-    rmSync(fileOf(folder, /\.log$/));
-    await checkRefused(folder, /its \.log file is missing/);
-  });
-
   test(`a deleted CURRENT is refused and nothing is cleaned up, after a ${end}`, async (t) => {
     const { folder, state } = await writeData(t, end);
     const current = fileOf(folder, /^CURRENT$/);
@@ -158,38 +155,6 @@ for (const end of ['close', 'kill'] as const) {
     await checkRefused(folder, /its file CURRENT is missing/);
     writeFileSync(current, content);
     assert.deepEqual(await openAndLoad(folder), state);
-  });
-
-  test(`an empty CURRENT is refused, after a ${end}`, async (t) => {
-    const { folder } = await writeData(t, end);
-    writeFileSync(fileOf(folder, /^CURRENT$/), '');
-    await checkRefused(folder, /CURRENT/);
-  });
-
-  for (const keptPart of [0, 0.3, 0.6, 0.99]) {
-    test(`a MANIFEST truncated to ${keptPart} is refused, after a ${end}`, async (t) => {
-      const { folder } = await writeData(t, end);
-      cut(fileOf(folder, /^MANIFEST/), keptPart);
-      await checkRefused(folder, /log is damaged: /);
-    });
-  }
-
-  test(`a deleted MANIFEST is refused, after a ${end}`, async (t) => {
-    const { folder } = await writeData(t, end);
-    rmSync(fileOf(folder, /^MANIFEST/));
-    await checkRefused(folder, /MANIFEST/);
-  });
-
-  test(`a missing table is refused, after a ${end}`, async (t) => {
-    const { folder } = await writeData(t, end);
-    rmSync(fileOf(folder, /\.ldb$/));
-    await checkRefused(folder, /missing files/);
-  });
-
-  test(`a truncated table is refused, after a ${end}`, async (t) => {
-    const { folder } = await writeData(t, end);
-    cut(fileOf(folder, /\.ldb$/), 0.5);
-    await checkRefused(folder, /log is damaged: /);
   });
 
   test(`a flipped byte anywhere is refused or harmless, after a ${end}`, async (t) => {
@@ -252,6 +217,21 @@ test('a torn write is dropped even when a later part of it reached the disk', as
   assert.deepEqual(await openAndLoad(folder), stateBeforeLastWrite);
 });
 
+test('a write to the MANIFEST that a power loss has garbled is dropped', async (t) => {
+  const { folder, state } = await writeData(t, 'kill');
+  const torn = Buffer.from([1, 2, 3, 4, 5, 0, 1, 2, 99, 0, 0, 0]);
+  writeFileSync(fileOf(folder, /^MANIFEST/), torn, { flag: 'a' });
+  assert.deepEqual(await openAndLoad(folder), state);
+});
+
+test('a table that a crash has left unfinished is ignored', async (t) => {
+  const { folder, state } = await writeData(t, 'kill');
+  const table = readFileSync(fileOf(folder, /\.ldb$/));
+  // Its footer has reached the disk, and its first block has not.
+  writeFileSync(join(folder, 'raft-log', '000099.ldb'), table.fill(0, 0, 100));
+  assert.deepEqual(await openAndLoad(folder), state);
+});
+
 test('a write-ahead log that lost its tail while the node was down is refused', async (t) => {
   for (const keptPart of [0, 0.5, 0.99]) {
     const { folder } = await writeData(t, 'close');
@@ -272,7 +252,7 @@ test('a database older than its identity is refused', async (t) => {
   await again.close();
   rmSync(join(folder, 'raft-log'), { recursive: true });
   cpSync(join(parent, 'old'), join(folder, 'raft-log'), { recursive: true });
-  await checkRefused(folder, /it holds only 1 of its 2 writes/);
+  await checkRefused(folder, /holds only 1 of its 2 batches/);
 });
 
 test('after a kill, a database older than what the last start found is refused', async (t) => {
@@ -288,5 +268,5 @@ test('after a kill, a database older than what the last start found is refused',
   await second.close();
   rmSync(join(killedAgain, 'raft-log'), { recursive: true });
   cpSync(emptyLog, join(killedAgain, 'raft-log'), { recursive: true });
-  await checkRefused(killedAgain, /it holds only 0 of its 1 writes/);
+  await checkRefused(killedAgain, /holds only 0 of its 1 batches/);
 });

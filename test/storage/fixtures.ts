@@ -16,8 +16,10 @@ import {
   type SnapshotInstall,
   type Term,
 } from '../../src/raft/index.js';
-import { DataFolder, type DataOptions, databaseName } from '../../src/storage/data-folder.js';
+import { DataFolder, type DataOptions } from '../../src/storage/data-folder.js';
+import { databaseName } from '../../src/storage/database.js';
 import { segmentPath, segmentsName } from '../../src/storage/segment-file.js';
+import { markName } from '../../src/storage/synced-mark.js';
 
 /** Returns `count` entries from `first` on, whose data is index and term followed by `pad`. */
 export function entries(first: number, count: number, term: number, pad: ByteString = ''): Entry[] {
@@ -101,6 +103,23 @@ export async function withData<T>(
 /** Returns the path of a segment of the log in a data folder. */
 export function segmentIn(folder: string, number: number): string {
   return segmentPath(join(folder, databaseName, segmentsName), number);
+}
+
+/** Returns the path of the synced mark in a data folder. */
+export function markIn(folder: string): string {
+  return join(folder, databaseName, markName);
+}
+
+/**
+ * Call it before a write. The function that it returns puts the mark of that time into a later image of the folder,
+ * as a crash in the middle of the write leaves it.
+ */
+export function beforeWrite(folder: string): (image: string) => string {
+  const mark = readFileSync(markIn(folder));
+  return (image) => {
+    writeFileSync(markIn(image), mark);
+    return image;
+  };
 }
 
 /**

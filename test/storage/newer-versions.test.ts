@@ -22,6 +22,7 @@ import {
   hardState,
   imageOf,
   logWrite,
+  markIn,
   point,
   replaceFields,
   segmentIn,
@@ -106,6 +107,7 @@ const raises: Record<string, (folder: string, isWhole: boolean) => void | Promis
   'a meta record in a table': (folder, isWhole) => raiseMeta(folder, isWhole, true),
   'a segment of the log': (folder, isWhole) => raiseFile(segmentIn(folder, 1), isWhole),
   'a segment after the log': (folder, isWhole) => raiseFile(segmentIn(folder, 2), isWhole),
+  'the synced mark': (folder, isWhole) => raiseFile(markIn(folder), isWhole),
   'the chunk file of the snapshot': (folder, isWhole) =>
     raiseFile(join(folder, 'raft-log', 'snapshot-1.chunks'), isWhole),
   'the chunk file of the next snapshot': (folder, isWhole) =>

@@ -11,9 +11,18 @@ import type { LetoError } from '../../src/base/errors.js';
 import type { DurableState } from '../../src/raft/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import { temporaryFolder } from '../helpers/resources.js';
-import { crashImage, dataOptions, entries, hardState, logWrite, segmentIn } from './fixtures.js';
+import {
+  beforeWrite,
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  markIn,
+  segmentIn,
+} from './fixtures.js';
 
-/** A folder as a kill has left it, and the same folder after a clean end. */
+/** A folder as a kill before the sync of its last write has left it, and the same folder after a clean end. */
 interface Written {
   readonly killed: string;
   readonly closed: string;
@@ -32,9 +41,10 @@ async function writeLog(t: TestContext, pad: number): Promise<Written> {
   await data.store.persist(logWrite(null, entries(5, 4, 1, 'y'.repeat(pad))));
   const stateBeforeLastWrite = await data.store.load();
   const from = usedBytes(closed);
+  const interrupt = beforeWrite(closed);
   await data.store.persist(logWrite(hardState(2), entries(8, 4, 2, 'z'.repeat(pad))));
   const state = await data.store.load();
-  const killed = crashImage(closed, join(parent, 'killed'));
+  const killed = interrupt(crashImage(closed, join(parent, 'killed')));
   await data.close();
   return { killed, closed, state, stateBeforeLastWrite, last: { from, to: usedBytes(closed) } };
 }
@@ -174,6 +184,28 @@ for (const number of [1, 2, 3]) {
     await checkRefused(folder, new RegExp(`0000000${number}\\.segment is cut short`));
   });
 }
+
+test('without a mark, a segment that ends in or after a record that had room is refused', async (t) => {
+  const folder = await writeSegments(t);
+  rmSync(markIn(folder));
+  const segment = readFileSync(segmentIn(folder, 2));
+  const recordAt = segment.indexOf(segment.subarray(0, 4), 400_000);
+  for (const length of [recordAt + 5000, recordAt]) {
+    truncateSync(segmentIn(folder, 2), length);
+    await checkRefused(folder, /00000002\.segment is cut short/);
+  }
+});
+
+test('a half-made segment that release eeee35a has used stays sound', async (t) => {
+  const folder = join(temporaryFolder(t), 'n1');
+  const log = entries(1, 3, 1, 'x'.repeat(100_000));
+  const data = await DataFolder.open(dataOptions(folder));
+  const forgetLaterWrites = beforeWrite(folder);
+  for (const entry of log) await data.store.persist(logWrite(hardState(1), [entry]));
+  await data.close();
+  truncateSync(segmentIn(forgetLaterWrites(folder), 2), 320 * 1024);
+  for (let start = 1; start <= 2; start += 1) assert.deepEqual((await load(folder)).entries, log);
+});
 
 test('a segment of another node is refused', async (t) => {
   const [one, other] = [await writeSegments(t), await writeSegments(t)];

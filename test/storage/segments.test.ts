@@ -1,7 +1,7 @@
 /** Tests how a DiskStore writes its segments: what one write costs, and how segments come and go. */
 
 import assert from 'node:assert/strict';
-import fs, { existsSync, readdirSync, statSync } from 'node:fs';
+import fs, { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
@@ -16,6 +16,7 @@ import {
   entries,
   hardState,
   logWrite,
+  markIn,
   point,
   segmentIn,
   snapshotWrites,
@@ -41,17 +42,23 @@ function countCalls(t: TestContext, name: 'writeSync' | 'fdatasyncSync' | 'ftrun
   return calls;
 }
 
-test('a write is one write to the file and one sync, which LevelDB has no part in', async (t) => {
+test('a write is one record, one sync and then the mark, and LevelDB has no part in it', async (t) => {
   const { folder, data } = await openNew(t);
   const writes = countCalls(t, 'writeSync');
   const syncs = countCalls(t, 'fdatasyncSync');
+  const marks = new Set<string>();
+  syncs.mockImplementation(() => {
+    assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');
+    marks.add(readFileSync(markIn(folder), 'hex'));
+  });
   const batch = mock.method(Level.prototype, 'batch');
   t.after(() => batch.mock.restore());
   const { size, blocks } = statSync(segmentIn(folder, 1));
   for (let index = 1; index <= 100; index += 1) {
     await data.store.persist(logWrite(hardState(index), entries(index, 1, index)));
   }
-  assert.deepEqual([writes.callCount(), syncs.callCount(), batch.mock.callCount()], [100, 100, 0]);
+  assert.deepEqual([writes.callCount(), syncs.callCount(), batch.mock.callCount()], [200, 100, 0]);
+  assert.equal(marks.size, 100);
   const after = statSync(segmentIn(folder, 1));
   assert.deepEqual([after.size, after.blocks], [size, blocks], 'the file grew');
   await data.close();

@@ -20,6 +20,7 @@ import {
 import { DiskStore } from '../../src/storage/disk-store.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import {
+  beforeWrite,
   crashImage,
   dataOptions,
   entries,
@@ -115,12 +116,13 @@ test('a kill during a write of a snapshot leaves the state before it (S5, S6)', 
       await data.store.persist(persist);
       continue;
     }
+    const interrupt = beforeWrite(folder);
     const { length: before } = readFileSync(logFile(folder));
     await data.store.persist(persist);
     const { length: after } = readFileSync(logFile(folder));
     assert.ok(after > before, 'the write is not at the end of the log');
     for (const length of [before, before + 1, Math.floor((before + after) / 2), after - 1]) {
-      const image = crashImage(folder, join(parent, `${at}-${length}`));
+      const image = interrupt(crashImage(folder, join(parent, `${at}-${length}`)));
       tearLog(image, length);
       assert.deepEqual(await contentIn(image), contents[at], `write ${at}, torn at ${length}`);
       torn += 1;
@@ -214,7 +216,7 @@ test('a meta record from before an installation is refused', async (t) => {
   await withDatabase(location, (database) => database.put(metaKey, old));
   await assert.rejects(DiskStore.open(location), {
     code: 'LETO_DATA_DAMAGED',
-    message: /11 bytes in 3 chunks, but has 0 in 0/,
+    message: /holds only 3 of its 4 batches/,
   });
 });
 

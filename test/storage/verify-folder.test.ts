@@ -53,7 +53,7 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
   [
     'without its database',
     (folder) => rmSync(join(folder, 'raft-log'), { recursive: true }),
-    /n1 is damaged: its database is missing/,
+    /n1 is damaged: its database raft-log is missing/,
   ],
   [
     'with a wrong byte in a table',
@@ -63,13 +63,13 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
   [
     'with an older database',
     (folder) => replaceFields(join(folder, 'node.json'), { writes: 1000 }),
-    /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes; this node stays down/,
+    /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes: .*; this node stays down/,
   ],
   ['with a missing table', (folder) => rmSync(fileOf(folder, '.ldb')), /raft-log is damaged: /],
   [
     'with a missing segment',
     (folder) => rmSync(segmentIn(folder, 1)),
-    /raft-log is damaged: 00000001\.segment is missing/,
+    /raft-log is damaged: segments.00000001\.segment is missing/,
   ],
 ];
 

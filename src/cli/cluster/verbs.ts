@@ -14,7 +14,7 @@ import {
   stoppedDataDirOf,
 } from '../../cluster/index.js';
 import type { ClusterEvent } from '../../control/index.js';
-import { checkUnused } from '../../node/index.js';
+import { whileUnused } from '../../node/index.js';
 import { print, printJson } from '../shell/output.js';
 import { alignColumns, statusTable } from './status-table.js';
 import { type GlobalOptions, withCluster } from './verb.js';
@@ -111,10 +111,7 @@ export async function destroy({ name, json }: GlobalOptions): Promise<void> {
   const wasRunning = await stop(name);
   // A record that names no data is damaged, unless it is newer.
   if (!before) await checkHomeVersion(name);
-  else {
-    await checkNobodyElseUses(before.dataDir);
-    await deleteClusterData(before.dataDir);
-  }
+  else await deleteUnlessUsed(before.dataDir);
   // A temporary cluster gives its name back to the stopped one that had it before.
   const isStoppedKept = before?.isTemporary === true && stoppedDataDirOf(before) !== null;
   if (!isStoppedKept) await forgetCluster(name);
@@ -123,7 +120,8 @@ export async function destroy({ name, json }: GlobalOptions): Promise<void> {
 }
 
 /** A cluster of another name may have been started with the same data. @throws {LetoError} LETO_DATA_LOCKED */
-async function checkNobodyElseUses(dataDir: string): Promise<void> {
+async function deleteUnlessUsed(dataDir: string): Promise<void> {
   const names = await readdir(dataDir).catch(() => []);
-  for (const name of names) await checkUnused(join(dataDir, name));
+  const folders = names.map((name) => join(dataDir, name));
+  await whileUnused(folders, () => deleteClusterData(dataDir));
 }

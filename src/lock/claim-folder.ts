@@ -1,0 +1,88 @@
+/**
+ * An exclusive claim on a folder, which the kernel keeps. It belongs to the folder and not to its name, it excludes
+ * other threads and copies of this module as it does other processes, and it ends with its process. It leaves nothing
+ * on the disk. Decision 47 says why LevelDB's lock is not enough.
+ */
+
+import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+
+export interface Lock {
+  /** Gives the lock up. Further calls do nothing. */
+  release(): Promise<void>;
+}
+
+/** A child process holds its parent's descriptors from fork until exec, so a released claim may linger briefly. */
+const triesMax = 5;
+const retryIntervalMs = 20;
+
+/** Makes `open` take a `flock` on macOS and the BSDs. Node has no name for it. */
+const exclusiveLockFlag = 0x20;
+const flockPlatforms = ['darwin', 'freebsd', 'netbsd', 'openbsd'];
+
+const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
+/** A sandbox may forbid local sockets, and a network file system may have no locks. LevelDB's lock remains. */
+const unsupportedCodes = ['EAFNOSUPPORT', 'EPROTONOSUPPORT', 'ENOTSUP', 'EOPNOTSUPP', 'EPERM'];
+
+/**
+ * Claims an existing folder. Resolves to null when somebody else has it.
+ * @throws the error of the system, when the folder cannot be opened
+ */
+export async function claimFolder(folder: string): Promise<Lock | null> {
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return releasedOnce(await claim(folder));
+    } catch (error) {
+      if (unsupportedCodes.includes(codeOf(error))) return { release: async () => {} };
+      if (!takenCodes.includes(codeOf(error))) throw error;
+    }
+    if (tries === triesMax) return null;
+    await delay(retryIntervalMs);
+  }
+}
+
+type Release = () => Promise<void>;
+
+async function claim(folder: string): Promise<Release> {
+  if (process.platform === 'win32') {
+    return listen(`\\\\.\\pipe\\${nameOf(statSync(folder, { bigint: true }))}`);
+  }
+  if (flockPlatforms.includes(process.platform)) {
+    const locked = openSync(folder, constants.O_NONBLOCK | exclusiveLockFlag);
+    return async () => closeSync(locked);
+  }
+  // While the folder is open, no new one can get its inode number, even if this one is deleted.
+  const descriptor = openSync(folder, 'r');
+  try {
+    const close = await listen(`\0${nameOf(fstatSync(descriptor, { bigint: true }))}`);
+    return () => close().finally(() => closeSync(descriptor));
+  } catch (error) {
+    closeSync(descriptor);
+    throw error;
+  }
+}
+
+/** Every version must choose the same name. */
+function nameOf({ dev, ino }: BigIntStats): string {
+  return `leto-folder-${dev}-${ino}`;
+}
+
+/** Takes the name of a named pipe or of an abstract Unix socket. It serves nothing. */
+function listen(path: string): Promise<Release> {
+  const server = createServer((socket) => socket.destroy()).unref();
+  const close = () => new Promise<void>((resolve) => server.close(() => resolve()));
+  return new Promise((resolve, reject) => {
+    // Without `exclusive`, the workers of node:cluster would share one socket.
+    server.on('error', reject).listen({ path, exclusive: true }, () => resolve(close));
+  });
+}
+
+function releasedOnce(release: Release): Lock {
+  let released: Promise<void> | undefined;
+  return { release: () => (released ??= release()) };
+}
+
+function codeOf(error: unknown): string {
+  return (error as NodeJS.ErrnoException).code ?? '';
+}

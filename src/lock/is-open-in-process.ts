@@ -1,0 +1,19 @@
+/** Finds out whether any thread of this process has a file open, without opening it. */
+
+import { existsSync, fstatSync, readdirSync, statSync } from 'node:fs';
+
+/** Returns false where the system lists no descriptors, as on Windows. */
+export function isOpenInProcess(path: string): boolean {
+  const listing = process.platform === 'darwin' ? '/dev/fd' : '/proc/self/fd';
+  if (process.platform === 'win32' || !existsSync(listing) || !existsSync(path)) return false;
+  const file = statSync(path, { bigint: true });
+  return readdirSync(listing).some((descriptor) => {
+    try {
+      const { dev, ino } = fstatSync(Number(descriptor), { bigint: true });
+      return dev === file.dev && ino === file.ino;
+    } catch {
+      // It was closed after the listing.
+      return false;
+    }
+  });
+}

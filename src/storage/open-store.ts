@@ -1,0 +1,110 @@
+/** Opens the files of a store for disk-store.ts: checks them, takes LevelDB's lock, and cleans up after a crash. */
+
+import { rm, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
+import { chunkFileNames } from './chunk-files.js';
+import { type Database, metaKey, openDatabase, readAheadBytes } from './database.js';
+import type { StoredDatabase } from './database-files.js';
+import { inspectUnlocked } from './inspect-store.js';
+import { storeMarkOf } from './log-record.js';
+import { hasGrown } from './read-segments.js';
+import { segmentsName, syncSegments } from './segment-file.js';
+import { SegmentLog } from './segment-log.js';
+import { otherSlot } from './snapshot-slots.js';
+import { StoreContent } from './store-content.js';
+import { SyncedMark } from './synced-mark.js';
+import { upgradeDatabase } from './upgrade.js';
+import {
+  type Expected,
+  metaRecordIn,
+  nothingExpected,
+  type VerifiedContent,
+  verifyContent,
+} from './verify-content.js';
+
+/** What is on the disk, as far as later writes depend on it. */
+export interface OpenContent {
+  readonly content: StoreContent;
+  readonly log: SegmentLog;
+}
+
+export interface OpenStore extends OpenContent {
+  readonly database: Database;
+  readonly mark: SyncedMark;
+}
+
+/** Changes nothing unless the data is sound. Data of format version 1 is upgraded. */
+export async function openStore(location: string, expected: Expected): Promise<OpenStore> {
+  const { database: stored, content: inspected } = await inspectUnlocked(location, expected);
+  const database = await openSoundDatabase(location, stored);
+  try {
+    if (!inspected) await upgradeDatabase(location, await recordsOf(database), database, expected);
+    const isCurrent = inspected && (await isUnchanged(location, database, stored, inspected));
+    const verified = isCurrent
+      ? inspected
+      : await verifyContent(location, await recordsOf(database), expected);
+    await syncSegments(join(location, segmentsName), verified.log);
+    const opened = await takeContent(location, database, verified);
+    const mark = await SyncedMark.open(location, storeMarkOf(verified.meta.storeId)).catch(
+      async (error) => {
+        await opened.log.close();
+        throw error;
+      },
+    );
+    return { ...opened, database, mark };
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+/** Reads the content of an open store again. */
+export async function reopenContent(location: string, database: Database): Promise<OpenContent> {
+  const verified = await verifyContent(location, await recordsOf(database), nothingExpected);
+  return takeContent(location, database, verified);
+}
+
+/** LevelDB refuses a MANIFEST whose last write a power loss has garbled. Nobody can open it then, so it is cut off. */
+async function openSoundDatabase(location: string, stored: StoredDatabase): Promise<Database> {
+  try {
+    return await openDatabase(location, { createIfMissing: false });
+  } catch (error) {
+    if ((error as { cause?: { code?: unknown } }).cause?.code !== 'LEVEL_CORRUPTION') throw error;
+    await truncate(stored.manifestPath, stored.manifest.wholeBytes);
+    return openDatabase(location, { createIfMissing: false });
+  }
+}
+
+async function recordsOf(database: Database) {
+  const records = await database.iterator({ highWaterMarkBytes: readAheadBytes }).all();
+  return { records, logNames: 'its .log file' };
+}
+
+/** An owner that makes no claim may have written between the inspection and LevelDB's lock. */
+async function isUnchanged(
+  location: string,
+  database: Database,
+  stored: StoredDatabase,
+  { meta, log }: VerifiedContent,
+): Promise<boolean> {
+  const record = await database.get(metaKey);
+  if (!record || Buffer.compare(record, metaRecordIn(stored)) !== 0) return false;
+  return !hasGrown(join(location, segmentsName), storeMarkOf(meta.storeId), log);
+}
+
+/** Deletes the chunks of a snapshot that was not written to its end. */
+async function takeContent(
+  location: string,
+  database: Database,
+  verified: VerifiedContent,
+): Promise<OpenContent> {
+  const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
+  if (removals.length > 0) await database.batch(removals, { sync: true });
+  const { storeId, snapshot } = verified.meta;
+  // The other slot holds an older or an unfinished snapshot, which only takes room.
+  await rm(join(location, chunkFileNames[otherSlot(snapshot.slot)]), { force: true });
+  return {
+    content: new StoreContent(verified),
+    log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), verified.log),
+  };
+}
