@@ -139,9 +139,11 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
   const location = join(folder, databaseName);
   const identity = await readIdentity(folder);
   if (identity) checkOwner(folder, identity, options);
+  if (identity && locationOf(folder, identity) !== location)
+    await moveIntoPlace(folder, identity.storeId);
   if (!existsSync(location)) {
     if (identity || !options.isNew) throw databaseMissing(folder);
-    await createDatabase(folder, location, async () => {});
+    await createDatabase(folder, async () => {});
   } else if (!identity) {
     if (!options.isNew) throw identityMissing(folder);
     await checkNeverServed(folder);
@@ -159,21 +161,33 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
 
 /**
  * Creates the database elsewhere and moves it: LevelDB does not create one atomically. `fill` may write
- * to it before it is moved, and its result is returned.
+ * to it before it is moved.
  */
-export async function createDatabase<T>(
+export async function createDatabase(
   folder: string,
-  location: string,
-  fill: (staging: string) => Promise<T>,
-): Promise<T> {
+  fill: (staging: string) => Promise<void>,
+): Promise<void> {
   const storeId = randomBytes(16).toString('hex');
-  const staging = join(folder, `${stagingPrefix}${storeId}`);
+  const staging = stagingPath(folder, storeId);
   await makeFolder(staging);
   await DiskStore.create(staging, storeId);
-  const result = await fill(staging);
-  await rename(staging, location);
+  await fill(staging);
+  await moveIntoPlace(folder, storeId);
+}
+
+function stagingPath(folder: string, storeId: string): string {
+  return join(folder, `${stagingPrefix}${storeId}`);
+}
+
+async function moveIntoPlace(folder: string, storeId: string): Promise<void> {
+  await rename(stagingPath(folder, storeId), join(folder, databaseName));
   await syncFolder(folder);
-  return result;
+}
+
+/** Returns where the database of an identity is. A restore may have been interrupted just before it moved it. */
+export function locationOf(folder: string, { storeId }: Identity): string {
+  const [location, staging] = [join(folder, databaseName), stagingPath(folder, storeId)];
+  return !existsSync(location) && existsSync(staging) ? staging : location;
 }
 
 /** Finishes the creation of the data, which an earlier start may have begun. */

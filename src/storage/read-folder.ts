@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
 import type { Entry } from '../raft/index.js';
 import { toDataError } from './data-errors.js';
-import { databaseMissing, identityMissing } from './data-folder.js';
+import { databaseMissing, identityMissing, locationOf } from './data-folder.js';
 import { type DatabaseRecord, databaseName, metaKey } from './database.js';
 import { claimData, lockDatabase } from './database-lock.js';
 import { decodeRuns } from './encoded-run.js';
@@ -50,16 +50,11 @@ export async function readFolder<T>(
   read: (stored: StoredFolder) => Promise<T>,
 ): Promise<T> {
   const location = join(folder, databaseName);
-  if (!existsSync(location)) {
-    if (!existsSync(identityPath(folder))) throw noData(folder);
-    // A newer version may keep its data elsewhere, and says so in the identity.
-    await wrapReadErrors(folder, () => readIdentity(folder));
-    throw databaseMissing(folder);
-  }
+  if (!existsSync(location) && !existsSync(identityPath(folder))) throw noData(folder);
   const claim = await claimData(folder);
   try {
     const lock = await lockDatabase(location);
-    return await wrapReadErrors(location, () => readLocked(folder, location, read)).finally(() =>
+    return await wrapReadErrors(location, () => readLocked(folder, read)).finally(() =>
       lock.release(),
     );
   } finally {
@@ -95,11 +90,12 @@ async function wrapReadErrors<T>(location: string, read: () => Promise<T>): Prom
 
 async function readLocked<T>(
   folder: string,
-  location: string,
   read: (stored: StoredFolder) => Promise<T>,
 ): Promise<T> {
   const identity = await readIdentity(folder);
   if (!identity) throw identityMissing(folder);
+  const location = locationOf(folder, identity);
+  if (!existsSync(location)) throw databaseMissing(folder);
   const { database, old, content } = await inspectStore(location, identity);
   const stored = { identity, location, records: database.records };
   if (content) return read({ ...stored, ...content, segments: join(location, segmentsName) });

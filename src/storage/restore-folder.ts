@@ -1,6 +1,7 @@
 /** Creates the data folder of a node from a backup, as if a leader had sent it that snapshot. */
 
 import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
 import {
@@ -52,19 +53,21 @@ async function restoreClaimed(
   backup: BackupReader,
 ): Promise<void> {
   const { folder, clusterId, nodeId: id } = options;
-  const location = join(folder, databaseName);
   // Another owner may have come and gone before the claim.
   checkEmpty(folder);
   try {
     // A restore that was killed leaves as much as it had read.
     await removeStagedDatabases(folder);
-    const counts = await createDatabase(folder, location, (staging) =>
-      fillStore(staging, options, backup),
-    );
-    // The identity comes last: it makes the folder count as data.
-    await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
+    await createDatabase(folder, async (staging) => {
+      const counts = await fillStore(staging, options, backup);
+      // The identity makes the folder count as data. A used database without one would count as damage.
+      await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
+    });
   } catch (error) {
-    await removeStagedDatabases(folder).catch(() => {});
+    if (!existsSync(join(folder, databaseName)))
+      await rm(identityPath(folder), { force: true })
+        .then(() => removeStagedDatabases(folder))
+        .catch(() => {});
     throw error instanceof LetoError ? error : toDataError(folder, error);
   }
 }

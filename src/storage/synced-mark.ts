@@ -1,6 +1,6 @@
 /**
  * The file `synced.mark`, which says how far the log and the database were synced. Without it, a log that has lost its
- * last records looks like one that a crash has ended there.
+ * last records looks like one that a crash has ended there (decision 48).
  *
  * The mark is written after each sync and before the write is confirmed, but is itself synced only in the background.
  * So it is exact after the death of a process, may lag after a power loss, and never leads. Its counts never decrease,

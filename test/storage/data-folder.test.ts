@@ -18,6 +18,7 @@ import { nodeId } from '../../src/raft/index.js';
 import { toDataError } from '../../src/storage/data-errors.js';
 import { DataFolder, type DataOptions } from '../../src/storage/data-folder.js';
 import { DiskStore } from '../../src/storage/disk-store.js';
+import { verifyFolder } from '../../src/storage/verify-folder.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { crashImage, dataOptions, entries, hardState, logWrite, withData } from './fixtures.js';
 import { startWriter } from './start-writer.js';
@@ -235,6 +236,16 @@ for (const { after, leave } of interruptions) {
     assert.deepEqual(state.entries, oneWrite.entries);
   });
 }
+
+test('a restore that is interrupted before it moves its database is finished by the next start', async (t) => {
+  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const { storeId } = JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8'));
+  renameSync(join(folder, 'raft-log'), join(folder, `raft-log.new-${storeId}`));
+  assert.equal((await verifyFolder(folder)).lastIndex, 1);
+  const state = await withData(dataOptions(folder), ({ store }) => store.load());
+  assert.deepEqual(state.entries, oneWrite.entries);
+  assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
+});
 
 test('a process that is killed while it writes loses no confirmed write (P1)', async (t) => {
   const options = dataOptions(nodeFolder(t));

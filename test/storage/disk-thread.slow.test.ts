@@ -122,9 +122,15 @@ test('refused data is reported to the supervisor and to the node, with its code'
   rmSync(join(options.folder, 'raft-log'), { recursive: true });
   const disk = new Disk(t, options);
   const early = disk.attachClient(() => {});
-  await assert.rejects(early.load(), { code: 'LETO_DATA_DAMAGED', message: /database is missing/ });
+  await assert.rejects(early.load(), {
+    code: 'LETO_DATA_DAMAGED',
+    message: /database raft-log is missing/,
+  });
   const late = disk.attachClient(() => {});
-  await assert.rejects(late.load(), { code: 'LETO_DATA_DAMAGED', message: /database is missing/ });
+  await assert.rejects(late.load(), {
+    code: 'LETO_DATA_DAMAGED',
+    message: /database raft-log is missing/,
+  });
   await disk.close();
   assert.deepEqual(
     disk.reports.map((report) => (report.type === 'failed' ? report.error.code : report.type)),

@@ -7,7 +7,7 @@ import type { DataOptions } from '../../src/storage/data-folder.js';
 import { endWithTest } from '../helpers/resources.js';
 
 /** Starts a process that writes until it is killed, and sends the index of each durable entry. */
-export function startWriter(t: TestContext, options: DataOptions) {
+export function startWriter(t: TestContext, options: DataOptions, { silent = false } = {}) {
   const file = fileURLToPath(new URL('./writer-process.js', import.meta.url));
-  return endWithTest(t, fork(file, [JSON.stringify(options)]));
+  return endWithTest(t, fork(file, [JSON.stringify(options)], { silent }));
 }

@@ -1,0 +1,47 @@
+/** A damaged cluster.json is named, nothing is changed, and the repair that the message gives works. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { openClusterFolder } from '../../src/cluster/cluster-folder.js';
+import { createClusterData } from '../../src/cluster/new-cluster-data.js';
+import { planCluster } from '../../src/control/index.js';
+import { temporaryFolder } from '../helpers/resources.js';
+import { dataOptions, imageOf, withData } from '../storage/fixtures.js';
+
+const damages: Record<string, (text: string) => string | null> = {
+  removed: () => null,
+  emptied: () => '',
+  'cut short': (text) => text.slice(0, -10),
+  zeroed: (text) => '\0'.repeat(text.length),
+  'without a field': (text) => text.replace('isComplete', 'isCompletf'),
+  'with a path for a node': (text) => text.replace('"n2"', '".."'),
+};
+
+test('a damaged cluster.json is refused with a line that repairs it', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const clusterId = await createClusterData({ dataDir, nodes: 2 }, async (clusterId, nodes) => {
+    for (const { folder, nodeId } of nodes)
+      await withData(dataOptions(folder, { clusterId, nodeId }), async () => {});
+    return clusterId;
+  });
+  const file = join(dataDir, 'cluster.json');
+  const open = () => openClusterFolder(planCluster({ dataDir }));
+  for (const [what, damage] of Object.entries(damages)) {
+    const text = damage(readFileSync(file, 'utf8'));
+    if (text === null) rmSync(file);
+    else writeFileSync(file, text);
+    const before = imageOf(dataDir);
+    const message = await open().then(
+      () => '',
+      (error: Error) => error.message,
+    );
+    assert.ok(message.includes(file), `${what}: ${message}`);
+    assert.deepEqual(imageOf(dataDir), before);
+    writeFileSync(file, message.slice(message.indexOf('{')));
+    const folder = await open();
+    await folder.close();
+    assert.deepEqual([folder.clusterId, folder.ids], [clusterId, ['n1', 'n2']]);
+  }
+});
