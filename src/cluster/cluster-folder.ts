@@ -13,15 +13,15 @@ import { type ClusterPlan, type NodeId, nodeId } from '../control/index.js';
 import { claimFolder, type Lock } from '../lock/index.js';
 import {
   type ClusterRecord,
-  formatVersion,
   isNameList,
   readFields,
   recordName,
+  recordVersion,
   repairAdvice,
+  replaceRecord,
   startingError,
   toRecord,
   writeFirstRecord,
-  writeRecord,
 } from './cluster-record.js';
 import { createFolder } from './create-folder.js';
 import { ownProcess, stateOfProcess } from './process-name.js';
@@ -127,7 +127,7 @@ export class ClusterFolder {
 
   async #change(change: Partial<ClusterRecord>): Promise<void> {
     this.#record = { ...this.#record, ...change };
-    await writeRecord(this.path, this.#record);
+    await replaceRecord(this.path, this.#record);
   }
 
   /** Deletes what `openClusterFolder` and the nodes have created, after a start that failed. */
@@ -203,7 +203,7 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
   try {
     const path = await createTemporaryFolder();
     const record = await newRecord(path, plan);
-    await writeRecord(path, record);
+    await replaceRecord(path, record);
     return new ClusterFolder(path, record, {
       isTemporary: true,
       isNew: true,
@@ -225,7 +225,13 @@ async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord
   }
   const clusterId = randomUUID();
   const lists = { nodes: plan.ids, joining: [], former: [] };
-  return { formatVersion, clusterId, ...lists, isComplete: false, creator: ownProcess() };
+  return {
+    formatVersion: recordVersion,
+    clusterId,
+    ...lists,
+    isComplete: false,
+    creator: ownProcess(),
+  };
 }
 
 function checkCreator(path: string, { isComplete, creator }: ClusterRecord): void {
@@ -258,7 +264,7 @@ async function deleteClaimed(path: string): Promise<void> {
   const fields = await readFields(path);
   if (!fields) return;
   const { nodes, former, formatVersion: version = 0 } = fields;
-  const isNewerWithNodes = version > formatVersion && isNameList(nodes) && isNameList(former);
+  const isNewerWithNodes = version > recordVersion && isNameList(nodes) && isNameList(former);
   const record = isNewerWithNodes ? { nodes, former } : await toRecord(path, fields);
   await deleteRecorded(path, record, { keepsFolder: false });
 }

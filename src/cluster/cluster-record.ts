@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { checkFormatVersion, LetoError } from '../base/index.js';
 import { isValidName } from '../control/index.js';
 
-export const formatVersion = 1;
+export const recordVersion = 1;
 export const recordName = 'cluster.json';
 
 /** `nodes` and `former` keep their meaning in every version, so that any build can delete the data. */
@@ -50,11 +50,11 @@ export async function toRecord(
 ): Promise<ClusterRecord> {
   const file = join(path, recordName);
   const advice = 'upgrade leto-cluster, or choose another --data-dir';
-  checkFormatVersion(file, fields.formatVersion, formatVersion, advice);
+  checkFormatVersion(file, fields.formatVersion, recordVersion, advice);
   const { clusterId, nodes, joining, former, isComplete } = fields;
   const hasFields = typeof clusterId === 'string' && typeof isComplete === 'boolean';
   if (
-    fields.formatVersion === formatVersion &&
+    fields.formatVersion === recordVersion &&
     hasFields &&
     [nodes, joining, former].every(isNameList)
   )
@@ -83,14 +83,21 @@ export async function repairAdvice(path: string): Promise<string> {
   }
   if (clusterIds.size !== 1) return '';
   const [clusterId] = clusterIds;
-  const record = { formatVersion, clusterId, nodes, joining: [], former: [], isComplete: true };
+  const record = {
+    formatVersion: recordVersion,
+    clusterId,
+    nodes,
+    joining: [],
+    former: [],
+    isComplete: true,
+  };
   return (
     `. To keep the data of a cluster that has run there, write this line to ${join(path, recordName)}, ` +
     `with removed nodes moved to "former": ${JSON.stringify(record)}`
   );
 }
 
-export async function writeRecord(path: string, record: ClusterRecord): Promise<void> {
+export async function replaceRecord(path: string, record: ClusterRecord): Promise<void> {
   const file = join(path, recordName);
   await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
   await rename(`${file}.new`, file);
@@ -118,7 +125,7 @@ export async function writeFirstRecord(path: string, record: ClusterRecord): Pro
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw startingError(path);
     // Some file systems have no links.
-    await writeRecord(path, record);
+    await replaceRecord(path, record);
   } finally {
     await rm(own, { force: true });
   }

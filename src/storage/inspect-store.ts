@@ -11,7 +11,7 @@ import { type Expected, type VerifiedContent, verifyContent } from './verify-con
 import { type Version1Content, verifyVersion1 } from './version-1.js';
 
 /** A sound store. `old` is set for data of format version 1, and `content` for any other. */
-export type InspectedStore = { readonly database: StoredDatabase } & (
+type InspectedStore = { readonly database: StoredDatabase } & (
   | { readonly old: Version1Content; readonly content: null }
   | { readonly old: null; readonly content: VerifiedContent }
 );

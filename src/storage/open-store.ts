@@ -23,7 +23,7 @@ import {
 } from './verify-content.js';
 
 /** What is on the disk, as far as later writes depend on it. */
-export interface OpenContent {
+interface OpenContent {
   readonly content: StoreContent;
   readonly log: SegmentLog;
 }
