@@ -9,7 +9,7 @@
  */
 
 import { decodeLogTime } from '../kv/index.js';
-import { type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.js';
+import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.js';
 
 /** Log time was `logTimeMs` when the node's own clock showed `atMs`. */
 interface Reading {
@@ -24,6 +24,8 @@ export class LogClock {
   /** The latest time that a leader has told, with the term of that leader. */
   #told: Reading;
   #toldTerm = noTerm;
+  /** The latest time in the log up to an entry. It spares an election the long log that a node has started with. */
+  #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
   constructor(raft: Readonly<RaftState>, appliedMs: number) {
     this.#raft = raft;
@@ -49,11 +51,18 @@ export class LogClock {
    */
   raiseToLog(): void {
     const { log, lastApplied } = this.#raft;
-    let latestMs = 0;
-    for (let index = lastApplied + 1; index <= log.lastIndex; index += 1) {
+    const searched = this.#searched;
+    const isKept = searched.index > lastApplied && log.matches(searched.index, searched.term);
+    let latestMs = isKept ? searched.latestMs : 0;
+    for (
+      let index = (isKept ? searched.index : lastApplied) + 1;
+      index <= log.lastIndex;
+      index += 1
+    ) {
       const entry = log.entryAt(index as LogIndex);
       if (entry?.kind === 'command') latestMs = Math.max(latestMs, decodeLogTime(entry.data) ?? 0);
     }
+    this.#searched = { index: log.lastIndex, term: log.lastTerm, latestMs };
     this.raise(latestMs);
   }
 

@@ -99,6 +99,19 @@ test('a leader whose clock is behind the entries that it inherits continues from
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
+test('the time of an entry that a node started with counts no more once a leader has replaced it', () => {
+  const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
+  node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
+  node.run();
+  node.restart();
+  assert.equal(node.replica.logTimeMs, 60_000);
+  node.step(appendEntries(2, 1000, [{ ...timeEntry(1, 1000), term: 2 as Term }]));
+  node.run();
+  const others = [n1, n3].map((id) => new ReplicaNode({ id, voters: [n1, n2, n3] }));
+  const cluster = new Cluster([node, ...others]);
+  assert.equal(win(cluster, n2).replica.logTimeMs, 1000 + cluster.nowMs);
+});
+
 test('a follower that started before its leader does not end a lock early when it takes over', () => {
   const cluster = threeReplicas();
   for (const node of cluster.members) node.restart();

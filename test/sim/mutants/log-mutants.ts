@@ -202,6 +202,7 @@ export const logMutants: readonly Mutant[] = [
   plant(
     'removes entries behind a late message',
     EndsWithTheMessage,
+    'match-index',
     'quorum-durable',
     'leader-completeness',
     'convergence',
