@@ -3,7 +3,7 @@
  * charged while the command runs, so a command may use it only before its first change.
  */
 
-import { refuseCommand } from './refusal.js';
+import { refuseAtLimit } from './refusal.js';
 import type { Store } from './store.js';
 
 /** How many steps of a script take as long as a quick visit, one that only reads. */
@@ -35,6 +35,6 @@ export class FoundWork {
     const stepsLeft = stepsPerVisit * this.visitsMax - this.#steps;
     this.#steps += steps;
     this.#store.scripts.spentSteps += Math.min(steps, stepsLeft);
-    if (steps > stepsLeft) refuseCommand(error ?? tooManyVisits(this.visitsMax));
+    if (steps > stepsLeft) refuseAtLimit(error ?? tooManyVisits(this.visitsMax));
   }
 }

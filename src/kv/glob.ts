@@ -5,7 +5,7 @@
 
 import type { ByteString } from '../base/index.js';
 import type { FoundWork } from './found-work.js';
-import { refuseCommand } from './refusal.js';
+import { refuseAtLimit } from './refusal.js';
 
 /** How often a pattern may compare each byte of a text, beside some comparisons for short texts. */
 const comparisonsPerByteMax = 16;
@@ -48,7 +48,7 @@ export function globMatcher(pattern: ByteString, work: FoundWork): (text: ByteSt
     excess += Math.max(0, taken - comparisonsPerByteMax * text.length);
     const visits = excess > excessMax ? work.visitsMax + 1 : (taken + 4) / comparisonsPerVisit;
     work.spend(visits, tooSlow);
-    if (excess > excessMax) refuseCommand(tooSlow);
+    if (excess > excessMax) refuseAtLimit(tooSlow);
     return isMatch;
   };
 }

@@ -2,7 +2,7 @@
 
 import { type ByteString, Prng } from '../base/index.js';
 import { numberOf } from './arguments.js';
-import { refuseCommand } from './refusal.js';
+import { refuseAtLimit } from './refusal.js';
 
 /** How many parts one command may draw when it may draw the same ones again. */
 const drawnMax = 1024 * 1024;
@@ -28,7 +28,7 @@ export class Draws {
 /** Reads how many parts are to be drawn: a negative number allows repetitions. */
 export function drawCountOf(text: ByteString | undefined): number {
   const count = numberOf(text);
-  return count < -drawnMax ? refuseCommand('ERR value is out of range') : count;
+  return count < -drawnMax ? refuseAtLimit('ERR value is out of range') : count;
 }
 
 /** Returns positions below `size`: different ones, or as many as demanded when `count` is negative. */

@@ -15,6 +15,27 @@ export function refuseCommand(text: string): never {
   throw new Refusal(errorReply(text));
 }
 
+/** The longest string that Redis stores by default. */
+export const redisValueBytesMax = 512 * 1024 * 1024;
+
+/** The errors of limits that Redis does not have. */
+const limitReplies = new WeakSet<Reply>();
+
+/** Returns the error for a command that Redis would run. It ends a script, which could not expect it. */
+export function limitReply(text: string): Reply {
+  const reply = errorReply(text);
+  limitReplies.add(reply);
+  return reply;
+}
+
+export function refuseAtLimit(text: string): never {
+  throw new Refusal(limitReply(text));
+}
+
+export function isLimitReply(reply: Reply): boolean {
+  return limitReplies.has(reply);
+}
+
 export function refuseSyntax(): never {
   return refuseCommand('ERR syntax error');
 }

@@ -45,11 +45,6 @@ export const notAnIntegerReply: Reply = {
   text: 'ERR value is not an integer or out of range',
 };
 
-export const stringTooLongReply: Reply = {
-  type: 'error',
-  text: 'ERR string exceeds maximum allowed size (proto-max-bulk-len)',
-};
-
 export function bulkReply(bytes: ByteString): Reply {
   return { type: 'bulk', bytes };
 }

@@ -41,7 +41,8 @@ export const firstRuleSet: RuleSet = {
 const secondRuleSet: RuleSet = {
   ...firstRuleSet,
   number: 2,
-  scriptLimits: { ...defaultLimits, steps: 60_000_000, isStrict: true },
+  // BullMQ's drain() takes about 300 steps a job, and more for a restricted user.
+  scriptLimits: { ...defaultLimits, steps: 80_000_000, isStrict: true },
   publishedBytesMax: 128 * 1024 * 1024,
   undoesEndedScripts: true,
   countsSizes: true,

@@ -84,7 +84,7 @@ export class StateMachine {
    * Applies an entry as `apply` does, unless it turns out to take more than `stepsMax`, which `foreseeEntry` could not
    * know. Then it changes nothing and returns null. From then on `foreseeEntry` knows, and the next call applies the
    * entry however long it takes.
-   * @example const reply = machine.applyIfShort(entry.data, null, 2_000_000);
+   * @example const reply = machine.applyIfShort(entry.data, null, 500_000);
    */
   applyIfShort(data: ByteString, known: Command | null, stepsMax: number): Reply | null {
     return this.#apply(data, known, this.#long?.data === data ? null : stepsMax);
@@ -227,7 +227,7 @@ export class StateMachine {
 
   /**
    * Runs a read as `read` does, unless its scripts take more than `stepsMax`. Then it returns null.
-   * @example const reply = machine.readIfShort({ spec, args }, nowMs, null, 2_000_000);
+   * @example const reply = machine.readIfShort({ spec, args }, nowMs, null, 500_000);
    */
   readIfShort(
     command: Command,

@@ -5,6 +5,9 @@ import type { ReplicaOptions } from './replica-options.js';
 
 type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
 
+/** The steps that scripts may take before the others must be told. They take about as long as `foreseenUsMax`. */
+export const trialSteps = 500_000;
+
 /** Commands of one kind that wait until the others know. One of them runs at a time. */
 export class LongTurns {
   readonly #options: Options;

@@ -5,10 +5,9 @@
 
 import type { Reply, StateMachine } from '../kv/index.js';
 import type { Raft } from '../raft/index.js';
-import { LongTurns } from './long-turns.js';
+import { LongTurns, trialSteps } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';
 import type { Request } from './request.js';
-import { stepsPerTurnMax } from './turn-of-entries.js';
 
 /** The number of keys that the reads of one turn look up; a larger read runs alone. */
 export const readKeysPerTurnMax = 8192;
@@ -46,7 +45,7 @@ export class ReadBudget {
     }
     const reply = wasLong
       ? machine.read(command, nowMs, dateAheadMs)
-      : machine.readIfShort(command, nowMs, dateAheadMs, stepsPerTurnMax);
+      : machine.readIfShort(command, nowMs, dateAheadMs, trialSteps);
     this.#keysLeft -= command.args.length + machine.takeSteps() / stepsPerKey;
     if (reply !== null) return reply;
     this.#long.add(request);

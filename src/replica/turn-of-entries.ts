@@ -2,16 +2,13 @@
 
 import { entryFailure, okReply, type Reply, type StateMachine } from '../kv/index.js';
 import { type Entry, predecessor, type Raft } from '../raft/index.js';
-import { LongTurns } from './long-turns.js';
+import { LongTurns, trialSteps } from './long-turns.js';
 import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { StateDigests } from './state-digests.js';
 
-/**
- * The steps after which no other entry is applied, and which a script may take before the others must be told. They take
- * some tens of milliseconds.
- */
-export const stepsPerTurnMax = 2_000_000;
+/** The steps after which no other entry is applied. They take some tens of milliseconds. */
+const stepsPerTurnMax = 2_000_000;
 
 export class TurnOfEntries {
   readonly digests = new StateDigests();
@@ -65,7 +62,7 @@ export class TurnOfEntries {
       if (!this.#longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
       if (entry.kind === 'noop') machine.termBegins();
       return entry.kind === 'command'
-        ? machine.applyIfShort(entry.data, known ?? null, stepsPerTurnMax)
+        ? machine.applyIfShort(entry.data, known ?? null, trialSteps)
         : okReply;
     } catch (error) {
       throw entryFailure(entry.index, machine.commandName, error);

@@ -123,6 +123,11 @@ export class Meter {
     if (bytes > (this.isStrict ? valueBytesMax : hostStringBytesMax)) this.#failBytes();
   }
 
+  /** Ends a strict run at a limit that Lua does not have, so that no script takes it for an error of its own. */
+  endIfStrict(reason: string): void {
+    if (this.isStrict) throw new ScriptLimitError(`the script was ended at a limit: ${reason}`);
+  }
+
   failSteps(): never {
     throw new ScriptLimitError(
       `the script was ended after ${this.#limits.steps} steps; let it do less at once`,

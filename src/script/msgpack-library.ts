@@ -13,6 +13,7 @@ import type { LuaValue } from './values.js';
 
 /** How deep tables may be, and how many values one call may return. */
 const depthMax = 256;
+const tooDeep = 'too many nested tables in input';
 const resultsMax = 8000;
 
 /** As deep as `pack` goes. */
@@ -81,7 +82,10 @@ class MsgpackDecoder {
   #value(depth: number): LuaValue {
     // An error may have to leave this level.
     if (depth > shallowDepthMax) this.#interpreter.meter.surcharge(unwindingSteps);
-    if (depth > depthMax) throw this.#interpreter.errorInCall('too many nested tables in input');
+    if (depth > depthMax) {
+      this.#interpreter.meter.endIfStrict(tooDeep);
+      throw this.#interpreter.errorInCall(tooDeep);
+    }
     const first = this.#take(1).charCodeAt(0);
     if (first <= 0x7f) return first;
     if (first <= 0x8f) return this.#map(first & 0xf, depth);

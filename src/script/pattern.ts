@@ -14,6 +14,7 @@ const capturesMax = 32;
  * patterns such as `.?` a thousand times, which no script needs.
  */
 const matchDepthMax = 200;
+const tooComplex = 'pattern too complex';
 
 /** Beginning a match takes about as long as so many instructions. */
 const attemptSteps = 3;
@@ -113,7 +114,10 @@ export class Matcher {
   /** Matches the rest of the pattern. It calls itself for items that have several ways to match. */
   #match(at: number, patternAt: number): number {
     this.#depth += 1;
-    if (this.#depth > matchDepthMax) throw this.#error('pattern too complex');
+    if (this.#depth > matchDepthMax) {
+      this.#interpreter.meter.endIfStrict(tooComplex);
+      throw this.#error(tooComplex);
+    }
     const cursor = { at, patternAt };
     let end: number | null = null;
     while (end === null) {

@@ -328,3 +328,30 @@ test('each change of a consumer group is undone', () => {
     assert.notDeepEqual(kept, untouched, line);
   }
 });
+
+test('pcall cannot swallow the error of a limit that Redis does not have', () => {
+  const ours = [
+    "redis.pcall('setrange', 'a', 2^21, 'x')",
+    "redis.pcall('setrange', 'a', 2^27, 'x')",
+    "redis.pcall('setbit', 'a', 2^30, 1)",
+    "redis.pcall('srandmember', 'absent', -2^20 - 1)",
+    "redis.call('set', 'a', ('x'):rep(2100)) redis.pcall('lcs', 'a', 'a')",
+    "for i = 1, 40 do redis.call('sadd', 's', ('a'):rep(300) .. i) end redis.pcall('sscan', 's', 0, 'match', '*[' .. ('b'):rep(1e5) .. ']')",
+    "pcall(string.match, ('a'):rep(300), ('a?'):rep(300))",
+    "pcall(cmsgpack.unpack, ('\\145'):rep(300) .. '\\1')",
+    "local half = ('x'):rep(2^25 + 1) pcall(function() return half .. half end)",
+    "pcall(string.rep, 'x', 2^26 + 1)",
+  ];
+  const alsoInRedis = [
+    "redis.pcall('setrange', 'a', 2^29, 'x')",
+    "redis.pcall('setbit', 'a', 2^32, 1)",
+    'local function deeper() return 1 + deeper() end pcall(deeper)',
+  ];
+  for (const text of [...ours, ...alsoInRedis]) {
+    const node = new Node(undefined, second);
+    const reply = node.run(['eval', `redis.call('set', 'written', 1) ${text}`, '0']);
+    const isOurs = ours.includes(text);
+    assert.match(reply, isOurs ? /nothing was changed/ : /^\(nil\)$/, text);
+    assert.equal(node.machine.store.has('written'), !isOurs, text);
+  }
+});

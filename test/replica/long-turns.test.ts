@@ -62,3 +62,35 @@ test('a follower tells its leader before it applies a long entry, which it may d
     last = messages.at(-1)?.type ?? last;
   }
 });
+
+/** Takes more steps than a trial has. Words are separated by spaces, so it has tabs. */
+const loop = 'for\ti=1,6e5\tdo\tend\t';
+const counting = `local\tn=redis.call('incr','n')\t${loop}return\tn`;
+
+for (const [title, line, isAnnounced] of [
+  ['a short script', "eval redis.call('incr','n') 0", false],
+  ['a short script in a transaction', "transaction 0 3 eval redis.call('incr','n') 0", false],
+  ['a long script', `eval ${counting} 0`, true],
+  ['a long script in a transaction', `transaction 0 2 incr n 3 eval ${loop} 0`, true],
+  [
+    'a script beside what cannot be undone',
+    'transaction 0 3 swapdb 1 2 2 incr n 3 eval return 0',
+    true,
+  ],
+  ['a long script that only reads', `eval_ro ${loop} 0`, true],
+] as const)
+  test(`${title} runs once, ${isAnnounced ? 'right after an' : 'without any'} announcement`, () => {
+    const cluster = threeReplicas();
+    cluster.leader.send(connection(), line);
+    let before: string | undefined;
+    for (;;) {
+      const { last, answers } = turnOfLeader(cluster);
+      if (answers.length > 0) break;
+      assert.equal(cluster.leader.value('n'), undefined, 'a read could see the writes of a trial');
+      before = last ?? before;
+    }
+    assert.equal(before === 'LongTurn', isAnnounced);
+    cluster.advance(200);
+    for (const node of cluster.members)
+      assert.equal(node.value('n'), line.startsWith('eval_ro') ? undefined : '1');
+  });

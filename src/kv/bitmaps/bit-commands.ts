@@ -3,7 +3,7 @@
 import { type ByteString, valueBytesMax } from '../../base/index.js';
 import { checkBy, numberOf } from '../arguments.js';
 import { type CommandSpec, oneKey } from '../command.js';
-import { refuseCommand, refuseSyntax } from '../refusal.js';
+import { redisValueBytesMax, refuseAtLimit, refuseCommand, refuseSyntax } from '../refusal.js';
 import { integerReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
@@ -27,7 +27,8 @@ const bitsSet: readonly number[] = Array.from({ length: 256 }, (_, byte) => {
 export function offsetOf(text = '', factor = 1): number {
   const error = 'ERR bit offset is not an integer or out of range';
   const offset = numberOf(text, error) * factor;
-  return offset >= 0 && offset < 8 * valueBytesMax ? offset : refuseCommand(error);
+  if (offset < 0 || offset >= 8 * redisValueBytesMax) return refuseCommand(error);
+  return offset < 8 * valueBytesMax ? offset : refuseAtLimit(error);
 }
 
 function readBit([, offset, bit]: Args) {

@@ -4,10 +4,10 @@ import type { ByteString } from '../../base/index.js';
 import type { CommandSpec } from '../command.js';
 import { FoundWork } from '../found-work.js';
 import { globMatcher } from '../glob.js';
+import { refuseAtLimit } from '../refusal.js';
 import {
   arrayReply,
   bulkReply,
-  errorReply,
   integerReply,
   nullReply,
   okReply,
@@ -24,9 +24,7 @@ const removal = { kind: 'write', group: 'server', growsMemory: false } as const;
 /** KEYS compares all keys in one turn, so that a larger store must be read by SCAN. */
 const keysComparedMax = 100_000;
 
-const tooManyKeys = errorReply(
-  `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`,
-);
+const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`;
 
 /** How many bytes of a key are compared with others in the time of a visit. */
 const sortedBytesPerVisit = 256;
@@ -37,7 +35,7 @@ function inOrder(store: Store, keys: ByteString[]): ByteString[] {
 }
 
 function runKeys(store: Store, [pattern = '']: readonly ByteString[]): Reply {
-  if (store.size > keysComparedMax) return tooManyKeys;
+  if (store.size > keysComparedMax) refuseAtLimit(tooManyKeys);
   const { keys } = store.scan(0, Number.POSITIVE_INFINITY);
   const found = keys.filter(globMatcher(pattern, new FoundWork(store)));
   return arrayReply(inOrder(store, found).map(bulkReply));

@@ -7,7 +7,7 @@ import { toDouble } from '../doubles.js';
 import { FoundWork } from '../found-work.js';
 import { Hash } from '../hashes/hash.js';
 import { List } from '../lists/list.js';
-import { refusalIn, refuseCommand } from '../refusal.js';
+import { refusalIn, refuseAtLimit, refuseCommand } from '../refusal.js';
 import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../reply.js';
 import { MemberSet } from '../sets/member-set.js';
 import { SortedSet } from '../sorted-sets/sorted-set.js';
@@ -174,7 +174,7 @@ function checkStored({ owner }: Store, values: readonly (ByteString | undefined)
   const { countsSizes, grownBytesMax } = owner.rules;
   const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
   if (countsSizes && bytes > owner.usedBytes + grownBytesMax)
-    refuseCommand('ERR the result is too large to store; take it in parts with LIMIT');
+    refuseAtLimit('ERR the result is too large to store; take it in parts with LIMIT');
 }
 
 function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {

@@ -48,6 +48,23 @@ const fewDrawnMax = 16;
 /** How many bytes of a key are compared with one rule of a user in the time of a step. */
 const judgedBytesPerStep = 8;
 
+const lookUpNames = new Set(
+  'del exists get hexists hget hlen llen ping scard sismember time type unlink xlen zcard zscore'.split(
+    ' ',
+  ),
+);
+/** These search a tree for each of their arguments. */
+const searchingNames = new Set(
+  'geoadd hdel hmset hset mset msetnx sadd smismember srem xack xclaim xdel zadd zmscore zrem'.split(
+    ' ',
+  ),
+);
+/** These walk the two trees of a sorted set, or fork a collection. */
+const treeNames = /^(z|geo|p?expire|persist|rename)/;
+const changeSteps = 80;
+const treeCallSteps = 180;
+const searchSteps = 40;
+
 /** Returns the steps of a command before it runs. What it finds only then is counted by ../found-work.ts. */
 export function commandSteps(store: Store, name: string, args: readonly ByteString[]): number {
   const steps = elementSteps(store, name, args) + stepsPerVisit * sizeVisits(name, store, args);
@@ -58,7 +75,17 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
   const slowSteps = slowNames.test(name) ? slowArgumentSteps * (2 + args.length) : 0;
   const showsPlaces = name.startsWith('geo') && args.some((arg) => /^withcoord$/i.test(arg));
   const foreseenSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
-  return steps + foreseenSteps + slowSteps + judgingSteps(store, args);
+  return steps + foreseenSteps + slowSteps + judgingSteps(store, args) + treeSteps(name, args);
+}
+
+/**
+ * A command that only looks up or deletes keys is several times faster than one that changes a value or walks its
+ * trees. Counted alike, a script of the slow ones would outlast the time for which the other nodes wait.
+ */
+function treeSteps(name: string, args: readonly ByteString[]): number {
+  if (lookUpNames.has(name)) return 0;
+  const steps = treeNames.test(name) ? treeCallSteps : changeSteps;
+  return searchingNames.has(name) ? steps + searchSteps * (args.length - 1) : steps;
 }
 
 function bytesIn(args: readonly ByteString[]): number {

@@ -11,6 +11,7 @@ import {
   sha1,
 } from '../../script/index.js';
 import { type CommandSpec, hasRightArity } from '../command.js';
+import { isLimitReply } from '../refusal.js';
 import { errorReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
@@ -211,6 +212,10 @@ function runCommand(
     return errorReply(`ERR ${name} command is not allowed with BLOCK option from scripts`);
   }
   const reply = spec.check?.(args) ?? spec.run(store, args, nowMs);
+  if (reply.type === 'error' && isLimitReply(reply) && store.owner.rules.undoesEndedScripts)
+    throw new ScriptLimitError(
+      `the script was ended at a limit: ${reply.text.replace(/^ERR /, '')}`,
+    );
   if (store.owner.usedBytes <= usedBytesMax) return reply;
   throw new ScriptLimitError(
     `the script was ended since it stored more than ${store.owner.rules.grownBytesMax} bytes`,

@@ -40,7 +40,11 @@ function inRange(isReverse: boolean): Find {
   };
 }
 
-function readFrom(stream: Stream, from: ByteString, { countMax, group: reader }: Reading): Returned {
+function readFrom(
+  stream: Stream,
+  from: ByteString,
+  { countMax, group: reader }: Reading,
+): Returned {
   const group = reader ? stream.group(reader.name) : undefined;
   if (!group || from === '>')
     return stream.range((group?.lastId ?? readId(from)) + 1n, idMax, countMax);

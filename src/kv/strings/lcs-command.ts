@@ -2,6 +2,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import type { CommandSpec } from '../command.js';
+import { limitReply } from '../refusal.js';
 import {
   arrayReply,
   bulkReply,
@@ -17,7 +18,7 @@ import { textOf } from './chunked-string.js';
 /** The product of both lengths, which decides time and memory. */
 export const cellsMax = 4 * 1024 * 1024;
 
-const tooLong = errorReply(
+const tooLong = limitReply(
   'ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len',
 );
 const notStrings = errorReply('ERR The specified keys must contain string values');

@@ -5,14 +5,8 @@ import { readBitmapBytes } from '../bitmaps/bytes.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { copiedSlice } from '../detached-slice.js';
 import { parseInt64 } from '../integers.js';
-import {
-  bulkReply,
-  errorReply,
-  integerReply,
-  notAnIntegerReply,
-  type Reply,
-  stringTooLongReply,
-} from '../reply.js';
+import { limitReply, redisValueBytesMax } from '../refusal.js';
+import { bulkReply, errorReply, integerReply, notAnIntegerReply, type Reply } from '../reply.js';
 import { keptReplyBytesMax } from '../sessions.js';
 import type { Store } from '../store.js';
 import { lengthOf } from './chunked-string.js';
@@ -26,11 +20,12 @@ const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey }
  */
 const paddingBytesMax = 1024 * 1024;
 
-const offsetReply = errorReply('ERR offset is out of range');
+const tooLong = 'ERR string exceeds maximum allowed size (proto-max-bulk-len)';
+const badOffset = 'ERR offset is out of range';
 
 function runAppend(store: Store, [key = '', tail = '']: readonly ByteString[]): Reply {
   const value = (store.get(key) ?? '') + tail;
-  if (value.length > valueBytesMax) return stringTooLongReply;
+  if (value.length > valueBytesMax) return limitReply(tooLong);
   store.set(key, value, store.deadlineMs(key));
   return integerReply(value.length);
 }
@@ -60,9 +55,10 @@ function lengthAt(store: Store, key: ByteString): number {
 function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply | null {
   const at = parseInt64(offset);
   if (at === null) return notAnIntegerReply;
-  if (at < 0n) return offsetReply;
-  const isTooLong = part !== '' && at + BigInt(part.length) > valueBytesMax;
-  return isTooLong ? stringTooLongReply : null;
+  if (at < 0n) return errorReply(badOffset);
+  const end = part === '' ? 0n : at + BigInt(part.length);
+  if (end > redisValueBytesMax) return errorReply(tooLong);
+  return end > valueBytesMax ? limitReply(tooLong) : null;
 }
 
 /** Overwrites a part of a value, which grows by zeros as far as necessary. */
@@ -74,7 +70,7 @@ function runSetRange(store: Store, args: readonly ByteString[]): Reply {
   if (part === '') return integerReply(value.length);
   const at = Number(offset);
   const missing = at - value.length;
-  if (missing > paddingBytesMax) return offsetReply;
+  if (missing > paddingBytesMax) return limitReply(badOffset);
   const start = missing > 0 ? value + '\0'.repeat(missing) : value.slice(0, at);
   const changed = start + part + value.slice(at + part.length);
   store.set(key, changed, store.deadlineMs(key));
