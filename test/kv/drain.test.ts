@@ -23,6 +23,8 @@ for (const state of ['wait', 'delayed', 'prioritized'])
       if (state === 'wait') ask('lpush', prefix + state, `${id}`);
       else ask('zadd', prefix + state, `${id}`, `${id}`);
     }
+    // Compiling does not count against the limit.
+    ask('script', 'load', drain.content);
     machine.takeSteps();
     assert.equal(ask('eval', drain.content, '5', ...keys, prefix, '1'), '(nil)');
     assert.equal(machine.keyspace.size, 0);
