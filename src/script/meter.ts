@@ -87,7 +87,8 @@ export class Meter {
 
   spendSteps(steps: number): void {
     this.stepsLeft -= steps;
-    if (this.stepsLeft < 0) this.failSteps();
+    // An estimate that is NaN must not lift the limit.
+    if (!(this.stepsLeft >= 0)) this.failSteps();
   }
 
   /** Counts new memory, and the steps that it takes to fill it. */
@@ -129,6 +130,7 @@ export class Meter {
   }
 
   failSteps(): never {
+    this.stepsLeft = -1;
     throw new ScriptLimitError(
       `the script was ended after ${this.#limits.steps} steps; let it do less at once`,
     );

@@ -28,7 +28,7 @@ function findFunctionNames(): string[] {
     return table.concat(names, ' ')`;
   const reply = run(new StateMachine(), ['eval', script, '0']);
   assert.ok(reply.type === 'bulk');
-  return reply.bytes.split(' ').sort();
+  return [...reply.bytes.split(' '), 'redis.register_function'].sort();
 }
 
 const functionNames = findFunctionNames();

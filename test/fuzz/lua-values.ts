@@ -79,6 +79,7 @@ const tables = [
   filled('t[i] = type', 't.x = 1'),
   filled('t = {t}'),
   filled('t[i] = t'),
+  `{function_name = 'g', callback = type, flags = ${filled("t[i] = 'no-writes'")}}`,
   filled('t[i] = t[1] or ("x\\n"):rep(N)'),
   filled('t[i] = t[1] or {big_number = ("\\n"):rep(N)}'),
   filled('t[i] = t[1] or {verbatim_string = {string = ("x"):rep(N)}}'),
@@ -139,6 +140,7 @@ export const signatures: Readonly<Record<string, readonly string[]>> = Object.fr
       ['rawget rawset table.insert table.concat', 'ts tn tnn tsn'],
       ['rawequal setmetatable', 'ss tt'],
       ['table.sort table.foreach table.foreachi', 't tf'],
+      ['redis.register_function', 'sf t'],
       ['redis.call redis.pcall', 'cs css csn c* cs* s'],
     ] as const
   ).flatMap(([names, all]) => names.split(' ').map((name) => [name, all.split(' ')])),

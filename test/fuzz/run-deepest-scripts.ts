@@ -1,4 +1,4 @@
-/** Prints the replies of the scripts that take most of the host's stack. lua.test.ts runs it with a small one. */
+/** Prints the replies of the scripts that take most of the host's stack. lua-stack.slow.test.ts runs it with a small one. */
 
 import { StateMachine } from '../../src/kv/index.js';
 import { run, show } from '../kv/transcript.js';

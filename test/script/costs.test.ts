@@ -146,6 +146,10 @@ test('FUNCTION LOAD counts what the library does, and FCALL the compiling of lar
       `#!lua name=${name}\nredis.register_function('${name}', type) ${code}`,
     );
   assert.ok(load('busy', 'for i = 1, 1e5 do end') > 100_000);
+  const flags = "local flags = {} for i = 1, 1000 do flags[i] = 'no-writes' end";
+  const register =
+    "redis.register_function{function_name = 'f' .. i, callback = type, flags = flags}";
+  assert.ok(load('flagged', `${flags} for i = 1, 200 do ${register} end`) > 200_000);
   const comment = `--${'x'.repeat(warmBytesMax / 3)}`;
   load('a', comment);
   assert.ok(stepsOfCommand(machine, 'fcall', 'a', '0') < 1000);

@@ -121,7 +121,12 @@ export class FunctionRunner {
     const register = (args: LuaValue[]) => {
       const all = this.#registered;
       if (!all) return fail('redis.register_function can only be called on FUNCTION LOAD command');
+      engine.interpreter.meter.surcharge(registerSteps + flagCount(args[0]));
       const made = readRegistration(args, fail);
+      // The host may compare a very long name with all others.
+      engine.interpreter.meter.surcharge(
+        (made.name.length >> 4) * (made.name.length > shortNameBytesMax ? 1 + all.size : 1),
+      );
       if (!isLibraryName(made.name)) fail(invalidName);
       if (all.has(made.name)) fail('Function already exists in the library');
       if (all.size >= functionsMax)
@@ -131,6 +136,16 @@ export class FunctionRunner {
     };
     redis.set('register_function', engine.interpreter.newFunction(register));
   }
+}
+
+/** How long it takes to register a function, in steps. */
+const registerSteps = 10;
+const shortNameBytesMax = 1024;
+
+/** Returns at least as many as `readFlags` looks at. */
+function flagCount(named: LuaValue): number {
+  const flags = isTable(named) ? named.get('flags') : undefined;
+  return isTable(flags) ? flags.bytes >> 3 : 0;
 }
 
 const where = 'redis.register_function';
