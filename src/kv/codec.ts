@@ -26,6 +26,8 @@ export interface CommandMetadata {
   readonly dateMs?: number;
   /** The rule set that starts with this command, unless it or a later one has started: see rule-sets.ts. */
   readonly ruleSet?: number;
+  /** The leader's memory limit, for a command that may store far more than its entry holds: see growth.ts. */
+  readonly usedBytesMax?: number;
 }
 
 /**
@@ -47,8 +49,14 @@ const dateVersion = '\u0005';
  */
 const ruleSetVersion = '\u0006';
 
+/**
+ * The version of a command with a memory limit, which is written only under a later rule set than the first. The limit is
+ * followed by the command in one of the versions above.
+ */
+const memoryVersion = '\u0007';
+
 /** Only a newer version of this program writes entries with a higher version byte. */
-const latestVersion = ruleSetVersion.charCodeAt(0);
+const latestVersion = memoryVersion.charCodeAt(0);
 
 const noSession = encodeNumber(0);
 const nameCharsMax = 64;
@@ -95,11 +103,12 @@ let latestHeader: (Header & { readonly spec: CommandSpec; readonly bytes: ByteSt
 
 function encodeHeader(
   { spec, args, database = 0 }: Command,
-  { logTimeMs, session, dateMs, ruleSet }: CommandMetadata,
+  { logTimeMs, session, dateMs, ruleSet, usedBytesMax }: CommandMetadata,
 ): ByteString {
   const latest = latestHeader;
   const argCount = args.length;
-  const isPlain = session === null && dateMs === undefined && ruleSet === undefined;
+  const isPlain =
+    session === null && dateMs === undefined && ruleSet === undefined && usedBytesMax === undefined;
   const isAlike =
     latest?.spec === spec && latest.argCount === argCount && latest.database === database;
   if (isPlain && isAlike && latest.logTimeMs === logTimeMs) return latest.bytes;
@@ -107,7 +116,11 @@ function encodeHeader(
   const start = encodeVersion(database, dateMs) + encodeNumber(logTimeMs) + encodeSession(session);
   const bytes = start + encodeNumber(argCount) + encodeBytes(spec.name);
   if (isPlain) latestHeader = { spec, argCount, database, logTimeMs, session, bytes };
-  return ruleSet === undefined ? bytes : ruleSetVersion + encodeNumber(ruleSet) + bytes;
+  return prefixOf(memoryVersion, usedBytesMax) + prefixOf(ruleSetVersion, ruleSet) + bytes;
+}
+
+function prefixOf(version: string, number: number | undefined): ByteString {
+  return number === undefined ? '' : version + encodeNumber(number);
 }
 
 /** Returns the version byte with the numbers that only this version has. */
@@ -207,7 +220,8 @@ function readStart(version: number, reader: CommandReader, argCountMax: number):
   const name = reader.takeBytes();
   const args = takeArgs(reader, Math.min(header.argCount, argCountMax));
   const start = withCommand(header, specOf(name), args);
-  return header.ruleSet === undefined ? start : { ...start, ruleSet: header.ruleSet };
+  const hasPrefix = header.ruleSet !== undefined || header.usedBytesMax !== undefined;
+  return hasPrefix ? { ...start, ...header } : start;
 }
 
 /** A cache, since many consecutive entries have the same command, and a name is compared faster than hashed. */
@@ -220,6 +234,12 @@ function specOf(name: ByteString): CommandSpec {
 }
 
 function readHeader(version: number, reader: CommandReader): Header {
+  if (version !== memoryVersion.charCodeAt(0)) return readRuleSetHeader(version, reader);
+  const usedBytesMax = reader.takeNumber();
+  return { ...readRuleSetHeader(reader.takeNumber(), reader), usedBytesMax };
+}
+
+function readRuleSetHeader(version: number, reader: CommandReader): Header {
   if (version !== ruleSetVersion.charCodeAt(0)) return readCommandHeader(version, reader);
   const ruleSet = reader.takeNumber();
   return { ...readCommandHeader(reader.takeNumber(), reader), ruleSet };

@@ -17,6 +17,7 @@ export { databaseCount, findDatabase } from './database-number.js';
 export { entryFailure } from './entry-failure.js';
 export type { WatchedKey } from './fingerprint.js';
 export { matchesGlob, patternFinder } from './glob.js';
+export { mayMultiply, outOfMemoryText } from './growth.js';
 export { parseInt64 } from './integers.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './key-events.js';
 export type { Keyspace } from './keyspace.js';
@@ -54,7 +55,7 @@ export {
   type JudgedCommand,
   mayUseChannel,
 } from './users/permissions.js';
-export { describeUser, mayDoAll, type Selector, type User } from './users/user.js';
+export { countWords, describeUser, mayDoAll, type Selector, type User } from './users/user.js';
 export { onBehalfOf, withoutSecret } from './users/user-commands.js';
 export { defaultUserName, Users } from './users/users.js';
 export { argsAfterWait, mayWait } from './waiting.js';

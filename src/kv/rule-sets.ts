@@ -19,7 +19,7 @@ export interface RuleSet {
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
-  /** True when bytes count too, and not only arguments and elements: see size-visits.ts and found-work.ts. */
+  /** True when bytes count too, and not only arguments and elements: see size-visits.ts, found-work.ts and growth.ts. */
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;

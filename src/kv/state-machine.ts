@@ -11,9 +11,10 @@ import {
   decodePieces,
   decodeTime,
 } from './codec.js';
-import type { Command } from './command.js';
+import { type Command, mayGrowMemory } from './command.js';
 import { CommandParts, decodePart } from './command-parts.js';
 import { foreseenInTransaction, foreseenVisits } from './foreseen-visits.js';
+import { outOfMemoryReply } from './growth.js';
 import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
 import { allRuleSets, findRuleSet, type RuleSet } from './rule-sets.js';
@@ -164,7 +165,8 @@ export class StateMachine {
     }
   }
 
-  #applyCommand(command: Command, { logTimeMs, session, dateMs, ruleSet }: CommandMetadata): Reply {
+  #applyCommand(command: Command, metadata: CommandMetadata): Reply {
+    const { logTimeMs, session, dateMs, ruleSet, usedBytesMax } = metadata;
     this.commandName = command.spec.name;
     assert(command.spec.kind === 'write', 'the log holds a read', command.spec.name);
     if (ruleSet !== undefined && ruleSet > this.keyspace.rules.number)
@@ -172,8 +174,15 @@ export class StateMachine {
     if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
     this.keyspace.removeExpired();
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
-    if (session === null) return this.run(command);
-    return this.sessions.runOnce(session, this.logTimeMs, () => this.run(command));
+    if (session === null) return this.#runWithin(usedBytesMax, command);
+    return this.sessions.runOnce(session, this.logTimeMs, () =>
+      this.#runWithin(usedBytesMax, command),
+    );
+  }
+
+  #runWithin(usedBytesMax: number | undefined, command: Command): Reply {
+    const isFull = usedBytesMax !== undefined && this.keyspace.usedBytes >= usedBytesMax;
+    return isFull && mayGrowMemory(command) ? outOfMemoryReply : this.run(command);
   }
 
   /**

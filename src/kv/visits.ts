@@ -8,6 +8,7 @@ import type { ByteString } from '../base/index.js';
 import { type Command, type CommandSpec, mayGrowMemory } from './command.js';
 import { foreseenVisits } from './foreseen-visits.js';
 import { stepsPerVisit, tooManyVisits } from './found-work.js';
+import { mayMultiply } from './growth.js';
 import { errorReply, type Reply } from './reply.js';
 import type { Store } from './store.js';
 
@@ -44,10 +45,6 @@ const fewVisitsMax = 1024;
 function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
   return kind === 'write' && group !== 'scripting' && visits <= fewVisitsMax;
 }
-
-/** The commands that can store far more than their arguments hold. */
-const multiplying =
-  /^(copy|setrange|setbit|bitfield|bitop|sort|georadius|eval|fcall|for_user)|store$/;
 
 function tooLong(visitsMax: number): string {
   return `ERR the transaction is too long: it looks at more than ${visitsMax} elements`;
@@ -93,7 +90,7 @@ export class TransactionVisits {
       if (isLate || !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));
     }
     const isFull = store.owner.usedBytes > this.#usedBytesMax;
-    if (isFull && multiplying.test(spec.name) && mayGrowMemory(command))
+    if (isFull && mayMultiply(spec) && mayGrowMemory(command))
       return errorReply(
         `ERR the transaction has stored more than ${grownBytesMax} bytes; split it`,
       );

@@ -1,10 +1,8 @@
 /** What clients are told of a command that was not done, or may not have been. */
 
 import { unreachable } from '../base/index.js';
+import { outOfMemoryText } from '../kv/index.js';
 import type { Outcome } from './request.js';
-
-/** Redis's own text; clients look for its first word. */
-export const outOfMemoryText = "OOM command not allowed when used memory > 'maxmemory'.";
 
 /** The outcome of a command that was not done, or may not have been. */
 type Failure = Extract<Outcome, { readonly type: 'uncertain' | 'overloaded' | 'outOfMemory' }>;

@@ -38,7 +38,7 @@ import { SnapshotSchedule } from './snapshot-schedule.js';
 import { Snapshots } from './snapshots.js';
 import { TurnAnswers } from './turn-answers.js';
 import { TurnOfEntries } from './turn-of-entries.js';
-import { writeRefusal } from './write-refusal.js';
+import { withMemoryLimit, writeRefusal } from './write-refusal.js';
 
 /**
  * Handles inputs and then gives the effects to carry out.
@@ -265,7 +265,8 @@ export class Replica {
   }
 
   #metadataOf(request: Request): CommandMetadata {
-    const metadata = this.#calendar.metadataOf(request, this.logTimeMs);
+    const dated = this.#calendar.metadataOf(request, this.logTimeMs);
+    const metadata = withMemoryLimit(dated, request, this.machine, this.#options.maxMemoryBytes);
     const ruleSet = this.#ruleSets.next(this.raftState, this.machine);
     return ruleSet === null ? metadata : { ...metadata, ruleSet };
   }

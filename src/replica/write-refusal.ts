@@ -1,6 +1,11 @@
 /** Decides whether a write may enter the log. */
 
-import { mayGrowMemory, type StateMachine } from '../kv/index.js';
+import {
+  type CommandMetadata,
+  mayGrowMemory,
+  mayMultiply,
+  type StateMachine,
+} from '../kv/index.js';
 import type { Raft } from '../raft/index.js';
 import type { LargeWrites } from './large-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
@@ -23,4 +28,15 @@ export function writeRefusal(
   if (usedBytes >= maxMemoryBytes && mayGrowMemory(command)) return outOfMemory;
   if (raft.isOverloaded || largeWrites.isFull) return overloaded;
   return command.spec.check?.(command.args) ?? null;
+}
+
+/** Adds the memory limit where `writeRefusal` cannot tell whether the command will fit: see kv/growth.ts. */
+export function withMemoryLimit(
+  metadata: CommandMetadata,
+  { command }: Request,
+  { keyspace }: StateMachine,
+  usedBytesMax: number,
+): CommandMetadata {
+  const isNeeded = mayMultiply(command.spec) && keyspace.rules.countsSizes;
+  return isNeeded && Number.isSafeInteger(usedBytesMax) ? { ...metadata, usedBytesMax } : metadata;
 }

@@ -82,6 +82,14 @@ test('the format in the log never changes', () => {
   );
 });
 
+test('a memory limit comes before the rule set and the command', () => {
+  const command = { spec: assertPresent(findCommand('copy'), 'copy'), args: ['a', 'b'] };
+  const metadata = { ...plain, ruleSet: 2, usedBytesMax: 300 };
+  const data = encodeCommand(command, metadata);
+  assert.equal(data, `\u0007\u00ac\u0002\u0006\u0002${encodeCommand(command, plain)}`);
+  assert.deepEqual(decodeCommand(data), { ...command, ...metadata, database: 0, argCount: 2 });
+});
+
 test('a command that is cut short anywhere stops the node', () => {
   fc.assert(
     fc.property(command, envelope, fc.nat(), (given, around, at) => {

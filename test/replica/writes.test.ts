@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { errorReply, integerReply, outOfMemoryText } from '../../src/kv/index.js';
 import { ofType } from '../raft/messages.js';
 import { n1, n2, n3 } from '../raft/node.js';
 import {
@@ -221,6 +222,20 @@ test('with full memory writes that grow it are refused and others are not', () =
   const again = node.send(client, 'set b v');
   node.run();
   assert.deepEqual(node.outcome(again), ok);
+});
+
+test('copies that are sent without waiting stop when the memory is full', () => {
+  const node = oneReplica({ maxMemoryBytes: 10_000 });
+  const client = connection();
+  node.send(client, `set a ${'x'.repeat(4000)}`);
+  node.run();
+  const requests = ['b', 'c', 'd', 'e'].map((key) => node.send(client, `copy a ${key}`));
+  node.run();
+  const [copied, refused] = [integerReply(1), errorReply(outOfMemoryText)];
+  assert.deepEqual(
+    requests.map((request) => node.outcome(request)),
+    [copied, copied, refused, refused],
+  );
 });
 
 for (const commandBytesPerEntryMax of [1000, 100]) {
