@@ -18,7 +18,12 @@ type Shard = KeyMap<StoredValue>;
  */
 const unpackedFactor = 16;
 
+/** V8 hashes a longer string by its length alone, so a `Map` compares it with all others that are as long. */
+export const hashedCharsMax = 16_383;
+
 export class KeyMaps {
+  /** The number of keys that are longer than `hashedCharsMax`. */
+  longKeyCount = 0;
   readonly #keysInOneMapMax: number;
   /** How many keys each of many maps holds before it packs further ones. */
   readonly #unpackedKeysMax: number;
@@ -67,6 +72,7 @@ export class KeyMaps {
       Array.from({ length: shardCount }, () => new KeyTable()),
       Array.from({ length: shardCount }, () => new PackedKeys()),
     );
+    this.longKeyCount = 0;
     for (const [key, stored] of all) this.replace(key, stored);
   }
 
@@ -120,6 +126,8 @@ export class KeyMaps {
     const shard = this.#shard(number);
     const before = shard.get(key, hash);
     if (before === undefined && stored === undefined) return undefined;
+    if (key.length > hashedCharsMax)
+      this.longKeyCount += Number(before === undefined) - Number(stored === undefined);
     this.#snapshot?.keep(number, key, before);
     if (stored === undefined) shard.delete(key, hash);
     else shard.set(key, stored, hash);

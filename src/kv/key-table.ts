@@ -4,6 +4,8 @@
  */
 
 import type { ByteString } from '../base/index.js';
+import { Dictionary } from './collections/dictionary.js';
+import { joinParts } from './collections/sequence.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
 /** What a store needs of a map. `hash` is `placeHash(key)`, which a plain `Map` ignores. */
@@ -25,8 +27,8 @@ export class KeyTable<V> implements KeyMap<V> {
   #cells = freeCells(this.#slotCount);
   #filledCount = 0;
   #deletedCount = 0;
-  /** The keys that found no slot. The hashes of a `Map` are random, so no client can make it slow. */
-  #overflow: Map<ByteString, V> | null = null;
+  /** The keys that found no slot. A tree stays fast whatever keys a client chooses, and holds any number of them. */
+  #overflow: Dictionary<V> | null = null;
 
   get size(): number {
     return this.#filledCount + (this.#overflow?.size ?? 0);
@@ -34,15 +36,15 @@ export class KeyTable<V> implements KeyMap<V> {
 
   get(key: ByteString, hash: number): V | undefined {
     const at = this.#find(key, hash);
-    return this.#isFilled(at) ? (this.#cells[at + 2] as V) : this.#overflow?.get(key);
+    return this.#isFilled(at) ? (this.#cells[at + 2] as V) : this.#overflow?.get(key)?.value;
   }
 
   set(key: ByteString, value: V, hash: number): void {
     const at = this.#find(key, hash);
     if (this.#isFilled(at)) {
       this.#cells[at + 2] = value;
-    } else if (at === noSlot || this.#overflow?.has(key)) {
-      this.#overflow ??= new Map();
+    } else if (at === noSlot || this.#overflow?.get(key)) {
+      this.#overflow ??= new Dictionary();
       this.#overflow.set(key, value);
     } else {
       this.#write(at, hash, key, value);
@@ -66,7 +68,9 @@ export class KeyTable<V> implements KeyMap<V> {
   /** Returns the keys and values as they are now, whatever changes while they are read. */
   [Symbol.iterator](): Iterator<[ByteString, V]> {
     const cells = this.#cells;
-    const pairs = [...(this.#overflow ?? [])];
+    const pairs = joinParts(this.#overflow?.parts() ?? []).map(
+      ({ key, value }): [ByteString, V] => [key, value],
+    );
     for (let at = 0; at < cells.length; at += cellsPerSlot)
       if (this.#isFilled(at)) pairs.push([cells[at + 1] as ByteString, cells[at + 2] as V]);
     return pairs.values();

@@ -8,6 +8,7 @@ import type { ByteString } from '../base/index.js';
 import { wholeBytesMax } from './bitmaps/bytes.js';
 import { watchedBytesMax } from './fingerprint.js';
 import { Hash } from './hashes/hash.js';
+import { hashedCharsMax } from './key-maps.js';
 import { shardCount } from './shards.js';
 import type { Store } from './store.js';
 import type { Value } from './store-snapshot.js';
@@ -23,7 +24,9 @@ type Count = (store: Store, args: Args) => number;
 const readBytes = 256;
 const copiedBytes = 1024;
 const joinedBytes = 4096;
-/** Orderly searches compare a member with many others. */
+/** To find out whether two strings are equal is faster still. */
+const equalBytes = 8192;
+/** Searches in a tree compare a member with many others. */
 const comparedBytes = 32;
 /** An element of this size, with its overhead, is covered by its own visit. */
 const shortElementBytes = 256;
@@ -169,7 +172,7 @@ const rows: readonly (readonly [names: string, count: Count])[] = [
       'zinterstore zunion zunionstore zrangestore geosearchstore',
     ofKeys(longElements),
   ],
-  ['georadius georadiusbymember', ofKey(0, longElements)],
+  ['georadius georadiusbymember sort sort_ro', ofKey(0, longElements)],
   ['sdiff', subtracted(0)],
   ['sdiffstore zdiff', subtracted(1)],
   ['zdiffstore', subtracted(2)],
@@ -182,6 +185,17 @@ const rows: readonly (readonly [names: string, count: Count])[] = [
   ['xpending', ofKey(0, (value, args) => (args.length === 2 ? members(value) : 0))],
   ['user_set', userVisits],
 ];
+
+/** Returns with how many names a very long one may be compared: keys, or the groups and consumers of a stream. */
+function namesakes(name: string, store: Store, args: Args): number {
+  const { longKeyCount } = store.content.maps;
+  if (!/^x(group|readgroup|claim|autoclaim|ack|pending|info)$/.test(name)) return longKeyCount;
+  const key =
+    name === 'xreadgroup'
+      ? args[args.findLastIndex((arg) => /^streams$/i.test(arg)) + 1]
+      : args[/^x(group|info)/.test(name) ? 1 : 0];
+  return longKeyCount + ofKey(0, members)(store, [key ?? '']);
+}
 
 function field(store: Store, key: ByteString, name: ByteString): ByteString | undefined {
   const hash = store.value(key);
@@ -201,7 +215,10 @@ export function sizeVisits(name: string, store: Store, args: Args): number {
     return isTooMuch ? Number.POSITIVE_INFINITY : 0;
   }
   let visits = countWideFields(name, store, args, fieldsPerVisit * visitsMax) / fieldsPerVisit;
-  for (const { length } of args) visits += Math.floor(length / readBytes);
+  for (const { length } of args) {
+    visits += Math.floor(length / readBytes);
+    if (length > hashedCharsMax) visits += (namesakes(name, store, args) * length) / equalBytes;
+  }
   for (const count of countsByName.get(name) ?? []) visits += count(store, args);
   return Math.floor(visits);
 }

@@ -5,7 +5,8 @@
 
 import type { ByteString } from '../../base/index.js';
 import { type CommandSpec, keysAfterCount } from '../command.js';
-import { matchesGlob } from '../glob.js';
+import { FoundWork } from '../found-work.js';
+import { globMatcher, matchesGlob } from '../glob.js';
 import { helpReply } from '../help.js';
 import { parseInt64 } from '../integers.js';
 import { refuseCommand } from '../refusal.js';
@@ -139,7 +140,7 @@ function flush({ scripts: { libraries } }: Store, args: Args): Reply {
   return okReply;
 }
 
-function list({ scripts: { libraries } }: Store, args: Args): Reply {
+function list(store: Store, args: Args): Reply {
   let [pattern, withCode]: [ByteString | null, boolean] = [null, false];
   for (let at = 0; at < args.length; at += 1) {
     const word = args[at]?.toLowerCase();
@@ -149,7 +150,10 @@ function list({ scripts: { libraries } }: Store, args: Args): Reply {
       pattern = args[at] ?? refuseCommand('ERR library name argument was not given');
     } else return refuseCommand(`ERR Unknown argument ${args[at]}`);
   }
-  const shown = libraries.values().filter(({ name }) => matchesGlob(pattern ?? '*', name));
+  const matches = store.owner.rules.countsSizes
+    ? globMatcher(pattern ?? '*', new FoundWork(store))
+    : (name: ByteString) => matchesGlob(pattern ?? '*', name);
+  const shown = store.scripts.libraries.values().filter(({ name }) => matches(name));
   return arrayReply(shown.map((library) => describe(library, withCode)));
 }
 

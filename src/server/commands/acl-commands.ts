@@ -11,6 +11,7 @@ import {
   type Command,
   categories,
   categoriesOf,
+  countWords,
   type Denial,
   defaultUserName,
   denialOf,
@@ -41,11 +42,14 @@ type Args = readonly ByteString[];
 const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
+/** Each word of a rule is compared with those before it. A user has no room for more anyway. */
+const ruleWordsMax = 16 * 1024;
 
 const badBits = errorReply(
   `ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to ${passwordBitsMax}`,
 );
 const badName = errorReply("ERR Usernames can't contain spaces or null characters");
+const tooManyRules = errorReply(`ERR the rules may have at most ${ruleWordsMax} words`);
 const defaultStays = errorReply("ERR The 'default' user cannot be removed");
 const noFile = errorReply(
   'ERR there is no ACL file to load: users are kept in the log of the cluster; change them with ACL SETUSER',
@@ -84,7 +88,7 @@ function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString 
   for (const word of words) {
     if (open === null && !word.startsWith('(')) rules.push(word);
     else open = open === null ? word : `${open} ${word}`;
-    if (open?.endsWith(')')) {
+    if (open !== null && word.endsWith(')')) {
       rules.push(open);
       open = null;
     }
@@ -109,6 +113,7 @@ function setUser(
   if ('open' in joined) {
     return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${joined.open}'.`);
   }
+  if (countWords(joined) > ruleWordsMax) return tooManyRules;
   const unknown = joined.find((rule) => namesUnknownCommand(commands, rule));
   if (unknown !== undefined) {
     return errorReply(
