@@ -39,3 +39,10 @@ test('assertPresent returns the value, even a falsy one', () => {
     });
   }
 });
+
+test('a thrown object that is no Error is named by its message or its class', () => {
+  class Refusal {}
+  assert.equal(toErrorData({ message: 'too far' }).message, 'too far');
+  assert.match(toErrorData(new Refusal()).message, /^an unexpected Refusal was thrown/);
+  assert.match(toErrorData(Object.create(null)).message, /^an unexpected object was thrown/);
+});

@@ -152,6 +152,19 @@ const features = {
       [`login ${p}`]: [`auth ${p}-reader ${p}-password`, `get ${p}:text`],
     }),
   },
+  /** What eeee35a accepted, but could not read from its own snapshots. */
+  awkward: {
+    writes: (p) => [
+      ['acl', 'setuser', `${p}-app`, 'on', '>pw', '(~cache:(eu):* +get)', '(&a) +get|))'],
+      ['acl', 'setuser', `(${p}`, 'on', '>pw', '~a)b', '%R~(\u00ff', '&(', '+get|\t', '-set|a b'],
+      ['acl', 'setuser', `${p}-narrow`, 'on', '>pw', '+get|x ~* nopass +@all'],
+    ],
+    probes: (p) => ({
+      'awkward users': ['acl list'],
+      [`selector ${p}`]: [`acl dryrun ${p}-app get cache:(eu):1`],
+      [`narrow ${p}`]: [`acl dryrun ${p}-narrow flushall`],
+    }),
+  },
 } satisfies Record<string, Feature>;
 
 export type FeatureName = keyof typeof features;

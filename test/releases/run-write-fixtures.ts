@@ -1,7 +1,7 @@
 /**
  * Lets the build of a commit write fixtures of data directories and backups (data-fixture.ts):
  *
- *     npm run build:test && node dist/test/releases/run-write-fixtures.js <commit>
+ *     npm run build:test && node dist/test/releases/run-write-fixtures.js <commit> [<name of one fixture>]
  *
  * A commit that is not listed here counts as a release with all features of data-contents.ts. No `leto-cluster` or
  * `leto` is stopped cleanly: each fixture is what `kill -9` has left.
@@ -34,6 +34,8 @@ interface Recipe {
   /** True to take the snapshot between two parts of a large command. */
   readonly isSnapshotInCommand?: boolean;
   readonly hasBackup?: boolean;
+  /** True when the build cannot open the data again, so that it must write the backup before the kill. */
+  readonly isUnreadable?: boolean;
 }
 
 const basics: FeatureName[] = ['strings', 'lifetimes', 'sessions'];
@@ -63,7 +65,10 @@ const recipes: Record<string, Record<string, Recipe>> = {
   },
   fbc74b8: { 'chunk-file': { features: [...untilUsers, 'many', 'large'] } },
   '5805094': { 'snapshot-9': { features: [...basics, 'many'] } },
-  eeee35a: release([...untilUsers, 'many', 'large'], true),
+  eeee35a: {
+    ...release([...untilUsers, 'many', 'large'], true),
+    'awkward-users': { features: ['strings', 'awkward'], hasBackup: true, isUnreadable: true },
+  },
 };
 
 /** What differs between the programs. */
@@ -150,11 +155,12 @@ async function writeFixture(build: EarlierBuild, commit: string, name: string, r
   for (const { size, keys } of Object.values(state.databases)) {
     assert.ok(features.includes('many') || Object.keys(keys).length === size, 'a key was not read');
   }
+  if (recipe.isUnreadable) await build.run('leto-cluster', `backup ${backupName}`);
   await build.kill();
   const files = new Map([...readFiles(build.folder)].filter(([path]) => path.startsWith(dataName)));
   const versions = [...(await versionsIn(join(build.folder, dataName)))].sort().join(', ');
   if (hasBackup) {
-    await nodes.backUp();
+    if (!recipe.isUnreadable) await nodes.backUp();
     files.set(backupName, readFileSync(join(build.folder, backupName)));
   }
   for (const [path, file] of files) assert.ok(!file.includes(build.folder), `${path} holds a path`);
@@ -162,10 +168,11 @@ async function writeFixture(build: EarlierBuild, commit: string, name: string, r
   process.stdout.write(`${commit} ${name}: ${versions}\n`);
 }
 
-const [commit = ''] = process.argv.slice(2);
+const [commit = '', only] = process.argv.slice(2);
 assert.match(commit, /^[0-9a-f]{7}$/, 'give the first seven digits of a commit');
 const built = await releaseBuild(commit);
 for (const [name, recipe] of Object.entries(recipes[commit] ?? release(allFeatures, true))) {
+  if (only !== undefined && name !== only) continue;
   const endings = new Endings();
   await writeFixture(new EarlierBuild(endings, built), commit, name, recipe).finally(() =>
     endings.run(),
