@@ -123,14 +123,14 @@ export function toErrorData(error: unknown): ErrorData {
   if (error instanceof Error) {
     return { code: 'LETO_UNEXPECTED', message: `${error.name}: ${error.message}` };
   }
-  return { code: 'LETO_UNEXPECTED', message: messageOf(error) };
+  return { code: 'LETO_UNEXPECTED', message: thrownMessage(error) };
 }
 
 /**
  * Returns the message of anything that was thrown. Refusals of commands and errors of Lua are no Errors, and may hold
  * users' values, so they are named by their class.
  */
-export function messageOf(error: unknown): string {
+export function thrownMessage(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   if ('message' in error && typeof error.message === 'string') return error.message;
   return `an unexpected ${error.constructor?.name ?? 'object'} was thrown; this is a bug, please report it`;

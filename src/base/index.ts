@@ -9,7 +9,7 @@ export {
   type ErrorData,
   fromErrorData,
   LetoError,
-  messageOf,
+  thrownMessage,
   toErrorData,
 } from './errors.js';
 export { Fifo } from './fifo.js';

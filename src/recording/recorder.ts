@@ -4,7 +4,7 @@
  * `warn`. TelemetryFilter leaves out what a replay does not need; cluster/recording-file.ts is the sink.
  */
 
-import { messageOf } from '../base/index.js';
+import { thrownMessage } from '../base/index.js';
 import type { ClusterView, Telemetry } from '../control/index.js';
 import {
   type RecordingHead,
@@ -169,7 +169,7 @@ export class Recorder {
     this.#stopWatching();
     this.#queue = [];
     this.#missed = { messages: 0, changes: 0 };
-    const why = messageOf(error);
+    const why = thrownMessage(error);
     this.#warn(`recording stopped: ${why}; what was written so far is kept`);
   }
 

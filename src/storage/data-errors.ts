@@ -3,7 +3,7 @@
  * and says what the user can do.
  */
 
-import { LetoError, messageOf, printable } from '../base/index.js';
+import { LetoError, printable, thrownMessage } from '../base/index.js';
 import { diskFailedError } from '../control/index.js';
 import { isDescriptorShortage } from './descriptor-shortage.js';
 
@@ -95,5 +95,5 @@ const unwritable =
 
 /** Escapes and shortens the message, in which LevelDB may quote bytes of a damaged file. */
 function textOf(error: unknown): string {
-  return printable(messageOf(error), textLengthMax);
+  return printable(thrownMessage(error), textLengthMax);
 }

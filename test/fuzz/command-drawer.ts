@@ -13,7 +13,7 @@ export interface Scale {
   readonly repeats: number;
 }
 
-export const smallScale: Scale = { wordBytes: 0, repeats: 3 };
+const smallScale: Scale = { wordBytes: 0, repeats: 3 };
 
 /** A word or a kind of words, or a bracket with its alternatives. */
 type Part = string | { readonly bracket: string; readonly choices: readonly Part[][] };

@@ -2,7 +2,7 @@
 
 import { sha1 } from '../../src/script/index.js';
 
-export interface WordKind {
+interface WordKind {
   readonly usual: readonly string[];
   readonly awkward: readonly string[];
 }

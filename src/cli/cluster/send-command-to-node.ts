@@ -1,6 +1,6 @@
 /** The client behind the `:` line of the terminal UI: one command on one connection. */
 
-import { type ByteString, LetoError, messageOf } from '../../base/index.js';
+import { type ByteString, LetoError, thrownMessage } from '../../base/index.js';
 import { ClientConnection, type RespReply } from '../../check/index.js';
 import type { ClientAccess, ClusterView } from '../../control/index.js';
 import { toTlsDialOptions } from '../../node/index.js';
@@ -37,7 +37,7 @@ export async function sendCommandToNode(
     if (!reply) throw nodeUnreachableError(name, 'no reply');
     return { lines: replyLines(reply), isFailure: isFailure(reply) };
   } catch (error) {
-    throw nodeUnreachableError(name, messageOf(error));
+    throw nodeUnreachableError(name, thrownMessage(error));
   }
 }
 
