@@ -14,7 +14,7 @@ import type { Store } from './store.js';
 import type { Value } from './store-snapshot.js';
 import { countWideFields, fieldsPerVisit } from './streams/foreseen-fields.js';
 import { Stream } from './streams/stream.js';
-import { lengthOf } from './strings/chunked-string.js';
+import { textLengthOf } from './strings/chunked-string.js';
 import { userVisits } from './users/user-commands.js';
 
 type Args = readonly ByteString[];
@@ -91,10 +91,10 @@ const copied: Count = (store, args) =>
 const bitsWritten: Count = (store, args) => {
   const value = store.value(args[0] ?? '');
   const offsets = args.filter((_, at) => at === 1 || /^[iu]\d\d?$/.test(args[at - 1] ?? ''));
-  const end = offsets.reduce((max, text) => Math.max(max, byteOfOffset(text)), lengthOf(value));
+  const end = offsets.reduce((max, text) => Math.max(max, byteOfOffset(text)), textLengthOf(value));
   if (end <= wholeBytesMax) return (offsets.length - 1) * (1 + end / joinedBytes);
   const cut = typeof value === 'string' ? value.length / readBytes : 0;
-  return cut + (end - lengthOf(value)) / copiedBytes + 4 * offsets.length;
+  return cut + (end - textLengthOf(value)) / copiedBytes + 4 * offsets.length;
 };
 
 /** An offset after `#` counts fields, of at most 8 bytes. One that is no number, or too high, is refused. */
@@ -105,7 +105,7 @@ function byteOfOffset(text: ByteString): number {
 
 /** BITOP pads each source to the length of the longest. */
 const bitsCombined: Count = (store, [, , ...keys]) =>
-  (keys.length * keys.reduce((max, key) => Math.max(max, lengthOf(store.value(key))), 0)) /
+  (keys.length * keys.reduce((max, key) => Math.max(max, textLengthOf(store.value(key))), 0)) /
   readBytes;
 
 /** Decimal numbers are computed with all of their digits, also those that an exponent stands for. */
@@ -134,11 +134,14 @@ const maps: Count = ({ size, isSpread }) =>
   isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
 
 const rows: readonly (readonly [names: string, count: Count])[] = [
-  ['get getdel getex getset getrange substr append', ofKey(0, (v) => lengthOf(v) / joinedBytes)],
-  ['mget', ofKeys((value) => (typeof value === 'string' ? 0 : lengthOf(value) / joinedBytes))],
-  ['setrange pfadd', ofKey(0, (value) => lengthOf(value) / copiedBytes)],
-  ['bitcount bitpos lcs', ofKeys((value) => lengthOf(value) / readBytes)],
-  ['fingerprint', ofKeys((value) => Math.min(watchedBytesMax, lengthOf(value)) / readBytes)],
+  [
+    'get getdel getex getset getrange substr append',
+    ofKey(0, (v) => textLengthOf(v) / joinedBytes),
+  ],
+  ['mget', ofKeys((value) => (typeof value === 'string' ? 0 : textLengthOf(value) / joinedBytes))],
+  ['setrange pfadd', ofKey(0, (value) => textLengthOf(value) / copiedBytes)],
+  ['bitcount bitpos lcs', ofKeys((value) => textLengthOf(value) / readBytes)],
+  ['fingerprint', ofKeys((value) => Math.min(watchedBytesMax, textLengthOf(value)) / readBytes)],
   ['setbit bitfield', bitsWritten],
   ['bitop', bitsCombined],
   ['incrbyfloat', (store, [key = '', delta]) => digits(store.value(key)) + digits(delta)],

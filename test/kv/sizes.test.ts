@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allRuleSets, findCommand, StateMachine } from '../../src/kv/index.js';
+import { sizeVisits } from '../../src/kv/size-visits.js';
 import { inScript, inTransaction } from '../fuzz/command-drawer.js';
 import type { Words } from '../fuzz/fuzz-target.js';
 import { usedHeapBytes } from './heap.js';
@@ -84,20 +85,27 @@ for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
     assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
   });
 
-test('short commands on small keys cost a script the same under both rule sets', () => {
-  const lines = ['hset h a 1', 'expire h 5', 'zadd z 1 a', 'lpush l a', 'xadd x * a 1', 'del h z'];
-  const [first, second] = [1, 2].map((ruleSet) => {
-    const machine = machineWith([], ruleSet);
-    return lines.map((line) => {
-      const [once, twice] = [1, 1, 2]
-        .map((count) => stepsOf(machine, inScript(line.split(' '), count)))
-        .slice(1);
-      return (twice ?? 0) - (once ?? 0);
-    });
-  });
-  first?.forEach((steps, at) => {
-    assert.ok((second?.[at] ?? 0) <= steps + 8, `${lines[at]}: ${second?.[at]} and ${steps}`);
-  });
+test('short commands on small keys pay nothing for sizes', () => {
+  const lines = [
+    'hset h a 1',
+    'expire h 5',
+    'zadd z 1 a',
+    'xadd x * a 1',
+    'xrange x - +',
+    'del h z',
+  ];
+  const commands = lines.map((line) => line.split(' '));
+  const { store } = machineWith(commands.slice(0, -1));
+  for (const [name = '', ...args] of commands) assert.equal(sizeVisits(name, store, args), 0, name);
+});
+
+test('a script of a restricted user pays for its patterns and keys, but not for its values', () => {
+  const patterns = numbers(1000).map((number) => `~*${number}`);
+  const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
+  const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
+  const long = 'x'.repeat(8000);
+  assert.ok(stepsAsUser('set', long, 'v') > 1_000_000);
+  assert.ok(stepsAsUser('set', 'k', long) < 20_000);
 });
 
 const refusals: Record<string, readonly [readonly Words[], Words]> = {

@@ -5,12 +5,14 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { CommandSpec } from '../command.js';
 import { foreseenElements, thoroughNames } from '../foreseen-visits.js';
 import { stepsPerVisit } from '../found-work.js';
 import { countShownValues } from '../keys/sort-command.js';
 import { sizeVisits } from '../size-visits.js';
 import type { Store } from '../store.js';
-import { ruleCountOf } from '../users/user.js';
+import { keysOf } from '../users/key-access.js';
+import { ruleCountsOf } from '../users/user.js';
 
 /** What any command takes, each of its arguments, and each key that it looks at, in steps. */
 const callSteps = 40;
@@ -75,7 +77,7 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
   const slowSteps = slowNames.test(name) ? slowArgumentSteps * (2 + args.length) : 0;
   const showsPlaces = name.startsWith('geo') && args.some((arg) => /^withcoord$/i.test(arg));
   const foreseenSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
-  return steps + foreseenSteps + slowSteps + judgingSteps(store, args) + treeSteps(name, args);
+  return steps + foreseenSteps + slowSteps + treeSteps(name, args);
 }
 
 /**
@@ -92,12 +94,17 @@ function bytesIn(args: readonly ByteString[]): number {
   return args.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** Each rule of a restricted user may be compared with each argument. */
-function judgingSteps({ owner: { users } }: Store, args: readonly ByteString[]): number {
-  if (!users.actor) return 0;
-  return (
-    ruleCountOf(users.actor) * (1 + args.length + Math.floor(bytesIn(args) / judgedBytesPerStep))
-  );
+/** Returns the steps to judge a command of a restricted user, whose every pattern may be compared with each key. */
+export function judgingSteps(
+  { owner: { users, rules } }: Store,
+  spec: CommandSpec | undefined,
+  args: readonly ByteString[],
+): number {
+  if (!users.actor || !rules.countsSizes) return 0;
+  // Of the commands without a spec, only PUBLISH names something that rules know: its channel.
+  const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
+  const { commands, patterns } = ruleCountsOf(users.actor);
+  return commands + patterns * (names.length + Math.floor(bytesIn(names) / judgedBytesPerStep));
 }
 
 function elementSteps(store: Store, name: string, args: readonly ByteString[]): number {

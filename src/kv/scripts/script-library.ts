@@ -15,7 +15,7 @@ import { isLimitReply } from '../refusal.js';
 import { errorReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
-import { commandSteps } from './command-steps.js';
+import { commandSteps, judgingSteps } from './command-steps.js';
 import { plainCommands, readOnlyReply } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
@@ -82,7 +82,9 @@ export function redisLibrary(
     const [name = '', ...rest] = words;
     interpreter.meter.surcharge(name.length > nameBytesMax ? name.length >> 2 : 0);
     interpreter.meter.spendSteps(commandSteps(scope().store, name.toLowerCase(), rest));
-    const { scripts } = scope().store;
+    const { scripts, owner } = scope().store;
+    if (owner.users.actor)
+      interpreter.meter.spendSteps(judgingSteps(scope().store, find(name), rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), find);
     // What the command was charged while it ran counts as steps of the script.

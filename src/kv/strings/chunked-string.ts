@@ -122,7 +122,7 @@ export function textOf(value: ByteString | Collection | undefined): ByteString |
 }
 
 /** Returns the length of the string that a value is, and 0 for any other. */
-export function lengthOf(value: ByteString | Collection | undefined): number {
+export function textLengthOf(value: ByteString | Collection | undefined): number {
   if (value instanceof ChunkedString) return value.size;
   return typeof value === 'string' ? value.length : 0;
 }

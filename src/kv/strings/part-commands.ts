@@ -9,7 +9,7 @@ import { limitReply, redisValueBytesMax } from '../refusal.js';
 import { bulkReply, errorReply, integerReply, notAnIntegerReply, type Reply } from '../reply.js';
 import { keptReplyBytesMax } from '../sessions.js';
 import type { Store } from '../store.js';
-import { lengthOf } from './chunked-string.js';
+import { textLengthOf } from './chunked-string.js';
 
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
@@ -49,7 +49,7 @@ function runGetRange(
 }
 
 function lengthAt(store: Store, key: ByteString): number {
-  return lengthOf(store.value(key)) || (store.get(key) ?? '').length;
+  return textLengthOf(store.value(key)) || (store.get(key) ?? '').length;
 }
 
 function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply | null {

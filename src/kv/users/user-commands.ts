@@ -7,7 +7,7 @@ import type { ByteString } from '../../base/index.js';
 import { type Command, type CommandSpec, hasRightArity, mayGrowMemory } from '../command.js';
 import { errorReply, integerReply, okReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
-import { countWords, ruleCountOf, type User } from './user.js';
+import { countWords, ruleCountsOf, type User } from './user.js';
 
 type FindCommand = (name: string) => CommandSpec | undefined;
 
@@ -36,7 +36,8 @@ export function userVisits(
   [, , name = '', ...rules]: readonly ByteString[],
 ): number {
   const user = users.get(name);
-  const held = user ? ruleCountOf(user) + user.passwords.length : 0;
+  const counts = user ? ruleCountsOf(user) : { commands: 0, patterns: 0 };
+  const held = counts.commands + counts.patterns + (user?.passwords.length ?? 0);
   const words = countWords(rules);
   return held + (words * (held + words / 2)) / rulesPerVisit;
 }

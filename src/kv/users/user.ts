@@ -42,16 +42,15 @@ export function mayDoAll({ commands, keys, channels }: Selector): boolean {
   return commands.at(-1) === '+@all' && keys[0] === everyKey && channels[0] === everyChannel;
 }
 
-/** Returns how many rules beyond a few a command of this user is compared with. */
-export function ruleCountOf(user: User): number {
-  const count = [user, ...user.selectors].reduce(
-    (sum, { commands, keys, channels }) => sum + commands.length + keys.length + channels.length,
-    0,
-  );
-  return Math.max(0, count - fewRulesMax);
+/** Returns the numbers of a user's rules for commands, and for keys and channels, with those of its selectors. */
+export function ruleCountsOf(user: User): { readonly commands: number; readonly patterns: number } {
+  const counts = { commands: 0, patterns: 0 };
+  for (const { commands, keys, channels } of [user, ...user.selectors]) {
+    counts.commands += commands.length;
+    counts.patterns += keys.length + channels.length;
+  }
+  return counts;
 }
-
-const fewRulesMax = 16;
 
 const errors = {
   syntax: 'Syntax error',
