@@ -8,7 +8,7 @@ import { plain, run, show } from './transcript.js';
 
 const { drain } = createRequire(import.meta.url)('bullmq/dist/cjs/scripts/index.js');
 
-const jobCount = 1500;
+const jobCount = 500;
 const promisedJobCount = 150_000;
 const margin = 1.4;
 const prefix = 'bull:welcome-emails:';

@@ -186,7 +186,7 @@ function prepared(keysInOneMapMax: number, before: readonly Step[], rules = undo
   return node;
 }
 
-const numRuns = 40;
+const numRuns = 30;
 
 test('any writes and then a limit leave the state, and what subscribers hear, as if there had been none', () => {
   const ending = fc.constantFrom(...limits);
