@@ -22,6 +22,16 @@ export const stateMutants: readonly Mutant[] = [
   plant('keeps something of a read-only script', RemembersReadOnlyScripts, 'state-machine-safety'),
   startingAt(584, plant('changes a packed key', UnpacksWrongly, 'state-machine-safety')),
   plantAtStart(
+    'keeps the writes of a script that a limit has ended',
+    (options, durable, nowMs, machine) => {
+      const { keyspace } = machine;
+      const endUndo = keyspace.endUndo.bind(keyspace);
+      keyspace.endUndo = () => endUndo('keep');
+      return [options, durable, nowMs, machine];
+    },
+    'state-machine-safety',
+  ),
+  plantAtStart(
     'leaves the keys of its snapshot out of its digest',
     (options, durable, nowMs, machine) => {
       const digest = machine.digest.bind(machine);
