@@ -12,7 +12,7 @@ import { firstRuleSet } from './rule-sets.js';
 import { ScriptCache } from './scripts/script-cache.js';
 import { type DatabaseOwner, Store } from './store.js';
 import type { StoreSnapshot } from './store-snapshot.js';
-import { Undo } from './undo.js';
+import { UndoLog } from './undo.js';
 import { Users } from './users/users.js';
 
 /**
@@ -40,7 +40,9 @@ export class Keyspace implements DatabaseOwner {
   dateAheadMs: number | null = null;
   /** Null while nobody wants to know what happens to keys. It is no part of the state. */
   events: KeyEvents | null = null;
-  undo: Undo | null = null;
+  /** @internal */
+  undo: UndoLog | null = null;
+  /** @internal */
   trialEndSteps: number | null = null;
   /** Tests lower it, so that a few keys are spread and packed. All nodes need the same. */
   readonly keysInOneMapMax: number;
@@ -123,14 +125,16 @@ export class Keyspace implements DatabaseOwner {
   /**
    * Lets the writes until `endUndo` be undone, with their messages, events and wake-ups. That covers the keys of all
    * databases, but not `swap`, users, functions and cached scripts, which no script can change.
+   * @internal
    */
   beginUndo(): void {
     assert(this.undo === null, 'other writes may still be undone');
-    this.undo = new Undo(this.ownership.changeCount, this.scripts.published.count);
+    this.undo = new UndoLog(this.ownership.changeCount, this.scripts.published.count);
     this.ownership.undoCount = this.ownership.changeCount;
     this.events?.hold();
   }
 
+  /** @internal */
   endUndo(outcome: 'keep' | 'undo'): void {
     const undo = assertPresent(this.undo, 'no writes can be undone');
     this.undo = null;

@@ -15,11 +15,11 @@ import { refuseCommand } from './refusal.js';
 import type { RuleSet } from './rule-sets.js';
 import type { ScriptCache } from './scripts/script-cache.js';
 import { keyHash } from './shards.js';
-import { emptyContent, type StoreContent } from './store-content.js';
+import { emptyContent, type StoreData } from './store-data.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
 import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js';
 import { textOf } from './strings/chunked-string.js';
-import type { Undo } from './undo.js';
+import type { UndoLog } from './undo.js';
 import type { Users } from './users/users.js';
 
 /** The estimated memory of a key beyond its bytes and its value's: the map's slot, the objects. */
@@ -50,11 +50,13 @@ export interface DatabaseOwner {
   readonly usedBytes: number;
   /** Null while nobody wants to know what happens to keys. */
   readonly events: KeyEvents | null;
-  /** Null unless the writes that run may have to be undone. */
-  readonly undo: Undo | null;
-  /** The `spentSteps` at which the trial ends that runs (scripts/trial.ts). Null outside of one. */
+  /** @internal Null unless the writes that run may have to be undone. */
+  readonly undo: UndoLog | null;
+  /** @internal The `spentSteps` at which the running trial ends (scripts/trial.ts). Null outside of one. */
   readonly trialEndSteps: number | null;
+  /** @internal */
   beginUndo(): void;
+  /** @internal */
   endUndo(outcome: 'keep' | 'undo'): void;
   database(number: number): Store;
   swap(first: number, second: number): void;
@@ -75,8 +77,8 @@ export class Store {
   awaited = new AwaitedKeys();
   /** How many keys were removed since they had expired. It is no part of the state. */
   expiredCount = 0;
-  /** Only this class and undo.ts may use it. */
-  content: StoreContent;
+  /** @internal Only this class and undo.ts may use it. */
+  content: StoreData;
   readonly #keysInOneMapMax: number;
 
   /** `number` is that by which SELECT finds this database now. */

@@ -6,12 +6,12 @@
 
 import type { ByteString } from '../base/index.js';
 import type { AwaitedKeys } from './awaited-keys.js';
-import type { StoreContent } from './store-content.js';
+import type { StoreData } from './store-data.js';
 import type { StoredValue } from './store-snapshot.js';
 
 /** What is needed here of a Store. */
 interface Database {
-  content: StoreContent;
+  content: StoreData;
   expiredCount: number;
   readonly awaited: AwaitedKeys;
 }
@@ -20,8 +20,8 @@ interface Database {
 class SavedDatabase {
   readonly #database: Database;
   /** FLUSHDB gives the database a new content, and leaves this one as it is. */
-  readonly #content: StoreContent;
-  readonly #totals: StoreContent;
+  readonly #content: StoreData;
+  readonly #totals: StoreData;
   readonly #wasSpread: boolean;
   readonly #expiredCount: number;
   readonly #awaitedCount: number;
@@ -65,7 +65,7 @@ class SavedDatabase {
   }
 }
 
-export class Undo {
+export class UndoLog {
   readonly #databases = new Map<Database, SavedDatabase>();
 
   /** `changeCount` and `messageCount` are those of all databases before the first write. */

@@ -3,7 +3,7 @@
 import { Deadlines } from './deadlines.js';
 import { KeyMaps } from './key-maps.js';
 
-export interface StoreContent {
+export interface StoreData {
   readonly maps: KeyMaps;
   readonly deadlines: Deadlines;
   /** These three include expired keys until they are removed. */
@@ -12,7 +12,7 @@ export interface StoreContent {
   digest: number;
 }
 
-export function emptyContent(keysInOneMapMax: number): StoreContent {
+export function emptyContent(keysInOneMapMax: number): StoreData {
   const maps = new KeyMaps(keysInOneMapMax);
   return { maps, deadlines: new Deadlines(), keyCount: 0, usedBytes: 0, digest: 0 };
 }
