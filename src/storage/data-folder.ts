@@ -69,6 +69,7 @@ export class DataFolder {
    * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE
    */
   static async open(options: DataOptions): Promise<DataFolder> {
+    if (!options.isNew && !existsSync(options.folder)) throw databaseMissing(options.folder);
     try {
       await makeFolder(options.folder);
     } catch (error) {

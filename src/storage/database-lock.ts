@@ -97,7 +97,10 @@ export async function whileUnused(
       const claim = await claimData(folder).catch(unlessLocked);
       if (claim === noLock) continue;
       locks.unshift(claim);
-      locks.unshift(await tryLockDatabase(join(folder, databaseName)));
+      const lock = await tryLockDatabase(join(folder, databaseName));
+      // Windows cannot delete a folder with an open file in it.
+      if (process.platform === 'win32') await lock.release();
+      else locks.unshift(lock);
     }
     await task();
   } finally {

@@ -42,6 +42,8 @@ export async function makeFolder(folder: string): Promise<void> {
 
 /** Syncs a folder, which makes the creation, renaming or deletion of a file in it durable. */
 export async function syncFolder(folder: string): Promise<void> {
+  // Windows cannot sync a folder.
+  if (process.platform === 'win32') return;
   const handle = await open(folder, 'r');
   try {
     await syncFile(handle);

@@ -120,6 +120,12 @@ test('a database that was deleted, emptied or recreated is refused (P6)', async 
   await checkRefused(dataOptions(folder), 'LETO_DATA_FOREIGN', /database of another node/);
 });
 
+test('a folder that is gone is refused, and not created again', async (t) => {
+  const options = dataOptions(nodeFolder(t), { isNew: false });
+  await checkRefused(options, 'LETO_DATA_DAMAGED', /raft-log is missing/);
+  assert.deepEqual(readdirSync(join(options.folder, '..')), []);
+});
+
 test('a used database whose identity is missing is refused', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   rmSync(join(folder, 'node.json'));
