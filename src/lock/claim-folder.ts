@@ -23,7 +23,14 @@ const flockPlatforms = ['darwin', 'freebsd', 'netbsd', 'openbsd'];
 
 const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
 /** A sandbox may forbid local sockets, and a network file system may have no locks. LevelDB's lock remains. */
-const unsupportedCodes = ['EAFNOSUPPORT', 'EPROTONOSUPPORT', 'ENOTSUP', 'EOPNOTSUPP', 'EPERM'];
+const unsupportedCodes = [
+  'EAFNOSUPPORT',
+  'EPROTONOSUPPORT',
+  'ENOTSUP',
+  'EOPNOTSUPP',
+  'EPERM',
+  'EACCES',
+];
 
 /**
  * Claims an existing folder. Resolves to null when somebody else has it.
