@@ -13,6 +13,7 @@ export function bitLibrary(check: ArgumentReader): Library {
     return rounded | 0;
   };
   const joined = (join: (left: number, right: number) => number) => (args: LuaValue[]) => {
+    check.interpreter.meter.surcharge(Math.max(0, args.length - 2));
     let result = bits(args, 1);
     for (let at = 2; at <= args.length; at += 1) result = join(result, bits(args, at));
     return [result];

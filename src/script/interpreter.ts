@@ -92,8 +92,10 @@ export class Interpreter {
   readEnclosed(read: (registers: Registers) => LuaValue, registers: Registers): LuaValue {
     this.meter.surcharge(1);
     this.#parentheses += 1;
-    if (this.#parentheses > parenthesesMax)
+    if (this.#parentheses > parenthesesMax) {
+      this.meter.endIfStrict('too many nested parentheses');
       throw new LuaError(`${textOf(this.place)}C stack overflow`, this.place);
+    }
     const value = read(registers);
     this.#parentheses -= 1;
     return value;

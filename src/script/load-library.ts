@@ -15,7 +15,7 @@ export const compileStepsPerByte = 20;
 export const compiledBytesPerByte = 64;
 
 /** What it takes to compile an empty text, in steps. */
-const loadSteps = 200;
+const loadSteps = 400;
 
 /** Dense code takes twice as long as `compileStepsPerByte` says. */
 function compileSurcharge({ length }: ByteString): number {

@@ -81,6 +81,7 @@ function extreme(
   args: LuaValue[],
   isBetter: (x: number, best: number) => boolean,
 ): number {
+  check.interpreter.meter.surcharge(Math.max(0, args.length - 2));
   let best = check.number(args, 1);
   for (let at = 2; at <= args.length; at += 1) {
     const x = check.number(args, at);

@@ -30,6 +30,9 @@ export const unwindingSteps = 30;
 /** How many bytes are copied in about the time of one step. */
 const bytesPerStep = 64;
 
+/** Larger values get new pages from the system, which doubles their time. */
+const largeBytesMin = 256 * 1024;
+
 /** Just below V8's longest string, which leaves room for a message around it. */
 const hostStringBytesMax = 511 * 1024 * 1024;
 
@@ -97,6 +100,7 @@ export class Meter {
     this.#usedBytes += bytes;
     this.#allocatedBytes += bytes;
     if (bytes >= bytesPerStep) this.spendSteps(Math.floor(bytes / bytesPerStep));
+    if (bytes >= largeBytesMin) this.surcharge(Math.floor(bytes / bytesPerStep));
   }
 
   /** Spends steps in a strict run only. */

@@ -297,6 +297,7 @@ function join(
   if (head !== undefined && tail !== undefined) {
     meter.spendSteps(2);
     meter.spendBytes(head.length);
+    meter.checkLength(head.length + tail.length);
     if (head.length + tail.length <= valueBytesMax) return head + tail;
     throw interpreter.errorAt(site, 'string length overflow');
   }

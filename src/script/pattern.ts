@@ -209,11 +209,11 @@ export class Matcher {
 
   #frontier(at: number, patternAt: number): Cursor {
     if (this.#pattern[patternAt] !== '[') throw this.#error("missing '[' after '%f' in pattern");
+    this.#interpreter.meter.surcharge(2);
     const end = this.#itemEnd(patternAt);
-    const [before, after] = [at - 1, at].map((place) => this.#codeAt(place));
     const isFrontier =
-      !this.#isInSet(before as number, patternAt, end - 1) &&
-      this.#isInSet(after as number, patternAt, end - 1);
+      !this.#isInSet(this.#codeAt(at - 1), patternAt, end - 1) &&
+      this.#isInSet(this.#codeAt(at), patternAt, end - 1);
     return { at: isFrontier ? at : -1, patternAt: end };
   }
 

@@ -82,6 +82,7 @@ function concat(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[
     interpreter.meter.spendSteps(2);
     interpreter.meter.spendBytes(text.length + separator.length + 8);
     bytes += text.length + separator.length;
+    interpreter.meter.checkLength(bytes);
     if (bytes > valueBytesMax) throw interpreter.errorAt(null, 'string length overflow');
     texts.push(text);
   }

@@ -20,6 +20,9 @@ const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
+/** The host's garbage collector copies a table that is kept. */
+const collectingSteps = 3;
+
 /** As far as the search for a border doubles its steps. */
 const searchedIndexMax = 2 ** 31 - 1;
 
@@ -71,6 +74,7 @@ export class Table<Value> {
     this.#meter = meter;
     this.id = meter.takeId();
     meter.spendBytes(tableBytes);
+    meter.surcharge(collectingSteps);
     if (arraySize > 0) this.#growArray(arraySize);
     if (nodeCount > 0) this.#newNodes(nodeCount);
   }

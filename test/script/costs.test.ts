@@ -59,9 +59,9 @@ const statements: Readonly<Record<string, readonly [string, string, number]>> = 
     9000,
   ],
   'an error from deep in a pattern': [
-    "local s, p = ('a'):rep(300), ('a?'):rep(300)",
+    "local s, p = ('a'):rep(300), ('a?'):rep(190) .. '%'",
     'pcall(s.find, s, p)',
-    6000,
+    5700,
   ],
   'compiling nothing': ['', "loadstring('')", 200],
   'the exponent of a tiny number': ['', 'math.frexp(5e-324)', 100],

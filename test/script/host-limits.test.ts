@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allRuleSets, StateMachine } from '../../src/kv/index.js';
-import { headerBytesMax } from '../../src/kv/scripts/script-header.js';
+import { shebangBytesMax } from '../../src/kv/scripts/script-header.js';
 import { dated, run, show } from '../kv/transcript.js';
 
 function ask(ruleSet: number, ...words: string[]): string {
@@ -31,12 +31,13 @@ for (const { number } of allRuleSets) {
   test(`no function makes a string that is too long for the host under rule set ${number}`, () => {
     for (const call of tooLong) {
       const reply = ask(number, 'eval', `${references} return #${call}`, '0');
-      assert.match(reply, /the script was ended|string length overflow/, call);
+      const isLuaError = number === 1 && call.startsWith('table.concat');
+      assert.match(reply, isLuaError ? /string length overflow/ : /the script was ended/, call);
     }
   });
 
   test(`a first line that is too long is not taken apart under rule set ${number}`, () => {
-    const header = `#!lua name=l${' '.repeat(headerBytesMax)}\n`;
+    const header = `#!lua name=l${' '.repeat(shebangBytesMax)}\n`;
     assert.match(ask(number, 'eval', header, '0'), /Invalid script shebang/);
     assert.match(ask(number, 'function', 'load', header), /Invalid library metadata/);
   });
@@ -61,4 +62,18 @@ test('a long part is found where the host would search too long', () => {
     ask(1, 'eval', script, '0'),
     '[(integer) 102, (integer) 0, (integer) 102, (integer) 201]',
   );
+});
+
+test('parentheses count across the metamethods that wait in them', () => {
+  const script = `local m = setmetatable({}, {__add = function(m, depth)
+      return depth == 0 and 0 or ${'('.repeat(100)}m + (depth - 1)${' + 1)'.repeat(100)}
+    end})
+    return m + tonumber(ARGV[1])`;
+  for (const { number } of allRuleSets) {
+    assert.equal(ask(number, 'eval', script, '0', '1'), '(integer) 100');
+    assert.match(
+      ask(number, 'eval', script, '0', '150'),
+      /C stack overflow|too many nested parentheses/,
+    );
+  }
 });

@@ -2,7 +2,7 @@
 
 import { type ByteString, splitWords } from '../../base/index.js';
 import { refuseCommand } from '../refusal.js';
-import { headerBytesMax } from './script-header.js';
+import { shebangBytesMax } from './script-header.js';
 
 const namePattern = /^[A-Za-z0-9_]+$/;
 
@@ -24,7 +24,7 @@ interface LibraryHeader {
 export function readLibraryHeader(code: ByteString): LibraryHeader {
   if (!code.startsWith('#!')) return refuseCommand('ERR Missing library metadata');
   const end = code.indexOf('\n');
-  const words = end === -1 || end > headerBytesMax ? null : splitWords(code.slice(2, end));
+  const words = end === -1 || end > shebangBytesMax ? null : splitWords(code.slice(2, end));
   if (!words) return refuseCommand('ERR Invalid library metadata');
   const hasEngine = /^\S/.test(code.slice(2, end));
   const [engine = '', ...options] = hasEngine ? words : ['', ...words];

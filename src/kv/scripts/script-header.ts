@@ -13,7 +13,7 @@ export const scriptFlags = [
 ];
 
 /** The longest first line of a script or library. Splitting it takes 32 times as much memory. */
-export const headerBytesMax = 4 * 1024 * 1024;
+export const shebangBytesMax = 4 * 1024 * 1024;
 
 interface ScriptHeader {
   /** What follows the first line, or everything when there is no such line. */
@@ -25,7 +25,7 @@ interface ScriptHeader {
 export function readHeader(body: ByteString): ScriptHeader | Reply {
   if (!body.startsWith('#!')) return { text: body, isReadOnly: false };
   const end = body.indexOf('\n');
-  if (end === -1 || end > headerBytesMax) return errorReply('ERR Invalid script shebang');
+  if (end === -1 || end > shebangBytesMax) return errorReply('ERR Invalid script shebang');
   const [engine, ...options] = splitWords(body.slice(0, end)) ?? [];
   if (engine === undefined) return errorReply('ERR Invalid engine in script shebang');
   if (engine !== '#!lua') {
