@@ -31,8 +31,7 @@ for (const { number } of allRuleSets) {
   test(`no function makes a string that is too long for the host under rule set ${number}`, () => {
     for (const call of tooLong) {
       const reply = ask(number, 'eval', `${references} return #${call}`, '0');
-      const isLuaError = number === 1 && call.startsWith('table.concat');
-      assert.match(reply, isLuaError ? /string length overflow/ : /the script was ended/, call);
+      assert.match(reply, /the script was ended/, call);
     }
   });
 
@@ -66,7 +65,9 @@ test('a long part is found where the host would search too long', () => {
 
 test('parentheses count across the metamethods that wait in them', () => {
   const script = `local m = setmetatable({}, {__add = function(m, depth)
-      return depth == 0 and 0 or ${'('.repeat(100)}m + (depth - 1)${' + 1)'.repeat(100)}
+      if depth == 0 then return 0 end
+      depth = depth - 1
+      return ${'(('.repeat(51)}m + depth))${' + 2))'.repeat(50)}
     end})
     return m + tonumber(ARGV[1])`;
   for (const { number } of allRuleSets) {
