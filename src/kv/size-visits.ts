@@ -7,6 +7,7 @@
 import type { ByteString } from '../base/index.js';
 import { wholeBytesMax } from './bitmaps/bytes.js';
 import { watchedBytesMax } from './fingerprint.js';
+import { foreseenSearches } from './geo/search-commands.js';
 import { Hash } from './hashes/hash.js';
 import { hashedCharsMax } from './key-maps.js';
 import { shardCount } from './shards.js';
@@ -32,8 +33,12 @@ const comparedBytes = 32;
 const shortElementBytes = 256;
 /** A stream with so many groups and consumers is still copied or described in no time. */
 const fewMembersMax = 16;
+/** About the memory of one with a short name. One with a long name counts as several. */
+const memberBytes = 320;
 /** To decode or to encode the registers of one HyperLogLog. */
 const registersVisits = 64;
+/** To find the cells around a place. */
+const cellsVisits = 12;
 /** No heap holds a reply with more fields, so rule set 1 has never applied a command that returns them. */
 const repliedFieldsMax = 2 ** 27;
 
@@ -74,7 +79,7 @@ function longElements(value: Value): number {
 }
 
 function members(value: Value): number {
-  return value instanceof Stream ? Math.max(0, value.memberCount - fewMembersMax) : 0;
+  return value instanceof Stream ? Math.max(0, value.memberBytes / memberBytes - fewMembersMax) : 0;
 }
 
 /** A collection is forked when it gets another key or deadline. Only its trees are shared. */
@@ -111,7 +116,7 @@ const bitsCombined: Count = (store, [, , ...keys]) =>
 /** Decimal numbers are computed with all of their digits, also those that an exponent stands for. */
 function digits(text: Value | undefined): number {
   if (typeof text !== 'string' || text.length > 2 * joinedBytes) return 0;
-  return (text.length + Number(/e[+-]?(\d{1,4})\d?$/i.exec(text)?.[1] ?? 0)) / 32;
+  return (text.length + Number(/e[+-]?(\d{1,4})\d?$/i.exec(text)?.[1] ?? 0)) / 12;
 }
 
 /** A difference looks for each member of the first set in all others. */
@@ -144,6 +149,9 @@ const rows: readonly (readonly [names: string, count: Count])[] = [
   ['fingerprint', ofKeys((value) => Math.min(watchedBytesMax, textLengthOf(value)) / readBytes)],
   ['setbit bitfield', bitsWritten],
   ['bitop', bitsCombined],
+  [foreseenSearches.map(([name]) => name).join(' '), () => cellsVisits],
+  // A place is parsed and encoded, which takes several times as long as other arguments do.
+  ['geoadd geopos geohash', (_, { length }) => Math.max(0, length - 16)],
   ['incrbyfloat', (store, [key = '', delta]) => digits(store.value(key)) + digits(delta)],
   [
     'hincrbyfloat',

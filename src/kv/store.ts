@@ -290,13 +290,14 @@ export class Store {
    * Returns one of the keys, which depends on `seed` and on which keys there are, but not on their order.
    * Null when there is none.
    */
-  pickKey(seed: number): ByteString | null {
+  pickKey(seed: number, inOrder = (keys: ByteString[]) => keys.sort()): ByteString | null {
     const start = keyHash('', seed) % this.content.maps.count;
     const found = this.scan(start, 1).keys;
     const keys = found.length > 0 ? found : this.scan(0, 1).keys;
-    const ranked = keys.map((key) => ({ key, rank: keyHash(key, seed) }));
-    ranked.sort((a, b) => a.rank - b.rank || (a.key < b.key ? -1 : 1));
-    return ranked[0]?.key ?? null;
+    const ranks = keys.map((key) => keyHash(key, seed));
+    const lowest = ranks.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+    const tied = keys.filter((_, at) => ranks[at] === lowest);
+    return inOrder(tied)[0] ?? null;
   }
 
   /** True when the keys are in many maps. It is part of the state, since SCAN and RANDOMKEY depend on it. */

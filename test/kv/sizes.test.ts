@@ -70,6 +70,11 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
     ['sort', 'l', 'by', 'w*', 'alpha'],
     500_000,
   ],
+  'long keys among which RANDOMKEY must choose': [
+    [['mset', ...numbers(5).flatMap((name) => [megabyte + name + megabyte, ''])]],
+    ['randomkey'],
+    500_000,
+  ],
   'keys that are too long to be hashed': [
     [['mset', ...numbers(200).flatMap((name) => [longKey(name), ''])]],
     ['exists', longKey('a')],

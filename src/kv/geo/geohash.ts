@@ -41,7 +41,7 @@ export function cellOf(
 export function scoresIn({ step, row, column }: Cell): readonly [from: number, to: number] {
   let bits = 0;
   for (let bit = step; bit >= 0; bit -= 1)
-    bits = bits * 4 + (Math.floor(column / 2 ** bit) % 2) * 2 + (Math.floor(row / 2 ** bit) % 2);
+    bits = bits * 4 + ((column >>> bit) & 1) * 2 + ((row >>> bit) & 1);
   const size = 4 ** (stepMax - step);
   return [bits * size, (bits + 1) * size];
 }

@@ -27,7 +27,7 @@ const keysComparedMax = 100_000;
 const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`;
 
 /** How many bytes of a key are compared with others in the time of a visit. */
-const sortedBytesPerVisit = 256;
+const sortedBytesPerVisit = 128;
 
 function inOrder(store: Store, keys: ByteString[]): ByteString[] {
   new FoundWork(store).spend(keys.reduce((sum, key) => sum + key.length, 0) / sortedBytesPerVisit);
@@ -81,7 +81,7 @@ export const databaseCommands: readonly CommandSpec[] = [
     keys: null,
     summary: 'Returns a key name from the database, another one at another time.',
     run: (store, _args, nowMs) => {
-      const key = store.pickKey(nowMs);
+      const key = store.pickKey(nowMs, (keys) => inOrder(store, keys));
       return key === null ? nullReply : bulkReply(key);
     },
   },

@@ -47,6 +47,9 @@ const slowArgumentSteps = 48;
 /** Their count is paid for in advance, since a reply of millions is built before the script sees it. */
 const drawingNames = new Set(['hrandfield', 'spop', 'srandmember', 'zrandmember']);
 const fewDrawnMax = 16;
+const listingNames = new Set(['hgetall', 'hkeys', 'hscan', 'hvals', 'smembers', 'sscan', 'zscan']);
+const listedSteps = 8;
+const fewListedMax = 32;
 /** How many bytes of a key are compared with one rule of a user in the time of a step. */
 const judgedBytesPerStep = 8;
 
@@ -77,7 +80,9 @@ export function commandSteps(store: Store, name: string, args: readonly ByteStri
   const slowSteps = slowNames.test(name) ? slowArgumentSteps * (2 + args.length) : 0;
   const showsPlaces = name.startsWith('geo') && args.some((arg) => /^withcoord$/i.test(arg));
   const foreseenSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
-  return steps + foreseenSteps + slowSteps + treeSteps(name, args);
+  return (
+    steps + foreseenSteps + slowSteps + listingSteps(store, name, args) + treeSteps(name, args)
+  );
 }
 
 /**
@@ -88,6 +93,14 @@ function treeSteps(name: string, args: readonly ByteString[]): number {
   if (lookUpNames.has(name)) return 0;
   const steps = treeNames.test(name) ? treeCallSteps : changeSteps;
   return searchingNames.has(name) ? steps + searchSteps * (args.length - 1) : steps;
+}
+
+/** To list a collection takes longer than its reply is charged. A scan lists a compact one whole, whatever its count. */
+function listingSteps(store: Store, name: string, [key = '']: readonly ByteString[]): number {
+  const value = listingNames.has(name) ? store.value(key) : undefined;
+  if (typeof value !== 'object') return 0;
+  const isWhole = !name.endsWith('scan') || /^(listpack|intset)$/.test(value.encoding);
+  return isWhole ? listedSteps * Math.max(0, value.size - fewListedMax) : 0;
 }
 
 function bytesIn(args: readonly ByteString[]): number {

@@ -48,7 +48,12 @@ export class ConsumerGroup {
   }
 
   get usedBytes(): number {
-    return groupBytes + this.#pending.size * pendingBytes + this.#consumersBytes;
+    return this.memberBytes + this.#pending.size * pendingBytes;
+  }
+
+  /** The estimated memory of the group itself and of its consumers. */
+  get memberBytes(): number {
+    return groupBytes + this.#consumersBytes;
   }
 
   get digest(): number {

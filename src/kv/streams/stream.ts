@@ -36,7 +36,7 @@ export class Stream extends Collection {
   #deletedIdMax = 0n;
   #addedCount = 0n;
   #wideFields = 0;
-  #memberCount = 0;
+  #memberBytes = 0;
 
   get size(): number {
     return this.#entries.size;
@@ -71,9 +71,9 @@ export class Stream extends Collection {
     return this.#wideFields;
   }
 
-  /** The number of its groups and of their consumers. */
-  get memberCount(): number {
-    return this.#memberCount;
+  /** The estimated memory of its groups and their consumers, without what is pending. */
+  get memberBytes(): number {
+    return this.#memberBytes;
   }
 
   get first(): StreamEntry | undefined {
@@ -145,7 +145,7 @@ export class Stream extends Collection {
     if (this.#groups.has(name)) return false;
     this.#ownGroups().add(group);
     this.#groups.set(name, group);
-    this.#memberCount += 1 + group.consumerCount;
+    this.#memberBytes += group.memberBytes + bytesOfPart(name);
     this.changed(group.usedBytes + bytesOfPart(name), keyTerm(digestOf(name), group.digest));
     return true;
   }
@@ -155,7 +155,7 @@ export class Stream extends Collection {
     if (!group) return false;
     this.#ownGroups().delete(group);
     this.#groups.delete(name);
-    this.#memberCount -= 1 + group.consumerCount;
+    this.#memberBytes -= group.memberBytes + bytesOfPart(name);
     this.changed(-group.usedBytes - bytesOfPart(name), -keyTerm(digestOf(name), group.digest));
     return true;
   }
@@ -163,9 +163,9 @@ export class Stream extends Collection {
   /** Changes a group, which must exist. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
     const group = this.#ownGroup(name);
-    const { usedBytes, digest, consumerCount } = group;
+    const { usedBytes, digest, memberBytes } = group;
     const result = change(group);
-    this.#memberCount += group.consumerCount - consumerCount;
+    this.#memberBytes += group.memberBytes - memberBytes;
     this.changed(group.usedBytes - usedBytes, keyTerm(digestOf(name), group.digest - digest));
     return result;
   }
@@ -187,7 +187,7 @@ export class Stream extends Collection {
     copy.#deletedIdMax = this.#deletedIdMax;
     copy.#addedCount = this.#addedCount;
     copy.#wideFields = this.#wideFields;
-    copy.#memberCount = this.#memberCount;
+    copy.#memberBytes = this.#memberBytes;
     return copy as this;
   }
 
