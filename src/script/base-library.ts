@@ -137,9 +137,12 @@ function show(interpreter: Interpreter, value: LuaValue): LuaValue {
   const handler = interpreter.metamethod(value, '__tostring');
   if (handler !== undefined) return interpreter.call(handler, [value])[0];
   if (value === undefined) return 'nil';
-  if (typeof value === 'object') return `${luaTypeOf(value)}: ${addressOf(value.id)}`;
-  return toText(interpreter.meter, value) ?? String(value);
+  if (typeof value !== 'object') return toText(interpreter.meter, value) ?? String(value);
+  interpreter.meter.surcharge(addressSteps);
+  return `${luaTypeOf(value)}: ${addressOf(value.id)}`;
 }
+
+const addressSteps = 16;
 
 /** Scripts may take the text apart, so it has the form of an address. */
 function addressOf(id: number): ByteString {

@@ -19,6 +19,9 @@ const tooComplex = 'pattern too complex';
 /** Beginning a match takes about as long as so many instructions. */
 const attemptSteps = 3;
 
+/** What a capture, a reference to one, and a frontier take beyond a plain item. */
+const specialSteps = 4;
+
 /** A capture is open until its parenthesis closes, or the position at which it stands. */
 const openLength = -1;
 const positionLength = -2;
@@ -209,7 +212,7 @@ export class Matcher {
 
   #frontier(at: number, patternAt: number): Cursor {
     if (this.#pattern[patternAt] !== '[') throw this.#error("missing '[' after '%f' in pattern");
-    this.#interpreter.meter.surcharge(2);
+    this.#interpreter.meter.surcharge(specialSteps);
     const end = this.#itemEnd(patternAt);
     const isFrontier =
       !this.#isInSet(this.#codeAt(at - 1), patternAt, end - 1) &&
@@ -228,6 +231,7 @@ export class Matcher {
     const { length } = capture;
     if (length === positionLength) return -1;
     this.#interpreter.meter.spendSteps(length >> 4);
+    this.#interpreter.meter.surcharge(specialSteps);
     const text = this.text.slice(capture.start, capture.start + length);
     return this.text.startsWith(text, at) ? at + length : -1;
   }
@@ -245,6 +249,7 @@ export class Matcher {
   #closeCapture(at: number, patternAt: number): number {
     const capture = this.#captures.findLast(({ length }) => length === openLength);
     if (!capture) throw this.#error('invalid pattern capture');
+    this.#interpreter.meter.surcharge(specialSteps);
     capture.length = at - capture.start;
     const end = this.#match(at, patternAt);
     if (end === -1) capture.length = openLength;
