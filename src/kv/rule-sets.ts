@@ -25,6 +25,8 @@ export interface RuleSet {
   readonly publishedBytesMax: number;
   /** Whether the writes and messages of a script are undone when a limit ends it. */
   readonly undoesEndedScripts: boolean;
+  /** Commands of Redis that are unknown to scripts. */
+  readonly unknownToScripts: readonly string[];
 }
 
 /** The rules of a log or snapshot that names no others. */
@@ -36,6 +38,7 @@ export const firstRuleSet: RuleSet = {
   countsSizes: false,
   publishedBytesMax: Number.POSITIVE_INFINITY,
   undoesEndedScripts: false,
+  unknownToScripts: ['getrange', 'substr'],
 };
 
 const secondRuleSet: RuleSet = {
@@ -46,6 +49,7 @@ const secondRuleSet: RuleSet = {
   publishedBytesMax: 128 * 1024 * 1024,
   undoesEndedScripts: true,
   countsSizes: true,
+  unknownToScripts: [],
 };
 
 /** All that this version supports, in the order of their numbers. */

@@ -2,7 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allCommands, findCommand, hasRightArity } from '../../src/kv/index.js';
+import {
+  allCommands,
+  allRuleSets,
+  findCommand,
+  hasRightArity,
+  StateMachine,
+} from '../../src/kv/index.js';
+import { run, show } from './transcript.js';
 
 test('a command is found by its name, in any case', () => {
   assert.equal(findCommand('GET')?.name, 'get');
@@ -52,4 +59,23 @@ test('no read grows memory', () => {
   for (const { name, kind, growsMemory } of allCommands()) {
     if (kind === 'read') assert.ok(!growsMemory, name);
   }
+});
+
+test('only the commands of the log itself lack a version of Redis, which hides them from scripts and users', () => {
+  const own = [...allCommands()].filter(({ since }) => !since).map(({ name }) => name);
+  assert.deepEqual(
+    own.filter((name) => !/^(for_user|transaction|user_)/.test(name)),
+    ['delete', 'memory_usage', 'fingerprint'],
+  );
+});
+
+test('scripts know GETRANGE from the second rule set on', () => {
+  const [first, second] = allRuleSets.map((rules) => {
+    const machine = new StateMachine();
+    machine.keyspace.rules = rules;
+    run(machine, ['set', 'k', 'hello']);
+    return show(run(machine, ['eval', "return redis.call('getrange', 'k', 1, 3)", '0']));
+  });
+  assert.match(`${first}`, /Unknown Redis command/);
+  assert.equal(second, '"ell"');
 });

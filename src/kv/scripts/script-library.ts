@@ -206,6 +206,7 @@ function runCommand(
   const spec = refusedNames.has(name.toLowerCase()) ? undefined : find(name);
   // The log has commands of its own, which Redis does not know.
   if (spec?.since === undefined) return runPlainCommand(name.toLowerCase(), args, scope);
+  if (store.owner.rules.unknownToScripts.includes(spec.name)) return unknown;
   if (!hasRightArity(spec.arity, args.length)) return wrongArity;
   const denied = denialFor(store, spec, args);
   if (denied) return denied;

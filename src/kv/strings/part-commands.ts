@@ -107,6 +107,16 @@ export const stringPartCommands: readonly CommandSpec[] = [
     check: checkSetRange,
     run: runSetRange,
   },
-  { ...getRange, name: 'getrange', summary: 'Returns a substring of the value of a key.' },
-  { ...getRange, name: 'substr', summary: 'Returns a substring of the value. Alias of GETRANGE.' },
+  {
+    ...getRange,
+    name: 'getrange',
+    since: '2.4.0',
+    summary: 'Returns a substring of the value of a key.',
+  },
+  {
+    ...getRange,
+    name: 'substr',
+    since: '1.0.0',
+    summary: 'Returns a substring of the value. Alias of GETRANGE.',
+  },
 ];
