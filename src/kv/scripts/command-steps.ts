@@ -40,7 +40,8 @@ const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
 /** The commands whose time follows from their estimate, rather than from their keys or their reply. */
-const foreseenNames = /^(geosearch|georadius|lcs$|xautoclaim$|xgroup$|xinfo$|xpending$)/;
+const foreseenNames =
+  /^(geosearch|georadius|xread|(bitop|lcs|xautoclaim|xgroup|xinfo|xpending|xrange|xrevrange)$)/;
 /** The commands that take tens of microseconds even on small keys: they compute places or decimals, or build collections. */
 const slowNames = /^(geo|bitfield|sort|[sz](union|inter|diff)|zrangestore$)|float$/;
 const slowArgumentSteps = 48;
