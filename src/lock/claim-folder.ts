@@ -22,27 +22,26 @@ const exclusiveLockFlag = 0x20;
 const flockPlatforms = ['darwin', 'freebsd', 'netbsd', 'openbsd'];
 
 const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
-/** A sandbox may forbid local sockets, and a network file system may have no locks. LevelDB's lock remains. */
-const unsupportedCodes = [
-  'EAFNOSUPPORT',
-  'EPROTONOSUPPORT',
-  'ENOTSUP',
-  'EOPNOTSUPP',
-  'EPERM',
-  'EACCES',
-];
+/**
+ * Any other error means that this system has no such lock, and LevelDB's remains: a sandbox may forbid local sockets,
+ * and a network file system may refuse `flock` with an error for which Node has no name.
+ */
+const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
+
+/** The size of a socket's address on Linux. Node 20 pads a shorter name with zeros, and later versions do not. */
+const socketPathBytes = 108;
 
 /**
  * Claims an existing folder. Resolves to null when somebody else has it.
- * @throws the error of the system, when the folder cannot be opened
+ * @throws the error of the system, when the folder is missing or no descriptor is free
  */
 export async function claimFolder(folder: string): Promise<Lock | null> {
   for (let tries = 1; ; tries += 1) {
     try {
       return releasedOnce(await claim(folder));
     } catch (error) {
-      if (unsupportedCodes.includes(codeOf(error))) return { release: async () => {} };
-      if (!takenCodes.includes(codeOf(error))) throw error;
+      if (reportedCodes.includes(codeOf(error))) throw error;
+      if (!takenCodes.includes(codeOf(error))) return { release: noRelease };
     }
     if (tries === triesMax) return null;
     await delay(retryIntervalMs);
@@ -51,9 +50,13 @@ export async function claimFolder(folder: string): Promise<Lock | null> {
 
 type Release = () => Promise<void>;
 
+const noRelease: Release = async () => {};
+
 async function claim(folder: string): Promise<Release> {
   if (process.platform === 'win32') {
-    return listen(`\\\\.\\pipe\\${nameOf(statSync(folder, { bigint: true }))}`);
+    const stats = statSync(folder, { bigint: true });
+    // Some network drives give every folder the number 0.
+    return stats.ino === 0n ? noRelease : listen(`\\\\.\\pipe\\${nameOf(stats)}`);
   }
   if (flockPlatforms.includes(process.platform)) {
     const locked = openSync(folder, constants.O_NONBLOCK | exclusiveLockFlag);
@@ -62,7 +65,8 @@ async function claim(folder: string): Promise<Release> {
   // While the folder is open, no new one can get its inode number, even if this one is deleted.
   const descriptor = openSync(folder, 'r');
   try {
-    const close = await listen(`\0${nameOf(fstatSync(descriptor, { bigint: true }))}`);
+    const name = nameOf(fstatSync(descriptor, { bigint: true }));
+    const close = await listen(`\0${name}`.padEnd(socketPathBytes, '.'));
     return () => close().finally(() => closeSync(descriptor));
   } catch (error) {
     closeSync(descriptor);

@@ -2,12 +2,11 @@
 
 import { existsSync, fstatSync, readdirSync, statSync } from 'node:fs';
 
-/** Returns false where the system lists no descriptors, as on Windows. */
+/** Returns false where the system lists no descriptors, as on Windows or in a sandbox. */
 export function isOpenInProcess(path: string): boolean {
-  const listing = process.platform === 'darwin' ? '/dev/fd' : '/proc/self/fd';
-  if (process.platform === 'win32' || !existsSync(listing) || !existsSync(path)) return false;
+  if (process.platform === 'win32' || !existsSync(path)) return false;
   const file = statSync(path, { bigint: true });
-  return readdirSync(listing).some((descriptor) => {
+  return listDescriptors().some((descriptor) => {
     try {
       const { dev, ino } = fstatSync(Number(descriptor), { bigint: true });
       return dev === file.dev && ino === file.ino;
@@ -16,4 +15,12 @@ export function isOpenInProcess(path: string): boolean {
       return false;
     }
   });
+}
+
+function listDescriptors(): string[] {
+  try {
+    return readdirSync(process.platform === 'darwin' ? '/dev/fd' : '/proc/self/fd');
+  } catch {
+    return [];
+  }
 }

@@ -5,7 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
+import { Server } from 'node:net';
 import { dirname, join, relative, sep } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Worker } from 'node:worker_threads';
@@ -91,6 +100,28 @@ test('a claim on a deleted folder does not hold up a new one', async (t) => {
   const fresh = await claimFolder(folder);
   await Promise.all([old?.release(), fresh?.release()]);
   assert.ok(old && fresh);
+});
+
+const onLinux = { skip: process.platform !== 'linux' };
+
+test('the name of a claim fills its address, so every Node binds the same', onLinux, async (t) => {
+  const folder = temporaryFolder(t);
+  const { dev, ino } = statSync(folder, { bigint: true });
+  const claim = await claimFolder(folder);
+  const names = readFileSync('/proc/net/unix', 'latin1').split(/\s/);
+  await claim?.release();
+  assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
+});
+
+test('where no claim can be made, data opens with the lock of LevelDB', onLinux, async (t) => {
+  const folder = newFolder(t);
+  t.mock.method(Server.prototype, 'listen', () => {
+    throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
+  });
+  await withData(dataOptions(folder), async () => {
+    await checkRefused(folder);
+    assert.equal(await isLevelLocked(folder), true);
+  });
 });
 
 test('another process is refused after the owner has read LOCK or lost it', async (t) => {
