@@ -97,13 +97,19 @@ export class DataFolder {
 
 /**
  * Deletes the closed data of a node that never ran, and the folder too if nothing else is in it. An
- * interruption leaves a database without an identity, whose creation the next start finishes.
+ * interruption leaves the whole data, as `locationOf` finds it, or only a staged database, which the
+ * next start removes. A database that is half deleted in its place would count as damage.
  * @throws {LetoError} LETO_DATA_LOCKED when another node has started there since
  */
 export function deleteUnusedData(folder: string): Promise<void> {
   return whileUnused([folder], async () => {
-    await rm(identityPath(folder), { force: true });
-    await rm(join(folder, databaseName), { recursive: true, force: true });
+    const identity = await readIdentity(folder);
+    if (!identity) return;
+    await rename(locationOf(folder, identity), stagingPath(folder, identity.storeId));
+    await syncFolder(folder);
+    await rm(identityPath(folder));
+    await syncFolder(folder);
+    await removeStagedDatabases(folder);
     await rmdir(folder).catch(() => {});
   });
 }

@@ -11,12 +11,14 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
+import promises from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { LetoError } from '../../src/base/errors.js';
 import { nodeId } from '../../src/raft/index.js';
 import { toDataError } from '../../src/storage/data-errors.js';
-import { DataFolder, type DataOptions } from '../../src/storage/data-folder.js';
+import { DataFolder, type DataOptions, deleteUnusedData } from '../../src/storage/data-folder.js';
 import { DiskStore } from '../../src/storage/disk-store.js';
 import { verifyFolder } from '../../src/storage/verify-folder.js';
 import { temporaryFolder } from '../helpers/resources.js';
@@ -251,6 +253,29 @@ test('a restore that is interrupted before it moves its database is finished by 
   const state = await withData(dataOptions(folder), ({ store }) => store.load());
   assert.deepEqual(state.entries, oneWrite.entries);
   assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
+});
+
+test('a deletion of unused data that is interrupted does not look like damage', async (t) => {
+  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const images: string[] = [];
+  const { rm } = promises;
+  const removals = t.mock.method(promises, 'rm', (path: string, options?: object) => {
+    if (!path.startsWith(folder)) return rm(path, options);
+    images.push(crashImage(folder, nodeFolder(t)));
+    rmSync(join(path, options && 'recursive' in options ? 'CURRENT' : ''));
+    images.push(crashImage(folder, nodeFolder(t)));
+    return rm(path, { ...options, force: true });
+  });
+  syncBuiltinESMExports();
+  await deleteUnusedData(folder).finally(() => {
+    removals.mock.restore();
+    syncBuiltinESMExports();
+  });
+  assert.deepEqual([images.length, readdirSync(join(folder, '..'))], [4, []]);
+  for (const image of images) {
+    await withData(dataOptions(image), async () => {});
+    assert.deepEqual(readdirSync(image).sort(), ['node.json', 'raft-log']);
+  }
 });
 
 test('a process that is killed while it writes loses no confirmed write (P1)', async (t) => {
