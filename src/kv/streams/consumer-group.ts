@@ -7,6 +7,7 @@ import type { ByteString } from '../../base/index.js';
 import { bytesOfPart } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
 import { combine, digestOf, digestOfBigInt } from '../digest.js';
+import { Named } from './named.js';
 
 /** A delivered entry. It never changes, since copies of the group share it. */
 export interface Pending {
@@ -39,7 +40,9 @@ export class ConsumerGroup {
   entriesRead: bigint | null;
   #pending = new Sequence<Pending>();
   #pendingDigest = 0;
-  #consumers = new Map<ByteString, Consumer>();
+  #consumers = new Named<Consumer>();
+  /** The IDs of consumers that no copy shares. */
+  readonly #ownedIds = new Set<Sequence<bigint>>();
   #consumersBytes = 0;
 
   constructor(lastId: bigint, entriesRead: bigint | null) {
@@ -74,7 +77,7 @@ export class ConsumerGroup {
 
   /** The consumers in the order of their names. */
   get consumers(): readonly Consumer[] {
-    return [...this.#consumers.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+    return this.#consumers.entries().map(({ value }) => value);
   }
 
   fork(): ConsumerGroup {
@@ -82,8 +85,8 @@ export class ConsumerGroup {
     copy.#pending = this.#pending.fork();
     copy.#consumersBytes = this.#consumersBytes;
     copy.#pendingDigest = this.#pendingDigest;
-    for (const [name, consumer] of this.#consumers)
-      copy.#consumers.set(name, { ...consumer, ids: consumer.ids.fork() });
+    copy.#consumers = this.#consumers.fork();
+    this.#ownedIds.clear();
     return copy;
   }
 
@@ -99,16 +102,20 @@ export class ConsumerGroup {
   see(name: ByteString, nowMs: number): boolean {
     const known = this.#consumers.get(name);
     const ids = known?.ids ?? new Sequence<bigint>();
-    this.#consumers.set(name, { name, seenMs: nowMs, ids });
+    this.#consumers.set(name, { name: known?.name ?? name, seenMs: nowMs, ids });
     if (!known) this.#consumersBytes += consumerBytes + bytesOfPart(name);
     return known === undefined;
   }
 
   /** Removes a consumer with its pending entries, and returns their number. */
   removeConsumer(name: ByteString): number {
-    const ids = this.#consumers.get(name)?.ids.slice() ?? [];
+    const owned = this.#ownIds(name);
+    if (!owned) return 0;
+    const ids = owned.slice();
     for (const id of ids) this.acknowledge(id);
-    if (this.#consumers.delete(name)) this.#consumersBytes -= consumerBytes + bytesOfPart(name);
+    this.#consumers.delete(name);
+    this.#ownedIds.delete(owned);
+    this.#consumersBytes -= consumerBytes + bytesOfPart(name);
     return ids.length;
   }
 
@@ -118,7 +125,10 @@ export class ConsumerGroup {
   }
 
   /** Makes an entry pending for a consumer that was seen, and for no other. */
-  deliver(pending: Pending): void {
+  deliver(given: Pending): void {
+    // No copy of the name is counted for a pending entry.
+    const consumer = this.#consumers.get(given.consumer)?.name ?? given.consumer;
+    const pending = { ...given, consumer };
     const position = this.#pending.countBefore((other) => other.id < pending.id);
     const before = this.#pending.at(position);
     const replaced = before?.id === pending.id ? digestOfPending(before) : 0;
@@ -127,7 +137,7 @@ export class ConsumerGroup {
     else this.#pending.replace(position, pending);
     if (before?.id === pending.id && before.consumer === pending.consumer) return;
     if (before?.id === pending.id) this.#disown(before);
-    const ids = this.#consumers.get(pending.consumer)?.ids;
+    const ids = this.#ownIds(pending.consumer);
     ids?.insert(
       ids.countBefore((other) => other < pending.id),
       pending.id,
@@ -164,7 +174,17 @@ export class ConsumerGroup {
   }
 
   #disown({ id, consumer }: Pending): void {
-    const ids = this.#consumers.get(consumer)?.ids;
+    const ids = this.#ownIds(consumer);
     ids?.remove(ids.countBefore((other) => other < id));
+  }
+
+  /** Returns the IDs of a consumer, so that they can be changed. */
+  #ownIds(name: ByteString): Sequence<bigint> | undefined {
+    const consumer = this.#consumers.get(name);
+    if (!consumer || this.#ownedIds.has(consumer.ids)) return consumer?.ids;
+    const ids = consumer.ids.fork();
+    this.#consumers.set(name, { ...consumer, ids });
+    this.#ownedIds.add(ids);
+    return ids;
   }
 }

@@ -5,6 +5,7 @@ import { bytesOfPart, Collection } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
 import { combine, digestOf, digestOfBigInt, keyTerm } from '../digest.js';
 import type { ConsumerGroup } from './consumer-group.js';
+import { Named } from './named.js';
 import { loadPart, type StreamEntry, savedParts } from './saved-stream.js';
 import { idMax } from './stream-id.js';
 
@@ -29,8 +30,8 @@ export class Stream extends Collection {
   readonly type = 'stream';
   readonly encoding = 'stream';
   #entries = new Sequence<StreamEntry>();
-  #groups = new Map<ByteString, ConsumerGroup>();
-  /** The groups that no copy shares. Null while a copy may have the same map of groups. */
+  #groups = new Named<ConsumerGroup>();
+  /** The groups that no copy shares. Null while a copy may have the same `#groups`. */
   #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
   #deletedIdMax = 0n;
@@ -86,7 +87,7 @@ export class Stream extends Collection {
 
   /** The names of the groups in their order. */
   get groupNames(): readonly ByteString[] {
-    return [...this.#groups.keys()].sort();
+    return this.#groups.entries().map(({ name }) => name);
   }
 
   group(name: ByteString): ConsumerGroup | undefined {
@@ -142,7 +143,7 @@ export class Stream extends Collection {
 
   /** Adds a group. Returns false when there is one with this name. */
   addGroup(name: ByteString, group: ConsumerGroup): boolean {
-    if (this.#groups.has(name)) return false;
+    if (this.#groups.get(name)) return false;
     this.#ownGroups().add(group);
     this.#groups.set(name, group);
     this.#memberBytes += group.memberBytes + bytesOfPart(name);
@@ -191,9 +192,9 @@ export class Stream extends Collection {
     return copy as this;
   }
 
-  /** Must be called before the map of groups changes. */
+  /** Must be called before `#groups` changes. */
   #ownGroups(): Set<ConsumerGroup> {
-    if (this.#ownedGroups === null) this.#groups = new Map(this.#groups);
+    if (this.#ownedGroups === null) this.#groups = this.#groups.fork();
     this.#ownedGroups ??= new Set();
     return this.#ownedGroups;
   }
