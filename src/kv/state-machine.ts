@@ -11,10 +11,10 @@ import {
   decodePieces,
   decodeTime,
 } from './codec.js';
-import { type Command, mayGrowMemory } from './command.js';
+import type { Command } from './command.js';
 import { CommandParts, decodePart } from './command-parts.js';
 import { foreseenInTransaction, foreseenVisits } from './foreseen-visits.js';
-import { outOfMemoryReply } from './growth.js';
+import { isOutOfMemory, outOfMemoryReply } from './growth.js';
 import { Keyspace } from './keyspace.js';
 import { okReply, type Reply } from './reply.js';
 import { allRuleSets, findRuleSet, type RuleSet } from './rule-sets.js';
@@ -181,8 +181,12 @@ export class StateMachine {
   }
 
   #runWithin(usedBytesMax: number | undefined, command: Command): Reply {
-    const isFull = usedBytesMax !== undefined && this.keyspace.usedBytes >= usedBytesMax;
-    return isFull && mayGrowMemory(command) ? outOfMemoryReply : this.run(command);
+    if (usedBytesMax === undefined) return this.run(command);
+    const { spec, args } = command;
+    const names = () =>
+      transactionWords(spec.name, args)?.map(([name = '']) => name) ?? [spec.name];
+    const isFull = isOutOfMemory(command, this.keyspace.usedBytes - usedBytesMax, names);
+    return isFull ? outOfMemoryReply : this.run(command);
   }
 
   /**

@@ -8,7 +8,7 @@ import { arrayReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import type { ConsumerGroup } from './consumer-group.js';
 import { entryReply, idReply } from './entry-reply.js';
-import { changeGroup } from './group-commands.js';
+import { changeGroup, checkNewName } from './group-commands.js';
 import type { StreamEntry } from './saved-stream.js';
 import { Stream } from './stream.js';
 import { parseId, readId, readRangeStart } from './stream-id.js';
@@ -34,9 +34,11 @@ interface Claim {
   readonly returnsIds: boolean;
 }
 
-function checkGroup(store: Store, key: ByteString, name: ByteString): void {
-  if (!store.read(key, Stream)?.group(name))
+function checkGroup(store: Store, key: ByteString, name: ByteString, consumer: ByteString): void {
+  const group =
+    store.read(key, Stream)?.group(name) ??
     refuseCommand(`NOGROUP No such key '${key}' or consumer group '${name}'`);
+  if (!group.consumer(consumer)) checkNewName(store, consumer);
 }
 
 /** Claims an entry. Returns null when it is not pending, or has not been idle for long enough. */
@@ -107,8 +109,8 @@ function readClaimOptions(words: Args, readers: Parameters<typeof readOptions>[1
 }
 
 function runXclaim(store: Store, args: Args, nowMs: number): Reply {
-  const [key = '', name = ''] = args;
-  checkGroup(store, key, name);
+  const [key = '', name = '', consumer = ''] = args;
+  checkGroup(store, key, name, consumer);
   const {
     ids,
     claim: given,
@@ -150,8 +152,8 @@ function readAutoClaim([, , consumer = '', idle, start, ...words]: Args, nowMs: 
 
 function runXautoClaim(store: Store, args: Args, nowMs: number): Reply {
   const { from, countMax, claim: given } = readAutoClaim(args, nowMs);
-  const [key = '', name = ''] = args;
-  checkGroup(store, key, name);
+  const [key = '', name = '', consumer = ''] = args;
+  checkGroup(store, key, name, consumer);
   return changeGroup(store, key, name, (group, stream) => {
     const [claimed, deleted]: [Reply[], Reply[]] = [[], []];
     const attemptsMax = countMax * attemptsPerEntry;

@@ -4,7 +4,7 @@ import type { ByteString } from '../../base/index.js';
 import { checkBy, integerOf, numberOf, readOptions } from '../arguments.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { helpReply } from '../help.js';
-import { refuseCommand, refuseSyntax } from '../refusal.js';
+import { refuseAtLimit, refuseCommand, refuseSyntax } from '../refusal.js';
 import {
   arrayReply,
   bulkReply,
@@ -71,6 +71,7 @@ const subcommands: Readonly<Record<string, SubcommandShape & { readonly run: Run
     argCount: 3,
     run: (store, { key, name, rest: [consumer = ''], nowMs }) => {
       if (groupOf(store, key, name).consumer(consumer)) return integerReply(0);
+      checkNewName(store, consumer);
       changeGroup(store, key, name, (group) => group.see(consumer, nowMs));
       return integerReply(1);
     },
@@ -135,11 +136,21 @@ function readGroupOptions(words: Args, mayCreate: boolean) {
   return given;
 }
 
+/** A snapshot repeats these names for each pending entry, and commands compare them as often. */
+const nameBytesMax = 1024;
+
+/** Must be called before a group or a consumer is made. */
+export function checkNewName({ owner }: Store, name: ByteString): void {
+  if (name.length > nameBytesMax && owner.rules.countsSizes)
+    refuseAtLimit(`ERR the name of a group or consumer may have at most ${nameBytesMax} bytes`);
+}
+
 function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCall): Reply {
   const { isCreated, entriesRead } = readGroupOptions(words, true);
   const stream = isCreated ? store.read(key, Stream) : streamOf(store, key);
   const lastId = id === '$' ? (stream?.lastId ?? 0n) : readId(id);
   if (stream?.group(name)) refuseCommand('BUSYGROUP Consumer Group name already exists');
+  checkNewName(store, name);
   store.update(key, Stream, (changed) =>
     changed.addGroup(name, new ConsumerGroup(lastId, entriesRead)),
   );

@@ -8,7 +8,7 @@ import { arrayReply, bulkReply, nullArrayReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
 import { waitReply } from '../waiting.js';
 import { entryReply, idReply } from './entry-reply.js';
-import { changeGroup } from './group-commands.js';
+import { changeGroup, checkNewName } from './group-commands.js';
 import { advance } from './group-lag.js';
 import type { StreamEntry } from './saved-stream.js';
 import { Stream } from './stream.js';
@@ -117,6 +117,8 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
   const reading = readReading(args, true);
   const { name = '', consumer = '' } = reading.group ?? {};
   for (const { key, from } of reading.sources) checkGroupSource(store, key, name, from);
+  if (reading.sources.some(({ key }) => !store.read(key, Stream)?.group(name)?.consumer(consumer)))
+    checkNewName(store, consumer);
   const found: [ByteString, Reply][] = [];
   for (const { key, from } of reading.sources) {
     const stream = store.read(key, Stream);
