@@ -213,3 +213,13 @@ test('a restored stream is charged for its consumers and wide entries as the ori
   ])
     assert.equal(stepsOf(restored, words), stepsOf(original, words));
 });
+
+test('a Bloom filter on a bitmap of 16 MiB is a short script, and its bits can be counted', () => {
+  const machine = machineWith([['setbit', 'bloom', `${2 ** 27}`, '1']]);
+  const add = `for i = 1, 14 do
+    if redis.call('getbit', 'bloom', i * 9e6) == 0 then redis.call('setbit', 'bloom', i * 9e6, 1) end
+  end`;
+  assert.ok(stepsOf(machine, ['eval', add, '0']) < 100_000);
+  const count = ['eval', "return redis.call('bitcount', 'bloom')", '0'];
+  assert.equal(show(run(machine, count, dated)), '(integer) 15');
+});

@@ -32,6 +32,9 @@ const quickNames = new Set(
   ).split(' '),
 );
 
+/** The commands that touch only the chunks of a long bitmap that they name, as a Bloom filter does. */
+const chunkNames = new Set(['bitfield', 'bitfield_ro', 'getbit', 'setbit', 'strlen']);
+
 /** How many items a SCAN returns when it is not told. */
 const scannedDefault = 10;
 
@@ -141,6 +144,8 @@ function keySteps(store: Store, name: string, args: readonly ByteString[]): numb
   for (const key of isQuick ? args.slice(0, 1) : args) {
     const value = store.value(key);
     if (typeof value === 'string') steps += value.length >> 6;
+    else if (value?.type === 'string' && store.owner.rules.countsSizes)
+      steps += chunkNames.has(name) ? 0 : partSteps * (value.size >> 6);
     else if (value !== undefined && !isQuick) steps += partSteps * value.size;
   }
   return steps;
