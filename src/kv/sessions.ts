@@ -125,7 +125,7 @@ export function replyToKeep(reply: Reply): Reply {
 }
 
 /** Returns the size of the texts in a reply, or any number beyond `bytesMax` when they are longer. */
-function contentBytes(reply: Reply, bytesMax: number): number {
+export function contentBytes(reply: Reply, bytesMax: number): number {
   if (reply.type === 'bulk') return reply.bytes.length;
   if ('text' in reply) return reply.text.length;
   const items =

@@ -17,6 +17,7 @@ import {
   listItems,
   type SnapshotItem,
   shardItems,
+  type ValueForm,
 } from './store-snapshot-items.js';
 import { userItems } from './users/saved-users.js';
 import { fitsLine } from './users/user-lines.js';
@@ -79,7 +80,7 @@ export const snapshotFormatVersionWithGroups = 9;
 
 /**
  * The version for a later rule set than the first, or for a user whom no line can hold. It is like the ninth one, with
- * the number of the rule set after the version, and with users as in `userItems`.
+ * the number of the rule set after the version, with users as in `userItems`, and with abbreviated collections.
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
@@ -235,18 +236,21 @@ function* snapshotItems(
     yield [encodeBytes(id), encodeDigits(serial), encodeDigits(lastUsedMs)];
     yield [encodeBytes(encodeSessionReply(reply))];
   }
-  const hasTypes = version >= snapshotFormatVersionWithTypes;
-  yield* databaseItems(keys, hasTypes);
+  const form = {
+    hasTypes: version >= snapshotFormatVersionWithTypes,
+    mayAbbreviate: version >= snapshotFormatVersionWithRuleSet,
+  };
+  yield* databaseItems(keys, form);
   if (version < snapshotFormatVersionWithDatabases) return;
   yield [encodeDigits(others.length)];
   for (const { number, keys: ownKeys } of others) {
     yield [encodeDigits(number), encodeDigits(isSpread(ownKeys) ? 1 : 0)];
-    yield* databaseItems(ownKeys, hasTypes);
+    yield* databaseItems(ownKeys, form);
   }
 }
 
-function databaseItems(keys: StoreSnapshot, hasTypes: boolean): Generator<SnapshotItem, undefined> {
-  return isSpread(keys) ? shardItems(keys) : keyItems(keys, hasTypes);
+function databaseItems(keys: StoreSnapshot, form: ValueForm): Generator<SnapshotItem, undefined> {
+  return isSpread(keys) ? shardItems(keys, form) : keyItems(keys, form);
 }
 
 function isSpread({ shardCount }: StoreSnapshot): boolean {

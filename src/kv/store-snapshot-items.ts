@@ -15,6 +15,13 @@ import type { KeyValue, StoreSnapshot } from './store-snapshot.js';
  */
 export type SnapshotItem = readonly ByteString[];
 
+/** How the version of a snapshot writes values. */
+export interface ValueForm {
+  readonly hasTypes: boolean;
+  /** See `Collection.save`. */
+  readonly mayAbbreviate: boolean;
+}
+
 /** A longer value is written on its own, so that no group is large. */
 const groupedBytesMax = 4096;
 
@@ -26,11 +33,11 @@ const pieceBytesMax = 1024 * 1024;
 /** The keys of a small store: their number, and each key as in `keyItem`, in no particular order. */
 export function* keyItems(
   snapshot: StoreSnapshot,
-  hasTypes: boolean,
+  form: ValueForm,
 ): Generator<SnapshotItem, undefined> {
   yield [encodeDigits(snapshot.keyCount)];
   for (let shard = snapshot.nextShard(); shard !== null; shard = snapshot.nextShard())
-    for (const entry of shard.keys) yield* keyItem(entry, hasTypes);
+    for (const entry of shard.keys) yield* keyItem(entry, form);
 }
 
 /**
@@ -38,12 +45,15 @@ export function* keyItems(
  * keys that have a deadline, a collection or a long value, and each of them as in `keyItem`; its other keys in groups,
  * and an empty group after the last.
  */
-export function* shardItems(snapshot: StoreSnapshot): Generator<SnapshotItem, undefined> {
+export function* shardItems(
+  snapshot: StoreSnapshot,
+  form: ValueForm,
+): Generator<SnapshotItem, undefined> {
   for (let shard = snapshot.nextShard(); shard !== null; shard = snapshot.nextShard()) {
     yield groupOfPacked(assertPresent(shard.packed, 'one of many maps has no packed keys'));
     const single = shard.keys.filter((entry) => !isGrouped(entry));
     yield [encodeDigits(single.length)];
-    for (const entry of single) yield* keyItem(entry, true);
+    for (const entry of single) yield* keyItem(entry, form);
     yield* groupsOfKeys(shard.keys.filter(isGrouped));
     yield [encodeNumber(0)];
   }
@@ -61,22 +71,22 @@ function isGrouped(entry: KeyValue): entry is KeyValue & { readonly value: ByteS
  */
 function* keyItem(
   { key, deadlineMs, value }: KeyValue,
-  hasTypes: boolean,
+  { hasTypes, mayAbbreviate }: ValueForm,
 ): Generator<SnapshotItem> {
   const deadline = encodeBytes(deadlineMs === null ? '' : `${deadlineMs}`);
   const type = typeof value === 'string' ? '' : value.type;
   yield [encodeNumber(key.length), key, deadline, hasTypes ? encodeBytes(type) : ''];
   if (typeof value === 'string') yield [encodeNumber(value.length), value];
-  else yield* collectionItems(value);
+  else yield* collectionItems(value, mayAbbreviate);
 }
 
 /**
  * The number of its latest change, its encoding, and what `save` yields: the number of byte strings, and
  * each after its length, until that number is 0.
  */
-function* collectionItems(collection: Collection): Generator<SnapshotItem> {
+function* collectionItems(collection: Collection, mayAbbreviate: boolean): Generator<SnapshotItem> {
   yield [encodeDigits(collection.version), encodeBytes(collection.encoding)];
-  for (const fields of collection.save()) {
+  for (const fields of collection.save(mayAbbreviate)) {
     if (fields.length === 0) continue;
     yield fieldPieces(fields);
   }

@@ -4,11 +4,12 @@
  * are in src/server.
  */
 
-import type { ByteString } from '../base/index.js';
+import { type ByteString, valueBytesMax } from '../base/index.js';
 import { type Command, type CommandSpec, hasRightArity, mayGrowMemory } from './command.js';
 import { findDatabase } from './database-number.js';
 import { hasChanged, type WatchedKey } from './fingerprint.js';
 import { arrayReply, errorReply, nullReply, type Reply } from './reply.js';
+import { contentBytes } from './sessions.js';
 import type { Store } from './store.js';
 import { TransactionVisits } from './visits.js';
 
@@ -29,6 +30,15 @@ const malformed = errorReply(
 );
 const tooLong = errorReply(
   `ERR the transaction is too long: at most ${transactionWordsMax} words are allowed`,
+);
+
+/**
+ * How large the replies of a transaction may be together, which is all that a client can be sent. Later ones are not kept,
+ * since each may be another version of a large value. No client sees that, so it holds under all rule sets.
+ */
+const replyBytesMax = 2 * valueBytesMax;
+const replyDropped = errorReply(
+  'ERR the command has run, but the reply of its transaction is too large',
 );
 
 const writes = 'transaction';
@@ -123,13 +133,16 @@ function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: numbe
   const refusal = TransactionVisits.refusalOf(commands, store);
   if (refusal) return refusal;
   const visits = new TransactionVisits(store);
-  return arrayReply(
-    commands.map((command) => {
-      const { spec, args, database = 0 } = command;
-      const own = store.owner.database(database);
-      return spec.check?.(args) ?? visits.run(command, own, () => spec.run(own, args, nowMs));
-    }),
-  );
+  let bytesLeft = replyBytesMax;
+  const replies = commands.map((command) => {
+    const { spec, args, database = 0 } = command;
+    const own = store.owner.database(database);
+    const reply = spec.check?.(args) ?? visits.run(command, own, () => spec.run(own, args, nowMs));
+    if (bytesLeft < 0) return replyDropped;
+    bytesLeft -= contentBytes(reply, bytesLeft);
+    return reply;
+  });
+  return arrayReply(replies);
 }
 
 /**

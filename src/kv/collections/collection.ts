@@ -50,9 +50,9 @@ export abstract class Collection {
 
   /**
    * Yields byte strings of which `load` makes the same collection, a few at a time. Snapshots hold them, so
-   * their form never changes.
+   * their form never changes. `mayAbbreviate` allows the shorter forms of snapshot version 10.
    */
-  abstract save(): Generator<readonly ByteString[], undefined>;
+  abstract save(mayAbbreviate?: boolean): Generator<readonly ByteString[], undefined>;
 
   /** Adds what `save` yielded at one time. Returns false when it makes no sense. */
   abstract load(fields: readonly ByteString[]): boolean;

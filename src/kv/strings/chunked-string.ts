@@ -6,6 +6,7 @@
 import type { ByteString } from '../../base/index.js';
 import { Collection } from '../collections/collection.js';
 import { Sequence } from '../collections/sequence.js';
+import { copiedSlice } from '../detached-slice.js';
 import { combine, digestOfAll } from '../digest.js';
 
 const chunkBytes = 4096;
@@ -56,21 +57,25 @@ export class ChunkedString extends Collection {
     for (let written = 0; written < bytes.length; ) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
-      const part = bytes.slice(written, written + chunkBytes - at);
+      // A view would keep all of `bytes`, of which the chunks without a bit count as next to nothing.
+      const part = copiedSlice(bytes, written, Math.min(bytes.length, written + chunkBytes - at));
       const before = this.#chunks.at(number) ?? '';
       this.#replace(number, before, before.slice(0, at) + part + before.slice(at + part.length));
       written += part.length;
     }
   }
 
-  save(): Generator<readonly ByteString[], undefined> {
-    return this.#chunks.parts();
+  /** A chunk without a bit is abbreviated as empty, or a short command could fill the disk with zeros. */
+  *save(mayAbbreviate = false): Generator<readonly ByteString[], undefined> {
+    for (const part of this.#chunks.parts())
+      yield mayAbbreviate ? part.map((chunk) => (chunk === zeros ? '' : chunk)) : part;
   }
 
   load(chunks: readonly ByteString[]): boolean {
     for (const chunk of chunks) {
       if (this.#size % chunkBytes !== 0 || chunk.length > chunkBytes) return false;
-      this.write(this.#size, chunk);
+      if (chunk === '') this.#grow(this.#size + chunkBytes);
+      else this.write(this.#size, chunk);
     }
     return true;
   }

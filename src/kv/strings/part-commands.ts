@@ -7,7 +7,6 @@ import { copiedSlice } from '../detached-slice.js';
 import { parseInt64 } from '../integers.js';
 import { limitReply, redisValueBytesMax } from '../refusal.js';
 import { bulkReply, errorReply, integerReply, notAnIntegerReply, type Reply } from '../reply.js';
-import { keptReplyBytesMax } from '../sessions.js';
 import type { Store } from '../store.js';
 import { textLengthOf } from './chunked-string.js';
 
@@ -44,8 +43,9 @@ function runGetRange(
   const start = positionOf(from);
   const count = Math.max(0, Math.min(length, positionOf(to) + 1) - start);
   const part = readBitmapBytes(store, key, start, count);
-  // A session keeps a short reply, which must not keep the whole value.
-  return bulkReply(count <= keptReplyBytesMax ? copiedSlice(part, 0, count) : part);
+  // A session or a script may keep the reply, which must not keep the whole value. Chunks are short already.
+  const isView = count < length && typeof store.value(key) === 'string';
+  return bulkReply(isView ? copiedSlice(part, 0, count) : part);
 }
 
 function lengthAt(store: Store, key: ByteString): number {
