@@ -84,11 +84,11 @@ export class DataFolder {
     }
   }
 
-  /** Closes the database, after recording its number of writes in the identity. */
-  async close(): Promise<void> {
+  /** Closes the database, after recording its number of writes in the identity, unless it `keepsIdentity`. */
+  async close({ keepsIdentity = false } = {}): Promise<void> {
     try {
       await this.store.flush();
-      if (!this.store.hasFailed) await updateIdentity(this.#options, this.store);
+      if (!keepsIdentity && !this.store.hasFailed) await updateIdentity(this.#options, this.store);
     } finally {
       await this.store.close().finally(() => this.#claim.release());
     }

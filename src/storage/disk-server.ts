@@ -27,10 +27,12 @@ import { type EncodedRun, unpackRun } from './encoded-run.js';
  */
 export class DiskServer {
   readonly #supervisor: MessagePort;
+  readonly #options: DataOptions;
   #queue: Promise<void> = Promise.resolve();
   #queuedCount = 0;
   #data: DataFolder | null = null;
   #port: MessagePort | null = null;
+  #hasServed = false;
   /** The runs of a write whose end has not arrived yet. */
   #runs: EncodedRun[] = [];
   #fault: DiskFault = { type: 'ok' };
@@ -39,15 +41,32 @@ export class DiskServer {
   constructor(supervisor: MessagePort, options: DataOptions) {
     this.#supervisor = supervisor;
     supervisor.on('message', (command: DiskCommand) => this.#handleCommand(command));
+    this.#options = options;
     this.#enqueue(async () => {
-      const onShortage = () => this.#reportDelay();
-      const open = () => DataFolder.open(options);
-      // Who starts a new node under a limit that is too low must hear of it, and waits for the node.
-      this.#data = options.isNew ? await open() : await waitOutShortage(open, onShortage);
-      this.#data.store.onShortage = onShortage;
-      this.#data.store.setFault(this.#fault);
+      await this.#open(options);
       this.#report({ type: 'opened' });
     });
+  }
+
+  async #open(options: DataOptions): Promise<void> {
+    const onShortage = () => this.#reportDelay();
+    const open = () => DataFolder.open(options);
+    // Who starts a new node under a limit that is too low must hear of it, and waits for the node.
+    this.#data = options.isNew ? await open() : await waitOutShortage(open, onShortage);
+    this.#data.store.onShortage = onShortage;
+    this.#data.store.setFault(this.#fault);
+  }
+
+  /**
+   * Checks the data as a new process would. Files may have been removed or replaced while the node was down, and what
+   * it wrote through their old descriptors would be lost.
+   */
+  async #reopen(): Promise<void> {
+    const data = this.#data;
+    if (!data || this.#failure) return;
+    this.#data = null;
+    await data.close({ keepsIdentity: true });
+    await this.#open({ ...this.#options, isNew: false });
   }
 
   #handleCommand(command: DiskCommand): void {
@@ -69,6 +88,8 @@ export class DiskServer {
 
   #attach(port: MessagePort): void {
     if (this.#port) this.#endLife();
+    if (this.#hasServed) this.#enqueue(() => this.#reopen());
+    this.#hasServed = true;
     this.#port = port;
     port.on('message', (request: DiskRequest) => {
       // A request that a dead life posted may arrive only now. It is lost, like any late message.

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { MessagePort } from 'node:worker_threads';
@@ -16,7 +16,15 @@ import type { DiskReply, DiskRequest } from '../../src/storage/disk-messages.js'
 import { encodeRuns, packRun } from '../../src/storage/encoded-run.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { Disk, persisted } from './disk.js';
-import { dataOptions, entries, hardState, logWrite, segmentIn, withData } from './fixtures.js';
+import {
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  segmentIn,
+  withData,
+} from './fixtures.js';
 
 /** Posts the runs of `count` entries from `first` on, as DiskClient encodes them, but not the end of their write. */
 function postRuns(port: MessagePort, first: number, count: number, pad = ''): void {
@@ -58,6 +66,34 @@ test('a new life finds the writes of the last one on the same open disk', async 
     await persisted(client, logWrite(hardState(1), entries(life, 1, 1)));
     client.close();
   }
+});
+
+test('a new life is refused when a file was removed after the last one', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  const disk = new Disk(t, options);
+  const last = disk.attachClient();
+  await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
+  last.close();
+  rmSync(segmentIn(options.folder, 1));
+  const damage = { code: 'LETO_DATA_DAMAGED', message: /00000001\.segment is missing/ };
+  await assert.rejects(disk.attachClient().load(), damage);
+});
+
+test('a new life writes to the copy that has replaced the folder of the last one', async (t) => {
+  const options = dataOptions(join(temporaryFolder(t), 'n1'));
+  const { folder } = options;
+  const disk = new Disk(t, options);
+  const last = disk.attachClient();
+  await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
+  last.close();
+  renameSync(folder, `${folder}.old`);
+  crashImage(`${folder}.old`, folder);
+  const next = disk.attachClient();
+  await persisted(next, logWrite(hardState(1), entries(4, 1, 1)));
+  next.close();
+  await disk.close();
+  const state = await withData(options, ({ store }) => store.load());
+  assert.deepEqual(state.entries, entries(1, 4, 1));
 });
 
 test('a new life is served after all writes of the last one', async (t) => {
