@@ -223,3 +223,10 @@ test('a Bloom filter on a bitmap of 16 MiB is a short script, and its bits can b
   const count = ['eval', "return redis.call('bitcount', 'bloom')", '0'];
   assert.equal(show(run(machine, count, dated)), '(integer) 15');
 });
+
+test('a script that a limit ends pays for its undo, which may gather thousands of keys', () => {
+  const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
+  const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
+  assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);
+  assert.equal(machine.store.isSpread, false);
+});

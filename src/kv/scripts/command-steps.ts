@@ -5,6 +5,7 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { Collection } from '../collections/collection.js';
 import type { CommandSpec } from '../command.js';
 import { foreseenElements, thoroughNames } from '../foreseen-visits.js';
 import { stepsPerVisit } from '../found-work.js';
@@ -144,11 +145,14 @@ function keySteps(store: Store, name: string, args: readonly ByteString[]): numb
   for (const key of isQuick ? args.slice(0, 1) : args) {
     const value = store.value(key);
     if (typeof value === 'string') steps += value.length >> 6;
-    else if (value?.type === 'string' && store.owner.rules.countsSizes)
-      steps += chunkNames.has(name) ? 0 : partSteps * (value.size >> 6);
-    else if (value !== undefined && !isQuick) steps += partSteps * value.size;
+    else if (value !== undefined && !isQuick) steps += partSteps * partsOf(store, name, value);
   }
   return steps;
+}
+
+function partsOf({ owner }: Store, name: string, { type, size }: Collection): number {
+  if (type !== 'string' || !owner.rules.countsSizes) return size;
+  return chunkNames.has(name) ? 0 : size >> 6;
 }
 
 function keysInMap({ size }: Store): number {

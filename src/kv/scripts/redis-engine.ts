@@ -18,6 +18,9 @@ import { trialEnded } from './trial.js';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 
+/** What an undo may take however few the writes were: the last of them may have spread a store over many maps. */
+const undoSteps = 200_000;
+
 export class RedisEngine {
   readonly engine: Engine;
   #scope: ScriptScope | null = null;
@@ -72,6 +75,7 @@ export class RedisEngine {
       if (!(error instanceof ScriptLimitError)) throw error;
       if (isTrial) throw trialEnded;
       isEnded = true;
+      if (mayUndo) scope.store.scripts.spentSteps += undoSteps;
       return errorReply(
         `ERR ${error.message}${mayUndo ? '; nothing was changed.' : ''} script: ${name}`,
       );
