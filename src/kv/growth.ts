@@ -22,12 +22,21 @@ export function mayMultiply({ name }: CommandSpec): boolean {
   return multiplyingNames.has(name);
 }
 
+const scriptNames: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall']);
+
 /**
- * These make entries of a stream pending, once for each group. As in Redis they run when the memory is full, since
- * consumers must go on to free it. But they cannot go further beyond the limit than this.
+ * Returns whether a command is a script. As in Redis it runs when the memory is full, since it may release a lock or
+ * delete jobs. Only its first write must not be one that needs memory: see scripts/script-library.ts.
  */
+export function isScript({ spec: { name }, args }: Command): boolean {
+  return scriptNames.has(name === 'for_user' ? (args[1] ?? '').toLowerCase() : name);
+}
+
+/** These make entries of a stream pending, once for each group. They too run when the memory is full. */
 const deliveringNames: ReadonlySet<string> = new Set(['xclaim', 'xreadgroup']);
-const deliveredBytesMax = 256 * 1024 * 1024;
+
+/** How far beyond the limit scripts and deliveries still run. */
+const excessBytesMax = 256 * 1024 * 1024;
 
 /** Returns whether a command is refused when the memory is `excessBytes` beyond its limit. `names` are those that it runs. */
 export function isOutOfMemory(
@@ -36,9 +45,6 @@ export function isOutOfMemory(
   names: () => readonly string[],
 ): boolean {
   if (excessBytes < 0) return false;
-  if (mayGrowMemory(command)) return true;
-  return (
-    excessBytes >= deliveredBytesMax &&
-    names().some((name) => deliveringNames.has(name.toLowerCase()))
-  );
+  if (excessBytes < excessBytesMax) return mayGrowMemory(command) && !isScript(command);
+  return mayGrowMemory(command) || names().some((name) => deliveringNames.has(name.toLowerCase()));
 }

@@ -17,7 +17,7 @@ export { databaseCount, findDatabase } from './database-number.js';
 export { entryFailure } from './entry-failure.js';
 export type { WatchedKey } from './fingerprint.js';
 export { matchesGlob, patternFinder } from './glob.js';
-export { mayMultiply, outOfMemoryText } from './growth.js';
+export { isScript, mayMultiply, outOfMemoryText } from './growth.js';
 export { parseInt64 } from './integers.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './key-events.js';
 export type { Keyspace } from './keyspace.js';

@@ -44,6 +44,8 @@ export class Keyspace implements DatabaseOwner {
   undo: UndoLog | null = null;
   /** @internal */
   trialEndSteps: number | null = null;
+  /** @internal */
+  isFull = false;
   /** Tests lower it, so that a few keys are spread and packed. All nodes need the same. */
   readonly keysInOneMapMax: number;
   /** By number. */

@@ -185,8 +185,14 @@ export class StateMachine {
     const { spec, args } = command;
     const names = () =>
       transactionWords(spec.name, args)?.map(([name = '']) => name) ?? [spec.name];
-    const isFull = isOutOfMemory(command, this.keyspace.usedBytes - usedBytesMax, names);
-    return isFull ? outOfMemoryReply : this.run(command);
+    const excessBytes = this.keyspace.usedBytes - usedBytesMax;
+    if (isOutOfMemory(command, excessBytes, names)) return outOfMemoryReply;
+    this.keyspace.isFull = excessBytes >= 0;
+    try {
+      return this.run(command);
+    } finally {
+      this.keyspace.isFull = false;
+    }
   }
 
   /**

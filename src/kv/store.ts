@@ -54,6 +54,8 @@ export interface DatabaseOwner {
   readonly undo: UndoLog | null;
   /** @internal The `spentSteps` at which the running trial ends (scripts/trial.ts). Null outside of one. */
   readonly trialEndSteps: number | null;
+  /** @internal True when the memory was full as the running entry began: see growth.ts. */
+  readonly isFull: boolean;
   /** @internal */
   beginUndo(): void;
   /** @internal */

@@ -2,6 +2,7 @@
 
 import {
   type CommandMetadata,
+  isScript,
   mayGrowMemory,
   mayMultiply,
   type StateMachine,
@@ -25,7 +26,9 @@ export function writeRefusal(
   if (raft.transferTarget !== null) return { type: 'notLeader', leader: null };
   // What is not applied yet may take memory too, and clients with pipelines send much of it.
   const usedBytes = keyspace.usedBytes + log.bytesAfter(lastApplied);
-  if (usedBytes >= maxMemoryBytes && mayGrowMemory(command)) return outOfMemory;
+  // Whether a script needs memory shows when it runs.
+  const isJudgedLater = keyspace.rules.countsSizes && isScript(command);
+  if (usedBytes >= maxMemoryBytes && mayGrowMemory(command) && !isJudgedLater) return outOfMemory;
   if (raft.isOverloaded || largeWrites.isFull) return overloaded;
   return command.spec.check?.(command.args) ?? null;
 }

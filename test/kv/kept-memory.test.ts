@@ -127,3 +127,21 @@ test('the copy of a group shares the consumers that neither changes', () => {
   assert.deepEqual(copy.consumer('busy')?.ids.slice(), [1n, 2n]);
   assert.deepEqual(group.consumer('busy')?.ids.slice(), [1n, 3n]);
 });
+
+test('when the memory is full a script runs unless its first write needs memory, but not without end', () => {
+  const machine = machineWith([
+    ['mset', 'lock', 'me', 'job', ''],
+    ['user_set', 'secret', 'nopass', 'app', 'on', '~*', '+@all'],
+  ]);
+  const replyTo = (words: Words) => show(run(machine, words, { ...dated, usedBytesMax: 1 }));
+  const release = "if redis.call('get', 'lock') == 'me' then return redis.call('del', 'lock') end";
+  assert.equal(replyTo(['for_user', 'app', ...script(release)]), '(integer) 1');
+  const take = script("redis.call('get', 'lock') return redis.call('set', 'lock', 'me')");
+  assert.match(replyTo(take), /^\(error\) OOM/);
+  assert.equal(machine.store.has('lock'), false);
+  const finish = script("redis.call('del', 'job') return redis.call('incr', 'finished')");
+  assert.equal(replyTo(finish), '(integer) 1');
+  assert.equal(show(run(machine, take, dated)), 'OK');
+  for (const key of ['a', 'b', 'c', 'd']) machine.store.set(key, 'x'.repeat(64 * mebibyte));
+  assert.match(replyTo(finish), /^\(error\) OOM/);
+});

@@ -90,7 +90,15 @@ export class RedisEngine {
     start: (limits: ScriptLimits) => LuaValue[],
   ): Reply {
     const usedBytesMax = store.owner.usedBytes + store.owner.rules.grownBytesMax;
-    this.#scope = { store, nowMs, isReadOnly, usedBytesMax, protocol: 2, publishedBytes: 0 };
+    this.#scope = {
+      store,
+      nowMs,
+      isReadOnly,
+      usedBytesMax,
+      protocol: 2,
+      publishedBytes: 0,
+      hasWritten: false,
+    };
     try {
       const [value] = start(limitsOf(store));
       return new ReplyMaker(this.engine, this.#scope.protocol).make(value);

@@ -10,7 +10,8 @@ import {
   ScriptLimitError,
   sha1,
 } from '../../script/index.js';
-import { type CommandSpec, hasRightArity } from '../command.js';
+import { type CommandSpec, hasRightArity, mayGrowMemory } from '../command.js';
+import { outOfMemoryReply } from '../growth.js';
 import { isLimitReply } from '../refusal.js';
 import { errorReply, type Reply } from '../reply.js';
 import type { Store } from '../store.js';
@@ -30,6 +31,7 @@ export interface ScriptScope {
   readonly usedBytesMax: number;
   protocol: ScriptProtocol;
   publishedBytes: number;
+  hasWritten: boolean;
 }
 
 /** The names that Redis knows, but does not run in a script. */
@@ -202,15 +204,15 @@ function runCommand(
   scope: ScriptScope,
   find: (name: string) => CommandSpec | undefined,
 ): Reply {
-  const { store, nowMs, isReadOnly, usedBytesMax } = scope;
+  const { store, nowMs, usedBytesMax } = scope;
   const spec = refusedNames.has(name.toLowerCase()) ? undefined : find(name);
   // The log has commands of its own, which Redis does not know.
   if (spec?.since === undefined) return runPlainCommand(name.toLowerCase(), args, scope);
   if (store.owner.rules.unknownToScripts.includes(spec.name)) return unknown;
   if (!hasRightArity(spec.arity, args.length)) return wrongArity;
-  const denied = denialFor(store, spec, args);
+  const denied = denialFor(store, spec, args) ?? writeRefusal(scope, spec, args);
   if (denied) return denied;
-  if (isReadOnly && spec.kind === 'write') return readOnlyReply;
+  scope.hasWritten ||= spec.kind === 'write';
   if (spec.name.startsWith('xread') && hasBlockOption(args)) {
     return errorReply(`ERR ${name} command is not allowed with BLOCK option from scripts`);
   }
@@ -223,6 +225,18 @@ function runCommand(
   throw new ScriptLimitError(
     `the script was ended since it stored more than ${store.owner.rules.grownBytesMax} bytes`,
   );
+}
+
+/** As in Redis, full memory does not stop a script that has begun to write. */
+function writeRefusal(
+  { store, isReadOnly, hasWritten }: ScriptScope,
+  spec: CommandSpec,
+  args: readonly ByteString[],
+): Reply | null {
+  if (spec.kind !== 'write') return null;
+  if (isReadOnly) return readOnlyReply;
+  const isRefused = store.owner.isFull && !hasWritten && mayGrowMemory({ spec, args });
+  return isRefused ? outOfMemoryReply : null;
 }
 
 /** The options of XREAD end at the word STREAMS, behind which any name may follow. */
