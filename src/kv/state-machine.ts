@@ -174,13 +174,17 @@ export class StateMachine {
     if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
     this.keyspace.removeExpired();
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
-    if (session === null) return this.#runWithin(usedBytesMax, command);
+    if (session === null) return this.runWithin(usedBytesMax, command);
     return this.sessions.runOnce(session, this.logTimeMs, () =>
-      this.#runWithin(usedBytesMax, command),
+      this.runWithin(usedBytesMax, command),
     );
   }
 
-  #runWithin(usedBytesMax: number | undefined, command: Command): Reply {
+  /**
+   * Runs a command as `run` does, within the memory limit that its entry carries.
+   * @internal
+   */
+  runWithin(usedBytesMax: number | undefined, command: Command): Reply {
     if (usedBytesMax === undefined) return this.run(command);
     const { spec, args } = command;
     const names = () =>

@@ -59,7 +59,7 @@ export class SessionModel {
       this.#use(id, { ...latest, usedMs: logTimeMs });
       return;
     }
-    const expected = alone.run(command);
+    const expected = alone.runWithin(command.usedBytesMax, command);
     checkSameStore(id, serial, alone, after);
     if (!isSameReply(expected, reply)) {
       violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
