@@ -12,6 +12,8 @@ export interface AppliedLog {
   readonly entries: readonly (readonly [data: string, reply: string, steps: number])[];
   /** The state after the last entry. */
   readonly snapshot: string;
+  /** The digest of that state, which nodes of different versions compare. Absent before rule set 2. */
+  readonly digest?: number;
 }
 
 export const fixtures = fileURLToPath(new URL('../../../test/releases/fixtures/', import.meta.url));

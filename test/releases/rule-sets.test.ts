@@ -9,7 +9,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { brotliDecompressSync } from 'node:zlib';
-import { allRuleSets, decodeCommand, firstRuleSet, StateMachine } from '../../src/kv/index.js';
+import { allRuleSets, decodeCommand, StateMachine } from '../../src/kv/index.js';
 import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
 import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.js';
 
@@ -24,8 +24,8 @@ const logsByCommit = new Map(
 );
 
 for (const [commit, logs] of logsByCommit) {
-  test(`the logs of ${commit} replay to the same replies, costs and state`, () => {
-    for (const { name, entries, snapshot } of logs) {
+  test(`the logs of ${commit} replay to the same replies, costs, state and digest`, () => {
+    for (const { name, entries, snapshot, digest } of logs) {
       const machine = new StateMachine();
       for (const [data, reply, steps] of entries) {
         const { spec, args } = decodeCommand(data);
@@ -33,6 +33,7 @@ for (const [commit, logs] of logsByCommit) {
         const today = { entry, reply: replyText(machine.apply(data)), steps: machine.takeSteps() };
         assert.deepEqual(today, { entry, reply, steps });
       }
+      if (digest !== undefined) assert.equal(machine.digest(), digest, `the digest after ${name}`);
       // Both are restored, because the parts of a stream are cut by how it was built.
       const replayed = restore(slicesOf(machine.beginSnapshot(), 65_536));
       assert.deepEqual(stateOf(replayed), stateOf(restore([snapshot])), name);
@@ -49,6 +50,12 @@ test('every rule set has applied logs', () => {
   });
 });
 
-test('the first rule set keeps the limit that is too large for a fixture', () => {
-  assert.equal(firstRuleSet.grownBytesMax, 134_217_728);
+test('the rule sets keep the limits that are too large for a fixture', () => {
+  assert.deepEqual(
+    allRuleSets.slice(0, 2).map((rules) => [rules.grownBytesMax, rules.publishedBytesMax]),
+    [
+      [134_217_728, Number.POSITIVE_INFINITY],
+      [134_217_728, 134_217_728],
+    ],
+  );
 });

@@ -60,7 +60,8 @@ function applyAll(name: string, commands: readonly (readonly string[])[]): Appli
     );
     entries.push([data, replyText(machine.apply(data)), machine.takeSteps?.() ?? 0]);
   }
-  return { name, entries, snapshot: slicesOf(machine.beginSnapshot(), 65_536).join('') };
+  const snapshot = slicesOf(machine.beginSnapshot(), 65_536).join('');
+  return { name, entries, snapshot, ...(ruleSet > 1 && { digest: machine.digest() }) };
 }
 
 const logs = [...commandsOfLogs()]

@@ -31,8 +31,8 @@ interface Recipe {
   readonly features: readonly FeatureName[];
   /** `leto` and a cluster of three also change their members. By default it is a cluster of one node. */
   readonly nodes?: 'leto' | 'cluster';
-  /** True to take the snapshot between two parts of a large command. */
-  readonly isSnapshotInCommand?: boolean;
+  /** When to take the snapshot: between two parts of a large command, or never. By default, between the phases. */
+  readonly snapshot?: 'inCommand' | 'never';
   readonly hasBackup?: boolean;
   /** True when the build cannot open the data again, so that it must write the backup before the kill. */
   readonly isUnreadable?: boolean;
@@ -53,7 +53,7 @@ function release(features: readonly FeatureName[], hasBackup: boolean): Record<s
 /** A build writes the lowest version of a snapshot that can hold its state. */
 const recipes: Record<string, Record<string, Recipe>> = {
   '7d4de23': release([...basics, 'large'], false),
-  d13269b: { 'snapshot-2': { features: basics, isSnapshotInCommand: true } },
+  d13269b: { 'snapshot-2': { features: basics, snapshot: 'inCommand' } },
   e8a33c9: { 'node-data-2': { features: [...basics, 'large'] } },
   '78518a3': {
     'snapshot-3': { features: [...basics, 'many'] },
@@ -139,14 +139,15 @@ async function snapshotWithinCommand(build: EarlierBuild, port: number): Promise
 }
 
 async function writeFixture(build: EarlierBuild, commit: string, name: string, recipe: Recipe) {
-  const { features, isSnapshotInCommand, hasBackup = false } = recipe;
+  const { features, snapshot, hasBackup = false } = recipe;
   const port = await reservePorts(10);
   const program = recipe.nodes === 'leto' ? 'leto' : 'leto-cluster';
   const nodes =
     program === 'leto' ? letoNodes(build, port) : clusterNodes(build, port, recipe.nodes ? 3 : 1);
   await nodes.start();
   await write(await leaderAmong(nodes.ports), features, 's');
-  await (isSnapshotInCommand ? snapshotWithinCommand(build, port) : nodes.snapshot());
+  if (snapshot === 'inCommand') await snapshotWithinCommand(build, port);
+  else if (snapshot !== 'never') await nodes.snapshot();
   const leader = await leaderAmong(nodes.ports);
   await write(leader, features, 't');
   const words = [...writesOf(features, 's'), ...writesOf(features, 't')].flat();

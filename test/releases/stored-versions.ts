@@ -4,11 +4,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { encodeNumber, LetoError } from '../../src/base/index.js';
 import { StateMachine, StateMachineRestorer } from '../../src/kv/index.js';
-import { allRuleSets } from '../../src/kv/rule-sets.js';
 import { beforeLog, noTerm } from '../../src/raft/index.js';
 import { encodeHeader } from '../../src/storage/backup/backup-format.js';
 import { formatVersion } from '../../src/storage/format-version.js';
 import { visitState } from '../../src/storage/index.js';
+import { markName } from '../../src/storage/synced-mark.js';
 import { backupName } from './data-fixture.js';
 
 /** Returns the data folders of all nodes below `folder`. */
@@ -29,6 +29,7 @@ export async function versionsIn(folder: string): Promise<Set<string>> {
     if (readdirSync(join(node, 'raft-log')).some((name) => name.endsWith('.chunks'))) {
       found.add('chunk file 1');
     }
+    if (existsSync(join(node, 'raft-log', markName))) found.add('synced mark 1');
     let isFirst = true;
     await visitState(node, {
       takeChunk: (data) => {
@@ -47,25 +48,22 @@ function versionInLine(text: string): number {
   return JSON.parse(text.slice(0, text.indexOf('\n'))).formatVersion;
 }
 
-/** These name a later rule set than the first, so no build can write them until there is one. */
-const unwritten = allRuleSets.length > 1 ? [] : ['entry 6', 'snapshot 10'];
-
 /** Returns the names of all versions. Those of the state machine are found by trying, so none can be forgotten. */
 export function knownVersions(): string[] {
   const header = encodeHeader({ index: beforeLog, term: noTerm, takenAt: '', writtenBy: '' });
   const latest = {
     'node data': formatVersion,
     'chunk file': 1,
+    'synced mark': 1,
     backup: versionInLine(header),
     entry: latestReadBy((version) => new StateMachine().apply(String.fromCharCode(version))),
     snapshot: latestReadBy((version) =>
       new StateMachineRestorer().take(`${encodeNumber(`${version}`.length)}${version}`),
     ),
   };
-  const names = Object.entries(latest).flatMap(([format, count]) =>
+  return Object.entries(latest).flatMap(([format, count]) =>
     Array.from({ length: count }, (_, at) => `${format} ${at + 1}`),
   );
-  return names.filter((name) => !unwritten.includes(name));
 }
 
 /** `read` gets nothing but a version, and may fail for that: what counts is whether it calls the version newer. */
