@@ -69,6 +69,10 @@ const recipes: Record<string, Record<string, Recipe>> = {
     ...release([...untilUsers, 'many', 'large'], true),
     'awkward-users': { features: ['strings', 'awkward'], hasBackup: true, isUnreadable: true },
   },
+  '833874d': {
+    'entry-6': { features: basics, snapshot: 'never' },
+    'snapshot-10': { features: allFeatures, hasBackup: true },
+  },
 };
 
 /** What differs between the programs. */

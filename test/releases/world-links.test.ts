@@ -11,9 +11,15 @@ import { fixtureText, newerError } from './format-fixtures.js';
 import { momentOf } from './world-moment.js';
 
 const links: Record<string, { link: string; moment: unknown }> = {
-  ...JSON.parse(fixtureText('eeee35a', 'world-links.json')),
-  ...JSON.parse(fixtureText('eeee35a', 'world-links-with-lifetimes.json')),
+  ...linksOf('eeee35a', 'world-links.json'),
+  ...linksOf('eeee35a', 'world-links-with-lifetimes.json'),
+  ...linksOf('833874d', 'world-links.json'),
 };
+
+function linksOf(commit: string, file: string): typeof links {
+  const named = Object.entries<(typeof links)[string]>(JSON.parse(fixtureText(commit, file)));
+  return Object.fromEntries(named.map(([name, link]) => [`${name} (${commit})`, link]));
+}
 
 function open(link: string): World {
   const recipe = fromWorldLink(link);
@@ -22,7 +28,7 @@ function open(link: string): World {
 }
 
 for (const [name, { link, moment }] of Object.entries(links)) {
-  test(`a link of eeee35a reaches its moment: ${name}`, () => {
+  test(`a link reaches its moment: ${name}`, () => {
     assert.deepEqual(momentOf(open(link)), moment);
   });
 }
