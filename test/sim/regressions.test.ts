@@ -137,6 +137,7 @@ const regressions: readonly Regression[] = [
   { seed: 41382964, reason: 'a checker gave no time to a snapshot that grew under load' },
   { seed: 41739038, reason: 'a checker overlooked a change of members that was in the network' },
   { seed: 41745328, reason: 'a write of a wiped disk was taken for a write of the new disk' },
+  { seed: 80006477, reason: 'a checker ran the entry that starts a rule set by the old rules' },
 ];
 
 for (const { seed, reason } of regressions) {

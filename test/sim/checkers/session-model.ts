@@ -47,6 +47,8 @@ export class SessionModel {
     const { logTimeMs } = after;
     const { id, serial } = session;
     const alone = copyOf(before, logTimeMs);
+    // The entry may be the one that starts a rule set.
+    alone.keyspace.rules = after.keyspace.rules;
     if (dateMs !== undefined) alone.keyspace.dateAheadMs = dateMs - command.logTimeMs;
     const latest = this.#latest.get(id);
     const isKnown = latest !== undefined && logTimeMs - latest.usedMs < sessionTtlMs;
