@@ -7,43 +7,45 @@
 
 import { type ByteString, copyInto, newByteArray } from '../base/index.js';
 
-/** A longer string counts by its length and so many of its first bytes, because each write pays for them on every node. */
-const digestedBytesMax = 128;
+/** A string counts by its length and so many bytes at each end, because each write pays for them on every node. */
+const endBytes = 8;
 /** A longer string counts by its length alone. To read any byte of it, V8 would copy it after each APPEND. */
 const readBytesMax = 16 * 1024;
-/** The chars of a shorter string are read one by one. A longer one is read faster from a copy, four bytes at a time. */
-const copiedBytesMin = 24;
-const wordBytes = 4;
-
-const copy = newByteArray(4096 + wordBytes);
-const words = new DataView(copy.buffer, copy.byteOffset, copy.length);
-const pieceBytes = copy.length - wordBytes;
 
 export function digestOf(text: ByteString): number {
   const { length } = text;
-  if (length <= digestedBytesMax) return finish(addPiece(length, text));
-  return finish(length > readBytesMax ? length : addPiece(length, text.slice(0, digestedBytesMax)));
-}
-
-/** Returns a digest of every byte, however many there are. */
-export function digestOfAll(text: ByteString): number {
-  let digest = text.length;
-  for (let at = 0; at < text.length; at += pieceBytes)
-    digest = addPiece(digest, text.slice(at, at + pieceBytes));
+  if (length > readBytesMax) return finish(length);
+  if (length >= endBytes) return finish(addEnd(addEnd(length, text, 0), text, length - endBytes));
+  let digest = length;
+  for (let at = 0; at < length; at += 1) digest = add(digest, text.charCodeAt(at));
   return finish(digest);
 }
 
-function addPiece(start: number, piece: ByteString): number {
-  const { length } = piece;
-  let digest = start;
-  if (length < copiedBytesMin) {
-    for (let at = 0; at < length; at += 1) digest = add(digest, piece.charCodeAt(at));
-    return digest;
+const wordBytes = 4;
+const pieceBytes = 4096;
+const copy = newByteArray(pieceBytes + wordBytes);
+const words = new DataView(copy.buffer, copy.byteOffset, copy.length);
+
+/** Returns a digest of every byte. They are read from a copy, which is several times faster for many. */
+export function digestOfAll(text: ByteString): number {
+  let digest = text.length;
+  for (let from = 0; from < text.length; from += pieceBytes) {
+    const piece = text.slice(from, from + pieceBytes);
+    copyInto(copy, 0, piece);
+    words.setInt32(piece.length, 0);
+    for (let at = 0; at < piece.length; at += wordBytes)
+      digest = add(digest, words.getInt32(at, true));
   }
-  copyInto(copy, 0, piece);
-  words.setInt32(length, 0);
-  for (let at = 0; at < length; at += wordBytes) digest = add(digest, words.getInt32(at, true));
-  return digest;
+  return finish(digest);
+}
+
+function addEnd(digest: number, text: ByteString, at: number): number {
+  return add(add(digest, wordAt(text, at)), wordAt(text, at + wordBytes));
+}
+
+function wordAt(text: ByteString, at: number): number {
+  const low = text.charCodeAt(at) | (text.charCodeAt(at + 1) << 8);
+  return low | (text.charCodeAt(at + 2) << 16) | (text.charCodeAt(at + 3) << 24);
 }
 
 function add(digest: number, word: number): number {

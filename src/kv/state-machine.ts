@@ -250,7 +250,7 @@ export class StateMachine {
 
   /**
    * Runs a read as `read` does, unless its scripts take more than `stepsMax`. Then it returns null.
-   * @example const reply = machine.readIfShort({ spec, args }, nowMs, null, 500_000);
+   * @example const reply = machine.readIfShort({ spec, args: ['lamp'] }, nowMs, null, 500_000);
    */
   readIfShort(
     command: Command,
@@ -312,7 +312,7 @@ export class StateMachine {
 
   /**
    * Returns a digest of the state, which is equal on all nodes that have applied the same entries.
-   * @example const isEqual = machine.digest() === other.digest();
+   * @example const isEqual = machine.digest() === replica.machine.digest();
    */
   digest(): number {
     return digestOfState(this.keyspace, this.sessions);

@@ -16,14 +16,14 @@ function machineAfter(commands: string): StateMachine {
 }
 
 const group = 'xadd x 1 f v; xadd x 2 f v; xgroup create x g 0';
-const long = (at: number) => `${'v'.repeat(at)}?${'v'.repeat(127 - at)}`;
+const markedAt = (length: number, at: number) => `${'v'.repeat(at)}?`.padEnd(length, 'v');
 
 /** In each, `?` stands for 1 on one node and for 2 on the other. So both have as many keys, bytes and changes. */
 const differences = [
   'set k ?',
   'set ? v',
-  ...[0, 61, 127].map((at) => `set k ${long(at)}`),
-  `set k ${long(100)}${'v'.repeat(5000)}`,
+  ...[0, 7, 8, 15].map((at) => `set k ${markedAt(16, at)}`),
+  ...[7, 4992].map((at) => `set k ${markedAt(5000, at)}`),
   'set k v px 100?',
   'mset 1 a 2 a; set ? b',
   'set k v; move k ?',
