@@ -7,21 +7,24 @@
 
 import { type ByteString, copyInto, newByteArray } from '../base/index.js';
 
-/** A string counts by its length and so many bytes at each end, because each write pays for them on every node. */
-const endBytes = 8;
+const wordBytes = 4;
+/** A longer string counts by its length and a word at each end, because each write pays for it on every node. */
+const wholeBytesMax = 16;
 /** A longer string counts by its length alone. To read any byte of it, V8 would copy it after each APPEND. */
 const readBytesMax = 16 * 1024;
 
 export function digestOf(text: ByteString): number {
   const { length } = text;
   if (length > readBytesMax) return finish(length);
-  if (length >= endBytes) return finish(addEnd(addEnd(length, text, 0), text, length - endBytes));
+  if (length > wholeBytesMax)
+    return finish(add(add(length, wordAt(text, 0)), wordAt(text, length - wordBytes)));
   let digest = length;
-  for (let at = 0; at < length; at += 1) digest = add(digest, text.charCodeAt(at));
+  let at = 0;
+  for (; at + wordBytes <= length; at += wordBytes) digest = add(digest, wordAt(text, at));
+  for (; at < length; at += 1) digest = add(digest, text.charCodeAt(at));
   return finish(digest);
 }
 
-const wordBytes = 4;
 const pieceBytes = 4096;
 const copy = newByteArray(pieceBytes + wordBytes);
 const words = new DataView(copy.buffer, copy.byteOffset, copy.length);
@@ -37,10 +40,6 @@ export function digestOfAll(text: ByteString): number {
       digest = add(digest, words.getInt32(at, true));
   }
   return finish(digest);
-}
-
-function addEnd(digest: number, text: ByteString, at: number): number {
-  return add(add(digest, wordAt(text, at)), wordAt(text, at + wordBytes));
 }
 
 function wordAt(text: ByteString, at: number): number {

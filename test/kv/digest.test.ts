@@ -23,7 +23,7 @@ const differences = [
   'set k ?',
   'set ? v',
   ...[0, 7, 8, 15].map((at) => `set k ${markedAt(16, at)}`),
-  ...[7, 4992].map((at) => `set k ${markedAt(5000, at)}`),
+  ...[3, 4996].map((at) => `set k ${markedAt(5000, at)}`),
   'set k v px 100?',
   'mset 1 a 2 a; set ? b',
   'set k v; move k ?',
