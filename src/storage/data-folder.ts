@@ -10,7 +10,7 @@ import { existsSync } from 'node:fs';
 import { readdir, rename, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
-import type { Lock } from '../lock/index.js';
+import type { Lock } from '../platform/index.js';
 import { type AddressesById, beforeLog, nodeId, noTerm } from '../raft/index.js';
 import { dataDamaged, dataUnwritable, toDataError } from './data-errors.js';
 import { DiskStore } from './disk-store.js';

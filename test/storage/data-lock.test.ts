@@ -20,7 +20,7 @@ import { mock, type TestContext, test } from 'node:test';
 import { Worker } from 'node:worker_threads';
 import { Level } from 'level';
 import { assertPresent } from '../../src/base/index.js';
-import { claimFolder } from '../../src/lock/index.js';
+import { claimFolder } from '../../src/platform/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import { DiskStore } from '../../src/storage/disk-store.js';
 import {
@@ -76,7 +76,7 @@ test('a claim excludes other threads, and ends with its own', async (t) => {
     parentPort.on('message', () => import(url)
       .then(({ claimFolder }) => claimFolder(folder))
       .then((claim) => parentPort.postMessage(claim !== null)));`;
-  const workerData = [new URL('../../src/lock/index.js', import.meta.url).href, folder];
+  const workerData = [new URL('../../src/platform/index.js', import.meta.url).href, folder];
   const worker = endWithTest(t, new Worker(code, { eval: true, workerData }));
   const claimInWorker = async () => {
     worker.postMessage(null);

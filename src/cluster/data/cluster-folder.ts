@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import { type ClusterPlan, type NodeId, nodeId } from '../../control/index.js';
-import { claimFolder, type Lock } from '../../lock/index.js';
+import { claimFolder, type Lock } from '../../platform/index.js';
 import { ownProcess, stateOfProcess } from '../socket/process-name.js';
 import {
   type ClusterRecord,

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, open, realpath, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimFolder, isOpenInProcess, type Lock } from '../../lock/index.js';
+import { claimFolder, isOpenInProcess, type Lock } from '../../platform/index.js';
 import { dataLocked, toDataError } from '../data-errors.js';
 import { markFinished, markUnfinished } from '../files/unfinished-files.js';
 import { databaseName, openDatabase } from './database.js';

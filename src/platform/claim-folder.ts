@@ -7,6 +7,7 @@
 import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isWindows } from './system.js';
 
 export interface Lock {
   /** Gives the lock up. Further calls do nothing. */
@@ -53,7 +54,7 @@ type Release = () => Promise<void>;
 const noRelease: Release = async () => {};
 
 async function claim(folder: string): Promise<Release> {
-  if (process.platform === 'win32') {
+  if (isWindows) {
     const stats = statSync(folder, { bigint: true });
     // Some network drives give every folder the number 0.
     return stats.ino === 0n ? noRelease : listen(`\\\\.\\pipe\\${nameOf(stats)}`);

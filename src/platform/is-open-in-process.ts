@@ -1,10 +1,11 @@
 /** Finds out whether any thread of this process has a file open, without opening it. */
 
 import { existsSync, fstatSync, readdirSync, statSync } from 'node:fs';
+import { isMacOs, isWindows } from './system.js';
 
 /** Returns false where the system lists no descriptors, as on Windows or in a sandbox. */
 export function isOpenInProcess(path: string): boolean {
-  if (process.platform === 'win32' || !existsSync(path)) return false;
+  if (isWindows || !existsSync(path)) return false;
   const file = statSync(path, { bigint: true });
   return listDescriptors().some((descriptor) => {
     try {
@@ -19,7 +20,7 @@ export function isOpenInProcess(path: string): boolean {
 
 function listDescriptors(): string[] {
   try {
-    return readdirSync(process.platform === 'darwin' ? '/dev/fd' : '/proc/self/fd');
+    return readdirSync(isMacOs ? '/dev/fd' : '/proc/self/fd');
   } catch {
     return [];
   }
