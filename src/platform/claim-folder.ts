@@ -7,7 +7,7 @@
 import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isWindows } from './system.js';
+import { codeOf, isWindows } from './system.js';
 
 export interface Lock {
   /** Gives the lock up. Further calls do nothing. */
@@ -93,8 +93,4 @@ function listen(path: string): Promise<Release> {
 function releasedOnce(release: Release): Lock {
   let released: Promise<void> | undefined;
   return { release: () => (released ??= release()) };
-}
-
-function codeOf(error: unknown): string {
-  return (error as NodeJS.ErrnoException).code ?? '';
 }

@@ -11,10 +11,10 @@ import { readdir, rename, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
 import type { Lock } from '../platform/index.js';
+import { createFolder, syncFolder } from '../platform/index.js';
 import { type AddressesById, beforeLog, nodeId, noTerm } from '../raft/index.js';
 import { dataDamaged, dataUnwritable, toDataError } from './data-errors.js';
 import { DiskStore } from './disk-store.js';
-import { makeFolder, syncFolder } from './files/durable-file.js';
 import {
   checkOwner,
   type Identity,
@@ -71,7 +71,7 @@ export class DataFolder {
   static async open(options: DataOptions): Promise<DataFolder> {
     if (!options.isNew && !existsSync(options.folder)) throw databaseMissing(options.folder);
     try {
-      await makeFolder(options.folder);
+      await createFolder(options.folder, { isDurable: true });
     } catch (error) {
       throw dataUnwritable(options.folder, error);
     }
@@ -176,7 +176,7 @@ export async function createDatabase(
 ): Promise<void> {
   const storeId = randomBytes(16).toString('hex');
   const staging = stagingPath(folder, storeId);
-  await makeFolder(staging);
+  await createFolder(staging, { isDurable: true });
   await DiskStore.create(staging, storeId);
   await fill(staging);
   await moveIntoPlace(folder, storeId);

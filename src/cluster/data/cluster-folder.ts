@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import { type ClusterPlan, type NodeId, nodeId } from '../../control/index.js';
-import { claimFolder, type Lock } from '../../platform/index.js';
+import { claimFolder, createFolder, type Lock } from '../../platform/index.js';
 import { ownProcess, stateOfProcess } from '../socket/process-name.js';
 import {
   type ClusterRecord,
@@ -24,7 +24,6 @@ import {
   toRecord,
   writeFirstRecord,
 } from './cluster-record.js';
-import { createFolder } from './create-folder.js';
 import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
 
 interface FolderOrigin {
@@ -164,7 +163,7 @@ export async function openClusterFolder(
   const path = resolve(plan.dataDir);
   let claim: Lock | null = null;
   try {
-    const isFolderNew = await createFolder(path);
+    const isFolderNew = await createFolder(path, { isDurable: true });
     claim = await claimCluster(path);
     const fields = await readFields(path);
     const known = fields && (await toRecord(path, fields));

@@ -1,11 +1,11 @@
 /** The file `cluster.json`, which records the nodes that belong to the data folder of a cluster (cluster-folder.ts). */
 
-import { existsSync, fsync } from 'node:fs';
-import { link, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
 import { isValidName } from '../../control/index.js';
+import { syncFolder } from '../../platform/index.js';
 
 export const recordVersion = 1;
 export const recordName = 'cluster.json';
@@ -101,15 +101,8 @@ export async function replaceRecord(path: string, record: ClusterRecord): Promis
   const file = join(path, recordName);
   await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
   await rename(`${file}.new`, file);
+  // After a power loss, an older record would take a node that lost its data for a new one.
   await syncFolder(path);
-}
-
-/** Makes a new name durable. After a power loss, an older record would take a node that lost its data for a new one. */
-async function syncFolder(path: string): Promise<void> {
-  // Windows cannot sync a folder.
-  if (process.platform === 'win32') return;
-  const handle = await open(path, 'r');
-  await promisify(fsync)(handle.fd).finally(() => handle.close());
 }
 
 /**

@@ -9,7 +9,7 @@ import { readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promise
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
-import { createFolder } from '../data/create-folder.js';
+import { createFolder } from '../../platform/index.js';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
 function homeFolder(): string {

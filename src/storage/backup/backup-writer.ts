@@ -8,8 +8,9 @@ import { existsSync } from 'node:fs';
 import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { assert, LetoError } from '../../base/index.js';
+import { syncFolder } from '../../platform/index.js';
 import type { SnapshotChunk } from '../../raft/index.js';
-import { fileMode, syncFile, syncFolder } from '../files/durable-file.js';
+import { fileMode, syncFile } from '../files/durable-file.js';
 import { markFinished, markUnfinished } from '../files/unfinished-files.js';
 import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
 

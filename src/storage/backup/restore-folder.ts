@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../../base/index.js';
+import { createFolder } from '../../platform/index.js';
 import {
   beforeLog,
   type Configuration,
@@ -15,7 +16,6 @@ import {
 import { toDataError } from '../data-errors.js';
 import { createDatabase, type DataOptions, removeStagedDatabases } from '../data-folder.js';
 import { DiskStore } from '../disk-store.js';
-import { makeFolder } from '../files/durable-file.js';
 import { identityPath, writeIdentity } from '../identity.js';
 import { databaseName } from '../leveldb/database.js';
 import { claimData } from '../leveldb/database-lock.js';
@@ -36,7 +36,7 @@ export async function restoreFolder(
 ): Promise<void> {
   const { folder } = options;
   checkEmpty(folder);
-  await makeFolder(folder).catch((error) => {
+  await createFolder(folder, { isDurable: true }).catch((error) => {
     throw toDataError(folder, error);
   });
   const claim = await claimData(folder);

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, open, realpath, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimFolder, isOpenInProcess, type Lock } from '../../platform/index.js';
+import { claimFolder, isOpenInProcess, type Lock, locksByOpening } from '../../platform/index.js';
 import { dataLocked, toDataError } from '../data-errors.js';
 import { markFinished, markUnfinished } from '../files/unfinished-files.js';
 import { databaseName, openDatabase } from './database.js';
@@ -42,7 +42,7 @@ export async function lockDatabase(location: string): Promise<Lock> {
   const path = join(location, lockName);
   if (!existsSync(path)) return noLock;
   try {
-    return await (process.platform === 'win32' ? keepOpen(path) : lockThroughLink(path));
+    return await (locksByOpening ? keepOpen(path) : lockThroughLink(path));
   } catch (error) {
     const isBusy = (error as NodeJS.ErrnoException).code === 'EBUSY';
     throw isBusy ? dataLocked(location) : toDataError(location, error);
@@ -99,7 +99,7 @@ export async function whileUnused(
       locks.unshift(claim);
       const lock = await tryLockDatabase(join(folder, databaseName));
       // Windows cannot delete a folder with an open file in it.
-      if (process.platform === 'win32') await lock.release();
+      if (locksByOpening) await lock.release();
       else locks.unshift(lock);
     }
     await task();

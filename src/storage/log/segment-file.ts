@@ -5,8 +5,9 @@
 
 import { open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { createFolder, syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
-import { fileMode, makeFolder, syncFileData, syncFolder } from '../files/durable-file.js';
+import { fileMode, syncFileData } from '../files/durable-file.js';
 
 /** The number and the size of a segment. */
 export interface SegmentSize {
@@ -79,7 +80,7 @@ export async function readSegment(folder: string, number: number, length: number
 
 /** Creates the folder of a log without any record, with its first segment. */
 export async function createSegments(folder: string): Promise<void> {
-  await makeFolder(folder);
+  await createFolder(folder, { isDurable: true });
   await preallocateSegment(folder, firstSegment, segmentBytesMin);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { rename, rm } from 'node:fs/promises';
-import { syncFolder } from '../files/durable-file.js';
+import { syncFolder } from '../../platform/index.js';
 import {
   preallocateSegment,
   type SegmentSize,

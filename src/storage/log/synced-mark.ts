@@ -13,7 +13,8 @@ import { closeSync, constants, openSync, writeSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../../base/index.js';
-import { fileMode, syncFileData, syncFolder } from '../files/durable-file.js';
+import { syncFolder } from '../../platform/index.js';
+import { fileMode, syncFileData } from '../files/durable-file.js';
 
 export const markName = 'synced.mark';
 

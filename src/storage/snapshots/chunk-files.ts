@@ -8,8 +8,9 @@
 import { existsSync } from 'node:fs';
 import { open, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
-import { fileMode, syncFolder } from '../files/durable-file.js';
+import { fileMode } from '../files/durable-file.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
 
