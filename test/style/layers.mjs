@@ -13,7 +13,7 @@ export const layers = {
   world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
   codec: ['base', 'raft'],
   resp: ['base', 'kv'],
-  platform: [],
+  platform: ['base'],
   storage: ['base', 'raft', 'codec', 'control', 'platform'],
   transport: ['base', 'raft', 'codec', 'control', 'platform'],
   server: [
