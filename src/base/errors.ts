@@ -3,6 +3,8 @@
  * data, because structured cloning drops `code`. The comments on the codes become docs/reference/errors.md.
  */
 
+import { shortMessage } from './shown-text.js';
+
 /**
  * All error codes, to compare `error.code` with. The comment on each code says what happened and what to do;
  * an error's message adds the names and numbers of your case.
@@ -115,7 +117,8 @@ export class LetoError extends Error {
     readonly code: ErrorCode,
     message: string,
   ) {
-    super(message);
+    // Messages quote their input, which can have any length.
+    super(shortMessage(message));
   }
 }
 

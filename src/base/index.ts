@@ -21,6 +21,13 @@ export { commandBytesMax, valueBytesMax } from './limits.js';
 export { percentile } from './percentile.js';
 export { Prng } from './prng.js';
 export { newSharedMemory, type SharedMemory } from './shared-memory.js';
+export {
+  shortened,
+  shortMessage,
+  shownLimits,
+  withEscapedControls,
+  withVisibleControls,
+} from './shown-text.js';
 export { splitWords } from './split-words.js';
 export { unreachable } from './unreachable.js';
 export { fromUtf8, toUtf8 } from './utf8.js';

@@ -1,6 +1,11 @@
 /** How both programs write results, errors and progress to stdout and stderr. */
 
-import { LetoError } from '../../base/index.js';
+import {
+  LetoError,
+  shortMessage,
+  withEscapedControls,
+  withVisibleControls,
+} from '../../base/index.js';
 
 export function print(text: string): void {
   process.stdout.write(`${text}\n`);
@@ -33,14 +38,17 @@ export function ignoreLostErrors(): void {
 }
 
 export function printJson(document: unknown): void {
-  print(JSON.stringify(document));
+  print(withEscapedControls(JSON.stringify(document)));
 }
 
 type Program = 'leto-cluster' | 'leto';
 
 /** Writes one line to stderr; the message says what is wrong and what to do. */
 export function printError(message: string, program: Program = 'leto-cluster'): void {
-  process.stderr.write(`${program}: ${message.trim().replaceAll(/\s*\n\s*/g, ' ')}\n`);
+  const line = shortMessage(message)
+    .trim()
+    .replaceAll(/\s*\n\s*/g, ' ');
+  process.stderr.write(`${program}: ${withVisibleControls(line)}\n`);
 }
 
 /** Writes a LetoError as one line, and any other error with its stack, since it is a bug. */

@@ -1,0 +1,58 @@
+/** Prepares text from a user, a file or a client for people to read: short, and without control characters. */
+
+/** The longest word, such as a path, and the longest message that are shown whole. */
+export const shownLimits = { wordLengthMax: 300, messageLengthMax: 2000 } as const;
+
+const cutMark = '...';
+const cutWordLength = 80;
+const cutMessageLength = 600;
+
+/**
+ * Returns the text whole if it has at most `lengthMax` characters, and otherwise its start and its end around "...".
+ * @example shortened('abcdefghijkl', 9); // 'abc...jkl'
+ */
+export function shortened(text: string, lengthMax = cutWordLength): string {
+  if (text.length <= lengthMax) return text;
+  const kept = Math.max(0, lengthMax - cutMark.length);
+  // Half a surrogate pair is not a character.
+  const start = text.slice(0, Math.ceil(kept / 2)).replace(/[\ud800-\udbff]$/, '');
+  const end = text.slice(text.length - Math.floor(kept / 2)).replace(/^[\udc00-\udfff]/, '');
+  return start + cutMark + end;
+}
+
+/**
+ * Shortens the long words of a message, and then the message if it is still long. Both keep their ends, where a message
+ * says what is wrong and what to do.
+ */
+export function shortMessage(message: string): string {
+  const { wordLengthMax, messageLengthMax } = shownLimits;
+  if (message.length <= wordLengthMax) return message;
+  const text = message.replace(/\S+/g, (word) =>
+    word.length > wordLengthMax ? shortened(word) : word,
+  );
+  return text.length > messageLengthMax ? shortened(text, cutMessageLength) : text;
+}
+
+/** C0, DEL and C1, the line and paragraph separators, and the characters that reorder text. */
+const controls = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+
+/**
+ * Returns text in which each control character is spelled out, as `\x1b` or `\u202e`, so that it cannot command a
+ * terminal or reorder what a reader sees. The characters of `kept`, such as a line break, stay as they are.
+ */
+export function withVisibleControls(text: string, kept = ''): string {
+  return text.replace(controls, (char) => {
+    if (kept.includes(char)) return char;
+    const code = char.charCodeAt(0);
+    return code > 0xff ? unicodeEscape(char) : `\\x${code.toString(16).padStart(2, '0')}`;
+  });
+}
+
+/** Returns JSON with the same value, in which the control characters that `JSON.stringify` leaves are escapes too. */
+export function withEscapedControls(json: string): string {
+  return json.replace(controls, (char) => (char < ' ' ? char : unicodeEscape(char)));
+}
+
+function unicodeEscape(char: string): string {
+  return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
