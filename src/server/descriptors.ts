@@ -1,43 +1,15 @@
 /**
- * How many files and sockets this process may have open, and whether a client may take one more.
- * All nodes of a process share its descriptors, and a disk or a peer must never lack one because
- * of clients.
+ * Whether a client may take one more descriptor. All nodes of a process share its descriptors, and a disk or a
+ * peer must never lack one because of clients.
  */
 
-import { readFileSync } from 'node:fs';
 import type { Server, Socket } from 'node:net';
 import { clientsMax } from './server-limits.js';
 
-/** The limit to assume on a system that has none, or does not tell it. */
-const defaultDescriptorsMax = 256;
 /** The most descriptors that are kept for disks, peers, control and HTTP. */
 const reservedMax = 256;
 
 type Admission = 'accept' | 'refuse' | 'hangUp';
-
-/** Returns the soft limit on open files. Reading a file is cheaper than a report of the process. */
-export function readDescriptorsMax(): number {
-  try {
-    return parseDescriptorsMax(readFileSync('/proc/self/limits', 'latin1'));
-  } catch {
-    return descriptorsMaxIn(process.report.getReport());
-  }
-}
-
-/** Returns the soft limit on open files in a report of the process. */
-export function descriptorsMaxIn(report: object): number {
-  const { userLimits } = report as { userLimits?: { open_files?: { soft?: unknown } } };
-  const soft = userLimits?.open_files?.soft;
-  if (soft === 'unlimited') return Number.POSITIVE_INFINITY;
-  return typeof soft === 'number' ? soft : defaultDescriptorsMax;
-}
-
-/** Returns the soft limit on open files in the text of /proc/self/limits. */
-export function parseDescriptorsMax(limits: string): number {
-  const soft = /^Max open files\s+(\d+|unlimited)/m.exec(limits)?.[1];
-  if (soft === 'unlimited') return Number.POSITIVE_INFINITY;
-  return soft === undefined ? defaultDescriptorsMax : Number(soft);
-}
 
 /** Returns how many descriptors clients may not take: a quarter of a low limit. */
 export function reservedDescriptors(descriptorsMax: number): number {

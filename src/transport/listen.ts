@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
 import { LetoError } from '../base/index.js';
+import { whyPortIsTaken } from '../platform/index.js';
 
 interface ListenOptions {
   readonly host: string;
@@ -30,10 +31,8 @@ export async function listen(server: Server, options: ListenOptions): Promise<nu
 }
 
 function listenError(error: NodeJS.ErrnoException, { host, port, flag }: ListenOptions): LetoError {
-  if (error.code === 'EADDRINUSE') {
-    const message = `port ${port} is in use by another program; choose another ${flag}`;
-    return new LetoError('LETO_PORT_TAKEN', message);
-  }
+  const why = whyPortIsTaken(port, error.code);
+  if (why !== null) return new LetoError('LETO_PORT_TAKEN', `${why}; choose another ${flag}`);
   const message = `cannot listen on ${host}:${port} (${error.code}); choose another ${flag}`;
   return new LetoError('LETO_BAD_OPTION', message);
 }

@@ -1,6 +1,7 @@
 /** Runs the terminal UI: connects the cluster, the terminal, Controls and the App component. */
 
 import { assert } from '../base/index.js';
+import { endingSignals } from '../platform/index.js';
 import { App } from './app.js';
 import { Controls } from './input/controls.js';
 import { paintFor, paintPlain } from './terminal/paint.js';
@@ -14,7 +15,7 @@ import { frameMs, ThrottledView } from './throttled-view.js';
 import type { TuiOptions } from './tui-options.js';
 
 /** The signals that end the UI as `q` does. The caller then stops the rest. */
-const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
+const quittingSignals = [...endingSignals, 'SIGQUIT'] as const;
 
 /**
  * Shows the cluster until the user quits, a signal arrives or the terminal closes.
@@ -80,7 +81,7 @@ async function runUntilQuit(
     />
   );
   const ink = renderOn(frames, app);
-  for (const signal of endingSignals) process.on(signal, quit);
+  for (const signal of quittingSignals) process.on(signal, quit);
   options.signal?.addEventListener('abort', quit);
   if (options.signal?.aborted) quit();
   quitWhenTerminalCloses(options, quit);
@@ -88,7 +89,7 @@ async function runUntilQuit(
     await ink.waitUntilExit();
   } finally {
     controls.stop();
-    for (const signal of endingSignals) process.off(signal, quit);
+    for (const signal of quittingSignals) process.off(signal, quit);
     options.signal?.removeEventListener('abort', quit);
   }
 }

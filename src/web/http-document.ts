@@ -5,6 +5,7 @@ import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { LetoError } from '../base/index.js';
 import { formatAddress, isWildcard } from '../control/index.js';
+import { whyPortIsTaken } from '../platform/index.js';
 import type { PageDocument } from './page-html.js';
 import { isOwnRequest } from './web-guard.js';
 
@@ -61,11 +62,11 @@ export async function listenOn(http: Server, host: string, port: number): Promis
     await once(http, 'listening');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const isTaken = code === 'EADDRINUSE';
-    const why = isTaken
-      ? `port ${port} is in use by another program; choose another one with --web`
-      : `the page cannot listen on ${host}:${port} (${code}); choose another --web-host or --web`;
-    throw new LetoError(isTaken ? 'LETO_PORT_TAKEN' : 'LETO_BAD_OPTION', why);
+    const why = whyPortIsTaken(port, code);
+    if (why !== null)
+      throw new LetoError('LETO_PORT_TAKEN', `${why}; choose another one with --web`);
+    const message = `the page cannot listen on ${host}:${port} (${code}); choose another --web-host or --web`;
+    throw new LetoError('LETO_BAD_OPTION', message);
   }
   http.on('error', () => {});
   const own = { host, port: (http.address() as AddressInfo).port };

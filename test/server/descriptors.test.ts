@@ -3,12 +3,14 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { test } from 'node:test';
 import {
-  admit,
-  clientsWithin,
-  descriptorsMaxIn,
-  keepReserve,
+  askShellForLimit,
   parseDescriptorsMax,
   readDescriptorsMax,
+} from '../../src/platform/descriptor-limit.js';
+import {
+  admit,
+  clientsWithin,
+  keepReserve,
   reservedDescriptors,
 } from '../../src/server/descriptors.js';
 import { endWithTest } from '../helpers/resources.js';
@@ -36,9 +38,8 @@ test('the number of clients follows from the limit, and has a limit of its own',
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('without /proc the limit is read from a report of the process', () => {
-  assert.equal(descriptorsMaxIn(process.report.getReport()), readDescriptorsMax());
-  assert.equal(descriptorsMaxIn({}), 256);
+test('without /proc the limit comes from a shell', () => {
+  assert.equal(askShellForLimit(), readDescriptorsMax());
 });
 
 test('a server hangs up on a silent connection that takes a descriptor of disks and peers', async (t) => {

@@ -35,7 +35,7 @@ export const layers = {
   picture: ['base', 'control'],
   recording: ['base', 'control', 'picture'],
   tui: ['base', 'control', 'platform', 'picture'],
-  web: ['base', 'control', 'lesson', 'picture', 'recording', 'world'],
+  web: ['base', 'control', 'platform', 'lesson', 'picture', 'recording', 'world'],
   cli: [
     'base',
     'control',

@@ -7,7 +7,6 @@ export { commandBytesMax, valueBytesMax } from '../../src/base/index.js';
 export { logBytesMax as backgroundLogBytesMax } from '../../src/cli/cluster/up/background-log.js';
 export { joinMsMax } from '../../src/cli/leto/leto-node.js';
 export { staticMembersMax } from '../../src/cli/leto/static-members.js';
-export { socketPathBytesMax } from '../../src/cluster/socket/home.js';
 export { eventsKeptMax } from '../../src/control/events/events.js';
 export {
   adminMsMax,
@@ -39,6 +38,7 @@ export { scriptBytesMax, scriptsMax } from '../../src/kv/store/script-cache.js';
 export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
 export { unreadEventsMax } from '../../src/library/event-stream.js';
 export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
+export { socketPathBytesMax } from '../../src/platform/index.js';
 export { membersMax } from '../../src/raft/index.js';
 export { changesQueuedCharsMax, messagesQueuedCharsMax } from '../../src/recording/recorder.js';
 export { eventsListedMax } from '../../src/recording/report-page.js';

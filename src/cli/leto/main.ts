@@ -1,6 +1,7 @@
 /** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
 
 import { describeData } from '../../node/index.js';
+import { endingSignals, reloadSignal } from '../../platform/index.js';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
 import { ignoreLostErrors, onOutputLost, print, reportError } from '../shell/output.js';
 import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
@@ -72,11 +73,11 @@ async function runNode(plan: LetoPlan, given: FlagValues): Promise<void> {
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
   const log = new LetoLog(plan.id, plan.level, write);
-  const shutdown = new ProcessShutdown(['SIGINT', 'SIGTERM']);
+  const shutdown = new ProcessShutdown(endingSignals.filter((signal) => signal !== reloadSignal));
   const node = new LetoNode(plan, log, shutdown.signal);
   process.on('uncaughtException', (error) => node.crash(error));
   shutdown.setTarget(node);
-  process.on('SIGHUP', () => readAgain(given, plan, node, log));
+  if (reloadSignal) process.on(reloadSignal, () => readAgain(given, plan, node, log));
   for (const warning of plan.warnings) log.warn(`WARNING: ${warning}`);
   try {
     await Promise.race([node.start(), node.failed]);

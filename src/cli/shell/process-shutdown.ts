@@ -2,8 +2,7 @@
 
 import { once } from 'node:events';
 import { constants } from 'node:os';
-
-const endingSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+import { endingSignals } from '../../platform/index.js';
 
 /**
  * For a command that may end at any time: it exits at a signal as the signal itself would end it, but first

@@ -4,7 +4,7 @@
  */
 
 import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../../base/index.js';
 import {
@@ -17,6 +17,7 @@ import {
   type Status,
   type Telemetry,
 } from '../../control/index.js';
+import { connectLocally } from '../../platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import {
   controlVersion,
@@ -52,10 +53,8 @@ export class ControlClient {
 
   /** @throws {LetoError} LETO_NO_SUCH_CLUSTER when no cluster of this name is running */
   static async connect(name: string): Promise<ControlClient> {
-    const socket = connect(socketPath(name));
-    try {
-      await once(socket, 'connect');
-    } catch {
+    const socket = await connectLocally(socketPath(name)).catch(() => null);
+    if (socket === null) {
       const start = commandLineFor(name, 'up');
       const message = `no cluster named ${name} is running; start it with: ${start}`;
       throw new LetoError('LETO_NO_SUCH_CLUSTER', message);

@@ -4,11 +4,12 @@
  */
 
 import { once } from 'node:events';
-import { chmod, rm } from 'node:fs/promises';
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { rm } from 'node:fs/promises';
+import { createServer, type Server, type Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../../base/index.js';
 import { commandLineFor } from '../../control/index.js';
+import { connectLocally, listenLocally } from '../../platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import type { LocalCluster } from '../local-cluster.js';
 import { ControlFeed } from './control-feed.js';
@@ -44,6 +45,7 @@ export class ControlServer {
   /** Where the stopped cluster of this name keeps its data. Null when there is none. */
   #stoppedDataDir: string | null = null;
   #resolveCluster: (cluster: LocalCluster) => void = () => {};
+  #stopListening: () => void = () => {};
 
   private constructor(name: string, onDown: () => void) {
     this.#name = name;
@@ -51,7 +53,7 @@ export class ControlServer {
     this.#cluster = new Promise((resolve) => {
       this.#resolveCluster = resolve;
     });
-    this.#server = createServer((socket) => this.#accept(socket));
+    this.#server = createServer();
     this.#server.maxConnections = connectionsMax;
   }
 
@@ -72,7 +74,6 @@ export class ControlServer {
       await rm(path, { force: true });
       if (!(await server.#listen(path))) throw alreadyRunning(name);
     }
-    await chmod(path, 0o600);
     server.#stoppedDataDir = stoppedDataDirOf(await readHomeRecord(name));
     return server;
   }
@@ -93,7 +94,7 @@ export class ControlServer {
    */
   async release(keepsData: boolean): Promise<void> {
     const closed = once(this.#server, 'close');
-    this.#server.close();
+    this.#stopListening();
     if (!keepsData) await this.#restoreHome();
     for (const socket of this.#sockets) socket.end();
     await closed;
@@ -107,14 +108,14 @@ export class ControlServer {
 
   /** Resolves to false when the path exists: its cluster is running, or was killed. */
   async #listen(path: string): Promise<boolean> {
-    this.#server.listen(path);
     try {
-      await once(this.#server, 'listening');
+      const stop = await listenLocally(this.#server, path, (socket) => this.#accept(socket));
+      if (stop === null) return false;
+      this.#stopListening = stop;
       // When a connection cannot be accepted, for lack of file descriptors, only that one is lost.
       this.#server.on('error', () => {});
       return true;
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return false;
       const message = `can't make the control socket ${path} (${(error as NodeJS.ErrnoException).code}); set LETO_CLUSTER_HOME to another folder`;
       throw new LetoError('LETO_DATA_UNWRITABLE', message);
     }
@@ -180,15 +181,10 @@ export class ControlServer {
 }
 
 /** Resolves to true when a process listens on the socket. */
-function isListening(path: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(path);
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve(true);
-    });
-    socket.once('error', () => resolve(false));
-  });
+async function isListening(path: string): Promise<boolean> {
+  const socket = await connectLocally(path).catch(() => null);
+  socket?.on('error', () => {}).destroy();
+  return socket !== null;
 }
 
 function alreadyRunning(name: string): LetoError {

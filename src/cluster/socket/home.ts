@@ -9,7 +9,7 @@ import { readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promise
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
-import { createFolder } from '../../platform/index.js';
+import { createFolder, socketPathBytesMax } from '../../platform/index.js';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
 function homeFolder(): string {
@@ -31,9 +31,6 @@ function userHome(): string {
 export function clusterHome(name: string): string {
   return join(homeFolder(), name);
 }
-
-/** The longest path that every Unix system allows for a socket. */
-export const socketPathBytesMax = 103;
 
 /** @throws {LetoError} LETO_BAD_OPTION when the path is too long for a socket */
 export function socketPath(name: string): string {

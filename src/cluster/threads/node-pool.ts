@@ -6,6 +6,7 @@
 import type { Piscina } from 'piscina';
 import { fromErrorData, toErrorData } from '../../base/index.js';
 import { nodesMax } from '../../control/index.js';
+import { readDescriptorsMax } from '../../platform/index.js';
 import { loadPiscina } from '../load-packages.js';
 import type { Threads } from './threads.js';
 import { letProcessEndDespite } from './unref-pool.js';
@@ -32,6 +33,8 @@ export class NodePool {
 
   private constructor(key: string, count: number, { resourceLimits }: Threads) {
     this.#key = key;
+    // Read once, for all threads.
+    readDescriptorsMax();
     this.threads = new (loadPiscina().Piscina)({
       minThreads: count,
       maxThreads: nodesMax,

@@ -83,7 +83,7 @@ const keyTable = {
     { keys: ['?'], action: 'help', topic: 'screen', help: 'open or close this help', hint: '? help', detail: 'open or close the help' },
     { keys: ['Esc'], action: 'back', topic: 'screen', help: 'close help, zoom, filter', detail: 'close what is open' },
     { keys: ['Ctrl-L'], action: 'redraw', topic: 'screen', only: 'terminal', help: 'redraw the screen' },
-    { keys: ['Ctrl-Z'], action: 'suspend', topic: 'screen', only: 'terminal', help: 'back to the shell; fg', detail: 'suspend the program and return to the shell; fg resumes it' },
+    { keys: ['Ctrl-Z'], action: 'suspend', topic: 'screen', only: 'terminal', help: 'back to the shell; fg', detail: 'suspend the program and return to the shell; fg resumes it (not on Windows)' },
     { keys: ['q', 'Ctrl-C'], action: 'quit', topic: 'screen', only: 'terminal', help: 'quit', hint: 'q quit' },
   ],
   /** While a recording is played. */

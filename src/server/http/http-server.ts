@@ -15,6 +15,7 @@ import { isIPv6, type Socket } from 'node:net';
 import { assertPresent, type ByteString, unreachable } from '../../base/index.js';
 import type { Address, NodeSettings, NodeStatus } from '../../control/index.js';
 import { type Command, findCommand } from '../../kv/index.js';
+import { readDescriptorsMax } from '../../platform/index.js';
 import { beforeLog, type NodeId, type ReadMode } from '../../raft/index.js';
 import type { Outcome } from '../../replica/index.js';
 import {
@@ -26,7 +27,7 @@ import {
 import { isCaughtUp } from '../caught-up.js';
 import { ConnectionTurns } from '../client/connection-turns.js';
 import { PacedInput } from '../client/paced-input.js';
-import { keepReserve, readDescriptorsMax } from '../descriptors.js';
+import { keepReserve } from '../descriptors.js';
 import { leaderWithAddress, type NodeContext } from '../node-context.js';
 import type { NodeClient, RequestOrigin } from '../node-request.js';
 import { ServerShutdown } from '../server-shutdown.js';

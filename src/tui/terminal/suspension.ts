@@ -1,5 +1,7 @@
 /** Lets the shell stop the program, and shows the screen again when it continues. */
 
+import { hasJobControl } from '../../platform/index.js';
+
 interface Suspended {
   /** Gives the terminal back to the shell. */
   readonly leave: () => void;
@@ -22,6 +24,7 @@ export class Suspension {
   }
 
   readonly suspend = () => {
+    if (!hasJobControl) return;
     this.#suspended.leave();
     process.off('SIGTSTP', this.suspend);
     this.#timer = setTimeout(this.#comeBack, stopMsMax);

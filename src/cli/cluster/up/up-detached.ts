@@ -34,6 +34,7 @@ export async function upDetached(
   const log = openSync(logPath(name), 'a', 0o600);
   const child = spawn(process.execPath, argv.slice(1), {
     detached: true,
+    windowsHide: true,
     stdio: ['ignore', log, log, 'ipc'],
     env: { ...process.env, [backgroundVariable]: '1' },
   });

@@ -1,0 +1,43 @@
+/**
+ * A socket that has a path, and that only this user's programs can use. It is a Unix socket or, on Windows, a
+ * pipe that the file at the path leads to (secret-pipe.ts).
+ */
+
+import { once } from 'node:events';
+import { chmod } from 'node:fs/promises';
+import { connect, type Server, type Socket } from 'node:net';
+import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.js';
+import { isWindows } from './system.js';
+
+/** Every Unix system allows a socket's path this length. */
+export const socketPathBytesMax = isWindows ? Number.POSITIVE_INFINITY : 103;
+
+/**
+ * Makes the server listen, and passes each connection of this user to `accept`. Resolves to a function that closes
+ * the server and deletes the path, or to null when the path exists: its owner is running, or was killed.
+ * @throws the error of the system
+ */
+export async function listenLocally(
+  server: Server,
+  path: string,
+  accept: (socket: Socket) => void,
+): Promise<(() => void) | null> {
+  if (isWindows) return listenOnPipe(server, { path, pipe: newPipeName() }, accept);
+  try {
+    await once(server.listen(path), 'listening');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return null;
+    throw error;
+  }
+  server.on('connection', accept);
+  await chmod(path, 0o600);
+  return () => server.close();
+}
+
+/** @throws the error of the system when nothing listens at the path */
+export async function connectLocally(path: string): Promise<Socket> {
+  if (isWindows) return connectToPipe(path);
+  const socket = connect(path);
+  await once(socket, 'connect');
+  return socket;
+}
