@@ -1,13 +1,14 @@
 /** The shell commands that do the same as the actions of a lesson. action-runner.ts performs them. */
 
-import { type ClusterView, commandLineOf } from '../control/index.js';
+import { type ClusterView, commandLineFor, commandLineOf } from '../control/index.js';
 import type { Action, CommandAction } from './lesson.js';
+import { writeSendLine } from './send-line.js';
 
 /** Returns the shell command with which a user performs the same action. */
 export function shellCommandOf(action: Action, view: ClusterView): string {
   if (action.type === 'intent') return commandLineOf(action.intent, view.cluster);
   const port = view.nodes.find(({ id }) => id === action.node)?.respPort ?? null;
-  return port === null ? lessonLine(action) : redisCommand(action, port);
+  return port === null ? lessonLine(action) : clientCommand(action, port, view.cluster);
 }
 
 /** No shell reaches a simulated node, so what it is sent is written as in the file of a lesson. */
@@ -16,17 +17,15 @@ function lessonLine({ node, commands, times }: CommandAction): string {
   return times === 1 ? line : `${times} x ${line}`;
 }
 
-function redisCommand({ commands, times }: CommandAction, port: number): string {
-  const repeat = times === 1 ? '' : ` -r ${times}`;
-  const lines = commands.map((words) => words.join(' '));
-  const [line = '', ...more] = lines;
-  if (more.length > 0) {
-    // Without an argument, printf fills the width of a number with zeros.
-    const format = lines.join('\\n').replace(/<(\d+) bytes>/g, '%0$1d');
-    return `printf '${format}\\n' | redis-cli -p ${port}${repeat}`;
-  }
-  const [filler, bytes] = / <(\d+) bytes>$/.exec(line) ?? [];
-  if (filler === undefined) return `redis-cli -p ${port}${repeat} ${line}`;
-  const words = line.slice(0, -filler.length);
-  return `head -c ${bytes} /dev/zero | redis-cli -p ${port}${repeat} -x ${words}`;
+/** No shell reads anything special into such a word. */
+const plainWord = /^[\p{L}\p{N}_][\p{L}\p{N}_:./-]*$/u;
+
+/** What redis-cli could do only with pipes or quotes, which differ between shells, goes through `send`. */
+function clientCommand(action: CommandAction, port: number, cluster: string): string {
+  const { node, commands, times } = action;
+  const [words = []] = commands;
+  if (commands.length === 1 && words.every((word) => plainWord.test(word)))
+    return `redis-cli -p ${port}${times === 1 ? '' : ` -r ${times}`} ${words.join(' ')}`;
+  const repeat = times === 1 ? '' : ` --repeat ${times}`;
+  return commandLineFor(cluster, `send ${node} "${writeSendLine(commands)}"${repeat}`);
 }

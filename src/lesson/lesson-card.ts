@@ -136,7 +136,7 @@ function newsIn(since: readonly LessonEvent[]): Paragraphs {
  * commands.
  */
 function typedHere(command: string, { cluster, nodes }: ClusterView): string {
-  const verb = new RegExp(`^leto-cluster (?:--name ${cluster} )?(.+)$`).exec(command)?.[1];
+  const verb = new RegExp(`^leto-cluster (?:--name ${cluster} )?(?!send )(.+)$`).exec(command)?.[1];
   if (verb !== undefined) return `:${verb}`;
   const [, port, words] = /^redis-cli -p (\d+) ([^-].*)$/.exec(command) ?? [];
   const node = nodes.find(({ respPort }) => respPort === Number(port));

@@ -40,17 +40,25 @@ const filler = /<(\d+) bytes>/;
 const fillerBytesMax = 10_000_000;
 
 function splitCommand(command: string): readonly string[] {
-  const bytes = Number(filler.exec(command)?.[1] ?? 0);
-  if (bytes > fillerBytesMax) {
-    throw new LetoError('LETO_BAD_OPTION', `a value has at most ${fillerBytesMax} bytes`);
-  }
-  return command.match(/<\d+ bytes>|\S+/g) ?? [];
+  const words = command.match(/<\d+ bytes>|\S+/g) ?? [];
+  for (const word of words) fillerBytesOf(word);
+  return words;
+}
+
+export function isFiller(word: string): boolean {
+  return filler.test(word);
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when the value would be too large */
+function fillerBytesOf(word: string): number {
+  const bytes = Number(filler.exec(word)?.[1] ?? 0);
+  if (bytes <= fillerBytesMax) return bytes;
+  throw new LetoError('LETO_BAD_OPTION', `a value has at most ${fillerBytesMax} bytes`);
 }
 
 /** Returns the word as it is sent. */
 export function expandWord(word: string): string {
-  const bytes = filler.exec(word)?.[1];
-  return bytes === undefined ? word : '0'.repeat(Number(bytes));
+  return isFiller(word) ? '0'.repeat(fillerBytesOf(word)) : word;
 }
 
 function parseVerb(line: string, checkNode: (name: string) => void): ActionLine {

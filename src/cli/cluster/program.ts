@@ -30,6 +30,7 @@ import {
 } from './verbs/cluster-verbs.js';
 import { carryOut, describeFields } from './verbs/intent-verbs.js';
 import { defineLog, defineLogs } from './verbs/log-verbs.js';
+import { defineSend } from './verbs/send-verb.js';
 import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
 import { defineWhy } from './verbs/why-verb.js';
 
@@ -39,6 +40,7 @@ const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[])
   down: defineDown,
   destroy: defineDestroy,
   ps: definePs,
+  send: defineSend,
   backup: defineBackup,
   restore: defineRestore,
   status: defineStatus,

@@ -72,6 +72,17 @@ const table = [
     examples: ['destroy'],
   }),
   shellVerb('ps', { group: 'run', summary: 'lists your clusters', examples: ['ps'] }),
+  shellVerb('send', {
+    group: 'run',
+    summary: 'sends Redis commands to a node, as redis-cli does',
+    details:
+      'A single argument is a line. In it, `;` separates commands that share a connection, `<1000 bytes>` is a value of that size, and `\\u0024` is the character with that code. The exit code is 1 if a reply is an error.',
+    examples: [
+      'send leader set greeting hello',
+      'send n2 "raft reads local; get greeting"',
+      'send leader "set big <1000 bytes>" --repeat 60',
+    ],
+  }),
   intentVerb('add', {
     group: 'run',
     summary: 'starts a new node and adds it to the cluster',

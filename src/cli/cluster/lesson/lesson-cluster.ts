@@ -1,6 +1,7 @@
 /** Gives a lesson access to its cluster: the view, the verbs, and client commands. */
 
 import { setTimeout as pause } from 'node:timers/promises';
+import { toUtf8 } from '../../../base/index.js';
 import { ClientConnection } from '../../../check/index.js';
 import type { LocalCluster } from '../../../cluster/index.js';
 import { keysAskedMax, type NodeId } from '../../../control/index.js';
@@ -61,7 +62,8 @@ async function sendCommands(
 ): Promise<readonly string[]> {
   const connection = await ClientConnection.open(address, waitMs, signal);
   try {
-    return (await connection.askAll(commands)).map((reply) => replyLines(reply).join('\n'));
+    const replies = await connection.askAll(commands.map((words) => words.map(toUtf8)));
+    return replies.map((reply) => replyLines(reply).join('\n'));
   } finally {
     connection.close();
   }

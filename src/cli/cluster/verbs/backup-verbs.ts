@@ -1,31 +1,19 @@
 /** The verbs `backup` and `restore`. */
 
 import type { Command } from 'commander';
-import { LetoError } from '../../../base/index.js';
 import { createClusterData } from '../../../cluster/index.js';
-import {
-  type Address,
-  type ClusterView,
-  nodesMax,
-  resolveLeader,
-  resolveNode,
-} from '../../../control/index.js';
+import { nodesMax } from '../../../control/index.js';
 import { version } from '../../own-files.js';
 import { backupMember } from '../../shell/backup-member.js';
 import { backupText, restoredText } from '../../shell/backup-text.js';
 import { print, printJson } from '../../shell/output.js';
 import { exitAtSignals } from '../../shell/process-shutdown.js';
-import { readPassword } from '../../shell/secret-files.js';
-import { readTls } from '../../shell/tls-files.js';
 import { readWhole } from '../option-values.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
+import { type GlobalOptions, globalOptionsOf } from './verb.js';
 
-interface BackupFlags {
+interface BackupFlags extends AccessFlags {
   readonly node?: string;
-  readonly passwordFile?: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
-  readonly tlsCa?: string;
   readonly force?: boolean;
 }
 
@@ -37,11 +25,8 @@ interface RestoreFlags {
 export function defineBackup(verb: Command): void {
   verb
     .argument('<file>', 'the file to write')
-    .option('--node <node>', 'the node to ask (default: the leader)')
-    .option('--password-file <file>', 'file whose first line is the password for clients')
-    .option('--tls-cert <file>', 'certificate of this client, when the cluster uses TLS')
-    .option('--tls-key <file>', 'its private key')
-    .option('--tls-ca <file>', 'certificate of the CA')
+    .option('--node <node>', 'the node to ask (default: the leader)');
+  addAccessOptions(verb)
     .option('--force', 'replace the file if it exists')
     .action((file: string, flags: BackupFlags, command: Command) =>
       backup(file, flags, globalOptionsOf(command)),
@@ -61,36 +46,17 @@ export function defineRestore(verb: Command): void {
 /** @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE; the errors of `writeBackup` and `backupMember` */
 async function backup(
   file: string,
-  { node, passwordFile, tlsCert, tlsKey, tlsCa, force: replaces = false }: BackupFlags,
+  { node = 'leader', force: replaces = false, ...flags }: BackupFlags,
   { name, json }: GlobalOptions,
 ): Promise<void> {
-  const { toTlsDialOptions, writeBackup } = await import('../../../node/index.js');
-  const password =
-    passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
-  const access = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
-  const tls = access && toTlsDialOptions(access.tls);
-  const address = await withCluster(name, async (client) =>
-    addressOf((await client.watch()).view(), node, tls !== null),
-  );
+  const { writeBackup } = await import('../../../node/index.js');
+  const access = await findNodeAccess(name, node, flags);
   exitAtSignals();
   const { header, bytes } = await writeBackup(file, { replaces }, (writer) =>
-    backupMember({ ...address, password, tls }, writer, version),
+    backupMember(access, writer, version),
   );
   if (json) printJson({ file, ...header, bytes });
   else print(backupText(file, header, bytes));
-}
-
-function addressOf(view: ClusterView, name: string | undefined, usesTls: boolean): Address {
-  const id = name === undefined ? resolveLeader(view) : resolveNode(view, name);
-  const node = view.nodes.find((each) => each.id === id);
-  if (node?.tls && !usesTls) {
-    const hint = `${id} speaks TLS; give --tls-cert, --tls-key and --tls-ca`;
-    throw new LetoError('LETO_BAD_OPTION', hint);
-  }
-  if (node?.state === 'running' && node.respPort !== null)
-    return { host: node.host, port: node.respPort };
-  const message = `${id} is not running; name a running node with --node`;
-  throw new LetoError('LETO_NODE_STATE', message);
 }
 
 /** @throws {LetoError} as `createClusterData` and `restoreBackup` do */

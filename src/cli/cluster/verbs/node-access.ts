@@ -1,0 +1,57 @@
+/** How a verb reaches the RESP port of a node: the options for a password and TLS, and the node's address. */
+
+import type { Command } from 'commander';
+import { badOption, LetoError } from '../../../base/index.js';
+import {
+  type Address,
+  type ClusterView,
+  resolveLeader,
+  resolveNode,
+} from '../../../control/index.js';
+import { readPassword } from '../../shell/secret-files.js';
+import { readTls } from '../../shell/tls-files.js';
+import { withCluster } from './verb.js';
+
+export interface AccessFlags {
+  readonly passwordFile?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsCa?: string;
+}
+
+export function addAccessOptions(verb: Command): Command {
+  return verb
+    .option('--password-file <file>', 'file whose first line is the password for clients')
+    .option('--tls-cert <file>', 'certificate of this client, when the cluster uses TLS')
+    .option('--tls-key <file>', 'its private key')
+    .option('--tls-ca <file>', 'certificate of the CA');
+}
+
+/**
+ * Returns what a client needs to reach a node, which may be `leader`.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
+ */
+export async function findNodeAccess(
+  cluster: string,
+  node: string,
+  { passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags,
+) {
+  const password =
+    passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
+  const access = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
+  const tls = access && (await import('../../../node/index.js')).toTlsDialOptions(access.tls);
+  const address = await withCluster(cluster, async (client) =>
+    addressOf((await client.watch()).view(), node, tls !== null),
+  );
+  return { ...address, password, tls };
+}
+
+function addressOf(view: ClusterView, name: string, usesTls: boolean): Address {
+  const id = name === 'leader' ? resolveLeader(view) : resolveNode(view, name);
+  const node = view.nodes.find((each) => each.id === id);
+  if (node?.tls && !usesTls)
+    throw badOption(`${id} speaks TLS; give --tls-cert, --tls-key and --tls-ca`);
+  if (node?.state === 'running' && node.respPort !== null)
+    return { host: node.host, port: node.respPort };
+  throw new LetoError('LETO_NODE_STATE', `${id} is not running; name a running node`);
+}

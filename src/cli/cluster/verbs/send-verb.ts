@@ -1,0 +1,64 @@
+/** The verb `send`, a Redis client for machines that have none. */
+
+import type { Command } from 'commander';
+import { LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
+import { ClientConnection, type RespReply } from '../../../check/index.js';
+import { readSendLine } from '../../../lesson/index.js';
+import { isFailure, replyLines } from '../../../picture/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { print, printJson } from '../../shell/output.js';
+import { readWhole } from '../option-values.js';
+import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
+import { type GlobalOptions, globalOptionsOf } from './verb.js';
+
+interface SendFlags extends AccessFlags {
+  readonly repeat: number;
+}
+
+const repeatsMax = 1_000_000;
+/** A write may wait for as long as a presenter keeps the majority away. */
+const replyTimeoutMs = 3_600_000;
+
+export function defineSend(verb: Command): void {
+  verb
+    .argument('<node>', 'a node, or `leader`')
+    .argument('<command...>', 'the words of one command, or one argument with a line of commands')
+    .option('--repeat <count>', 'how often to send the commands', readWhole(1, repeatsMax), 1);
+  addAccessOptions(verb).action(
+    (node: string, words: string[], flags: SendFlags, command: Command) =>
+      send(node, words, flags, globalOptionsOf(command)),
+  );
+}
+
+async function send(
+  node: string,
+  given: readonly string[],
+  flags: SendFlags,
+  { name, json }: GlobalOptions,
+): Promise<void> {
+  const commands = given.length === 1 ? readSendLine(given.join()) : [given];
+  const { password, ...endpoint } = await findNodeAccess(name, node, flags);
+  const round = commands.map((words) => words.map(toUtf8));
+  const unanswered = (error: unknown) => {
+    throw new LetoError('LETO_NODE_STATE', `${node} does not answer: ${thrownMessage(error)}`);
+  };
+  const connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
+  try {
+    if (password !== null) {
+      const reply = await connection.ask(['AUTH', toUtf8(password)]).catch(unanswered);
+      if (isFailure(reply)) return show(reply, json);
+    }
+    for (let sent = 0; sent < flags.repeat; sent += 1) {
+      for (const reply of await connection.askAll(round).catch(unanswered)) show(reply, json);
+    }
+  } finally {
+    connection.close();
+  }
+}
+
+function show(reply: RespReply, json: boolean): void {
+  const lines = replyLines(reply);
+  if (json) printJson({ lines, isError: isFailure(reply) });
+  else print(lines.join('\n'));
+  if (isFailure(reply)) process.exitCode = exitCodes.failed;
+}
