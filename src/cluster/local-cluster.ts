@@ -17,6 +17,7 @@ import {
   type Status,
   type Telemetry,
   toStatus,
+  withExactNames,
 } from '../control/index.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
@@ -140,8 +141,9 @@ export class LocalCluster extends ClusterVerbs {
   }
 
   /** Carries out an intent as `dispatch` does, and tells how to take its fault back. */
-  async dispatchFault(intent: Intent): Promise<DispatchedIntent> {
+  async dispatchFault(given: Intent): Promise<DispatchedIntent> {
     this.#supervisor.board.checkOpen();
+    const intent = withExactNames(this.view(), given);
     const { nodes, fault } = await this.#supervisor.dispatch(intent);
     for (const listener of this.#intentListeners) listener(intent);
     return { nodes, undo: fault && (() => this.#supervisor.undo(fault)) };

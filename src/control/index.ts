@@ -39,7 +39,14 @@ export { type LifeState, lifeError } from './intents/life-error.js';
 export { diffLinks, faultyLinksAfter } from './intents/link-changes.js';
 export { noLeaderError } from './intents/no-leader.js';
 export { fasterThan, slowerThan, speedText } from './intents/speeds.js';
-export { mayLeaveNodesOpen, resolveLeader, resolveNode, resolveTarget } from './intents/targets.js';
+export {
+  mayLeaveNodesOpen,
+  resolveLeader,
+  resolveNode,
+  resolveNodeOrLeader,
+  resolveTarget,
+  withExactNames,
+} from './intents/targets.js';
 export {
   noTimeoutError,
   notHeldError,
@@ -119,8 +126,22 @@ export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.js';
 export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
 export { nodeBits } from './shared/node-bits.js';
 export { logShownMax, type NodeRow, type TermRun, termRunsMax } from './shared/node-row.js';
+export { checkDashes } from './values/dashes.js';
+export { matchName } from './values/names.js';
+export {
+  anyNumber,
+  durationInMs,
+  durationInSeconds,
+  durationRange,
+  ratio,
+  size,
+  sizeWarning,
+  wholeDuration,
+  withUnitsJoined,
+} from './values/quantities.js';
+export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
-export { anyNumber, isOption, type VerbField } from './verbs/fields.js';
+export { isOption, type VerbField } from './verbs/fields.js';
 export { isVerbLine, parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
 export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';
 export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.js';

@@ -1,6 +1,6 @@
 /** The words by which a lesson file names nodes, such as `leader` or `n2`. */
 
-import type { NodeId, NodeView } from '../control/index.js';
+import { matchName, type NodeId, type NodeView } from '../control/index.js';
 import { isCutOff, type LessonScene, leaderIn, runningIn } from './lesson-scene.js';
 
 interface Noun {
@@ -44,7 +44,11 @@ export const nouns: Readonly<Record<string, Noun>> = {
 };
 
 /** Returns the nodes that a word stands for at present; none when there is no such node. */
-export function nodesCalled(scene: LessonScene, name: string): readonly NodeView[] {
+export function nodesCalled(scene: LessonScene, word: string): readonly NodeView[] {
+  const ids = scene.view.nodes.map(({ id }) => id);
+  const name = matchName(word, [
+    ...new Set([...Object.keys({ ...nouns, ...scene.memory }), ...ids]),
+  ]);
   const noun = Object.hasOwn(nouns, name) ? nouns[name] : undefined;
   if (noun) return noun.find(scene);
   const id = scene.memory[name] ?? name;

@@ -4,7 +4,7 @@
  */
 
 import { badOption, checkFormatVersion, LetoError, toErrorData } from '../base/index.js';
-import { nodesMax } from '../control/index.js';
+import { checkDashes, matchName, nodesMax } from '../control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
 import type { Action, Condition, Lesson, LessonSettings, Step } from './lesson.js';
 import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.js';
@@ -168,7 +168,7 @@ class LessonParser {
   }
 
   readonly #checkNode = (name: string): void => {
-    if (this.#names.has(name)) return;
+    if (this.#names.has(name) || this.#names.has(matchName(name, [...this.#names]))) return;
     const known = [...this.#names].filter((one) => !/^n\d$/.test(one)).join(', ');
     throw badOption(`no node is called ${name}; use n1 to n${nodesMax}, ${known}`);
   };
@@ -183,8 +183,11 @@ class LessonParser {
     const flags = cluster?.value.split(/\s+/) ?? [];
     const unknown = flags.find((flag) => !Object.hasOwn(clusterFlags, flag));
     if (cluster && unknown !== undefined) {
-      const known = Object.keys(clusterFlags).join(', ');
-      this.#complain(cluster.line, `cluster can't be ${unknown || 'empty'}; use ${known}`);
+      const known = Object.keys(clusterFlags);
+      this.#try(cluster, () => {
+        checkDashes(unknown, known);
+        throw badOption(`cluster can't be ${unknown || 'empty'}; use ${known.join(', ')}`);
+      });
     }
     const settings = flags.map((flag) => clusterFlags[flag] ?? {});
     return Object.assign(nodes ? { nodes: count } : {}, ...settings);

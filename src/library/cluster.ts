@@ -16,6 +16,7 @@ import {
   type Intent,
   isReady,
   leaderOf,
+  matchName,
   type NodeView,
   type Question,
   resolveNode,
@@ -176,7 +177,8 @@ export class Cluster extends DeprecatedMethods {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['not', 'timeoutMs']);
     const { not, timeoutMs } = given;
-    const other = typeof not === 'object' ? not.id : not;
+    const ids = this.view().nodes.map(({ id }) => id);
+    const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
     const leaderIn = (view: ClusterView) => {
       const leader = servingLeaderIn(view);
       return leader?.id === other ? null : leader;

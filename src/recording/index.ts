@@ -5,4 +5,3 @@ export { Recorder, type RecordingSink } from './recorder.js';
 export { Recording } from './recording.js';
 export { reportPage } from './report-page.js';
 export { summarize } from './summary.js';
-export { parseTime } from './times.js';

@@ -21,9 +21,9 @@ import {
   type MessageNote,
   type NodeId,
   type Question,
-  resolveLeader,
-  resolveNode,
+  resolveNodeOrLeader,
   type Telemetry,
+  withExactNames,
 } from '../control/index.js';
 import type { Replica } from '../replica/index.js';
 import { findKeys, readLog, toMessageNote } from '../telemetry/index.js';
@@ -134,8 +134,9 @@ export class World {
    */
   act(intent: Intent): readonly NodeId[] {
     const atMs = this.#settle();
-    const nodes = this.#operator.act(intent);
-    this.#acts.push({ atMs, intent });
+    const exact = withExactNames(this.view, intent);
+    const nodes = this.#operator.act(exact);
+    this.#acts.push({ atMs, intent: exact });
     return nodes;
   }
 
@@ -205,7 +206,7 @@ export class World {
 
   #nodeOf(name: string): WorldNode {
     const { view } = this;
-    const id = name === 'leader' ? resolveLeader(view) : resolveNode(view, name);
+    const id = resolveNodeOrLeader(view, name);
     const node = this.#parts.cluster.nodes.get(id);
     assert(node !== undefined, 'the view shows a node that does not exist', id);
     return node;

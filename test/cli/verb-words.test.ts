@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { LetoError } from '../../src/base/index.js';
 import { buildProgram } from '../../src/cli/cluster/program.js';
+import { readClusterOptions, type UpFlags } from '../../src/cli/cluster/up/up-options.js';
 import { addGlobalOptions } from '../../src/cli/cluster/verbs/verb.js';
 import {
   type Intent,
@@ -97,15 +98,29 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['step', { type: 'step', count: 1 }],
   ['disk n1 slow 0.5', { type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 0.5 } }],
   ['speed -1', /^speed is -1; it must be 0/],
-  ['speed 0.1.2', /^value '0.1.2' is invalid for argument 'factor'\. It must be a number\.$/],
+  ['speed 0.1.2', /^value '0.1.2' is invalid for argument 'factor'\. It must be a number or/],
   ['step 1.5', /^steps is 1.5; it must be a whole number/],
   ['link n1 n2 --delay -5', /^delay is -5; it must be from 0 to 60000 ms$/],
-  ['link n1 n2 --delay 5ms', /It must be a number\.$/],
-  ['link n1 n2 --drop Infinity', /It must be a number\.$/],
-  ['link n1 n2 --drop 30', /^drop is 30; it must be from 0 to 1$/],
+  ['link n1 n2 --drop Infinity', /It must be a number from 0 to 1/],
+  // Units, letter case and dashes
+  [
+    'link n1 n2 --delay 2s --jitter 5ms --drop 30%',
+    { ...link, delayMs: 2000, jitterMs: 5, drop: 0.3 },
+  ],
+  ['link n1 n2 --delay 2 s --drop=30 %', { ...link, delayMs: 2000, drop: 0.3 }],
+  ['link --delay 2 s m', { ...link, from: 's', to: 'm', delayMs: 2 }],
+  ['disk n1 slow 1 s', { type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 1000 } }],
+  ['speed 10%', { type: 'speed', factor: 0.1 }],
+  ['kill ALL', { type: 'kill', target: 'all' }],
+  ['link n1 n2 --drop 30', /'30' is invalid\. .*; write 30% or 0\.3\.$/],
+  ['link n1 n2 --delay 1,5 s', /so write 1\.5 s\.$/],
+  ['step 1,000', /so write 1000 or 1\.000\.$/],
+  ['link n1 n2 –drop 0.3', /^–drop has an en dash, .*; type --drop$/],
+  ['kill n1 —json', /^—json has an em dash, .*; type --json$/],
+  ['record –draft', record('–draft')],
   // Empty words, quotes and white space
-  ['link n1 n2 --drop=', /argument '' is invalid\. It must be a number\.$/],
-  ["speed ''", /It must be a number\.$/],
+  ['link n1 n2 --drop=', /argument '' is invalid\. It must be a number/],
+  ["speed ''", /It must be a number/],
   ['record ""', /It must be the name of a file\.$/],
   ['partition n1, n2', /^each group of a partition needs one node or more/],
   ['partition \'n1,n2\' "n3"', { type: 'partition', groups: [['n1', 'n2'], ['n3']] }],
@@ -129,6 +144,36 @@ test('a line means the same in a shell and on the : line', () => {
     else assert.deepEqual(outcome, expected, line);
     assert.deepEqual(inShell(splitVerbLine(line)), outcome, line);
   }
+});
+
+test('the options of shell verbs take units, also as a separate word', () => {
+  const optionsOf = (line: string) => {
+    const words = line.split(' ');
+    assert.equal(inShell(words), undefined, line);
+    return program.commands.find((command) => command.name() === words[0])?.opts() ?? {};
+  };
+  const up = optionsOf(
+    'up --max-memory 512 MB --heartbeat 0.1s --election-timeout 1..2 s --speed 50%',
+  );
+  assert.deepEqual(readClusterOptions(up as UpFlags, 'a'), {
+    options: {
+      name: 'a',
+      maxMemoryBytes: 512 * 1024 ** 2,
+      heartbeatMs: 100,
+      electionTimeoutMs: [1000, 2000],
+      speed: 0.5,
+      preVote: true,
+      checkQuorum: true,
+    },
+    warnings: [],
+  });
+  const { warnings } = readClusterOptions(optionsOf('up --max-memory 512') as UpFlags, 'a');
+  assert.match(warnings.join(), /^--max-memory 512 means 512 bytes/);
+  assert.equal(optionsOf('up --wait-timeout 1m').waitTimeout, 60);
+  assert.equal(optionsOf('check --seconds 2m').seconds, 120);
+  assert.equal(optionsOf('bench --seconds 500ms').seconds, 0.5);
+  assert.match(String(inShell(['up', '–nodes', '5'])), /^–nodes has an en dash, .*; type --nodes$/);
+  assert.match(String(inShell(['up', '--data-dir', '5', 'm'])), /^too many arguments/);
 });
 
 test('the : line says what needs a shell, and answers a request for help', () => {

@@ -56,6 +56,17 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
   assert.deepEqual(kill.until[0]?.(sceneOf()), { holds: false, text: 'n1 is leader in term 2' });
 });
 
+test('a lesson may name nodes in any letter case', () => {
+  const capitalised = good.replace('follower>', 'Follower>').replace('until: n1', 'until: N1');
+  const [plain, other] = [good, capitalised.replace('kill leader', 'kill Leader')].map((text) => {
+    const [kill] = parseLesson(text, 'x.md', 'x').steps;
+    return JSON.stringify([kill?.actions(sceneOf()), kill?.until[0]?.(sceneOf())]);
+  });
+  assert.equal(other, plain);
+  const dashed = good.replace('--no-pre-vote', '–no-pre-vote');
+  assert.throws(() => parseLesson(dashed, 'x.md', 'x'), /an en dash, .*; type --no-pre-vote$/);
+});
+
 test('the actions of a step name the nodes of the scene', () => {
   const [kill] = parseLesson(good, 'x.md', 'x').steps;
   const [first, second] = kill?.actions(sceneOf()) ?? [];

@@ -169,6 +169,16 @@ test('CONFIG GET finds parameters by name or by pattern', async (t) => {
   assert.deepEqual(await client.ask('config get **'), all);
 });
 
+test('CONFIG SET reads a size in the units of Redis, and in no others', async (t) => {
+  const [, client] = await connected(t);
+  const same = await client.ask('config set proto-max-bulk-len 67108864');
+  assert.deepEqual(await client.ask('config set proto-max-bulk-len 64MB'), same);
+  assert.doesNotMatch(String(same), /ERR/);
+  for (const size of ['64m', '64MiB', '0.0625gb']) {
+    assert.match(String(await client.ask(`config set proto-max-bulk-len ${size}`)), /^-ERR CONFIG/);
+  }
+});
+
 test('CONFIG GET answers patterns that would keep a backtracking matcher for ever', async (t) => {
   const [, client] = await connected(t);
   assert.deepEqual(await client.ask(`config get ${'*'.repeat(5000)}x`), []);

@@ -37,6 +37,23 @@ function loseLeader(world: World): void {
   world.advance(1000);
 }
 
+test('nodes may be named in any letter case, and are recorded as the world spells them', () => {
+  const worlds = [String, (name: string) => name.toUpperCase()].map((spell) => {
+    const world = readyWorld();
+    world.request(spell('leader'), 'SET lamp on');
+    world.act({ type: 'partition', groups: [[spell('n1')], [spell('n2')]] });
+    world.act({ type: 'heal', between: [spell('n1'), spell('n2')] });
+    world.act({ type: 'kill', target: spell('leader') });
+    world.act({ type: 'undo' });
+    assert.throws(() => world.act({ type: 'cut', from: spell('n1'), to: 'n1', oneWay: false }), {
+      message: /both are n1/,
+    });
+    world.advance(1000);
+    return factsOf(world.view);
+  });
+  assert.deepEqual(worlds[1], worlds[0]);
+});
+
 test('a write is answered once a majority has it, and can be read everywhere', () => {
   const world = readyWorld();
   const write = world.request('leader', 'SET lamp "on and on"');

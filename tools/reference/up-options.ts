@@ -35,8 +35,8 @@ export function upOptionsPage(): string {
 differences:
 
 - \`port\` is 0 by default, so that tests get free ports.
-- \`electionTimeoutMs\` is a pair such as \`[300, 600]\`, and \`maxMemoryBytes\` is a number. On the command line, sizes have
-  the units of redis.conf: \`kb\` is 1024 bytes and \`k\` is 1000.
+- \`electionTimeoutMs\` is a pair such as \`[300, 600]\`, and \`maxMemoryBytes\` is a number. On the command line, sizes and
+  times can have [units](values.md).
 - \`password\` is the password itself, and \`tls\` holds PEM texts instead of file names.
 - \`signal\` takes an \`AbortSignal\` that closes the cluster. It has no flag.
 

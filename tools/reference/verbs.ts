@@ -42,6 +42,7 @@ browser page, and in the \`do:\` lines of [lessons](../teaching/writing-lessons.
 
 - Options can come before, between or after the arguments, as \`--drop 0.3\` or \`--drop=0.3\`. If an option is repeated,
   the last value counts. Every word after \`--\` is an argument.
+- Times, sizes and shares can have [units](values.md), as in \`--delay 2s --drop 30%\`.
 - Put a word with spaces in single or double quotes. Outside a shell, a backslash is an ordinary character.
 - Verbs, options and node names are case-sensitive.
 - On the \`:\` line and in the page, Tab completes verbs, nodes, options and fixed values. A line that does not begin with

@@ -1,6 +1,6 @@
 /** Builds the commander program of `leto-cluster` from the table of verbs in src/control. */
 
-import { Command, type Help } from 'commander';
+import type { Command, Help } from 'commander';
 import {
   parseVerbWords,
   type ShellVerbName,
@@ -19,6 +19,7 @@ import { defineAttach } from './show/attach.js';
 import { defineReplay } from './show/replay-verb.js';
 import { defineReport } from './show/report-verb.js';
 import { defineWorld } from './show/world-verb.js';
+import { TolerantCommand } from './tolerant-command.js';
 import { defineUp } from './up/up-verb.js';
 import { defineBackup, defineRestore } from './verbs/backup-verbs.js';
 import {
@@ -67,7 +68,7 @@ const firstSteps = [
 
 /** Returns the program for `process.argv`. `act` gets the intent of a verb that has one. */
 export function buildProgram(argv: readonly string[], act = carryOut): Command {
-  const program = addGlobalOptions(new Command('leto-cluster'))
+  const program = addGlobalOptions(new TolerantCommand('leto-cluster'))
     .usage('[options] <verb>')
     .description('A real, durable Raft cluster on one host that you can watch and break.')
     .version(version, '-V, --version', 'print the version')

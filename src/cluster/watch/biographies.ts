@@ -10,8 +10,7 @@ import {
   type NodeId,
   nodeAccountOf,
   type Question,
-  resolveLeader,
-  resolveNode,
+  resolveNodeOrLeader,
 } from '../../control/index.js';
 import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from './board.js';
@@ -35,7 +34,7 @@ export class Biographies {
   /** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
   async tell({ index, node }: Extract<Question, { readonly type: 'why' }>): Promise<Biography> {
     const { view } = this.#board;
-    const named = node === 'leader' ? resolveLeader(view) : node && resolveNode(view, node);
+    const named = node && resolveNodeOrLeader(view, node);
     const asked = [...this.#nodes.values()].filter(({ id }) => named === null || id === named);
     const entries = await Promise.all(asked.map((one) => logEntryAt(one, index)));
     const accounts = asked.flatMap(({ id, ledger }, at) => {

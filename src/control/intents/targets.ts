@@ -2,6 +2,7 @@
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
+import { matchName } from '../values/names.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
 import { type ClusterView, leaderOf } from '../view/view.js';
 import type { Intent, TargetIntent } from './intents.js';
@@ -17,13 +18,35 @@ export function mayLeaveNodesOpen(intent: Intent): boolean {
 }
 
 /**
+ * Returns the intent with its nodes spelt as the cluster spells them: `n1` for `N1`, `leader` for `Leader`.
+ * Checks, the fault history and recordings can then compare names exactly.
+ */
+export function withExactNames(view: ClusterView, intent: Intent): Intent {
+  const names = [...idsIn(view), 'leader', 'all'];
+  const exact = (value: unknown): unknown =>
+    Array.isArray(value) ? value.map(exact) : matchName(value as string, names);
+  const fields = Object.entries(intent).map(([key, value]) => [
+    key,
+    nodeFields.includes(key) ? exact(value) : value,
+  ]);
+  return Object.fromEntries(fields);
+}
+
+/** The properties of intents that hold a node, or lists of nodes. */
+const nodeFields = ['target', 'from', 'to', 'between', 'groups', 'event'];
+
+function idsIn(view: ClusterView): NodeId[] {
+  return view.nodes.map(({ id }) => id);
+}
+
+/**
  * Returns the nodes that an intent applies to.
  * @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none
  */
 export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[] {
   const { target } = intent;
   const groups = groupTargetsOf(intent);
-  if (target === 'all' && groups.includes(target)) return view.nodes.map(({ id }) => id);
+  if (target === 'all' && groups.includes(target)) return idsIn(view);
   if (target === 'leader' && groups.includes(target)) return [resolveLeader(view)];
   return [resolveNode(view, target)];
 }
@@ -35,14 +58,22 @@ export function resolveLeader(view: ClusterView): NodeId {
   throw new LetoError('LETO_NO_SUCH_NODE', 'there is no leader now; name a node, or try again');
 }
 
+/** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
+export function resolveNodeOrLeader(view: ClusterView, name: string): NodeId {
+  const isLeader = matchName(name, [...idsIn(view), 'leader']) === 'leader';
+  return isLeader ? resolveLeader(view) : resolveNode(view, name);
+}
+
 /**
- * Returns the id of the node that is called `name`.
+ * Returns the id of the node that is called `name`, in any letter case.
  * @throws {LetoError} LETO_NO_SUCH_NODE
  */
 export function resolveNode(view: ClusterView, name: string): NodeId {
-  const node = view.nodes.find(({ id }) => id === name);
-  if (node) return node.id;
-  const known = view.nodes.map(({ id }) => id).join(', ');
+  const ids = idsIn(view);
+  const match = matchName(name, ids);
+  const found = ids.find((id) => id === match);
+  if (found) return found;
+  const known = ids.join(', ');
   throw new LetoError(
     'LETO_NO_SUCH_NODE',
     `there is no node ${name === '' ? "''" : name}; the nodes are ${known}`,

@@ -1,16 +1,7 @@
-/** The arguments and options from which verb-table.ts builds its verbs, and the kinds of their values. */
+/** The arguments and options from which verb-table.ts builds its verbs. Quantities are in ../values. */
 
-/** Reads the value of an argument or option from one word. */
-export interface ValueKind<T> {
-  /** Returns null when the word is not such a value. */
-  readonly read: (word: string) => T | null;
-  /** Completes the sentence "It must be ...". */
-  readonly mustBe: string;
-  /** Fixed words that the value may be. */
-  readonly choices?: readonly string[];
-  /** Whether the word is the name of a node, a list of names with commas, or may be a name. */
-  readonly nodes?: 'one' | 'list' | 'maybe';
-}
+import { matchName } from '../values/names.js';
+import type { ValueKind } from '../values/value-kind.js';
 
 /** An argument or option whose value has the type `T`. */
 export interface VerbField<T = unknown> {
@@ -75,13 +66,6 @@ export const fileName: ValueKind<string> = {
   mustBe: 'the name of a file',
 };
 
-/** Any finite number. Ranges are checked on the intent, because the library sends intents too. */
-export const anyNumber: ValueKind<number> = {
-  // Adding 0 turns -0 into 0.
-  read: (word) => (word.trim() !== '' && Number.isFinite(Number(word)) ? Number(word) + 0 : null),
-  mustBe: 'a number',
-};
-
 export function oneOf<T extends string>(choices: readonly T[]): ValueKind<T> {
   const read = (word: string) => choices.find((choice) => choice === word) ?? null;
   return { read, mustBe: `one of ${choices.join(', ')}`, choices };
@@ -89,7 +73,7 @@ export function oneOf<T extends string>(choices: readonly T[]): ValueKind<T> {
 
 /** A node, or one of `choices` in its place. Only a running cluster knows whether the node exists. */
 export function nodeOr(...choices: readonly ('leader' | 'all')[]): ValueKind<string> {
-  return { ...anyWord, choices, nodes: 'one' };
+  return { ...anyWord, read: (word) => matchName(word, choices), choices, nodes: 'one' };
 }
 
 export const nodeName = nodeOr();

@@ -6,6 +6,9 @@
 
 import { badOption, type LetoError } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
+import { checkDashes } from '../values/dashes.js';
+import { withUnitsJoined } from '../values/quantities.js';
+import { refusalOf } from '../values/value-kind.js';
 import { didYouMean } from './did-you-mean.js';
 import { isOption, type VerbField } from './fields.js';
 import { quoteWord, splitVerbLine } from './quoting.js';
@@ -27,9 +30,8 @@ export function isVerbLine(line: string): boolean {
 export function parseVerbLine(line: string): Intent {
   const words = splitVerbLine(line);
   const isHelp = words[0] === 'help' && words.length > 1;
-  const reader = new VerbReader(isHelp ? [...words.slice(1), '--help'] : words);
-  const intent = reader.read();
-  if (!reader.has(sharedOptions.name)) return intent;
+  const { intent, hasName } = readVerb(isHelp ? [...words.slice(1), '--help'] : words);
+  if (!hasName) return intent;
   throw badOption('--name works only in a shell; here a verb acts on this cluster');
 }
 
@@ -38,7 +40,22 @@ export function parseVerbLine(line: string): Intent {
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseVerbWords(words: readonly string[]): Intent {
-  return new VerbReader(words).read();
+  return readVerb(words).intent;
+}
+
+/** `100 ms` is one value only where two words make no sense, because a lesson may call a node `s`. */
+function readVerb(words: readonly string[]): ReadVerb {
+  try {
+    return new VerbReader(words).read();
+  } catch {
+    return new VerbReader(withUnitsJoined(words)).read();
+  }
+}
+
+interface ReadVerb {
+  readonly intent: Intent;
+  /** True when the words name a cluster. */
+  readonly hasName: boolean;
 }
 
 export function unknownVerbError(word: string): LetoError {
@@ -59,9 +76,11 @@ class VerbReader {
     this.#words = [...words];
   }
 
-  read(): Intent {
+  read(): ReadVerb {
     let takesOptions = true;
     for (let word = this.#words.shift(); word !== undefined; word = this.#words.shift()) {
+      const flags = takesOptions ? this.#options.map(({ name }) => name) : [];
+      checkDashes(word, flags);
       if (takesOptions && word === '--') takesOptions = false;
       else if (takesOptions && isOptionWord(word)) this.#readOption(word);
       else if (this.#verb) this.#arguments.push(word);
@@ -74,11 +93,13 @@ class VerbReader {
       key,
       this.#values.get(field) ?? field.fallback,
     ]);
-    return verb.toIntent(Object.fromEntries(values));
+    const intent = verb.toIntent(Object.fromEntries(values));
+    return { intent, hasName: this.#values.has(sharedOptions.name) };
   }
 
-  has(field: VerbField): boolean {
-    return this.#values.has(field);
+  get #options(): VerbField[] {
+    const fields = Object.values<VerbField>({ ...this.#verb?.fields }).filter(isOption);
+    return [...fields, ...Object.values(sharedOptions)];
   }
 
   #findVerb(name: string): IntentVerb {
@@ -92,8 +113,7 @@ class VerbReader {
   /** Reads `--one-way`, `--drop 0.3` or `--drop=0.3`. Of a repeated option, the last value counts. */
   #readOption(word: string): void {
     const [, name = word, attached] = /^(--[^=]+)=(.*)$/s.exec(word) ?? [];
-    const fields = Object.values<VerbField>({ ...this.#verb?.fields }).filter(isOption);
-    const options = [...fields, ...Object.values(sharedOptions)];
+    const options = this.#options;
     const field = options.find((one) => one.name === name);
     if (!field) throw this.#unknownOptionError(name, options);
     if (field.form === 'flag') {
@@ -136,13 +156,13 @@ class VerbReader {
 }
 
 function readValue(field: VerbField, word: string): unknown {
-  const { read, mustBe, choices = [] } = field.kind;
+  const { read, choices = [] } = field.kind;
   const value = read(word);
   if (value !== null) return value;
   const complaint = isOption(field)
     ? `option '${field.syntax}' argument '${word}' is invalid`
     : `value '${word}' is invalid for argument '${field.name}'`;
-  throw badOption(`${complaint}. It must be ${mustBe}.${didYouMean(word, choices)}`);
+  throw badOption(`${complaint}. ${refusalOf(field.kind, word)}${didYouMean(word, choices)}`);
 }
 
 function usageError(complaint: string, verb: IntentVerb): LetoError {

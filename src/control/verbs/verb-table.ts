@@ -13,8 +13,8 @@ import { checkDiskIntent, diskFaultTypes } from '../events/disk-intent.js';
 import { defaultClusterName, type Intent } from '../intents/intents.js';
 import { checkLinkIntent } from '../intents/link-intent.js';
 import { checkTimeIntent } from '../intents/time-intent.js';
+import { anyNumber, durationInMs, ratio, share } from '../values/quantities.js';
 import {
-  anyNumber,
   anyWord,
   fileName,
   flag,
@@ -197,12 +197,22 @@ const table = [
     fields: {
       ...linkEnds,
       oneWay: flag('--one-way', 'change only the direction from <a> to <b>'),
-      drop: option('--drop <share>', 'the share of messages that are lost, 0 to 1', anyNumber, 0),
-      delayMs: option('--delay <ms>', 'how long each message takes', anyNumber, 0),
+      drop: option(
+        '--drop <share>',
+        'the share of messages that are lost, as in 0.3 or 30%',
+        share,
+        0,
+      ),
+      delayMs: option(
+        '--delay <ms>',
+        'how long each message takes, as in 100 or 2s',
+        durationInMs,
+        0,
+      ),
       jitterMs: option(
         '--jitter <ms>',
         'the maximum of a random extra delay, which can reorder messages',
-        anyNumber,
+        durationInMs,
         0,
       ),
     },
@@ -239,7 +249,7 @@ const table = [
     fields: {
       target: required('node', 'a node', nodeName),
       fault: required('fault', `one of ${diskFaultTypes.join(', ')}`, oneOf(diskFaultTypes)),
-      ms: optional('ms', 'with slow: how many milliseconds longer each write takes', anyNumber),
+      ms: optional('ms', 'with slow: how many milliseconds longer each write takes', durationInMs),
     },
     toIntent: ({ target, fault, ms }) => ({ type: 'disk', target, fault: toDiskFault(fault, ms) }),
     toValues: ({ target, fault }) => ({
@@ -270,7 +280,7 @@ const table = [
     summary: 'sets the speed of time: 1 is real time, 0 stops it',
     details:
       'At 0.1 time runs ten times slower on all nodes: election timers, heartbeats, link delays and request timeouts. At 0 no timer expires and messages wait at their destination. Clients and disks are not affected.',
-    fields: { factor: required('factor', '0, or from 0.01 to 1', anyNumber) },
+    fields: { factor: required('factor', '0, or from 0.01 to 1; 10% is 0.1', ratio) },
     check: checkTimeIntent,
     examples: ['speed 0.1', 'speed 0', 'speed 1'],
   }),

@@ -1,6 +1,7 @@
 /** CONFIG: the parameters of this node under the names that Redis gives them. */
 
 import { type ByteString, valueBytesMax } from '../../base/index.js';
+import { size } from '../../control/index.js';
 import {
   bulkReply,
   databaseCount,
@@ -19,11 +20,19 @@ interface Parameter {
   readonly read: (node: NodeContext) => string | number;
   /** Checks a new value, and returns what sets it, or a text that says what is wrong. */
   readonly parse?: (text: string) => string | ((node: NodeContext) => void);
+  /** Returns a value in the form in which `read` has it. */
+  readonly normalize?: (text: string) => string;
 }
 
 /** A parameter whose value follows from how the node was started, or never changes. */
 function fixed(read: Parameter['read'] | string | number): Parameter {
   return { read: typeof read === 'function' ? read : () => read };
+}
+
+/** A fixed size, which may be written with the units that Redis accepts, and no others. */
+function fixedSize(bytes: Parameter['read'] | number): Parameter {
+  const normalize = (text: string) => (/^\d+[kmg]?b?$/i.test(text) ? `${size.read(text)}` : text);
+  return { ...fixed(bytes), normalize };
 }
 
 /** A whole number from `min` to `max` that may be changed while the node runs. */
@@ -56,7 +65,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     'cluster-enabled': fixed(({ settings }) => (settings.follower === 'moved' ? 'yes' : 'no')),
     databases: fixed(databaseCount),
     'hash-max-listpack-entries': fixed(512),
-    'hash-max-listpack-value': fixed(64),
+    'hash-max-listpack-value': fixedSize(64),
     'latency-monitor-threshold': numeric(
       0,
       Number.MAX_SAFE_INTEGER,
@@ -67,7 +76,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     ),
     'list-max-listpack-size': fixed(-2),
     maxclients: fixed(({ connectionsMax }) => connectionsMax),
-    maxmemory: fixed(({ settings }) => settings.maxMemoryBytes),
+    maxmemory: fixedSize(({ settings }) => settings.maxMemoryBytes),
     'maxmemory-policy': fixed('noeviction'),
     'notify-keyspace-events': {
       read: ({ keyNotifications }) => keyNotifications.letters,
@@ -82,7 +91,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
       },
     },
     port: fixed(({ addresses, settings }) => addresses.get(settings.id)?.port ?? 0),
-    'proto-max-bulk-len': fixed(valueBytesMax),
+    'proto-max-bulk-len': fixedSize(valueBytesMax),
     save: fixed(''),
     'set-max-intset-entries': fixed(512),
     'slowlog-log-slower-than': numeric(
@@ -103,7 +112,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     ),
     timeout: fixed(0),
     'zset-max-listpack-entries': fixed(128),
-    'zset-max-listpack-value': fixed(64),
+    'zset-max-listpack-value': fixedSize(64),
   }),
 );
 
@@ -138,8 +147,14 @@ function runSet({ node }: CommandContext, words: readonly ByteString[]): Reply {
   return okReply;
 }
 
-function keep({ read }: Parameter, node: NodeContext, value: string): string | (() => void) {
-  return String(read(node)) === value ? () => {} : "can't set immutable config";
+function keep(
+  { read, normalize }: Parameter,
+  node: NodeContext,
+  value: string,
+): string | (() => void) {
+  return String(read(node)) === (normalize?.(value) ?? value)
+    ? () => {}
+    : "can't set immutable config";
 }
 
 function unknownOption(name: string): Reply {

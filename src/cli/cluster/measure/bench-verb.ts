@@ -1,7 +1,7 @@
 /** The options of `bench`; bench.ts carries it out. */
 
 import { type Command, Option } from 'commander';
-import { readAddress, readBetween, readWhole } from '../option-values.js';
+import { readAddress, readSeconds, readWhole } from '../option-values.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type BenchFlags, bench } from './bench.js';
 
@@ -17,7 +17,7 @@ export function defineBench(verb: Command): void {
     .option(
       '--seconds <count>',
       'how long each of the 16 loads lasts in a round',
-      readBetween(secondsMin, secondsMax),
+      readSeconds(secondsMin, secondsMax),
       1,
     )
     .option(

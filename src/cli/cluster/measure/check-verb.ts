@@ -3,7 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { LetoError } from '../../../base/index.js';
 import { defaultFaults, type FaultName, faultNames } from '../../../check/index.js';
-import { readWhole } from '../option-values.js';
+import { readSeconds, readWhole } from '../option-values.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type CheckFlags, check, seedMax } from './check.js';
 
@@ -16,7 +16,12 @@ export function defineCheck(verb: Command): void {
 
 function addCheckOptions(command: Command): Command {
   return command
-    .option('--seconds <count>', 'how long the load lasts', readWhole(1, 3600), 30)
+    .option(
+      '--seconds <count>',
+      'how long the load lasts',
+      readSeconds(1, 3600, { isWhole: true }),
+      30,
+    )
     .option(
       '--clients <count>',
       'number of clients, each with one operation at a time',

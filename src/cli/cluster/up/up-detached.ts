@@ -29,7 +29,9 @@ export async function upDetached(
   flags: UpFlags,
   { name, json }: GlobalOptions,
 ): Promise<number> {
-  planCluster(readClusterOptions(flags, name).options);
+  const { options, warnings } = readClusterOptions(flags, name);
+  planCluster(options);
+  for (const warning of warnings) printError(warning);
   await makeClusterHome(name);
   const log = openSync(logPath(name), 'a', 0o600);
   const child = spawn(process.execPath, argv.slice(1), {

@@ -8,10 +8,19 @@ import {
   followerModes,
   nodesMax,
   raftPortOffset,
+  sizeWarning,
 } from '../../../control/index.js';
 import { readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
-import { readBetween, readBytes, readNumber, readRange } from '../option-values.js';
+import {
+  readMs,
+  readNumber,
+  readRange,
+  readRatio,
+  readSeconds,
+  readSize,
+  type TypedSize,
+} from '../option-values.js';
 import { addScreenOptions, type ScreenFlags } from '../show/screen-options.js';
 import { addWebOptions, type WebFlags } from '../show/web-page.js';
 
@@ -32,7 +41,7 @@ export interface UpFlags extends ScreenFlags, WebFlags {
   readonly failover?: 'timeout' | 'fast';
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  readonly maxMemory?: number;
+  readonly maxMemory?: TypedSize;
   readonly speed?: number;
   readonly passwordFile?: string;
   readonly tlsCert?: string;
@@ -64,7 +73,7 @@ export function addUpOptions(command: Command): Command {
     .option(
       '--wait-timeout <seconds>',
       'how long to wait until the cluster is ready',
-      readBetween(0, waitSecondsMax),
+      readSeconds(0, waitSecondsMax),
       30,
     )
     .option('--ready-file <file>', 'write what `status --json` prints to this file when ready')
@@ -109,13 +118,13 @@ function addClusterOptions(command: Command): void {
     )
     .option(
       '--max-memory <size>',
-      `limit for keys and values (default: ${defaults.maxMemoryBytes / 1024 ** 2}mb)`,
-      readBytes,
+      `limit for keys and values, as in 512mb or 1.5gb (default: ${defaults.maxMemoryBytes / 1024 ** 2}mb)`,
+      readSize,
     )
     .option(
       '--speed <factor>',
       `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`,
-      readNumber,
+      readRatio,
     );
 }
 
@@ -130,7 +139,7 @@ function addRaftOptions(command: Command): void {
     .option(
       '--heartbeat <ms>',
       `heartbeat interval, at most half of the shortest election timeout (default: ${defaults.heartbeatMs})`,
-      readNumber,
+      readMs,
     )
     .addOption(
       choice(
@@ -169,7 +178,7 @@ function addAccessOptions(command: Command): void {
     .option('--tls-ca <file>', 'certificate of the CA that signs the certificates of clients');
 }
 
-/** The flag behind each option of `startCluster` that takes the flag's value unchanged. */
+/** The flag behind each option of `startCluster` that does not come from a file. */
 export const flagsByOption = {
   nodes: 'nodes',
   port: 'port',
@@ -195,7 +204,7 @@ export const flagsByOption = {
 
 interface ReadOptions {
   readonly options: ClusterOptions;
-  /** What the user should know of the files that were read. */
+  /** What the user should know of the values, and of the files that were read. */
   readonly warnings: readonly string[];
 }
 
@@ -207,15 +216,18 @@ interface ReadOptions {
 export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
   const { tlsCert: cert, tlsKey: key, tlsCa: ca } = flags;
   const tls = readTls({ cert, key, ca }, '--', Date.now());
-  const { passwordFile } = flags;
+  const { passwordFile, maxMemory } = flags;
   const unchanged = Object.entries(flagsByOption).map(([option, flag]) => [option, flags[flag]]);
   const options = {
     name,
     ...Object.fromEntries(unchanged),
+    maxMemoryBytes: maxMemory?.bytes,
     password:
       passwordFile === undefined ? undefined : readPassword(passwordFile, '--password-file'),
     tls: tls?.tls,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  return { options: Object.fromEntries(given), warnings: tls?.warnings ?? [] };
+  const aboutSize = maxMemory && sizeWarning('--max-memory', maxMemory.text);
+  const warnings = [...(aboutSize ? [aboutSize] : []), ...(tls?.warnings ?? [])];
+  return { options: Object.fromEntries(given), warnings };
 }

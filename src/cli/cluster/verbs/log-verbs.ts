@@ -85,5 +85,6 @@ async function showLines(
 /** Returns `{"at", "node", "line"}`. A line starts with its time, up to the first space. */
 function lineObject(node: string, text: string) {
   const [at = ''] = text.split(' ', 1);
-  return { at, node, line: text.slice(at.length + 1) };
+  // The cluster accepts `N1`, but its ids are in lower case.
+  return { at, node: node.toLowerCase(), line: text.slice(at.length + 1) };
 }

@@ -1,0 +1,25 @@
+/** Recognises a flag whose hyphens a slide or a word processor has turned into typographic dashes. */
+
+import { badOption } from '../../base/index.js';
+
+/** From the hyphen U+2010 to the horizontal bar, with the en and em dash among them, and the minus sign. */
+const dashes = /[\u2010-\u2015\u2212]/g;
+const dashNames: Readonly<Record<string, string>> = { '–': 'an en dash', '—': 'an em dash' };
+
+/**
+ * Refuses a word that would be one of `flags` with plain hyphens. Any other word may be the name of a file.
+ * @throws {LetoError} LETO_BAD_OPTION
+ * @example checkDashes('–drop', ['--drop']); // –drop has an en dash ...; type --drop
+ */
+export function checkDashes(word: string, flags: readonly string[]): void {
+  const [typed = ''] = word.split('=', 1);
+  const [dash] = typed.match(dashes) ?? [];
+  if (dash === undefined) return;
+  const [, name] = /^-+(.*)$/.exec(typed.replace(dashes, '-')) ?? [];
+  const flag = flags.find((known) => known.replace(/^-+/, '') === name);
+  if (flag === undefined) return;
+  throw badOption(
+    `${typed} has ${dashNames[dash] ?? 'a typographic dash'}, which slides and word processors put in ` +
+      `place of hyphens; type ${flag}`,
+  );
+}
