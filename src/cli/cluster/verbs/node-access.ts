@@ -2,12 +2,7 @@
 
 import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../base/index.js';
-import {
-  type Address,
-  type ClusterView,
-  resolveLeader,
-  resolveNode,
-} from '../../../control/index.js';
+import { type Address, type ClusterView, resolveNodeOrLeader } from '../../../control/index.js';
 import { readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
 import { withCluster } from './verb.js';
@@ -47,7 +42,7 @@ export async function findNodeAccess(
 }
 
 function addressOf(view: ClusterView, name: string, usesTls: boolean): Address {
-  const id = name === 'leader' ? resolveLeader(view) : resolveNode(view, name);
+  const id = resolveNodeOrLeader(view, name);
   const node = view.nodes.find((each) => each.id === id);
   if (node?.tls && !usesTls)
     throw badOption(`${id} speaks TLS; give --tls-cert, --tls-key and --tls-ca`);
