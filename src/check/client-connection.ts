@@ -22,11 +22,22 @@ interface Endpoint extends Address {
   readonly tls?: ConnectionOptions | null;
 }
 
+/** The connection closed while a reply was due. */
+export class ConnectionClosed extends Error {
+  /** `foreignStart` holds the first bytes of an answer in another protocol; null without one. */
+  constructor(readonly foreignStart: string | null) {
+    super('the connection closed');
+  }
+}
+
+const foreignBytesKept = 16;
+
 export class ClientConnection {
   readonly #socket: Socket;
   readonly #encode: typeof Resp.encodeRequest;
   readonly #decoder: Resp.ReplyDecoder;
   #pipeline: Pipeline | null = null;
+  #foreignStart: string | null = null;
 
   private constructor(socket: Socket, { encodeRequest, ReplyDecoder }: typeof Resp) {
     this.#socket = socket;
@@ -34,7 +45,7 @@ export class ClientConnection {
     this.#decoder = new ReplyDecoder();
     socket.on('data', (chunk) => this.#handleData(chunk));
     socket.on('error', () => {});
-    socket.on('close', () => this.#pipeline?.reject(new Error('the connection closed')));
+    socket.on('close', () => this.#pipeline?.reject(new ConnectionClosed(this.#foreignStart)));
   }
 
   /**
@@ -88,6 +99,7 @@ export class ClientConnection {
       for (const reply of this.#decoder.decode(chunk)) this.#handleReply(reply);
     } catch {
       // The peer does not speak RESP.
+      this.#foreignStart = chunk.toString('latin1', 0, foreignBytesKept);
       this.#socket.destroy();
     }
   }

@@ -50,3 +50,12 @@ export async function clusterIdIn(folder: string): Promise<string | null> {
   const identity = await readOwner(folder);
   return identity?.clusterId ?? null;
 }
+
+/**
+ * Returns the id of the node whose data is in `folder`; null when there is no data.
+ * @throws {LetoError} as `clusterIdIn` does
+ */
+export async function nodeIdIn(folder: string): Promise<string | null> {
+  const identity = await readOwner(folder);
+  return identity?.nodeId ?? null;
+}

@@ -8,10 +8,10 @@ export {
   deleteUnusedData,
   whileUnused,
 } from '../storage/index.js';
-export { toTlsDialOptions } from '../transport/index.js';
+export { isRaftPort, toTlsDialOptions } from '../transport/index.js';
 export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.js';
 export { untilConversionIsSafe } from './before-conversion.js';
-export { clusterIdIn, describeData } from './data-report.js';
+export { clusterIdIn, describeData, nodeIdIn } from './data-report.js';
 export { untilAllAreBlank } from './first-start.js';
 export { type Node, startNode } from './node.js';
 export { realNowMs } from './real-time.js';

@@ -6,11 +6,14 @@ import { version } from '../own-files.js';
 import { backupMember } from '../shell/backup-member.js';
 import { backupText, restoredText } from '../shell/backup-text.js';
 import { print } from '../shell/output.js';
+import { withRespPort } from './join.js';
 import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
 import { restoredClusterId } from './static-members.js';
 
 /** @throws {LetoError} as `writeBackup`, `backupMember` and `backupFolder` do */
-export async function backUp({ file, member, folder, beforeIndex }: BackupPlan): Promise<void> {
+export async function backUp(plan: BackupPlan): Promise<void> {
+  const { file, folder, beforeIndex } = plan;
+  const member = plan.member && (await withRespPort(plan.member));
   const source = { takenAt: new Date().toISOString(), writtenBy: version };
   const { header, bytes } = await writeBackup(file, { replaces: false }, (writer) =>
     member

@@ -1,9 +1,11 @@
 /**
  * The flags of `leto`, parsed as Go's flag package does: `-name value`, `-name=value`, `-name`
- * alone for a switch, and two dashes in place of one. What the values mean is decided in plan.ts.
+ * alone for a switch, and two dashes in place of one. As in raftd, a word that is no flag is the data
+ * directory. What the values mean is decided in plan.ts.
  */
 
 import { LetoError } from '../../base/index.js';
+import { checkDashes } from '../../control/index.js';
 
 /** One flag of the command line. */
 export interface Flag {
@@ -13,6 +15,15 @@ export interface Flag {
   readonly defaultValue?: string;
   readonly help: string;
 }
+
+/**
+ * The default of -p, and how far above it the other two ports lie. A hundred nodes with consecutive ports
+ * do not collide, and the ports stay clear of those that the system gives to outgoing connections.
+ */
+export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as const;
+
+/** The key that is set when the data directory was given as an argument. No flag has this name. */
+export const folderArgument = '<folder>';
 
 /** All flags, in the order of the usage. */
 export const flags = [
@@ -50,8 +61,17 @@ export const flags = [
     defaultValue: 'error',
     help: 'how a follower answers commands that need the leader: error, readonly, moved or proxy',
   },
+  {
+    name: 'h',
+    argument: 'host',
+    help: 'host of the three ports of -p (default: localhost); without -p or a folder, print the help',
+  },
   { name: 'http', argument: 'host:port', help: 'HTTP listen address (default: no HTTP)' },
-  { name: 'id', argument: 'string', help: 'node id' },
+  {
+    name: 'id',
+    argument: 'string',
+    help: 'node id; with -p, the id in the data or node-<port> unless set',
+  },
   {
     name: 'insecure',
     help: 'let other machines reach -listen, -http and -raftbind without a password, secret or TLS',
@@ -60,7 +80,7 @@ export const flags = [
     name: 'join',
     argument: 'host:port',
     help:
-      'join a cluster through the member with this client address; a node that already has data ' +
+      'join a cluster through the member with this Redis or HTTP address; a node that already has data ' +
       'asks that member for the addresses of the others',
   },
   {
@@ -70,6 +90,13 @@ export const flags = [
     help: 'listen address for Redis clients; with -cluster, a free port unless set',
   },
   { name: 'node', argument: 'id', help: 'id of this node in the -cluster list' },
+  {
+    name: 'p',
+    argument: 'port',
+    help:
+      `HTTP port, as in raftd; unless set, -listen is this port + ${raftdPorts.listenOffset} and -raftbind ` +
+      `this port + ${raftdPorts.raftOffset}`,
+  },
   {
     name: 'password-file',
     argument: 'file',
@@ -85,7 +112,7 @@ export const flags = [
     name: 'raftdir',
     argument: 'folder',
     defaultValue: './',
-    help: 'data directory; with -cluster, ./node-<id> unless set',
+    help: 'data directory, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p',
   },
   {
     name: 'restore',
@@ -135,11 +162,18 @@ const switchValues: Readonly<Record<string, string>> = {
  */
 export function parseFlags(args: readonly string[]): FlagValues | null {
   const values = new Map<string, string>();
+  const folders: string[] = [];
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    checkDashes(word, dashedNames);
     const [, name = '', , given] = /^--?([^-=][^=]*)(=(.*))?$/s.exec(word) ?? [];
-    if (name === '') throw flagError(`"${word}" is not a flag`);
-    if (['h', 'help'].includes(name)) return null;
+    if (name === '') {
+      if (!/^[^\p{Pd}]/u.test(word)) throw flagError(`"${word}" is not a flag`);
+      folders.push(word);
+      continue;
+    }
+    const hasValue = given !== undefined || /^[^-]/.test(rest[0] ?? '');
+    if (name === 'help' || (name === 'h' && !hasValue)) return null;
     const flag: Flag | undefined = flags.find((known) => known.name === name);
     if (!flag) throw flagError(`flag provided but not defined: -${name}`);
     values.set(
@@ -147,7 +181,22 @@ export function parseFlags(args: readonly string[]): FlagValues | null {
       flag.argument ? argumentOf(flag, given ?? rest.shift()) : switchOf(flag, given),
     );
   }
-  return values;
+  if (values.has('h') && !values.has('p') && folders.length === 0) return null;
+  return withFolder(values, folders);
+}
+
+/** A stray word, as in `leto status`, `-v true` or a forgotten -join, must not become a new cluster's folder. */
+function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
+  const [folder, another] = words;
+  if (folder === undefined) return values;
+  const isExpected = values.has('p') && another === undefined;
+  const strayForm = isExpected ? /^(true|false|.*:\d+)$/i : /^([a-z]+|\d+|.*:\d+)$/i;
+  const stray = words.find((word) => strayForm.test(word));
+  if (stray !== undefined)
+    throw flagError(`"${stray}" is not a flag; for a data directory, write ./${stray}`);
+  const other = another ?? values.get('raftdir');
+  if (other !== undefined) throw flagError(`"${folder}" and "${other}" are two data directories`);
+  return new Map([...values, ['raftdir', folder], [folderArgument, folder]]);
 }
 
 /**
@@ -162,6 +211,7 @@ export function parseSetting(name: string, text: string): string | null {
 }
 
 export const flagNames: readonly FlagName[] = flags.map(({ name }) => name);
+const dashedNames = [...flagNames, 'help'].map((name) => `-${name}`);
 
 /** Returns the default value of a flag; empty when it has none. */
 export function defaultValueOf(name: FlagName): string {
@@ -190,5 +240,9 @@ export function usage(): string {
     const argument = flag.argument ? ` ${flag.argument}` : '';
     return `  -${flag.name}${argument}\n    \t${flag.help}${initial}`;
   });
-  return ['Usage of leto:', ...lines].join('\n');
+  return [
+    'Usage of leto:',
+    ...lines,
+    'As in raftd: leto -p 4002 -join localhost:4001 ~/node.2',
+  ].join('\n');
 }

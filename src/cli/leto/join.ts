@@ -4,8 +4,8 @@
  */
 
 import { setTimeout } from 'node:timers/promises';
-import { LetoError } from '../../base/index.js';
-import { ClientConnection, type RespReply } from '../../check/index.js';
+import { badOption, LetoError } from '../../base/index.js';
+import { ClientConnection, ConnectionClosed, type RespReply } from '../../check/index.js';
 import {
   type Address,
   formatAddress,
@@ -14,14 +14,15 @@ import {
   parseAddress,
   type TlsSettings,
 } from '../../control/index.js';
-import { toTlsDialOptions } from '../../node/index.js';
+import { isRaftPort, toTlsDialOptions } from '../../node/index.js';
+import { askForRespPort } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */
 const answerMsMax = 5000;
 const backoffMsMin = 50;
 const backoffMsMax = 2000;
 
-/** The address at which a member serves clients, and the means to get in. */
+/** The address at which a member serves Redis or HTTP clients, and the means to get in. */
 export interface MemberEndpoint extends Address {
   readonly password: string | null;
   readonly tls: TlsSettings | null;
@@ -31,6 +32,8 @@ export interface MemberEndpoint extends Address {
 export interface RetryLimits {
   readonly retryMsMax: number;
   readonly signal: AbortSignal;
+  /** Called with the reason of each failed attempt that another one follows. */
+  readonly onRetry?: (reason: string) => void;
 }
 
 /** The outcome of asking once: a result, or the reason to ask again. */
@@ -42,17 +45,50 @@ const catchUpCommand = ['exists', 'leto'];
 
 /**
  * Asks a member for the id of its cluster, until it knows.
- * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the member refuses for good
+ * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the member refuses for good; LETO_BAD_OPTION
+ * when the address is not one for clients
  */
 export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Promise<string> {
   const { signal } = limits;
   return retryUntilDeadline(member, limits, async () => {
-    const status = toFields(await ask(member, [statusCommand], answerMsMax, signal));
+    const asking = ask(member, [statusCommand], answerMsMax, signal);
+    const status = toFields(await asking.catch((error) => explainHangUp(member, error, signal)));
     const [clusterId] = textsIn(status.get('clusterId'));
     if (clusterId) return { result: clusterId };
     if (textsIn(status.get('voters')).length === 0)
       return { retryReason: 'it is not in a cluster yet' };
     throw joinRefusedError(member, 'its nodes are managed by a supervisor; use `leto-cluster add`');
+  });
+}
+
+/** A Raft port hangs up on a Redis client without a word. Throws `error` again for any other port. */
+async function explainHangUp(
+  member: MemberEndpoint,
+  error: unknown,
+  signal: AbortSignal,
+): Promise<never> {
+  const isSilent = error instanceof ConnectionClosed && error.foreignStart === null;
+  if (!isSilent || signal.aborted || !(await isRaftPort(member, member.tls))) throw error;
+  throw badOption(
+    `${formatAddress(member)} is the Raft port of a node, which is only for its peers; give -join the ` +
+      '-p, -http or -listen address of that node',
+  );
+}
+
+/**
+ * Returns the member with its Redis port, for a caller that connects by itself and reports what fails then.
+ * @throws {LetoError} as `askForRespPort` does
+ */
+export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoint> {
+  const { signal } = new AbortController();
+  const anonymous = { ...member, password: null };
+  const failure = await askRespPort(anonymous, [['ping']], answerMsMax, signal).catch(
+    (error) => error,
+  );
+  if (!isFromHttpPort(failure)) return member;
+  return askForRespPort(member, signal).catch((error) => {
+    if (error instanceof LetoError) throw error;
+    return member;
   });
 }
 
@@ -120,16 +156,17 @@ export function askToJoin(
 
 async function retryUntilDeadline<T>(
   member: MemberEndpoint,
-  { retryMsMax, signal }: RetryLimits,
+  { retryMsMax, signal, onRetry }: RetryLimits,
   attempt: (leftMs: number) => Promise<Attempt<T>>,
 ): Promise<T> {
   const deadlineMs = performance.now() + retryMsMax;
   for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
     const leftMs = Math.max(1, deadlineMs - performance.now());
-    const outcome = await attempt(leftMs).catch(toAttempt);
+    const outcome = await attempt(leftMs).catch((error) => toAttempt(member, error));
     signal.throwIfAborted();
     if ('result' in outcome) return outcome.result;
     const hasTime = performance.now() + backoffMs < deadlineMs;
+    if (hasTime) onRetry?.(outcome.retryReason);
     if (hasTime) await setTimeout(backoffMs, null, { signal });
     // After a late wake-up too little may be left for an answer, and the last reason says more.
     if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
@@ -138,16 +175,62 @@ async function retryUntilDeadline<T>(
 }
 
 /** Any error that is not a LetoError comes from a failed connection. */
-function toAttempt(error: unknown): { readonly retryReason: string } {
+function toAttempt(member: MemberEndpoint, error: unknown): { readonly retryReason: string } {
   if (error instanceof LetoError) throw error;
-  return { retryReason: (error as Error).message };
+  return { retryReason: failureText(member, error as NodeJS.ErrnoException) };
+}
+
+const unknownHost = 'its host name is unknown';
+const failureCauses: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'nothing listens there',
+  ENOTFOUND: unknownHost,
+  EAI_AGAIN: unknownHost,
+  ERR_SSL_WRONG_VERSION_NUMBER: 'it does not use TLS, and this node does',
+};
+
+function failureText({ tls }: MemberEndpoint, error: NodeJS.ErrnoException): string {
+  if (error instanceof ConnectionClosed) {
+    const what =
+      error.foreignStart === null ? 'closed the connection' : 'speaks neither Redis nor HTTP';
+    return `it ${what}; ${tls ? 'check that both nodes have the same -tls-ca' : 'if it uses TLS, give -tls-cert, -tls-key and -tls-ca'}`;
+  }
+  const { code = '', message } = error;
+  const cause = failureCauses[code];
+  // A host with several addresses, such as localhost, fails with a code and an empty message.
+  return cause === undefined ? message.trim() || code : `${cause} (${code})`;
+}
+
+function isFromHttpPort(error: unknown): boolean {
+  return error instanceof ConnectionClosed && error.foreignStart?.startsWith('HTTP/') === true;
+}
+
+/**
+ * Asks at either port of a member. Redis comes first, because an HTTP port answers it with a plain 400, while a
+ * Redis port logs HTTP as an attack.
+ */
+async function ask(
+  member: MemberEndpoint,
+  commands: readonly (readonly string[])[],
+  msMax: number,
+  signal: AbortSignal,
+): Promise<RespReply> {
+  try {
+    return await askRespPort(member, commands, msMax, signal);
+  } catch (error) {
+    if (!isFromHttpPort(error)) throw error;
+  }
+  const resp = await askForRespPort(member, signal);
+  return askRespPort(resp, commands, msMax, signal).catch((error) => {
+    if (error instanceof LetoError) throw error;
+    throw new Error(`its Redis port is ${resp.port}, but ${failureText(resp, error)}`);
+  });
 }
 
 /**
  * Sends the commands in order; returns the last reply, or the first that is an error.
  * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
  */
-async function ask(
+async function askRespPort(
   member: MemberEndpoint,
   commands: readonly (readonly string[])[],
   msMax: number,

@@ -47,6 +47,8 @@ import { isClusterOf, type StaticCluster } from './static-members.js';
 export const joinMsMax = 60_000;
 /** How long a leader tries to hand over leadership before it stops. */
 const handOverMsMax = 3000;
+/** How many different reasons for a failed attempt to join are logged. */
+const joinReasonsMax = 10;
 
 export class LetoNode implements Closable {
   #plan: LetoPlan;
@@ -56,6 +58,7 @@ export class LetoNode implements Closable {
   /** Aborted when the node begins to close. */
   readonly #closing = new AbortController();
   readonly #joinDeadlineMs = performance.now() + joinMsMax;
+  readonly #joinReasons = new Set<string>();
   #disk: DiskHandle | null = null;
   #node: Node | null = null;
   #ports: NodePorts | null = null;
@@ -152,6 +155,7 @@ export class LetoNode implements Closable {
       return own;
     }
     if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
+    this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
     const clusterId = await askForCluster(join, this.#retryLimits);
     if (cluster && !isClusterOf(cluster, clusterId)) throw otherClusterError(join);
     const members = await askForMembers(join, this.#retryLimits);
@@ -271,7 +275,21 @@ export class LetoNode implements Closable {
   }
 
   get #retryLimits(): RetryLimits {
-    return { retryMsMax: this.#joinDeadlineMs - performance.now(), signal: this.#signal };
+    return {
+      retryMsMax: this.#joinDeadlineMs - performance.now(),
+      signal: this.#signal,
+      onRetry: (reason) => this.#noticeRetry(reason),
+    };
+  }
+
+  #noticeRetry(reason: string): void {
+    const { id, join } = this.#plan;
+    if (!join || this.#joinReasons.has(reason) || this.#joinReasons.size >= joinReasonsMax) return;
+    this.#joinReasons.add(reason);
+    const seconds = Math.ceil((this.#joinDeadlineMs - performance.now()) / 1000);
+    this.#log.notice(
+      `${id} cannot join through ${formatAddress(join)} yet, and keeps trying for ${seconds} s: ${reason}`,
+    );
   }
 
   #handleNodeMessage(message: FromNode): void {

@@ -17,6 +17,7 @@ import {
   planBackup,
   planLeto,
   planVerify,
+  readStoredId,
 } from './plan.js';
 import { readAgain } from './read-again.js';
 
@@ -32,7 +33,7 @@ export async function leto(argv: readonly string[]): Promise<void> {
     if (loss === 'diskFull') process.exitCode = exitCodes.failed;
   }, 'leto');
   try {
-    const run = chooseAction(argv.slice(2));
+    const run = await chooseAction(argv.slice(2));
     await run();
   } catch (error) {
     reportError(error, 'leto');
@@ -44,7 +45,7 @@ export async function leto(argv: readonly string[]): Promise<void> {
  * Returns what the flags ask for: the usage, a check or a backup of the data, or a running node, which
  * may begin with a backup.
  */
-function chooseAction(args: readonly string[]): () => Promise<void> {
+async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
   const flags = withConfigFile(given);
@@ -54,8 +55,9 @@ function chooseAction(args: readonly string[]): () => Promise<void> {
   const isCheck = Boolean(flags.get('verify'));
   if (backupFile !== undefined || isCheck) exitAtSignals();
   if (backupFile !== undefined) return () => backUp(planBackup(flags, backupFile));
-  if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags));
-  const plan = planLeto(flags);
+  const storedId = await readStoredId(flags);
+  if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
+  const plan = planLeto(flags, storedId);
   if (restoreFile === undefined) return () => runNode(plan, given);
   checkRestore(plan);
   return async () => {

@@ -10,12 +10,16 @@ import {
   formatAddress,
   isValidName,
   isWildcard,
+  matchName,
   type NodeId,
   type NodeSettings,
   nodeId,
   parseAddress,
   planCluster,
 } from '../../control/index.js';
+import { nodeIdIn } from '../../node/index.js';
+import { userPath } from '../../platform/index.js';
+import { printError } from '../shell/output.js';
 import { defaultValueOf, type FlagName, type FlagValues } from './flags.js';
 import type { MemberEndpoint } from './join.js';
 import { type LogLevel, logLevels } from './log.js';
@@ -25,6 +29,7 @@ import {
   type ListenEndpoint,
   readProtection,
 } from './protection.js';
+import { isRaftdStyle, withRaftdFlags } from './raftd-flags.js';
 import { parseStaticCluster, type StaticCluster } from './static-members.js';
 
 /** The settings of a node, read from the flags and checked. */
@@ -40,7 +45,7 @@ export interface LetoPlan {
   readonly advertised: NonNullable<NodeSettings['advertised']>;
   /** Null unless the node is a member of a static cluster. */
   readonly cluster: StaticCluster | null;
-  /** The client address of a member of the cluster to join; null when there is none. */
+  /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
   readonly join: Address | null;
   readonly protection: LetoProtection;
   readonly follower: FollowerMode;
@@ -52,10 +57,20 @@ export interface LetoPlan {
 const seedMax = 2 ** 48 - 1;
 
 /**
- * Derives all settings of a node.
+ * Returns the id in the node's data when the flags leave the id to it, as raftd's do; otherwise null.
+ * @throws {LetoError} LETO_BAD_OPTION, or as `nodeIdIn` does
+ */
+export async function readStoredId(flags: FlagValues): Promise<string | null> {
+  if (!isRaftdStyle(flags) || flags.has('id') || flags.has('node')) return null;
+  return nodeIdIn(folderOf(withRaftdFlags(flags, null), null, () => {}));
+}
+
+/**
+ * Derives all settings of a node. `storedId` comes from `readStoredId`.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function planLeto(flags: FlagValues): LetoPlan {
+export function planLeto(given: FlagValues, storedId: string | null = null): LetoPlan {
+  const flags = withRaftdFlags(given, storedId);
   const cluster = staticClusterOf(flags);
   const id = cluster ? memberOf(flags, cluster) : idOf(flags);
   const own = cluster?.members.get(id);
@@ -72,19 +87,20 @@ export function planLeto(flags: FlagValues): LetoPlan {
     peerEndpoint(raftBind, protection),
   ];
   const isInsecure = Boolean(flags.get('insecure'));
+  const notes = [...warnings, ...endpoints.flatMap((each) => exposureWarnings(each, isInsecure))];
   return {
     id,
-    folder: folderOf(flags, id),
+    folder: folderOf(flags, id, (text) => notes.push(text)),
     listen,
     http,
     raftBind,
     advertised: { raft, respHost: knownHost(listen), httpHost: knownHost(http ?? listen) },
     cluster,
-    join: flags.has('join') ? addressOf(flags, 'join') : null,
+    join: flags.has('join') ? joinAddressOf(flags, protection) : null,
     protection,
     follower: followerOf(flags),
     level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
-    warnings: [...warnings, ...endpoints.flatMap((each) => exposureWarnings(each, isInsecure))],
+    warnings: notes,
   };
 }
 
@@ -92,7 +108,11 @@ export function planLeto(flags: FlagValues): LetoPlan {
  * Returns the node whose data `-verify` checks, and its folder; ignores all other flags.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function planVerify(flags: FlagValues): Pick<LetoPlan, 'id' | 'folder'> {
+export function planVerify(
+  given: FlagValues,
+  storedId: string | null,
+): Pick<LetoPlan, 'id' | 'folder'> {
+  const flags = withRaftdFlags(given, storedId);
   const id = nodeId(flags.get('node') ?? idOf(flags));
   return { id, folder: folderOf(flags, id) };
 }
@@ -111,10 +131,10 @@ export interface BackupPlan {
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function planBackup(flags: FlagValues, file: string): BackupPlan {
-  const folder = resolve(flags.get('raftdir') ?? defaultValueOf('raftdir'));
+  const folder = folderOf(withRaftdFlags(flags, null), null);
   if (!flags.has('join')) return { file, member: null, folder, ...beforeIndexOf(flags) };
   const { protection } = readProtection(flags);
-  return { file, member: { ...addressOf(flags, 'join'), ...protection }, folder };
+  return { file, member: { ...joinAddressOf(flags, protection), ...protection }, folder };
 }
 
 function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
@@ -144,9 +164,26 @@ export function checkRestore({ join }: LetoPlan): void {
   if (join) throw badFlag('restore', 'begins a new cluster, so it does not go with -join');
 }
 
-function folderOf(flags: FlagValues, id: NodeId): string {
-  const initial = flags.has('node') ? `node-${id}` : defaultValueOf('raftdir');
-  return resolve(flags.get('raftdir') ?? initial);
+function folderOf(
+  flags: FlagValues,
+  id: NodeId | null,
+  warn = (text: string): unknown => printError(text, 'leto'),
+): string {
+  const initial = id !== null && flags.has('node') ? `node-${id}` : defaultValueOf('raftdir');
+  return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
+}
+
+/** The scheme of a URL never turns TLS off: the node's own flags decide, and the member says its protocol. */
+function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
+  const text = flags.get('join') ?? '';
+  if (text.includes('@'))
+    throw badFlag('join', 'takes no user or password; give the password with -password-file');
+  const [, secure, place = text] = /^(?:http|redis)(s?):\/\/(.*?)\/?$/i.exec(text) ?? [];
+  if (secure && !tls)
+    throw badFlag('join', `is "${text}", which needs TLS; give -tls-cert, -tls-key and -tls-ca`);
+  const address = parseAddress(place);
+  if (address) return address;
+  throw badFlag('join', `is "${text}"; it must be host:port, as in localhost:4001, or such a URL`);
 }
 
 /** The users of a static cluster use HTTP, so no fixed port is taken for Redis clients. */
@@ -163,7 +200,7 @@ function staticClusterOf(flags: FlagValues): StaticCluster | null {
 }
 
 function memberOf(flags: FlagValues, { members }: StaticCluster): NodeId {
-  const id = nodeId(flags.get('node') ?? '');
+  const id = nodeId(matchName(flags.get('node') ?? '', [...members.keys()]));
   if (flags.has('id')) throw badFlag('id', 'and --node mean the same; give only one of them');
   if (flags.has('advertise'))
     throw badFlag('advertise', 'does not go with --cluster, which has the address; leave it out');
@@ -187,7 +224,10 @@ function noUsableAddressError(cluster: StaticCluster | null): LetoError {
 function idOf(flags: FlagValues): NodeId {
   const id = flags.get('id') ?? '';
   if (isValidName(id)) return nodeId(id);
-  throw badFlag('id', 'is needed: 1 to 64 letters, digits, - and _, as in -id id1');
+  throw badFlag(
+    'id',
+    'is needed: 1 to 64 letters, digits, - and _, as in -id id1, unless you give -p',
+  );
 }
 
 function followerOf(flags: FlagValues): FollowerMode {

@@ -21,7 +21,7 @@ export function readAgain(
 ): void {
   const { id } = started;
   try {
-    const plan = planLeto(withConfigFile(given));
+    const plan = planLeto(withConfigFile(given), id);
     const { protection, level, warnings } = plan;
     for (const warning of warnings) log.warn(`WARNING: ${warning}`);
     log.setLevel(level);
