@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { parseFlags, usage } from '../../src/cli/leto/flags.js';
@@ -48,10 +49,27 @@ for (const line of spellings) {
 const refusals: readonly [line: string, message: RegExp][] = [
   ['-id', /^flag needs an argument: -id; leto -h lists the flags$/],
   ['-nonsense', /^flag provided but not defined: -nonsense; leto -h lists the flags$/],
-  ['-id id1 more', /^"more" is not a flag; leto -h lists the flags$/],
+  ['-id id1 more', /^"more" is not a flag; for a data directory, write \.\/more; leto -h/],
   ['---id id1', /^"---id" is not a flag; leto -h lists the flags$/],
   ['-id id1 -v=perhaps', /^invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
   ['-v', /^-id is needed/],
+  ['status', /^"status" is not a flag/],
+  ['-p 4001 -v true', /^"true" is not a flag/],
+  ['-p 4002 localhost:4001', /^"localhost:4001" is not a flag/],
+  ['-p 4001 ./a ./b', /^"\.\/a" and "\.\/b" are two data directories/],
+  ['-raftdir a ./b', /are two data directories/],
+  ['–p 4001 ./a', /^–p has an en dash, .*; type -p$/],
+  ['-p 4001 —jion', /^"—jion" is not a flag/],
+  ['-p :4001', /^-p is ":4001"; it must be a port from 1 to 65335/],
+  ['-p 65336', /^-p is "65336"/],
+  ['-p 4001 -http :4002', /give only one of them$/],
+  ['-h localhost:4001 ./a', /^-h is "localhost:4001"; it must be a host name/],
+  ['-h 10.0.0.7 -p 4001', /can be reached from other machines/],
+  ['-p 4002 -join https://localhost:4001', /which needs TLS; give -tls-cert/],
+  [
+    '-p 4002 -join http://:sesame@localhost:4001',
+    /^-join takes no user or password; give the password with -password-file$/,
+  ],
   ['-id a/b', /^-id is needed/],
   ['-id id1 -listen 5379', /^-listen is "5379"; it must be host:port/],
   ['-id id1 -join nowhere', /^-join is "nowhere"/],
@@ -71,6 +89,30 @@ for (const [line, message] of refusals) {
     assert.throws(() => plan(line), { code: 'LETO_BAD_OPTION', message });
   });
 }
+
+const raftdLines: readonly [line: string, summary: string, folder: string][] = [
+  ['-p 4001 ~/node.1', 'node-4001 4001 4101 4201 -', join(homedir(), 'node.1')],
+  ['-p 4002 -join localhost:4001 data', 'node-4002 4002 4102 4202 4001', 'data'],
+  ['./a -join http://localhost:4001/ -p=4003 -v', 'node-4003 4003 4103 4203 4001', 'a'],
+  ['node.1', 'node-4001 4001 4101 4201 -', 'node.1'],
+  ['-h localhost -p 4002', 'node-4002 4002 4102 4202 -', 'node-4002'],
+  ['-h 10.0.0.7 -insecure ./a', '10-0-0-7-4001 4001 4101 4201 -', 'a'],
+  ['-p 4001 -id a -listen :1 -raftbind :2 -raftdir b', 'a 4001 1 2 -', 'b'],
+  ['-id a ./b', 'a - 5379 15379 -', 'b'],
+  ['-p 4001 -node N1 -cluster n1,:3031', 'n1 4001 0 3031 -', 'node-n1'],
+];
+
+test("raftd's command lines give the id, the ports for HTTP, Redis and Raft, and the folder", () => {
+  for (const [line, summary, folder] of raftdLines) {
+    const made = plan(line);
+    const ports = [made.http, made.listen, made.raftBind, made.join].map((at) => at?.port ?? '-');
+    assert.deepEqual(
+      [[made.id, ...ports].join(' '), made.folder],
+      [summary, resolve(folder)],
+      line,
+    );
+  }
+});
 
 test('an open address causes a warning, and is advertised with the host of -advertise', () => {
   const { advertised, warnings } = plan(
@@ -113,11 +155,13 @@ test('-trace logs the most, then -debug, then -v', () => {
 
 test('-h asks for the usage, which names every flag with its default', () => {
   for (const word of ['-h', '--help']) assert.equal(parseFlags(['-id', 'id1', word]), null);
+  for (const line of ['-h', '-h -p 4001', '-p 4001 ./a -h', '-h join'])
+    assert.equal(parseFlags(line.split(' ')), null, line);
   const lines = usage().split('\n');
   assert.equal(lines[0], 'Usage of leto:');
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
-    'advertise backup before-index cluster config debug follower http id insecure join listen node password-file ' +
+    'advertise backup before-index cluster config debug follower h http id insecure join listen node p password-file ' +
     'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {

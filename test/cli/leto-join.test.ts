@@ -60,9 +60,42 @@ test('a member is asked for the member list only when it has caught up with the 
 });
 
 test('a member that is not in a cluster yet, or hangs up, is asked again', async (t) => {
-  const { address, asked } = await member(t, noCluster, null, introduction);
+  // The second hang-up answers the question whether this is a Raft port.
+  const { address } = await member(t, noCluster, null, null, 'SSH-2.0\r\n', introduction);
+  const reasons: string[] = [];
+  const onRetry = (reason: string) => reasons.push(reason.split(';')[0] ?? '');
+  assert.equal(await askForCluster(address, { ...limits, onRetry }), 'c1');
+  assert.deepEqual(reasons, [
+    'it is not in a cluster yet',
+    'it closed the connection',
+    'it speaks neither Redis nor HTTP',
+  ]);
+});
+
+const badRequest = 'HTTP/1.1 400 Bad Request\r\n\r\n';
+
+function httpAnswer(status: number, body: string): string {
+  return `HTTP/1.1 ${status} X\r\ncontent-length: ${body.length}\r\n\r\n${body}`;
+}
+
+test('an HTTP port is asked for the Redis port of its node', async (t) => {
+  const resp = await member(t, introduction);
+  const status = httpAnswer(200, JSON.stringify({ respPort: resp.address.port }));
+  const { address } = await member(t, badRequest, httpAnswer(503, ''), badRequest, status);
   assert.equal(await askForCluster(address, limits), 'c1');
-  assert.equal(asked.length, 3);
+});
+
+test('an HTTP server that is no node, or wants a password, ends the attempts', async (t) => {
+  const notNode = /is an HTTP server, but not a leto node/;
+  for (const [answer, message] of [
+    [httpAnswer(404, ''), notNode],
+    [httpAnswer(200, '<html>'), notNode],
+    [httpAnswer(200, '{"respPort":70000}'), notNode],
+    [httpAnswer(401, ''), /give its client password with -password-file$/],
+  ] as const) {
+    const { address } = await member(t, badRequest, answer);
+    await assert.rejects(askForCluster(address, limits), { message });
+  }
 });
 
 test('a member tells where all members are, and itself where it runs now', async (t) => {

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { reservePorts } from '../helpers/ports.js';
+import { raftdPorts } from '../../src/cli/leto/flags.js';
+import { reservePorts, reserveRaftdPorts } from '../helpers/ports.js';
 import { root } from '../style/source-files.js';
 import { type Block, commandsOf } from './markdown.js';
 
@@ -110,10 +111,12 @@ export class Walk {
   /** Hands leadership to the node at the usual port, as often as it takes. */
   async #letFirstNodeLead(): Promise<void> {
     const words = this.#running.find((one) => one.words.startsWith('leto '))?.words ?? '';
-    const [, id = 'n1'] = / -id (\S+)/.exec(words) ?? [];
+    const [, http] = /^leto -p (\d+)/.exec(words) ?? [];
+    const [, id = http ? `node-${http}` : 'n1'] = / -id (\S+)/.exec(words) ?? [];
+    const first = http ? Number(http) + raftdPorts.listenOffset : this.#own(usualPort);
     const deadlineMs = performance.now() + readyMsMax;
     while (performance.now() < deadlineMs) {
-      const printed = await this.#run(`redis-cli -p ${this.#own(usualPort)} raft leader`);
+      const printed = await this.#run(`redis-cli -p ${first} raft leader`);
       const [, leader, port] = /"(\S+)"[^"]*"\S*:(\d+)"/.exec(printed) ?? [];
       // The nodes of a static cluster serve Redis clients at other ports, and all of them redirect.
       if (leader === id || printed.includes('Could not connect')) return;
@@ -135,8 +138,12 @@ export class Walk {
     const ports = new Set([...text.matchAll(portForm)].map(([port]) => Number(port)));
     for (const port of [...ports].sort((a, b) => a - b)) {
       if (this.#ports.has(port)) continue;
-      const first = await reservePorts(neighboursMax);
-      for (let at = 0; at < neighboursMax; at += 1) this.#ports.set(port + at, first + at);
+      const isRaftd = text.includes(`leto -p ${port}`);
+      const first = await (isRaftd ? reserveRaftdPorts : reservePorts)(neighboursMax);
+      for (const offset of isRaftd ? [0, raftdPorts.listenOffset] : [0]) {
+        for (let at = offset; at < offset + neighboursMax; at += 1)
+          this.#ports.set(port + at, first + at);
+      }
     }
   }
 
@@ -150,7 +157,7 @@ export class Walk {
     if (/^leto-cluster up\b/.test(command) && !/ (-p|--port) /.test(command)) {
       return ` -p ${this.#own(usualPort)}`;
     }
-    if (!/^leto /.test(command) || /--cluster/.test(command)) return '';
+    if (!/^leto /.test(command) || /--cluster|^leto -p /.test(command)) return '';
     const listen = / -listen /.test(command) ? '' : ` -listen :${this.#own(usualPort)}`;
     const raft = / -raftbind /.test(command) ? '' : ` -raftbind :${this.#own(usualRaftPort)}`;
     return listen + raft;
@@ -200,7 +207,7 @@ export class Walk {
 
   /** A node that serves linearizable reads knows its leader, and is a member. */
   async #isReady(words: string): Promise<boolean> {
-    const [, http] = /-http :(\d+)/.exec(words) ?? [];
+    const [, http] = /(?:-http :|^leto -p )(\d+)/.exec(words) ?? [];
     if (/^leto-cluster (events|logs)/.test(words)) return true;
     if (words.startsWith('leto-cluster')) {
       return (await this.#run('leto-cluster status --json')).includes('"ready":true');

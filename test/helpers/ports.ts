@@ -50,6 +50,24 @@ export async function clusterPorts(): Promise<{ port: number; raftPort: number }
   return { port, raftPort: port + portsOfCluster };
 }
 
+/**
+ * Returns the first of some consecutive ports for `leto -p`, which also takes the ports 100 and 200 above each.
+ * These lie in the next two ranges, so all three are locked.
+ */
+export async function reserveRaftdPorts(count: number): Promise<number> {
+  for (let at = 0; at < rangeCount; at += 1) {
+    const first = lowestPort + ((process.pid + at) % (rangeCount - 2)) * portsInRange;
+    const starts = [0, 1, 2].map((step) => first + step * portsInRange);
+    const locks = await Promise.all(starts.map(tryListen));
+    for (const lock of locks) lock?.unref();
+    const areAllFree = async () =>
+      (await Promise.all(starts.map((start) => areFree(start + 1, count)))).every(Boolean);
+    if (!locks.includes(null) && (await areAllFree())) return first + 1;
+    for (const lock of locks) lock?.close();
+  }
+  throw new Error('no three neighbouring ranges of test ports are free');
+}
+
 /** Holds `port` for the rest of the test, as another program would; zero: any port. */
 export async function holdPort(t: TestContext, port = 0): Promise<number> {
   const server = await tryListen(port);

@@ -165,15 +165,12 @@ export function parseFlags(args: readonly string[]): FlagValues | null {
   const folders: string[] = [];
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    checkDashes(word, dashedNames);
-    const [, name = '', , given] = /^--?([^-=][^=]*)(=(.*))?$/s.exec(word) ?? [];
-    if (name === '') {
-      if (!/^[^\p{Pd}]/u.test(word)) throw flagError(`"${word}" is not a flag`);
+    const { name, given } = splitFlag(word);
+    if (name === null) {
       folders.push(word);
       continue;
     }
-    const hasValue = given !== undefined || /^[^-]/.test(rest[0] ?? '');
-    if (name === 'help' || (name === 'h' && !hasValue)) return null;
+    if (asksForHelp(name, given ?? rest[0])) return null;
     const flag: Flag | undefined = flags.find((known) => known.name === name);
     if (!flag) throw flagError(`flag provided but not defined: -${name}`);
     values.set(
@@ -183,6 +180,20 @@ export function parseFlags(args: readonly string[]): FlagValues | null {
   }
   if (values.has('h') && !values.has('p') && folders.length === 0) return null;
   return withFolder(values, folders);
+}
+
+/** Splits `-name=value`. The name is null for a word that does not begin with a dash of any kind. */
+function splitFlag(word: string): { readonly name: string | null; readonly given?: string } {
+  checkDashes(word, dashedNames);
+  if (/^\P{Pd}/u.test(word)) return { name: null };
+  const [, name, given] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+  if (name === undefined) throw flagError(`"${word}" is not a flag`);
+  return given === undefined ? { name } : { name, given };
+}
+
+/** In raftd, `-h` is followed by a host. */
+function asksForHelp(name: string, next = '-'): boolean {
+  return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
 /** A stray word, as in `leto status`, `-v true` or a forgotten -join, must not become a new cluster's folder. */

@@ -41,6 +41,8 @@ export interface LetoPlan {
   /** Null when the node serves no HTTP. */
   readonly http: Address | null;
   readonly raftBind: Address;
+  /** Present when the ports follow from -p, so that errors name that flag. */
+  readonly usesPortFlag?: true;
   /** The addresses at which peers and clients reach the node. */
   readonly advertised: NonNullable<NodeSettings['advertised']>;
   /** Null unless the node is a member of a static cluster. */
@@ -94,6 +96,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     listen,
     http,
     raftBind,
+    ...(isRaftdStyle(given) && { usesPortFlag: true }),
     advertised: { raft, respHost: knownHost(listen), httpHost: knownHost(http ?? listen) },
     cluster,
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
@@ -287,6 +290,7 @@ export function initialMembers({ id, join, cluster, advertised }: LetoPlan) {
 /** Returns the settings in the form that src/node takes. */
 export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSettings {
   const { id, folder, listen, http, raftBind, cluster, advertised, protection, follower } = plan;
+  const orPort = plan.usesPortFlag ? ' or -p' : '';
   return {
     ...planCluster({ follower }),
     id,
@@ -299,7 +303,11 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
     raftPort: raftBind.port,
     httpHost: http?.host ?? listen.host,
     httpPort: http?.port ?? null,
-    portFlags: { resp: '-listen', raft: cluster ? '--cluster' : '-raftbind', http: '-http' },
+    portFlags: {
+      resp: `-listen${orPort}`,
+      raft: cluster ? '--cluster' : `-raftbind${orPort}`,
+      http: plan.usesPortFlag ? '-p' : '-http',
+    },
     advertised,
     // Members of a static cluster start at any time, and none of them is the first.
     campaignsFirst: cluster === null,
