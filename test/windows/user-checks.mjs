@@ -1,0 +1,165 @@
+/** What users do with the installed package, on any system. run-windows.ts copies this file into a project. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import Redis from 'ioredis';
+import { startCluster } from 'leto-cluster';
+import WebSocket from 'ws';
+import { takePorts, User, until } from './programs.mjs';
+
+process.stdout.write(`Node ${process.version} on ${process.platform}\n`);
+
+/** Sends one command on a new connection. */
+async function ask(port, password, ...words) {
+  const client = new Redis({ host: '127.0.0.1', port, password, retryStrategy: () => null });
+  return client
+    .on('error', () => {})
+    .call(...words)
+    .finally(() => client.disconnect());
+}
+
+/** Repeats a write until the cluster has a leader that takes it. */
+function write(user, ...words) {
+  return until('a write', () => user.verb('send', 'leader', ...words));
+}
+
+for (const transport of ['message-port', 'tcp']) {
+  test(`the library keeps a write through a failover, over ${transport}`, async (t) => {
+    const cluster = await startCluster({ transport, port: takePorts(3), raftPort: takePorts(3) });
+    t.after(() => cluster.close());
+    const client = cluster.client();
+    await client.set('greeting', 'hello');
+    const old = await cluster.leader();
+    await old.kill();
+    await cluster.waitForLeader({ not: old });
+    assert.equal(await client.get('greeting'), 'hello');
+    await old.restart();
+    await cluster.waitForReady();
+    assert.equal(await until('a read', () => ask(old.port, '', 'get', 'greeting')), 'hello');
+  });
+}
+
+test('a program with many clusters ends by itself, and leaves no temporary folder', async (t) => {
+  const user = new User(t);
+  const program = `import { startCluster } from 'leto-cluster';
+    for (const nodes of [3, 5, 3, 1]) await (await startCluster({ nodes })).close();
+    await startCluster();`;
+  const outcome = await user.startNode('--input-type=module', '-e', program).ended;
+  assert.equal(outcome.code, 0, outcome.output);
+  assert.deepEqual(readdirSync(user.temporary), []);
+});
+
+test('the verbs control a cluster in the background', async (t) => {
+  const user = new User(t);
+  await user.verb('up', '-d', '--port', takePorts(4), '--record', 'run.jsonl');
+  const second = await user.run('leto-cluster', 'up', '-d', '--port', 0);
+  assert.match(second.output, /a cluster named default is already running/);
+  await write(user, 'set', 'a', 'grüß dich');
+  await user.verb('kill', 'n1');
+  assert.equal((await user.status()).nodes[0].state, 'dead');
+  await write(user, 'set', 'b', '2');
+  for (const line of ['restart n1', 'pause n2', 'resume n2', 'isolate n3', 'heal', 'snapshot all'])
+    await user.verb(...line.split(' '));
+  await until('a new node', () => user.verb('add'));
+  assert.equal(await until('a read', () => user.verb('send', 'n4', 'get', 'a')), '"grüß dich"');
+  assert.match(await user.verb('events'), /n1 was killed/);
+  assert.match(await user.verb('ps'), /default +running/);
+
+  await user.verb('down');
+  assert.doesNotMatch(await user.verb('ps'), /default/);
+  await until('the temporary data to go', () => readdirSync(user.temporary).length === 0);
+  await user.verb('report', 'run.jsonl', '--out', 'report.html');
+  assert.match(readFileSync(join(user.home, 'report.html'), 'utf8'), /n1 was killed/);
+  await user.verb('up', '-d', '--port', 0);
+});
+
+test('data survives down, a killed process, and backup and restore', async (t) => {
+  const user = new User(t);
+  const up = (folder) => ['up', '--port', 0, '--data-dir', folder];
+  const read = () => until('a read', () => user.verb('send', 'n2', 'get a; strlen big'));
+  await user.verb(...up('my data'), '-d');
+  await write(user, 'set a 1');
+  await write(user, 'set big <200000 bytes>', '--repeat', 100);
+  await user.verb('down');
+
+  const foreground = user.start('leto-cluster', ...up('my data'));
+  assert.equal(await read(), '"1"\n(integer) 200000');
+  const rival = await user.run('leto-cluster', '--name', 'rival', ...up('my data'));
+  assert.match(rival.output, /in use|is running/);
+  await write(user, 'set a 2');
+  await foreground.end();
+
+  await user.verb(...up('my data'), '-d');
+  assert.equal(await read(), '"2"\n(integer) 200000');
+  await until('a backup', () => user.verb('backup', 'monday.leto'));
+  await user.verb('destroy');
+  assert.equal(existsSync(join(user.home, 'my data', 'n1')), false);
+  await user.verb('restore', 'monday.leto', '--data-dir', 'restored');
+  await user.verb(...up('restored'), '-d');
+  assert.equal(await read(), '"2"\n(integer) 200000');
+});
+
+test('leto reads files from PowerShell and Notepad, and its data is verified and backed up', async (t) => {
+  const user = new User(t);
+  const port = takePorts(2);
+  const password = Buffer.from('\ufeffhorse\r\n', 'utf16le');
+  writeFileSync(join(user.home, 'password.txt'), password, { mode: 0o600 });
+  const lines = [
+    '\ufeffid = a',
+    `listen :${port}`,
+    `raftbind :${port + 1}`,
+    'raftdir ~/data # keys',
+  ];
+  writeFileSync(join(user.home, 'leto.conf'), lines.join('\r\n'));
+  const flags = ['-config', 'leto.conf', '-password-file', 'password.txt'];
+  const node = user.start('leto', ...flags);
+  await until('a write', () => ask(port, 'horse', 'set', 'a', 'kept'));
+  for (const action of [['-verify'], ['-backup', 'early.leto']])
+    assert.match((await user.run('leto', '-raftdir', 'data', ...action)).output, /in use/);
+  await node.end();
+
+  await user.succeed('leto', '-raftdir', 'data', '-verify');
+  await user.succeed('leto', '-raftdir', 'data', '-backup', 'offline.leto');
+  user.start('leto', ...flags, '-raftdir', 'copy', '-restore', 'offline.leto');
+  assert.equal(await until('a read', () => ask(port, 'horse', 'get', 'a')), 'kept');
+});
+
+for (const lesson of ['election', 'snapshot']) {
+  test(`the lesson ${lesson} passes, and shows no command that needs a Unix shell`, async (t) => {
+    const user = new User(t);
+    const output = await user.verb('lesson', lesson, '--auto', '--plain', '--report', 'report.md');
+    assert.doesNotMatch(output, /printf|\/dev\/| \| redis-cli/);
+    assert.match(readFileSync(join(user.home, 'report.md'), 'utf8'), /^# /);
+  });
+}
+
+test('the page is served, and kills a node', async (t) => {
+  const user = new User(t);
+  const output = await user.verb('up', '-d', '--port', 0, '--web', takePorts(1));
+  const { origin, hash } = new URL(/page: (\S+)/.exec(output)[1]);
+  // `fetch` sets a socket option that Wine lacks.
+  const [response] = await once(get(origin, { agent: false }), 'response');
+  assert.match(await text(response), /<title>leto-cluster/);
+  const socket = new WebSocket(origin.replace('http', 'ws'), { origin });
+  t.after(() => socket.terminate());
+  await once(socket, 'open');
+  socket.send(JSON.stringify({ type: 'hello', version: 1, token: hash.slice(1) }));
+  await once(socket, 'message');
+  socket.send(JSON.stringify({ type: 'act', number: 1, line: 'kill n2' }));
+  await until('the kill', async () => (await user.status()).nodes[1].state === 'dead');
+});
+
+test('a port that is in use is named', async (t) => {
+  const port = takePorts(1);
+  const server = createServer().listen(port, '127.0.0.1');
+  t.after(() => server.close());
+  await once(server, 'listening');
+  const { output } = await new User(t).run('leto-cluster', 'up', '-n', 1, '--port', port);
+  assert.match(output, new RegExp(`port ${port} is (in use|reserved).*choose another --port`));
+});
