@@ -2,10 +2,12 @@
 
 export { claimFolder, type Lock } from './claim-folder.js';
 export { readDescriptorsMax } from './descriptor-limit.js';
+export { folderForBrowser, usesXdgOpen } from './desktop.js';
 export { locksByOpening } from './file-locks.js';
 export { createFolder, syncFolder } from './folders.js';
 export { isOpenInProcess } from './is-open-in-process.js';
 export { connectLocally, listenLocally, socketPathBytesMax } from './local-socket.js';
 export { whyPortIsTaken } from './ports.js';
+export { ownProcess, stateOfProcess } from './process-name.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { choosePath, expandHome, homeOfUser, type PathCare, userPath } from './user-path.js';

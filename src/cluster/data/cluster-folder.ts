@@ -10,8 +10,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import { type ClusterPlan, type NodeId, nodeId } from '../../control/index.js';
-import { claimFolder, createFolder, type Lock } from '../../platform/index.js';
-import { ownProcess, stateOfProcess } from '../socket/process-name.js';
+import {
+  claimFolder,
+  createFolder,
+  type Lock,
+  ownProcess,
+  stateOfProcess,
+} from '../../platform/index.js';
 import {
   type ClusterRecord,
   isNameList,

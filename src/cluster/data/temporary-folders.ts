@@ -7,7 +7,7 @@ import { rmSync } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ownProcess, stateOfProcess } from '../socket/process-name.js';
+import { ownProcess, stateOfProcess } from '../../platform/index.js';
 
 /** `leto-cluster-<process>-<random>` */
 const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)-\w{6}$/;

@@ -131,7 +131,8 @@ export async function forgetCluster(name: string): Promise<void> {
   try {
     await rm(clusterHome(name), { recursive: true, force: true });
   } catch (error) {
-    if (isNoFolder(error)) return;
+    // Windows keeps the log of `up -d` until its process has ended. A folder without a record holds no cluster.
+    if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
     throw unusableError(clusterHome(name), 'delete', error);
   }
   await rmdir(homeFolder()).catch(() => {});

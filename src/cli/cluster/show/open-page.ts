@@ -2,11 +2,11 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, release, tmpdir } from 'node:os';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Option } from 'commander';
+import { folderForBrowser, usesXdgOpen } from '../../../platform/index.js';
 
 /** How long to watch for an opener that fails. One that still runs then is the browser itself. */
 const openingMsMax = 2000;
@@ -37,9 +37,7 @@ async function openInBrowser(address: string): Promise<boolean> {
 
 /** `open` would run its own copy of xdg-open. The system's copy knows the desktop, and users may have replaced it. */
 function openerOptions() {
-  const isWsl = /microsoft/i.test(release());
-  const usesXdgOpen = !isWsl && process.platform !== 'darwin' && process.platform !== 'win32';
-  return usesXdgOpen ? { app: { name: 'xdg-open' } } : {};
+  return usesXdgOpen() ? { app: { name: 'xdg-open' } } : {};
 }
 
 async function hasWorked(opener: ChildProcess): Promise<boolean> {
@@ -54,9 +52,7 @@ async function hasWorked(opener: ChildProcess): Promise<boolean> {
  * the address holds a secret. The file is deleted after a while, or when this process ends.
  */
 function writeRedirect(address: string): string {
-  // A browser that is a snap reads only what is visible in the user's home folder.
-  const place = existsSync('/snap') ? homedir() : tmpdir();
-  const folder = mkdtempSync(join(place, 'leto-cluster-page-'));
+  const folder = mkdtempSync(join(folderForBrowser(), 'leto-cluster-page-'));
   const file = join(folder, 'open.html');
   const html = `<!doctype html>
 <meta charset="utf-8">

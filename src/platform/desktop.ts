@@ -1,0 +1,15 @@
+/** How this desktop opens a file in the user's browser. */
+
+import { existsSync } from 'node:fs';
+import { homedir, release, tmpdir } from 'node:os';
+import { isMacOs, isWindows } from './system.js';
+
+/** False on macOS, Windows and WSL, which have openers of their own. */
+export function usesXdgOpen(): boolean {
+  return !isMacOs && !isWindows && !/microsoft/i.test(release());
+}
+
+/** A browser that is a snap reads only what is visible in the user's home folder. */
+export function folderForBrowser(): string {
+  return existsSync('/snap') ? homedir() : tmpdir();
+}
