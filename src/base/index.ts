@@ -29,5 +29,12 @@ export {
   withVisibleControls,
 } from './shown-text.js';
 export { splitWords } from './split-words.js';
+export {
+  decodeAs,
+  decodeText,
+  type TextEncoding,
+  textFormOf,
+  textHeadBytes,
+} from './text-encoding.js';
 export { unreachable } from './unreachable.js';
 export { fromUtf8, toUtf8 } from './utf8.js';

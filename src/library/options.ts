@@ -55,7 +55,7 @@ const checks = {
     (value) => value !== null && typeof value === 'object' && 'aborted' in value,
     'an AbortSignal',
   ),
-} satisfies Record<keyof StartOptions, v.GenericSchema>;
+} satisfies Record<Exclude<keyof StartOptions, 'passwordAlias'>, v.GenericSchema>;
 
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 

@@ -6,6 +6,7 @@ export {
   type BackupHeader,
   type BackupWriter,
   deleteUnusedData,
+  holdsNodeData,
   whileUnused,
 } from '../storage/index.js';
 export { isRaftPort, toTlsDialOptions } from '../transport/index.js';

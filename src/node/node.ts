@@ -267,7 +267,7 @@ export class Node {
    * Uses another password and other certificates from now on. Open connections stay, and TLS is
    * neither switched on nor off.
    */
-  protect(protection: Pick<NodeSettings, 'password' | 'tls'>): void {
+  protect(protection: Pick<NodeSettings, 'password' | 'passwordAlias' | 'tls'>): void {
     Object.assign(this.#settings, protection);
     for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
   }

@@ -4,10 +4,30 @@ export { claimFolder, type Lock } from './claim-folder.js';
 export { readDescriptorsMax } from './descriptor-limit.js';
 export { folderForBrowser, usesXdgOpen } from './desktop.js';
 export { locksByOpening } from './file-locks.js';
+export { isOpenToOthers } from './file-privacy.js';
 export { createFolder, syncFolder } from './folders.js';
 export { isOpenInProcess } from './is-open-in-process.js';
 export { connectLocally, listenLocally, socketPathBytesMax } from './local-socket.js';
 export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
-export { choosePath, expandHome, homeOfUser, type PathCare, userPath } from './user-path.js';
+export {
+  encodeAs,
+  type FileKind,
+  fileError,
+  openUserFile,
+  readTextFile,
+  readToEnd,
+  readUserFile,
+  toText,
+  typedFileBytesMax,
+  unreadableError,
+} from './text-file.js';
+export {
+  choosePath,
+  expandHome,
+  homeOfUser,
+  keepIfInUse,
+  type PathCare,
+  userPath,
+} from './user-path.js';

@@ -51,12 +51,25 @@ export function homeOfUser(): string | null {
  * @throws {LetoError} LETO_BAD_OPTION when both are in use
  */
 export function choosePath(literal: string, intended: string, care: PathCare = {}): string {
-  const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
+  const { isInUse = holdsAnything } = care;
   const [kept, other] = [resolve(literal), resolve(intended)];
-  if (kept === other || !isInUse(kept)) return intended;
-  if (isInUse(other))
-    throw badOption(`both "${kept}" and "${other}" are in use; write the full path of one of them`);
-  warn(`using "${kept}", which already exists; move it to "${other}", or write its full path`);
+  if (kept === other) return intended;
+  if (isInUse(kept) && isInUse(other))
+    throw badOption(
+      `both "${kept}" and "${other}" are in use; write the full path of one of them, in quotes`,
+    );
+  return (
+    keepIfInUse(literal, `move it to "${other}", or write its full path in quotes`, care) ??
+    intended
+  );
+}
+
+/** Returns the full form of a literal path, after a warning that ends with `advice`. Null when it is not in use. */
+export function keepIfInUse(literal: string, advice: string, care: PathCare): string | null {
+  const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
+  const kept = resolve(literal);
+  if (!isInUse(kept)) return null;
+  warn(`using "${kept}", which already exists; ${advice}`);
   return kept;
 }
 

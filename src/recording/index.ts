@@ -1,5 +1,11 @@
 /** The public interface of recorded runs: writing them, replaying them and reporting on them. */
-export { linesOfText, type TextLine } from './line-source.js';
+export {
+  isCompleteLine,
+  type LineSource,
+  linesOfText,
+  recordingInMemoryBytesMax,
+  type TextLine,
+} from './line-source.js';
 export { Player } from './player.js';
 export { Recorder, type RecordingSink } from './recorder.js';
 export { Recording } from './recording.js';

@@ -15,11 +15,25 @@ export interface LineSource {
   readonly end: number;
   /**
    * Yields the lines between two offsets, of which `from` must be the start of a line. A last line without
-   * a newline is skipped: its writer was killed before it finished. A line that is too long is yielded as
+   * a newline is skipped unless it is complete. A line that is too long is yielded as
    * null and ends the iteration.
    */
   lines(from: number, to: number): Generator<TextLine | null, void>;
   close(): void;
+}
+
+/** The limit of a recording that cannot be streamed: one from a pipe, or one that is dropped onto the page. */
+export const recordingInMemoryBytesMax = 256 * 1024 ** 2;
+
+/** Examines a last line without a newline: either an editor has removed that, or the writer was killed in mid-line. */
+export function isCompleteLine(text: string): boolean {
+  if (!text.trimEnd().endsWith('}')) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns the lines of a text that is in memory. */
@@ -30,7 +44,11 @@ export function linesOfText(name: string, text: string): LineSource {
     *lines(from, to) {
       for (let offset = from; offset < to; ) {
         const end = text.indexOf('\n', offset);
-        if (end < 0) return;
+        if (end < 0) {
+          const last = text.slice(offset);
+          if (isCompleteLine(last)) yield { text: last, offset, end: text.length };
+          return;
+        }
         yield { text: text.slice(offset, end), offset, end: end + 1 };
         offset = end + 1;
       }

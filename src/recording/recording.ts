@@ -7,7 +7,7 @@
 import { assertPresent } from '../base/index.js';
 import { type ClusterEvent, type ClusterView, foldTelemetry } from '../control/index.js';
 import type { Missed, RecordingHead, RecordingLine } from './format.js';
-import type { LineSource } from './line-source.js';
+import type { LineSource, TextLine } from './line-source.js';
 import { type LineParser, lineParserFor, parseHead } from './parse-line.js';
 import {
   damagedRecordingError,
@@ -75,6 +75,7 @@ export class Recording {
   readonly #parseLine: LineParser;
   readonly #keyframes: Keyframe[] = [];
   readonly #eventTimesMs: number[] = [];
+  #bodyLineNumber = 1;
   #durationMs = 0;
   #cursor: Cursor | null = null;
 
@@ -85,7 +86,11 @@ export class Recording {
   constructor(source: LineSource) {
     this.path = source.name;
     this.#source = source;
-    const { value: first } = source.lines(0, source.end).next();
+    let first: TextLine | null = null;
+    for (first of source.lines(0, source.end)) {
+      this.#bodyLineNumber += 1;
+      if (first?.text.trim() !== '') break;
+    }
     if (!first) {
       throw source.end === 0 ? emptyRecordingError(this.path) : notARecordingError(this.path);
     }
@@ -134,6 +139,13 @@ export class Recording {
       const missed = 'missed' in line ? line.missed : null;
       yield { t: line.t, view, events: this.#newEvents(before, line), missed };
     }
+  }
+
+  /** Returns the whole recording as text. Null when its source is larger than `sizeMax`. */
+  text(sizeMax: number): string | null {
+    const { end } = this.#source;
+    if (end > sizeMax) return null;
+    return Array.from(this.#source.lines(0, end), (line) => `${line?.text ?? ''}\n`).join('');
   }
 
   close(): void {
@@ -185,13 +197,14 @@ export class Recording {
   *#lines(
     from = this.#bodyOffset,
     to = this.#source.end,
-    firstNumber = 2,
+    firstNumber = this.#bodyLineNumber,
   ): Generator<NumberedLine> {
     let number = firstNumber;
     for (const found of this.#source.lines(from, to)) {
       if (!found) throw damagedRecordingError(this.path, number, 'the line is too long');
       const { text, offset } = found;
-      for (const line of this.#parseLine(number, text)) yield { line, offset, number };
+      const lines = text.trim() === '' ? [] : this.#parseLine(number, text);
+      for (const line of lines) yield { line, offset, number };
       number += 1;
     }
   }

@@ -126,6 +126,11 @@ export async function readOwner(folder: string): Promise<Identity | null> {
   return null;
 }
 
+/** True when a node has stored anything in `folder`, intact or not. */
+export function holdsNodeData(folder: string): boolean {
+  return [identityPath(folder), join(folder, databaseName)].some((path) => existsSync(path));
+}
+
 /** Checks a database that has no identity. */
 async function checkNeverServed(folder: string): Promise<void> {
   const { old, content } = await inspectUnlocked(join(folder, databaseName), nothingExpected);

@@ -7,7 +7,7 @@ export type { BackupHeader } from './backup/backup-format.js';
 export { BackupReader } from './backup/backup-reader.js';
 export { BackupWriter } from './backup/backup-writer.js';
 export { restoreFolder } from './backup/restore-folder.js';
-export { type DataOptions, deleteUnusedData, readOwner } from './data-folder.js';
+export { type DataOptions, deleteUnusedData, holdsNodeData, readOwner } from './data-folder.js';
 export { readIdentity } from './identity.js';
 export { whileUnused } from './leveldb/database-lock.js';
 export { formatVersion } from './leveldb/format-version.js';

@@ -12,16 +12,16 @@ import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.js';
 import { encodeFrame, FrameDecoder, frameBytesMax } from './tcp-frames.js';
 import { decodeHello, helloBytesMax, type ReceivedHello } from './tcp-hello.js';
 import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
+import type { Protection } from './tls.js';
 import { readMessages } from './wire.js';
 
 /** The time between pulses, without which the peer would not notice that a connection is dead. */
 const pulseIntervalMs = 1000;
 
 /** The node that accepts the connection. */
-interface LocalIdentity {
+interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
   readonly id: NodeId;
   readonly clusterId: string;
-  readonly secret: string | null;
   /** Returns the rule set by which the node applies its log. */
   currentRuleSet(): number;
 }
@@ -70,7 +70,7 @@ export class TcpInboundConnection {
   }
 
   #handleHello(frame: Buffer): void {
-    const { clusterId, id, secret } = this.#local;
+    const { clusterId, id, secret, secretAlias } = this.#local;
     const hello = decodeHello(frame, clusterId, id);
     this.#checkRuleSet(hello);
     if (secret === null) {
@@ -81,13 +81,18 @@ export class TcpInboundConnection {
     if (!hello.wantsProof) throw new Refusal('secretMissing', 'a node without the secret');
     const transcript = { hello: Uint8Array.from(frame), nonce: makeNonce() };
     this.#sendAnswer({ type: 'nonce', bytes: transcript.nonce });
-    this.#handleFrame = (proof) => this.#handleProof(proof, secret, hello, transcript);
+    const secrets = secretAlias ? [secret, secretAlias] : [secret];
+    this.#handleFrame = (proof) => this.#handleProof(proof, secrets, hello, transcript);
   }
 
-  #handleProof(proof: Buffer, secret: string, hello: ReceivedHello, transcript: Transcript): void {
-    if (!isSameDigest(proof, makeProof(secret, 'caller', transcript))) {
-      throw new Refusal('secretMismatch', 'a node with another secret');
-    }
+  #handleProof(
+    proof: Buffer,
+    secrets: string[],
+    hello: ReceivedHello,
+    transcript: Transcript,
+  ): void {
+    const secret = secrets.find((own) => isSameDigest(proof, makeProof(own, 'caller', transcript)));
+    if (secret === undefined) throw new Refusal('secretMismatch', 'a node with another secret');
     this.#sendAnswer({ type: 'proof', bytes: makeProof(secret, 'called', transcript) });
     this.#admit(hello, new FrameSeal(secret, transcript));
   }

@@ -6,7 +6,7 @@
 import type { ByteString } from '../base/index.js';
 import type { Address } from '../control/index.js';
 import type { Hello } from './tcp-hello.js';
-import { TcpOutboundConnection } from './tcp-outbound-connection.js';
+import { refusals, TcpOutboundConnection } from './tcp-outbound-connection.js';
 import type { Protection } from './tls.js';
 
 const backoffMsMin = 20;
@@ -32,6 +32,7 @@ export class TcpLink {
   #backoffMs = backoffMsMin;
   #lastReason: string | null = null;
   #reportedReason: string | null = null;
+  #offersAlias = false;
   #isClosed = false;
   #isRedialStopped = false;
 
@@ -91,11 +92,12 @@ export class TcpLink {
     const address = this.#addresses[this.#attempts % this.#addresses.length];
     if (!address) return;
     this.#attempts += 1;
+    const { secret, secretAlias, tls } = this.#protection;
     const isCurrent = (): boolean => this.#connection === connection && !this.#isClosed;
     const connection: TcpOutboundConnection = new TcpOutboundConnection(
       this.#hello,
       address,
-      this.#protection,
+      { secret: (this.#offersAlias && secretAlias) || secret, tls },
       {
         onLost: (lastedMs) => isCurrent() && this.#handleLost(lastedMs),
         onClose: (reason) => isCurrent() && this.#handleClosed(reason),
@@ -116,6 +118,11 @@ export class TcpLink {
 
   #handleClosed(reason: string | null): void {
     this.#connection = null;
+    if (reason === refusals.secretMismatch && this.#protection.secretAlias) {
+      this.#offersAlias = !this.#offersAlias;
+      // The other reading must reach the same address.
+      if (this.#offersAlias) this.#attempts = Math.max(0, this.#attempts - 1);
+    }
     this.#maybeReportUnreachable(reason);
     if (!this.#isRedialStopped) this.#dialLater();
   }

@@ -26,7 +26,7 @@ interface OutboundHandlers {
   onClose(reason: string | null): void;
 }
 
-const refusals: Readonly<Record<RefusalReason, string>> = {
+export const refusals: Readonly<Record<RefusalReason, string>> = {
   version: 'it speaks another protocol version; run the same program version on all nodes',
   cluster: 'it belongs to another cluster',
   node: 'another node listens at its address',

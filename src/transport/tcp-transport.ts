@@ -167,9 +167,10 @@ export class TcpTransport implements Transport {
 
   #accept(socket: Socket): void {
     const { id, clusterId, protection, currentRuleSet } = this.#options;
+    const { secret, secretAlias = null } = protection;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret: protection.secret, currentRuleSet },
+      { id, clusterId, secret, secretAlias, currentRuleSet },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onMessage: (message) => this.#handlers.onMessage(message),

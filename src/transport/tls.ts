@@ -24,6 +24,8 @@ import { handshakeMsMax, paceHandshakes } from './paced-handshakes.js';
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
+  /** A second reading of the secret's file. It is accepted too, and offered to a peer that refuses `secret`. */
+  readonly secretAlias?: string | null;
   /** The TLS settings; null for plain TCP. */
   readonly tls: TlsSettings | null;
 }

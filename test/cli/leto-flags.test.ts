@@ -38,7 +38,13 @@ for (const line of spellings) {
       },
       cluster: null,
       join: null,
-      protection: { password: null, secret: null, tls: null },
+      protection: {
+        password: null,
+        passwordAlias: null,
+        secret: null,
+        secretAlias: null,
+        tls: null,
+      },
       follower: 'error',
       level: 'v',
       warnings: [],
@@ -77,8 +83,14 @@ const refusals: readonly [line: string, message: RegExp][] = [
   ['-id id1 -raftbind 10.0.0.7:15379', /^-raftbind .* or add -insecure$/],
   ['-id id1 -raftbind 0.0.0.0:15379 -insecure', /^-advertise is needed/],
   ['-id id1 -tls-cert a -tls-ca b', /^TLS needs all of -tls-cert, -tls-key and -tls-ca$/],
-  ['-id id1 -secret-file /nowhere', /^-secret-file \/nowhere can't be read \(ENOENT\)$/],
-  ['-id id1 -password-file /nowhere', /^-password-file \/nowhere can't be read \(ENOENT\)$/],
+  [
+    '-id id1 -secret-file /nowhere',
+    /^-secret-file \/nowhere can't be read \(ENOENT\): no such file$/,
+  ],
+  [
+    '-id id1 -password-file /nowhere',
+    /^-password-file \/nowhere can't be read \(ENOENT\): no such file$/,
+  ],
   ['-id id1 -http nowhere', /^-http is "nowhere"/],
   ['-id id1 -follower no', /^-follower is "no"; it must be one of error, readonly, moved, proxy$/],
   ['-id id1 -http 0.0.0.0:80', /^-http .* can read and write all keys; .* -insecure$/],
@@ -139,7 +151,13 @@ test('ports may be open when clients need a password and peers a secret', async 
   assert.throws(() => plan(`${everywhere} ${password}`), { message: openRaft });
   const { protection, warnings } = plan(`${everywhere} ${password} ${secret}`);
   const text = 'a secret of this test';
-  assert.deepEqual(protection, { password: text, secret: text, tls: null });
+  assert.deepEqual(protection, {
+    password: text,
+    passwordAlias: null,
+    secret: text,
+    secretAlias: null,
+    tls: null,
+  });
   assert.deepEqual(warnings, []);
   const half = plan(`${everywhere} ${secret} -insecure`).warnings;
   assert.equal(half.length, 1);

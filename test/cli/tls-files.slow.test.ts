@@ -50,7 +50,7 @@ const mistakes: readonly [
   [
     'a missing certificate file',
     async (files) => ({ ...files, cert: '/nowhere' }),
-    /^-tls-cert \/nowhere can't be read \(ENOENT\)$/,
+    /^-tls-cert \/nowhere can't be read \(ENOENT\): no such file$/,
   ],
   [
     'a file that is not a certificate',

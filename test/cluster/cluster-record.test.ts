@@ -39,9 +39,13 @@ test('a damaged cluster.json is refused with a line that repairs it', async (t) 
     );
     assert.ok(message.includes(file), `${what}: ${message}`);
     assert.deepEqual(imageOf(dataDir), before);
-    writeFileSync(file, message.slice(message.indexOf('{')));
+    // The user may write it with PowerShell, or with the smart quotes of TextEdit.
+    const line = message.slice(message.indexOf('{'));
+    const typed = `\ufeff${line.replace(/"([^"]*)"/g, '“$1”')}\r\n`;
+    writeFileSync(file, text === null ? Buffer.from(typed, 'utf16le') : line);
     const folder = await open();
     await folder.close();
     assert.deepEqual([folder.clusterId, folder.ids], [clusterId, ['n1', 'n2']]);
+    writeFileSync(file, line);
   }
 });

@@ -6,6 +6,8 @@ import { Prng } from '../../src/base/prng.js';
 import { openRecording } from '../../src/cli/cluster/show/open-recording.js';
 import { type ClusterView, foldTelemetry } from '../../src/control/index.js';
 import type { RecordingLine } from '../../src/recording/format.js';
+import { linesOfText, Recording } from '../../src/recording/index.js';
+import { savedForms } from '../helpers/saved-forms.js';
 import {
   commitOf,
   eventAt,
@@ -182,6 +184,34 @@ test('a missing file and a folder are rejected', (context) => {
     message: /no such file/,
   });
   assert.throws(() => openRecording(folder), { code: 'LETO_FILE_UNREADABLE', message: /EISDIR/ });
+});
+
+test('a recording plays the same however it was saved', (context) => {
+  const text = textOf([beginning, eventLine(20, 'n2', 'killed')]);
+  const path = fileWith(context, text);
+  for (const [form, bytes] of [
+    ...savedForms(text),
+    ...savedForms(`\n${text.replace('\n', '\n\n')}`),
+  ]) {
+    writeFileSync(path, bytes);
+    const recording = openRecording(path);
+    assert.deepEqual(recording.eventTimesMs, [0, 1, 2, 20], form);
+    assert.equal(recording.viewAt(20).events.length, 4, form);
+    const embedded = new Recording(linesOfText('report', recording.text(bytes.length) ?? ''));
+    assert.deepEqual(embedded.eventTimesMs, [0, 1, 2, 20], form);
+    recording.close();
+  }
+});
+
+test('in UTF-16, a line does not end between the halves of two characters', (context) => {
+  const text = textOf([beginning]).replace('{', '{"note":"\u0a15\u0100\u0a15",');
+  const path = fileWith(context, text);
+  for (const [form, bytes] of savedForms(text)) {
+    writeFileSync(path, bytes);
+    const recording = openRecording(path);
+    assert.deepEqual(recording.eventTimesMs, [0, 1, 2], form);
+    recording.close();
+  }
 });
 
 test('lines appended after opening are ignored', (context) => {

@@ -9,6 +9,7 @@ import { SavedFigures } from '../../src/cli/cluster/measure/saved-figures.js';
 import { withConfigFile } from '../../src/cli/leto/config-file.js';
 import { type Lesson, parseLesson } from '../../src/lesson/index.js';
 import { temporaryFolder } from '../helpers/resources.js';
+import { savedForms } from '../helpers/saved-forms.js';
 import { fixtureText, newerError } from './format-fixtures.js';
 
 function fileWith(t: TestContext, text: string): string {
@@ -82,6 +83,20 @@ test('figures that eeee35a saved are read, and new ones follow in the same form'
   assert.deepEqual(saved.latest, JSON.parse(text));
   const added = JSON.parse(readFileSync(file, 'utf8').slice(text.length));
   assert.deepEqual(added, JSON.parse(text));
+});
+
+test('figures are read however they were saved, and new ones follow in the same encoding', async (t) => {
+  const text = fixtureText('eeee35a', 'figures.jsonl');
+  const file = fileWith(t, '');
+  const next = { ...JSON.parse(text), throughput: [] };
+  for (const [form, bytes] of savedForms(text)) {
+    writeFileSync(file, bytes);
+    for (const expected of [JSON.parse(text), next]) {
+      const saved = await SavedFigures.open(file);
+      await saved.append(next).finally(() => saved.close());
+      assert.deepEqual(saved.latest, expected, form);
+    }
+  }
 });
 
 test('newer figures are called newer', async (t) => {

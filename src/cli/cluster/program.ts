@@ -15,6 +15,7 @@ import { defineLesson } from './lesson/lesson-verb.js';
 import { defineBench } from './measure/bench-verb.js';
 import { defineCheck } from './measure/check-verb.js';
 import { defineStress } from './measure/stress-verb.js';
+import { expandPaths } from './path-options.js';
 import { defineAttach } from './show/attach.js';
 import { defineReplay } from './show/replay-verb.js';
 import { defineReport } from './show/report-verb.js';
@@ -83,6 +84,7 @@ export function buildProgram(argv: readonly string[], act = carryOut): Command {
         act(parseVerbWords(argv.slice(2)), globalOptionsOf(command)),
       );
     }
+    expandPaths(command);
     addGlobalOptions(command);
   }
   // Set last, because a verb inherits the help settings that its parent has when it is added.

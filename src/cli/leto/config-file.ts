@@ -1,70 +1,98 @@
 /**
- * The file of -config: a flag and its value on each line, as in redis.conf. What the flags are is in
- * flags.ts. The line `version 1` may name the version of the format, which is 1 without it.
+ * The file of -config: a flag and its value on each line. The flags are in flags.ts, and the forms of a line in
+ * config-syntax.ts. The line `version 1` may name the version of the format, which is 1 without it.
  *
  * @example
  * # the first node
  * id id1
- * raftdir /var/lib/leto
+ * raftdir = "~/leto data"  # moved from /tmp
  * v
  */
 
 import { closest } from 'fastest-levenshtein';
-import { checkFormatVersion, LetoError } from '../../base/index.js';
-import { readSmallFile } from '../shell/secret-files.js';
-import { type FlagValues, flagNames, parseSetting } from './flags.js';
+import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
+import { readUserFile, toText, typedFileBytesMax } from '../../platform/index.js';
+import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.js';
+import { isPathFlag, pathOfSetting, type Warn, withUserPaths } from './flag-paths.js';
+import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.js';
 
-/** A flag, and the rest of the line as its value, which may be in quotes. */
-const settingForm = /^(\S+)(?:\s+("?)(.*)\2)?$/;
+const configKind = {
+  label: '-config',
+  bytesMax: typedFileBytesMax,
+  code: 'LETO_BAD_OPTION',
+} as const;
+/** Twice the longest path of Linux. It also bounds the work that one line causes. */
+export const configLineCharsMax = 8192;
 
 const configVersion = 1;
 const versionForm = /^[1-9]\d*$/;
 
+const switchWords = new Map([
+  ...['true', 'yes', 'on'].map((word) => [word, 'true'] as const),
+  ...['false', 'no', 'off'].map((word) => [word, 'false'] as const),
+]);
+
 /**
- * Adds the settings of the file that -config names. A flag of the command line counts more.
+ * Adds the settings of the file that -config names, and expands `~` in all paths. Command-line flags override the file.
  * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a
  * newer build
  */
-export function withConfigFile(given: FlagValues): FlagValues {
+export function withConfigFile(typed: FlagValues, warn: Warn = () => {}): FlagValues {
+  const given = withUserPaths(typed, warn);
   const file = given.get('config');
   if (file === undefined) return given;
-  const settings = new Map<string, string>();
-  const lines = settingLines(readSmallFile(file, '-config').text);
+  const { bytes } = readUserFile(file, configKind);
+  const lines = settingLines(file, toText(bytes, file, configKind));
   for (const { name, value } of lines) {
     if (name === 'version' && versionForm.test(value))
       checkFormatVersion(file, Number(value), configVersion);
   }
-  for (const { number, name, value } of lines) {
-    const complaint = settings.has(name)
-      ? `${name} is set twice`
-      : addSetting(settings, name, value);
-    if (complaint !== null)
-      throw new LetoError('LETO_BAD_OPTION', `${file}:${number}: ${complaint}`);
+  const literals = literalValues(bytes.toString('utf8'));
+  const settings = new Map<string, string>();
+  const add = (line: SettingLine, warnHere: Warn) => {
+    const { name } = line;
+    if (name === 'config') throw badOption('a file of settings cannot name another one');
+    if (settings.has(name)) throw badOption(`${name} is set twice`);
+    if (name === 'version') checkVersion(line.value);
+    else if (!isPathFlag(name)) settings.set(name, settingOf(line));
+    else settings.set(name, given.get(name) ?? pathOfSetting(line, literals.get(name), warnHere));
+  };
+  for (const { place, ...line } of lines) {
+    try {
+      add(line, (warning) => warn(`${place}: ${warning}`));
+    } catch (error) {
+      throw error instanceof LetoError ? badOption(`${place}: ${error.message}`) : error;
+    }
   }
   return new Map([...settings, ...given]);
 }
 
-function settingLines(text: string): { number: number; name: string; value: string }[] {
-  return text.split('\n').flatMap((untrimmed, at) => {
-    const line = untrimmed.trim();
-    if (line === '' || line.startsWith('#')) return [];
-    const [, name = '', , value = ''] = settingForm.exec(line) ?? [];
-    return [{ number: at + 1, name, value }];
+function settingLines(file: string, text: string): (SettingLine & { readonly place: string })[] {
+  return text.split('\n').flatMap((written, at) => {
+    const place = `${file}:${at + 1}`;
+    if (written.length > configLineCharsMax && !written.startsWith('#'))
+      throw badOption(`${place}: the line is longer than ${configLineCharsMax} characters`);
+    const line = parseSettingLine(written);
+    return line ? [{ ...line, name: knownName(line.name), place }] : [];
   });
 }
 
-/** Returns what is wrong; null when nothing is. */
-function addSetting(settings: Map<string, string>, name: string, text: string): string | null {
-  if (name === 'config') return 'a file of settings cannot name another one';
-  if (name === 'version')
-    return versionForm.test(text) ? null : `version is "${text}"; write: version ${configVersion}`;
-  try {
-    const value = parseSetting(name, text);
-    if (value === null)
-      return `there is no setting ${name}; the nearest is ${closest(name, flagNames)}`;
-    settings.set(name, value);
-    return null;
-  } catch (error) {
-    return (error as LetoError).message;
-  }
+/** Letter case, `-` and `_` do not matter: `PasswordFile` is `password-file`. */
+function knownName(written: string): string {
+  const letters = (name: string) => name.toLowerCase().replace(/[-_]/g, '');
+  return [...flagNames, 'version'].find((name) => letters(name) === letters(written)) ?? written;
+}
+
+function checkVersion(text: string): void {
+  if (!versionForm.test(text))
+    throw badOption(`version is "${text}"; write: version ${configVersion}`);
+}
+
+function settingOf({ name, value, mistake }: SettingLine): string {
+  if (mistake !== null) throw badOption(mistake);
+  const isSwitch = flags.some((flag: Flag) => flag.name === name && !flag.argument);
+  const parsed = parseSetting(name, (isSwitch && switchWords.get(value.toLowerCase())) || value);
+  if (parsed !== null) return parsed;
+  const nearest = closest(name.toLowerCase(), flagNames);
+  throw badOption(`there is no setting ${name}; the nearest is ${nearest}`);
 }

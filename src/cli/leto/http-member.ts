@@ -26,6 +26,10 @@ export async function askForRespPort(
 ): Promise<MemberEndpoint> {
   const address = formatAddress(member);
   const { status, body } = await getStatus(member, signal);
+  if (status === 401 && member.passwordAlias) {
+    const other = { ...member, password: member.passwordAlias, passwordAlias: null };
+    return { ...member, port: (await askForRespPort(other, signal)).port };
+  }
   if (status === 401) {
     const message = `${address} refused the password, or needs one; give its client password with -password-file`;
     throw new LetoError('LETO_NODE_STATE', message);

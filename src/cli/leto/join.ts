@@ -15,6 +15,7 @@ import {
   type TlsSettings,
 } from '../../control/index.js';
 import { isRaftPort, toTlsDialOptions } from '../../node/index.js';
+import { logIn, type Passwords } from '../shell/log-in.js';
 import { askForRespPort } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */
@@ -23,8 +24,7 @@ const backoffMsMin = 50;
 const backoffMsMax = 2000;
 
 /** The address at which a member serves Redis or HTTP clients, and the means to get in. */
-export interface MemberEndpoint extends Address {
-  readonly password: string | null;
+export interface MemberEndpoint extends Address, Passwords {
   readonly tls: TlsSettings | null;
 }
 
@@ -248,20 +248,17 @@ async function askRespPort(
       msMax,
       connectionAbort.signal,
     );
-    let reply: RespReply = { type: 'null' };
-    for (const command of [...authCommands(member), ...commands]) {
-      reply = checkFinal(member, await connection.ask(command));
+    const login = await logIn(member, (words) => connection.ask(words));
+    let reply = checkFinal(member, login ?? { type: 'null' });
+    for (const command of commands) {
       if (reply.type === 'error') break;
+      reply = checkFinal(member, await connection.ask(command));
     }
     return reply;
   } finally {
     signal.removeEventListener('abort', hangUp);
     hangUp();
   }
-}
-
-function authCommands({ password }: MemberEndpoint): string[][] {
-  return password === null ? [] : [['auth', Buffer.from(password).toString('latin1')]];
 }
 
 /**

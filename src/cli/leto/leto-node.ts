@@ -93,9 +93,14 @@ export class LetoNode implements Closable {
   }
 
   /** Uses another password and other certificates from now on; the secret stays, and so does TLS. */
-  protect({ password, tls }: LetoProtection): void {
+  protect({ password, passwordAlias, tls }: LetoProtection): void {
     const { protection } = this.#plan;
-    const next = { ...protection, password, tls: protection.tls && (tls ?? protection.tls) };
+    const next = {
+      ...protection,
+      password,
+      passwordAlias,
+      tls: protection.tls && (tls ?? protection.tls),
+    };
     this.#plan = { ...this.#plan, protection: next };
     this.#node?.protect(next);
   }

@@ -3,7 +3,7 @@
 import { describeData } from '../../node/index.js';
 import { endingSignals, reloadSignal } from '../../platform/index.js';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
-import { ignoreLostErrors, onOutputLost, print, reportError } from '../shell/output.js';
+import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.js';
 import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
 import { backUp, restore } from './backup.js';
 import { withConfigFile } from './config-file.js';
@@ -48,21 +48,25 @@ export async function leto(argv: readonly string[]): Promise<void> {
 async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
-  const flags = withConfigFile(given);
+  const warnings: string[] = [];
+  const flags = withConfigFile(given, (warning) => warnings.push(warning));
   checkBeforeIndex(flags);
   const backupFile = flags.get('backup');
   const restoreFile = flags.get('restore');
   const isCheck = Boolean(flags.get('verify'));
-  if (backupFile !== undefined || isCheck) exitAtSignals();
+  if (backupFile !== undefined || isCheck) {
+    exitAtSignals();
+    for (const warning of warnings) printError(warning, 'leto');
+  }
   if (backupFile !== undefined) return () => backUp(planBackup(flags, backupFile));
   const storedId = await readStoredId(flags);
   if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
   const plan = planLeto(flags, storedId);
-  if (restoreFile === undefined) return () => runNode(plan, given);
+  if (restoreFile === undefined) return () => runNode(plan, given, warnings);
   checkRestore(plan);
   return async () => {
     await restore(plan, restoreFile);
-    await (isCheck ? verify(plan) : runNode(plan, given));
+    await (isCheck ? verify(plan) : runNode(plan, given, warnings));
   };
 }
 
@@ -70,8 +74,8 @@ async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<
   print((await describeData(id, folder)).join('\n'));
 }
 
-/** `given` are the flags of the command line, without those of a file. */
-async function runNode(plan: LetoPlan, given: FlagValues): Promise<void> {
+/** `given` are the flags of the command line, without those of a file, and `warnings` come from reading both. */
+async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): Promise<void> {
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
   const log = new LetoLog(plan.id, plan.level, write);
@@ -80,7 +84,7 @@ async function runNode(plan: LetoPlan, given: FlagValues): Promise<void> {
   process.on('uncaughtException', (error) => node.crash(error));
   shutdown.setTarget(node);
   if (reloadSignal) process.on(reloadSignal, () => readAgain(given, plan, node, log));
-  for (const warning of plan.warnings) log.warn(`WARNING: ${warning}`);
+  for (const warning of [...warnings, ...plan.warnings]) log.warn(`WARNING: ${warning}`);
   try {
     await Promise.race([node.start(), node.failed]);
     await Promise.race([shutdown.untilRequested(), node.failed]);

@@ -12,7 +12,9 @@ import type { FlagName, FlagValues } from './flags.js';
 /** The contents of the files that protect the ports; null when not given. */
 export interface LetoProtection {
   readonly password: string | null;
+  readonly passwordAlias: string | null;
   readonly secret: string | null;
+  readonly secretAlias: string | null;
   readonly tls: TlsSettings | null;
 }
 
@@ -29,12 +31,19 @@ export function readProtection(flags: FlagValues): ReadProtection {
   const passwordFile = flags.get('password-file');
   const secretFile = flags.get('secret-file');
   const files = { cert: flags.get('tls-cert'), key: flags.get('tls-key'), ca: flags.get('tls-ca') };
-  const { tls, warnings } = readTls(files, '-', Date.now()) ?? { tls: null, warnings: [] };
+  const encryption = readTls(files, '-', Date.now());
   const password = passwordFile === undefined ? null : readPassword(passwordFile, '-password-file');
   const secret = secretFile === undefined ? null : readSecret(secretFile, '-secret-file');
-  const isOpen = tls !== null && secret === null;
-  const all = isOpen ? [...warnings, unnamedWarning] : warnings;
-  return { protection: { password, secret, tls }, warnings: all };
+  const protection = {
+    password: password?.value ?? null,
+    passwordAlias: password?.alias ?? null,
+    secret: secret?.value ?? null,
+    secretAlias: secret?.alias ?? null,
+    tls: encryption?.tls ?? null,
+  };
+  const warnings = [encryption, password, secret].flatMap((read) => read?.warnings ?? []);
+  if (encryption !== null && secret === null) warnings.push(unnamedWarning);
+  return { protection, warnings };
 }
 
 const unnamedWarning =

@@ -21,7 +21,10 @@ export function readAgain(
 ): void {
   const { id } = started;
   try {
-    const plan = planLeto(withConfigFile(given), id);
+    const plan = planLeto(
+      withConfigFile(given, (warning) => log.warn(`WARNING: ${warning}`)),
+      id,
+    );
     const { protection, level, warnings } = plan;
     for (const warning of warnings) log.warn(`WARNING: ${warning}`);
     log.setLevel(level);

@@ -8,6 +8,7 @@ import { type ByteString, LetoError } from '../../base/index.js';
 import { ClientConnection, type RespReply } from '../../check/index.js';
 import { type Address, formatAddress } from '../../control/index.js';
 import type { BackupHeader, BackupWriter } from '../../node/index.js';
+import { logIn, type Passwords } from './log-in.js';
 
 /** How long a reply may take. A member answers SNAPSHOT within a minute. */
 const replyMsMax = 75_000;
@@ -17,8 +18,7 @@ const snapshotAttemptsMax = 10;
 const readAttemptsMax = 5;
 
 /** Where a member serves Redis clients, and the means to get in. */
-interface BackupSource extends Address {
-  readonly password: string | null;
+interface BackupSource extends Address, Passwords {
   readonly tls: ConnectionOptions | null;
 }
 
@@ -38,8 +38,7 @@ export async function backupMember(
   });
   try {
     const member = new Member(place, connection);
-    if (source.password !== null)
-      await member.ask('auth', Buffer.from(source.password).toString('latin1'));
+    await member.logIn(source);
     const takenAt = new Date().toISOString();
     await member.catchUp();
     await member.takeSnapshot();
@@ -68,6 +67,12 @@ class Member {
     const reply = await this.#askOnce(words);
     if (reply.type === 'error') throw backupRefused(this.#place, reply.text);
     return reply;
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE */
+  async logIn(passwords: Passwords): Promise<void> {
+    const reply = await logIn(passwords, (words) => this.#askOnce(words));
+    if (reply?.type === 'error') throw backupRefused(this.#place, reply.text);
   }
 
   async #askOnce(words: readonly ByteString[]): Promise<RespReply> {

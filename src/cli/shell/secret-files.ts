@@ -1,76 +1,112 @@
 /**
- * Reads the files that an option names: the password of the clients, the secret of the nodes, and
- * PEM files. What a PEM file must contain is checked in tls-files.ts.
+ * Reads the password of the clients and the secret of the nodes.
+ *
+ * A file with a byte order mark, or in UTF-16, has two readings: its bytes taken as UTF-8, and what an editor shows.
+ * Older nodes, and clients that read the same file, use the first. People type the second. So a node accepts both, and
+ * offers the first one first. No message contains either.
  */
 
-import { closeSync, fstatSync, openSync, readFileSync, type Stats } from 'node:fs';
-import { LetoError } from '../../base/index.js';
+import { isUtf8 } from 'node:buffer';
+import { decodeText, textFormOf } from '../../base/index.js';
+import {
+  type FileKind,
+  fileError,
+  isOpenToOthers,
+  readUserFile,
+  typedFileBytesMax,
+} from '../../platform/index.js';
 
 /** An attacker who recorded a handshake could guess a shorter secret. */
 const secretCharsMin = 16;
 
+/** A password or a secret. */
+export interface Credential {
+  /** The reading of the bytes as UTF-8. */
+  readonly value: string;
+  /** What an editor shows, if that differs. */
+  readonly alias: string | null;
+  readonly warnings: readonly string[];
+}
+
 /**
- * Returns the secret that the nodes of a cluster share, without surrounding white space.
+ * Reads the secret that the nodes of a cluster share: the whole file without surrounding white space.
  * @throws {LetoError} LETO_BAD_OPTION when the file cannot be read, when other users may read it,
  * or when the secret is too short
  */
-export function readSecret(file: string, flag: string): string {
-  const secret = readPrivateFile(file, flag).trim();
-  if (secret.length >= secretCharsMin) return secret;
-  throw badFile(
-    flag,
-    `${file} holds fewer than ${secretCharsMin} characters; make one with openssl rand -base64 32`,
-  );
+export function readSecret(file: string, flag: string): Credential {
+  const kind = kindOf(flag);
+  const bytes = readPrivateFile(file, kind);
+  const value = bytes.toString('utf8').trim();
+  const tooShort = `holds fewer than ${secretCharsMin} characters; make one with openssl rand -base64 32`;
+  if (value.length < secretCharsMin) throw fileError(file, kind, tooShort);
+  const { problem } = textFormOf(bytes);
+  const shown = shownText(bytes)?.trim() ?? value;
+  const isShort = shown.length < secretCharsMin;
+  const doubt = problem ?? (isShort ? tooShort : encodingDoubt(bytes, value, shown));
+  return {
+    value,
+    alias: shown === value || isShort ? null : shown,
+    warnings: doubt === null ? [] : [`${flag} ${file} ${doubt}`],
+  };
 }
 
 /**
- * Returns the first line of the file.
+ * Reads the password of the clients: the first line of the file.
  * @throws {LetoError} LETO_BAD_OPTION when the file cannot be read, when other users may read it,
- * or when its first line is empty
+ * or when its first line is no password
  */
-export function readPassword(file: string, flag: string): string {
-  const [password = ''] = readPrivateFile(file, flag).split(/\r?\n/, 1);
-  if (password === '') throw badFile(flag, `${file} has no password on its first line`);
-  return password;
+export function readPassword(file: string, flag: string): Credential {
+  const kind = kindOf(flag);
+  const bytes = readPrivateFile(file, kind);
+  const [value = ''] = bytes.toString('utf8').split(/\r?\n/, 1);
+  const { problem } = textFormOf(bytes);
+  // The first line of RTF is the same in everybody's files.
+  if (problem !== null && value.startsWith('{\\rtf')) throw fileError(file, kind, problem);
+  const [shown = ''] = shownText(bytes)?.split('\n', 1) ?? [value];
+  if (value === '' || shown === '')
+    throw fileError(file, kind, 'has no password on its first line');
+  const doubts = [problem ?? encodingDoubt(bytes, value, shown), spellingDoubt(shown)];
+  return {
+    value,
+    alias: shown === value ? null : shown,
+    warnings: doubts.flatMap((doubt) => (doubt === null ? [] : [`${flag} ${file} ${doubt}`])),
+  };
 }
 
-function readPrivateFile(file: string, flag: string): string {
-  const { text, isReadableByOthers } = readSmallFile(file, flag);
-  if (!isReadableByOthers) return text;
-  throw badFile(flag, `${file} can be read by other users of this machine; run chmod 600 ${file}`);
+/** Returns null for random bytes: a CR among them is no line end, and must not yield a shorter password. */
+function shownText(bytes: Buffer): string | null {
+  const text = decodeText(bytes);
+  return /[^\P{Cc}\t\n]/u.test(text) ? null : text;
 }
 
-interface SmallFile {
-  readonly text: string;
-  /** True when users other than the owner may read the file. */
-  readonly isReadableByOthers: boolean;
+/** Outside ASCII, the bytes of another encoding lose much of their meaning when they are taken as UTF-8. */
+function encodingDoubt(bytes: Buffer, value: string, shown: string): string | null {
+  const { encoding } = textFormOf(bytes);
+  const isUnicode = encoding !== 'utf-8';
+  if (value === shown || /^\p{ASCII}*$/u.test(shown) || (!isUnicode && isUtf8(bytes))) return null;
+  const name = isUnicode ? 'UTF-16' : 'Windows-1252';
+  return `is not UTF-8, and was read as ${name}; save it as UTF-8, because a garbled form that is easier to guess is accepted too`;
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION when the file cannot be read; the message names the flag */
-export function readSmallFile(file: string, flag: string): SmallFile {
-  try {
-    const descriptor = openSync(file, 'r');
-    try {
-      const isReadableByOthers = isOpenToOthers(fstatSync(descriptor), process.geteuid?.() ?? 0);
-      return { text: readFileSync(descriptor, 'utf8'), isReadableByOthers };
-    } finally {
-      closeSync(descriptor);
-    }
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw badFile(flag, `${file} can't be read (${code})`);
-  }
+const spellings: readonly (readonly [form: RegExp, what: string])[] = [
+  [/^[\s\p{Cf}]|[\s\p{Cf}]$/u, 'a space or an invisible character at its start or end'],
+  [/^["'“‘„].*["'”’“]$/s, 'quotes around it'],
+  [/(?:^|\s)#\s/, 'a comment'],
+];
+
+/** `echo "horse" > file` in cmd.exe writes the quotes and the space. They may also be meant. */
+function spellingDoubt(password: string): string | null {
+  const [, what] = spellings.find(([form]) => form.test(password)) ?? [];
+  if (what === undefined) return null;
+  return `has a first line with ${what}; clients must send the whole line, so remove what is not part of the password`;
 }
 
-/**
- * True when users other than the owner may read a file. Root may lend a file to a service through its
- * group, as Kubernetes mounts secrets.
- */
-export function isOpenToOthers(file: Pick<Stats, 'mode' | 'uid'>, ownUid: number): boolean {
-  const isLent = file.uid === 0 && ownUid !== 0;
-  return (file.mode & (isLent ? 0o037 : 0o077)) !== 0;
+function kindOf(flag: string): FileKind {
+  return { label: flag, bytesMax: typedFileBytesMax, code: 'LETO_BAD_OPTION' };
 }
 
-function badFile(flag: string, message: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `${flag} ${message}`);
+function readPrivateFile(file: string, kind: FileKind): Buffer {
+  const { bytes, stats } = readUserFile(file, kind);
+  if (!isOpenToOthers(stats)) return bytes;
+  throw fileError(file, kind, `can be read by other users of this machine; run chmod 600 ${file}`);
 }

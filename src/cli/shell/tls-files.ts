@@ -6,7 +6,10 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { LetoError } from '../../base/index.js';
 import type { TlsSettings } from '../../control/index.js';
-import { readSmallFile } from './secret-files.js';
+import { isOpenToOthers, readUserFile, toText } from '../../platform/index.js';
+
+/** A bundle of all public CAs has about 200 KiB. */
+export const pemBytesMax = 4 * 1024 ** 2;
 
 /** The paths of the PEM files; undefined where an option was not given. */
 type TlsFiles = { readonly [name in keyof TlsSettings]: string | undefined };
@@ -40,9 +43,9 @@ export function readTls(
 }
 
 function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadTls {
-  const cert = readSmallFile(files.cert, options.cert).text;
-  const { text: key, isReadableByOthers } = readSmallFile(files.key, options.key);
-  const ca = readSmallFile(files.ca, options.ca).text;
+  const cert = readPem(files.cert, options.cert).text;
+  const { text: key, isReadableByOthers } = readPem(files.key, options.key);
+  const ca = readPem(files.ca, options.ca).text;
   const certLabel = `${options.cert} ${files.cert}`;
   const keyLabel = `${options.key} ${files.key}`;
   const caLabel = `${options.ca} ${files.ca}`;
@@ -60,6 +63,19 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadT
   checkValidity(issuer, `the CA of ${certLabel}`, nowMs);
   const readableKeyWarning = `${keyLabel} can be read by other users of this machine; run chmod 600`;
   return { tls: { cert, key, ca }, warnings: isReadableByOthers ? [readableKeyWarning] : [] };
+}
+
+/** OpenSSL rejects PEM that was indented when it was copied from a page or a manifest. */
+function readPem(file: string, label: string): { text: string; isReadableByOthers: boolean } {
+  const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
+  const { bytes, stats } = readUserFile(file, kind);
+  if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)
+    throw tlsFileError(
+      `${label} ${file} is binary (DER or PKCS #12); convert it to PEM form with openssl`,
+    );
+  const lines = toText(bytes, file, kind).split('\n');
+  const text = lines.map((line) => line.trim()).join('\n');
+  return { text, isReadableByOthers: isOpenToOthers(stats) };
 }
 
 function certificatesIn(text: string, label: string): X509Certificate[] {

@@ -16,6 +16,7 @@ import {
   type Lock,
   ownProcess,
   stateOfProcess,
+  userPath,
 } from '../../platform/index.js';
 import {
   type ClusterRecord,
@@ -165,7 +166,7 @@ export async function openClusterFolder(
   { isRecordedLast = false }: OpenOptions = {},
 ): Promise<ClusterFolder> {
   if (plan.dataDir === null) return openTemporaryFolder(plan);
-  const path = resolve(plan.dataDir);
+  const path = resolve(userPath(plan.dataDir));
   let claim: Lock | null = null;
   try {
     const isFolderNew = await createFolder(path, { isDurable: true });

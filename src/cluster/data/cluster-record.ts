@@ -3,12 +3,17 @@
 import { existsSync } from 'node:fs';
 import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { checkFormatVersion, LetoError } from '../../base/index.js';
+import { checkFormatVersion, decodeText, LetoError } from '../../base/index.js';
 import { isValidName } from '../../control/index.js';
-import { syncFolder } from '../../platform/index.js';
+import { readUserFile, syncFolder, typedFileBytesMax } from '../../platform/index.js';
 
 export const recordVersion = 1;
 export const recordName = 'cluster.json';
+const recordKind = {
+  label: 'the file',
+  bytesMax: typedFileBytesMax,
+  code: 'LETO_DATA_UNWRITABLE',
+} as const;
 
 /** `nodes` and `former` keep their meaning in every version, so that any build can delete the data. */
 export interface ClusterRecord {
@@ -36,7 +41,9 @@ export async function readFields(path: string): Promise<Partial<ClusterRecord> |
   const file = join(path, recordName);
   if (!existsSync(file)) return null;
   try {
-    return { ...JSON.parse(await readFile(file, 'utf8')) };
+    // `repairAdvice` has users write the file, and TextEdit makes their quotes smart.
+    const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[“”„]/g, '"');
+    return { ...JSON.parse(text) };
   } catch (error) {
     if (error instanceof SyntaxError) return {};
     throw error;
@@ -92,7 +99,7 @@ export async function repairAdvice(path: string): Promise<string> {
     isComplete: true,
   };
   return (
-    `. To keep the data of a cluster that has run there, write this line to ${join(path, recordName)}, ` +
+    `. To keep the data of a cluster that has run there, write this line to ${join(path, recordName)} as plain text, ` +
     `with removed nodes moved to "former": ${JSON.stringify(record)}`
   );
 }

@@ -6,24 +6,24 @@
 
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
-import { createFolder, socketPathBytesMax } from '../../platform/index.js';
+import { createFolder, homeOfUser, socketPathBytesMax, userPath } from '../../platform/index.js';
+
+/** The last value of LETO_CLUSTER_HOME and its meaning, which must not change while a cluster runs. */
+let chosen = { given: '', path: '' };
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
 function homeFolder(): string {
-  return process.env.LETO_CLUSTER_HOME || join(userHome(), '.leto-cluster');
+  const given = process.env.LETO_CLUSTER_HOME;
+  if (!given) return join(userHome(), '.leto-cluster');
+  if (given !== chosen.given) chosen = { given, path: userPath(given) };
+  return chosen.path;
 }
 
 function userHome(): string {
-  let home = '';
-  try {
-    home = homedir();
-  } catch {
-    // The system knows no such user.
-  }
-  if (home !== '') return home;
+  const home = homeOfUser();
+  if (home !== null) return home;
   const message = 'this user has no home folder; set LETO_CLUSTER_HOME to a folder';
   throw new LetoError('LETO_DATA_UNWRITABLE', message);
 }

@@ -41,6 +41,7 @@ export function toNodeSettings(
     campaignsFirst: at === 0,
     maxMemoryBytes: plan.maxMemoryBytes,
     password: plan.password,
+    passwordAlias: plan.passwordAlias,
     hideValues: plan.hideValues,
     secret: null,
     tls: plan.tls,

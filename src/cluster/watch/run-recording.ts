@@ -6,6 +6,7 @@
 import { resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import { commandLineFor, type Intent, type Telemetry } from '../../control/index.js';
+import { userPath } from '../../platform/index.js';
 import { Recorder } from '../../recording/index.js';
 import { type Board, sharedNowMs } from './board.js';
 import { createRecordingFile, type RecordingFile } from './recording-file.js';
@@ -57,7 +58,7 @@ export class RunRecording {
       const message = `this cluster is being recorded to ${this.#current.path}; stop that first: ${stop}`;
       throw new LetoError('LETO_NODE_STATE', message);
     }
-    const whole = resolve(path);
+    const whole = resolve(userPath(path));
     const current: Recording = {
       path: whole,
       file: await createRecordingFile(whole),

@@ -53,10 +53,14 @@ export interface NodeSettings {
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
+  /** A second reading of the password's file. It is accepted too, and offered to a node that refuses `password`. */
+  readonly passwordAlias?: string | null;
   /** True when whoever looks at the log or the keys sees no values. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
+  /** A second reading of the secret's file, which is used like `passwordAlias`. */
+  readonly secretAlias?: string | null;
   /** Null when no port uses TLS. */
   readonly tls: TlsSettings | null;
   readonly prngSeed: number;

@@ -46,6 +46,8 @@ export interface ClusterOptions {
   readonly speed?: number;
   /** The password that clients must give with AUTH or HELLO. */
   readonly password?: string;
+  /** @internal A second reading of `--password-file`, which is accepted too. */
+  readonly passwordAlias?: string;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
   /** Shows the keys of commands without their values, wherever the log is shown. */
@@ -84,6 +86,8 @@ export interface ClusterPlan {
   readonly maxMemoryBytes: number;
   readonly speed: number;
   readonly password: string | null;
+  /** @internal */
+  readonly passwordAlias: string | null;
   readonly tls: TlsSettings | null;
   readonly hideValues: boolean;
   readonly record: string | null;
@@ -159,6 +163,7 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,
+    passwordAlias: options.passwordAlias ?? null,
     tls: all.tls,
     hideValues: all.hideValues,
     record: all.record,

@@ -59,21 +59,21 @@ interface Login {
   readonly words: readonly ByteString[] | null;
 }
 
+type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
+
 export class AccessControl {
   readonly guesses = new PasswordGuesses(() => performance.now());
   readonly log = new AccessLog();
   readonly #users: () => Users;
-  readonly #settings: Pick<NodeSettings, 'password'>;
+  readonly #settings: Passwords;
   readonly #submit: (request: NodeRequest) => void;
   #seenVersion = 0;
   #login: Login = { secret: '', password: null, words: null };
+  /** True when the last leader that refused a password refused the first reading. */
+  #offersAlias = false;
 
   /** The password in `settings` may change. `submit` hands a request to the replica. */
-  constructor(
-    settings: Pick<NodeSettings, 'password'>,
-    users: () => Users,
-    submit: (request: NodeRequest) => void,
-  ) {
+  constructor(settings: Passwords, users: () => Users, submit: (request: NodeRequest) => void) {
     this.#settings = settings;
     this.#users = users;
     this.#submit = submit;
@@ -90,10 +90,12 @@ export class AccessControl {
     this.#submit({ command, client, session: null, origin, handleOutcome: then });
   }
 
-  /** The rule for the password with which the default user begins. */
+  /** The rules for the password with which the default user begins. */
   get firstPassword(): string {
-    const { password } = this.#settings;
-    return password === null ? 'nopass' : `#${sha256(toByteString(password))}`;
+    const { password, passwordAlias } = this.#settings;
+    if (password === null) return 'nopass';
+    const readings = passwordAlias ? [password, passwordAlias] : [password];
+    return readings.map((text) => `#${sha256(toByteString(text))}`).join(' ');
   }
 
   get users(): Users {
@@ -140,10 +142,18 @@ export class AccessControl {
    */
   login(): Login['words'] {
     const { secret } = this.users;
-    const { password } = this.#settings;
+    const password = (this.#offersAlias && this.#settings.passwordAlias) || this.#settings.password;
     if (secret !== this.#login.secret || password !== this.#login.password)
       this.#login = { secret, password, words: loginWords(secret, password) };
     return this.#login.words;
+  }
+
+  /** Must be called when another node has refused a login. Returns true when the alias is still to be tried. */
+  handleRefusedLogin(words: Login['words']): boolean {
+    const { passwordAlias } = this.#settings;
+    if (!passwordAlias || this.users.secret !== '') return false;
+    this.#offersAlias = words?.at(-1) !== toByteString(passwordAlias);
+    return this.#offersAlias;
   }
 
   /**

@@ -106,6 +106,7 @@ export class CommandRouter implements Router {
       ...{ leaderAddress, memory, turns, sessions },
       // They may change before the leader is dialled.
       login: () => this.#node.access.login(),
+      onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
       get tls() {
         return settings.tls;
       },

@@ -54,6 +54,8 @@ export interface ProxyContext {
    * Null when it needs none.
    */
   login(): readonly ByteString[] | null;
+  /** Called when the leader has refused a login. Returns true when `login` now has another one to try. */
+  onLoginRefused?(login: readonly ByteString[] | null): boolean;
   readonly tls: TlsSettings | null;
   readonly memory: ClientMemory;
   readonly turns: ConnectionTurns;
@@ -267,6 +269,7 @@ class Upstream {
   /** For each expected reply, in order, whether a client waits for it: none does for a greeting. */
   readonly #expected: boolean[];
   readonly #memory: ClientMemory;
+  readonly #onLoginRefused: ProxyContext['onLoginRefused'];
   #protocol: Protocol = 2;
   #incomingBytes = 0;
   /** The database that this connection has selected. */
@@ -280,6 +283,7 @@ class Upstream {
     const { tls, memory } = context;
     this.login = login;
     this.#memory = memory;
+    this.#onLoginRefused = context.onLoginRefused;
     const greetings = [['raft', 'follower', 'error', 'forwarder']];
     if (login) greetings.unshift([...login]);
     this.#expected = greetings.map(() => false);
@@ -351,7 +355,10 @@ class Upstream {
       // Among the replies for which nobody waits, only that of CLIENT ID is a number.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
       // The leader may learn of the first users a little later than this node.
-      else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) this.#socket.destroy();
+      else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
+        this.#socket.destroy();
+        if (this.#onLoginRefused?.(this.login)) return;
+      }
     }
   }
 

@@ -3,24 +3,23 @@
  * their numbers, and those that a teacher has written.
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LetoError } from '../../../base/index.js';
 import { type Lesson, parseLesson } from '../../../lesson/index.js';
+import { readTextFile, typedFileBytesMax } from '../../../platform/index.js';
 import { lessonsFolder } from '../../own-files.js';
 
 /** Returns the lessons of this package, in teaching order. */
 export function readLessons(): readonly Lesson[] {
-  return filesOfLessons().map((file) => readLesson(new URL(file, lessonsFolder)));
+  return filesOfLessons().map((file) => readLesson(pathOf(file)));
 }
 
 /** Returns the files of the lessons of this package, by their names, in teaching order. */
 export function readLessonTexts(): Readonly<Record<string, string>> {
   const files = filesOfLessons();
-  return Object.fromEntries(
-    files.map((file) => [nameOf(file), readFileSync(new URL(file, lessonsFolder), 'utf8')]),
-  );
+  return Object.fromEntries(files.map((file) => [nameOf(file), textOf(pathOf(file))]));
 }
 
 /**
@@ -32,7 +31,7 @@ export function findLesson(nameOrFile: string): Lesson {
   if (/[./\\]/.test(nameOrFile)) return readLesson(nameOrFile);
   const files = filesOfLessons();
   const file = files.find((known) => nameOf(known) === nameOrFile);
-  if (file !== undefined) return readLesson(new URL(file, lessonsFolder));
+  if (file !== undefined) return readLesson(pathOf(file));
   const names = files.map(nameOf).join(', ');
   const message = `there is no lesson ${nameOrFile}; choose one of ${names}, or name a file, as in ./my-lesson.md`;
   throw new LetoError('LETO_BAD_OPTION', message);
@@ -51,16 +50,15 @@ function nameOf(file: string): string {
     .replace(/^\d+-/, '');
 }
 
-function readLesson(file: string | URL): Lesson {
-  const path = typeof file === 'string' ? file : fileURLToPath(file);
-  return parseLesson(textOf(file, path), path, nameOf(path));
+function pathOf(ownFile: string): string {
+  return fileURLToPath(new URL(ownFile, lessonsFolder));
 }
 
-function textOf(file: string | URL, path: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new LetoError('LETO_FILE_UNREADABLE', `can't read the lesson ${path} (${code})`);
-  }
+function readLesson(path: string): Lesson {
+  return parseLesson(textOf(path), path, nameOf(path));
+}
+
+function textOf(path: string): string {
+  const label = 'the lesson';
+  return readTextFile(path, { label, bytesMax: typedFileBytesMax, code: 'LETO_FILE_UNREADABLE' });
 }

@@ -4,22 +4,39 @@
  */
 
 import { type FileHandle, open, rm } from 'node:fs/promises';
-import { checkFormatVersion, LetoError } from '../../../base/index.js';
+import {
+  checkFormatVersion,
+  LetoError,
+  type TextEncoding,
+  textFormOf,
+} from '../../../base/index.js';
+import { encodeAs, readUserFile, toText } from '../../../platform/index.js';
 import type { BenchReport } from './bench-report.js';
 
 /** A later version names itself in each line. A line of version 1 is just what `bench --json` prints. */
 const formatVersion = 1;
 
+/** A report has a few kilobytes. */
+export const figuresBytesMax = 64 * 1024 ** 2;
+const kind = { label: '--save', bytesMax: figuresBytesMax, code: 'LETO_FILE_UNREADABLE' } as const;
+
 export class SavedFigures {
   readonly #file: string;
   readonly #handle: FileHandle;
+  /** New lines must match the file, which PowerShell may have written in UTF-16. */
+  readonly #encoding: TextEncoding;
+  #lacksLineEnd: boolean;
   /** The latest report that the file held when it was opened. Null when it was new. */
   readonly latest: BenchReport | null;
 
-  private constructor(file: string, handle: FileHandle, latest: BenchReport | null) {
+  private constructor(file: string, handle: FileHandle) {
+    const { bytes } = readUserFile(file, kind);
+    const text = toText(bytes, file, kind);
     this.#file = file;
     this.#handle = handle;
-    this.latest = latest;
+    this.#encoding = textFormOf(bytes).encoding;
+    this.#lacksLineEnd = text !== '' && !text.endsWith('\n');
+    this.latest = readLatest(file, text);
   }
 
   /**
@@ -33,7 +50,7 @@ export class SavedFigures {
       throw new LetoError('LETO_DATA_UNWRITABLE', message);
     });
     try {
-      return new SavedFigures(file, handle, readLatest(file, await handle.readFile('utf8')));
+      return new SavedFigures(file, handle);
     } catch (error) {
       await handle.close();
       throw error;
@@ -41,14 +58,16 @@ export class SavedFigures {
   }
 
   async append(report: BenchReport): Promise<void> {
-    await this.#handle.write(`${JSON.stringify(report)}\n`);
+    const line = `${this.#lacksLineEnd ? '\n' : ''}${JSON.stringify(report)}\n`;
+    await this.#handle.write(encodeAs(line, this.#encoding));
+    this.#lacksLineEnd = false;
   }
 
   /** Closes the file. One that is still empty is removed: no run has been saved in it. */
   async close(): Promise<void> {
-    const { size } = await this.#handle.stat();
+    const stats = await this.#handle.stat();
     await this.#handle.close();
-    if (size === 0) await rm(this.#file);
+    if (stats.isFile() && stats.size === 0) await rm(this.#file);
   }
 }
 

@@ -3,36 +3,43 @@
  */
 
 import { readSync } from 'node:fs';
-import type { TextLine } from '../../../recording/index.js';
+import { decodeAs, type TextEncoding } from '../../../base/index.js';
+import { encodeAs } from '../../../platform/index.js';
+import { isCompleteLine, type TextLine } from '../../../recording/index.js';
 
 const chunkBytes = 256 * 1024;
 /** The maximum length of a line. A view with many nodes and events is far shorter. */
-const lineBytesMax = 16 * 1024 ** 2;
+export const lineBytesMax = 16 * 1024 ** 2;
 
-const lineEnd = 0x0a;
+/** An open file, and how its text is stored. */
+export interface LineFile {
+  readonly descriptor: number;
+  readonly encoding: TextEncoding;
+  readonly lineEnd: '\n' | '\r';
+}
 
 /** Yields the lines between two byte offsets, as `LineSource` wants them. */
 export function* readLines(
-  file: number,
+  { descriptor, encoding, lineEnd }: LineFile,
   from: number,
   to: number,
 ): Generator<TextLine | null, void> {
+  const mark = encodeAs(lineEnd, encoding);
   let rest = Buffer.alloc(0);
   let offset = from;
   for (let at = from; at < to; ) {
     const chunk = Buffer.alloc(Math.min(chunkBytes, to - at));
-    const count = readSync(file, chunk, 0, chunk.length, at);
-    if (count === 0) return;
+    const count = readSync(descriptor, chunk, 0, chunk.length, at);
+    if (count === 0) break;
     at += count;
     rest = Buffer.concat([rest, chunk.subarray(0, count)]);
     let begin = 0;
-    for (let end = rest.indexOf(lineEnd); end >= 0; end = rest.indexOf(lineEnd, begin)) {
-      yield {
-        text: rest.toString('utf8', begin, end),
-        offset: offset + begin,
-        end: offset + end + 1,
-      };
-      begin = end + 1;
+    for (let end = rest.indexOf(mark); end >= 0; end = rest.indexOf(mark, end + 1)) {
+      // In UTF-16, the halves of two other characters can look like a line end.
+      if (end % mark.length !== 0) continue;
+      const text = decodeAs(rest.subarray(begin, end), encoding);
+      yield { text, offset: offset + begin, end: offset + end + mark.length };
+      begin = end + mark.length;
     }
     rest = rest.subarray(begin);
     offset += begin;
@@ -41,4 +48,6 @@ export function* readLines(
       return;
     }
   }
+  const text = decodeAs(rest, encoding);
+  if (isCompleteLine(text)) yield { text, offset, end: offset + rest.length };
 }

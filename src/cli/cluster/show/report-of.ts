@@ -1,6 +1,5 @@
 /** Makes the report of a recording, which plays the recording too unless that is very long. */
 
-import { readFileSync, statSync } from 'node:fs';
 import { reportPage, summarize } from '../../../recording/index.js';
 import type { PageDocument } from '../../../web/index.js';
 import { openRecording } from './open-recording.js';
@@ -11,11 +10,7 @@ export async function reportOf(file: string): Promise<PageDocument> {
   try {
     // Loaded on demand: most verbs need no page.
     const { liveReport, recordingBytesMax } = await import('../../../web/index.js');
-    const isPlayable = statSync(file).size <= recordingBytesMax;
-    return liveReport(
-      reportPage(summarize(recording)),
-      isPlayable ? readFileSync(file, 'utf8') : null,
-    );
+    return liveReport(reportPage(summarize(recording)), recording.text(recordingBytesMax));
   } finally {
     recording.close();
   }

@@ -198,7 +198,7 @@ export const flagsByOption = {
   hideValues: 'hideValues',
   record: 'record',
 } as const satisfies Record<
-  Exclude<keyof ClusterOptions, 'name' | 'password' | 'tls'>,
+  Exclude<keyof ClusterOptions, 'name' | 'password' | 'passwordAlias' | 'tls'>,
   keyof UpFlags
 >;
 
@@ -217,17 +217,22 @@ export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
   const { tlsCert: cert, tlsKey: key, tlsCa: ca } = flags;
   const tls = readTls({ cert, key, ca }, '--', Date.now());
   const { passwordFile, maxMemory } = flags;
+  const password =
+    passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   const unchanged = Object.entries(flagsByOption).map(([option, flag]) => [option, flags[flag]]);
   const options = {
     name,
     ...Object.fromEntries(unchanged),
     maxMemoryBytes: maxMemory?.bytes,
-    password:
-      passwordFile === undefined ? undefined : readPassword(passwordFile, '--password-file'),
+    password: password?.value,
+    passwordAlias: password?.alias ?? undefined,
     tls: tls?.tls,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   const aboutSize = maxMemory && sizeWarning('--max-memory', maxMemory.text);
-  const warnings = [...(aboutSize ? [aboutSize] : []), ...(tls?.warnings ?? [])];
+  const warnings = [
+    ...(aboutSize ? [aboutSize] : []),
+    ...[tls, password].flatMap((read) => read?.warnings ?? []),
+  ];
   return { options: Object.fromEntries(given), warnings };
 }

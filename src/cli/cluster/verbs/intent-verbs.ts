@@ -13,6 +13,7 @@ import {
   verbLineOf,
 } from '../../../control/index.js';
 import { print, printJson } from '../../shell/output.js';
+import { readPath } from '../path-options.js';
 import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.js';
 
 /** Shows the fields of a verb in its help, without having commander parse them. */
@@ -50,5 +51,5 @@ export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Pr
 /** The cluster's process may have another working folder than this one. */
 function withAbsolutePath(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
-  return { ...intent, file: resolve(intent.file) };
+  return { ...intent, file: resolve(readPath(intent.file)) };
 }

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../base/index.js';
 import { type Address, type ClusterView, resolveNodeOrLeader } from '../../../control/index.js';
+import { printError } from '../../shell/output.js';
 import { readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
 import { withCluster } from './verb.js';
@@ -33,12 +34,18 @@ export async function findNodeAccess(
 ) {
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
+  for (const warning of password?.warnings ?? []) printError(warning);
   const access = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
   const tls = access && (await import('../../../node/index.js')).toTlsDialOptions(access.tls);
   const address = await withCluster(cluster, async (client) =>
     addressOf((await client.watch()).view(), node, tls !== null),
   );
-  return { ...address, password, tls };
+  return {
+    ...address,
+    password: password?.value ?? null,
+    passwordAlias: password?.alias ?? null,
+    tls,
+  };
 }
 
 function addressOf(view: ClusterView, name: string, usesTls: boolean): Address {

@@ -6,6 +6,7 @@ import { ClientConnection, type RespReply } from '../../../check/index.js';
 import { readSendLine } from '../../../lesson/index.js';
 import { isFailure, replyLines } from '../../../picture/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
+import { logIn } from '../../shell/log-in.js';
 import { print, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
@@ -37,17 +38,15 @@ async function send(
   { name, json }: GlobalOptions,
 ): Promise<void> {
   const commands = given.length === 1 ? readSendLine(given.join()) : [given];
-  const { password, ...endpoint } = await findNodeAccess(name, node, flags);
+  const endpoint = await findNodeAccess(name, node, flags);
   const round = commands.map((words) => words.map(toUtf8));
   const unanswered = (error: unknown) => {
     throw new LetoError('LETO_NODE_STATE', `${node} does not answer: ${thrownMessage(error)}`);
   };
   const connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
   try {
-    if (password !== null) {
-      const reply = await connection.ask(['AUTH', toUtf8(password)]).catch(unanswered);
-      if (isFailure(reply)) return show(reply, json);
-    }
+    const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
+    if (login && isFailure(login)) return show(login, json);
     for (let sent = 0; sent < flags.repeat; sent += 1) {
       for (const reply of await connection.askAll(round).catch(unanswered)) show(reply, json);
     }

@@ -2,6 +2,7 @@
 
 import { useCallback, useState } from 'react';
 import { useDroppedFile } from '../input/use-dropped-file.js';
+import { droppedText } from './dropped-text.js';
 import { RecordedWorld } from './recorded-world.js';
 
 interface OpenRecording {
@@ -32,7 +33,12 @@ export function useRecording(firstProblem: string | null = null): OpenRecording 
       return null;
     }
   }, []);
-  useDroppedFile((file) => void file.text().then((text) => open(file.name, text)));
+  useDroppedFile((file) => {
+    droppedText(file).then(
+      (text) => open(file.name, text),
+      (error: Error) => setProblem(`${file.name} ${error.message}`),
+    );
+  });
   const leave = () => setRecorded(null);
   return { recorded, problem, open, leave, closeProblem: () => setProblem(null) };
 }

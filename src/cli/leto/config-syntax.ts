@@ -1,0 +1,69 @@
+/**
+ * Splits a line of a settings file into a name and a value, in the styles that people know from redis.conf, INI files,
+ * YAML and the command line. config-file.ts says what the names and values mean.
+ */
+
+/** One line that is neither blank nor a comment. */
+export interface SettingLine {
+  /** As it was written, without dashes, quotes and a separator. */
+  readonly name: string;
+  readonly value: string;
+  /** The quotes around the value. As in a shell, single quotes take `$` literally. */
+  readonly quotes: 'none' | 'single' | 'double';
+  /** What is wrong with the line; null when nothing is. */
+  readonly mistake: string | null;
+}
+
+/** Editors choose smart quotes by language, and often get the direction wrong. */
+const quoteMarks = { single: "'‘’‚‹›`", double: '"“”„«»' } as const;
+
+/** Characters without width, which come with text that is copied from a page. */
+const invisible = /[\u200b\u2060\ufeff]/g;
+const commentLine = /^(?:#|;|\/\/|-{3}$)/;
+/** A colon that touches the value belongs to it, as in `listen :5379`. */
+const nameForm =
+  /^[-–—]{0,2}(["']?)([a-z][\w-]*)\1(?:\s*(?::=|=[=>]?)|:(?!\d+(?:\s|$))|\s+:(?=\s|$)|(?=[\s:]|$))/i;
+const afterQuote = /^(?:[,;]?$|,?\s*(?:#|;|\/\/|\\$))/;
+const comment = /(?:^|\s)(?:#|\/\/(?=\s|$))|\s(?:\/\/|\\$)/;
+/** Semicolons separate the members of a cluster. */
+const semicolonComment = /(?:^|\s);(?!\s*[\w-]+\s*,\s*\S*:\d)|;\s+(?![\w-]+\s*,\s*\S*:\d)/;
+
+/** Returns null for a blank line or a comment. */
+export function parseSettingLine(written: string): SettingLine | null {
+  const line = written.replace(invisible, '').trim();
+  if (line === '' || commentLine.test(line)) return null;
+  const [start, , name] = nameForm.exec(line) ?? [];
+  if (start === undefined || name === undefined) {
+    const mistake = 'this is not a setting; write a name and its value, as in: listen :5379';
+    return { name: '', value: '', quotes: 'none', mistake };
+  }
+  return { name, ...parseValue(line.slice(start.length).trim()) };
+}
+
+function parseValue(text: string): Omit<SettingLine, 'name'> {
+  const quotes = (['single', 'double'] as const).find(
+    (kind) => text !== '' && quoteMarks[kind].includes(text.charAt(0)),
+  );
+  if (quotes === undefined) {
+    const [value = ''] = text.split(comment, 1)[0]?.split(semicolonComment, 1) ?? [];
+    return { value: value.trim().replace(/[,;]$/, '').trim(), quotes: 'none', mistake: null };
+  }
+  for (let end = 1; end < text.length; end += 1) {
+    if (quoteMarks[quotes].includes(text.charAt(end)) && afterQuote.test(text.slice(end + 1)))
+      return { value: text.slice(1, end), quotes, mistake: null };
+  }
+  const mistake = 'the value begins with a quote but does not end with one; quote the whole value';
+  return { value: text, quotes, mistake };
+}
+
+/**
+ * Returns the values of a file by their names when only blanks separate the two, and only double quotes are special.
+ * Releases read files in this way, and created folders with such names as `data # my keys`.
+ */
+export function literalValues(text: string): ReadonlyMap<string, string> {
+  const pairs = text.split('\n').map((line) => {
+    const [, name = '', , value = ''] = /^(\S+)(?:\s+(?=\S)("?)(.*)\2)?$/.exec(line.trim()) ?? [];
+    return [name, value] as const;
+  });
+  return new Map(pairs);
+}

@@ -1,0 +1,19 @@
+/** The ways in which editors and shells save one text. */
+
+/** Returns the bytes of a text with `\n` at the end of its lines in each form, by the name of the form. */
+export function savedForms(text: string): ReadonlyMap<string, Buffer> {
+  const crlf = text.replaceAll('\n', '\r\n');
+  const utf16 = (content: string) => Buffer.from(content, 'utf16le');
+  return new Map([
+    ['UTF-8', Buffer.from(text)],
+    ['UTF-8 with a mark', Buffer.from(`\ufeff${crlf}`)],
+    ['UTF-16 LE with a mark', utf16(`\ufeff${crlf}`)],
+    ['UTF-16 BE with a mark', utf16(`\ufeff${text}`).swap16()],
+    ['UTF-16 LE', utf16(text)],
+    ['UTF-16 BE', utf16(crlf).swap16()],
+    ['CRLF', Buffer.from(crlf)],
+    ['CR', Buffer.from(text.replaceAll('\n', '\r'))],
+    ['blank lines at the end', Buffer.from(`${crlf}\r\n \r\n\r\n`)],
+    ['no final newline', Buffer.from(text.trimEnd())],
+  ]);
+}
