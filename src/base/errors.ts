@@ -63,6 +63,11 @@ export const ErrorCode = {
    */
   LETO_LESSON_FAILED: 'LETO_LESSON_FAILED',
   /**
+   * LevelDB's native code cannot be loaded, usually because its package has no prebuilt binary for this system.
+   * The data is not affected. The message says how to build it, or which build of Node.js to use instead.
+   */
+  LETO_LEVELDB_MISSING: 'LETO_LEVELDB_MISSING',
+  /**
    * No call fails with this code; it exists for programs that still refer to it. To detect a crash, read
    * `error` in the node's status or wait for the `crashed` event.
    */

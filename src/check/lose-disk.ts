@@ -1,7 +1,7 @@
 /** The part of a stress run in which a node loses its disk and another node replaces it. */
 
-import { rm } from 'node:fs/promises';
 import { LetoError } from '../base/index.js';
+import { deleteFolder } from '../platform/index.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 
 /**
@@ -22,7 +22,7 @@ export async function loseDisk(
     );
   await cluster.dispatch({ type: 'kill', target: victim.id });
   await cluster.dispatch({ type: 'remove', target: victim.id });
-  await rm(victim.dataDir, { recursive: true });
+  await deleteFolder(victim.dataDir);
   await cluster.dispatch({ type: 'add', learner: false });
   const known = before.nodes.map(({ id }) => id);
   const added = (await cluster.status()).nodes.find(({ id }) => !known.includes(id));

@@ -22,6 +22,7 @@ import {
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
 import { deleteAbandonedFolders } from './data/temporary-folders.js';
+import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import { Supervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
@@ -64,16 +65,19 @@ export class LocalCluster extends ClusterVerbs {
   /**
    * Starts a cluster; resolves when all its nodes serve clients.
    * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
-   * LETO_DATA_LOCKED, LETO_DATA_DAMAGED for the cluster's own record
+   * LETO_DATA_LOCKED, LETO_LEVELDB_MISSING, LETO_DATA_DAMAGED for the cluster's own record
    */
   static async start(
     options: ClusterOptions,
     threads: Partial<Threads> = {},
   ): Promise<LocalCluster> {
     const plan = planCluster(options);
-    const folder = await openClusterFolder(plan);
+    const folder = await openClusterFolder(plan).catch((error) => {
+      throw explainShortage(error, plan.ids.length);
+    });
     let cluster: LocalCluster | null = null;
     try {
+      checkDescriptors(folder.ids.length, plan);
       cluster = new LocalCluster(plan, folder, { ...defaultThreads, ...threads });
       await Promise.all([cluster.#supervisor.start(), deleteAbandonedFolders()]);
       return cluster;
@@ -84,7 +88,7 @@ export class LocalCluster extends ClusterVerbs {
       } finally {
         await folder.close();
       }
-      throw error;
+      throw explainShortage(error, folder.ids.length);
     }
   }
 

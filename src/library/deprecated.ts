@@ -187,7 +187,7 @@ export {
 };
 
 /** @deprecated Use `leto-cluster destroy`, or start the cluster without `dataDir`. */
-const deleteClusterData: (path: string) => Promise<void> = deleteData;
+const deleteClusterData = (path: string): Promise<void> => deleteData(path);
 
 /** @deprecated Use `leto-cluster destroy`. */
 const forgetCluster: (name: string) => Promise<void> = forget;

@@ -16,7 +16,7 @@ const electionsMax = 5;
  * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
  * ports, whose data is deleted at the end.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
- * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_TIMED_OUT; the reason of `signal` when it aborts
+ * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_TIMED_OUT; the reason of `signal` when it aborts
  * @example await using cluster = await startCluster({ nodes: 5 });
  */
 export async function startCluster(options: StartOptions = {}): Promise<Cluster> {

@@ -73,6 +73,13 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
     await restoreState(backup).finally(() => backup.close());
   } catch (error) {
     const { code, message } = toErrorData(error);
+    if (code !== 'LETO_DATA_DAMAGED' && code !== 'LETO_DATA_FOREIGN') {
+      const reason = message.replace(temporaryPath, 'it').replace(/; check the name$/, '');
+      throw new LetoError(
+        code,
+        `${file} was not written, because it could not be checked: ${reason}`,
+      );
+    }
     // The advice after the reason is for somebody who restores.
     const [reason] = message.replace(temporaryPath, 'the file').split('; ');
     const isNewer = code === 'LETO_DATA_FOREIGN';
@@ -80,7 +87,7 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
       ? "take the backup with the node's own version of leto"
       : 'check the disk, and try again or with another node';
     throw new LetoError(
-      isNewer ? code : 'LETO_DATA_DAMAGED',
+      code,
       `${file} was not written, because the backup does not restore: ${reason}; ${advice}`,
     );
   }

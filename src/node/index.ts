@@ -7,6 +7,7 @@ export {
   type BackupWriter,
   deleteUnusedData,
   holdsNodeData,
+  loadLevelDb,
   whileUnused,
 } from '../storage/index.js';
 export { isRaftPort, toTlsDialOptions } from '../transport/index.js';

@@ -4,6 +4,7 @@ import { existsSync, fsync, statSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { checkPathNames } from './special-paths.js';
 import { codeOf, isWindows } from './system.js';
 
 /** Windows ignores the mode: there a folder inherits the permissions of its parent. */
@@ -23,6 +24,7 @@ const cannotSyncCodes = ['EACCES', 'EINVAL', 'ENOTSUP'];
 export async function createFolder(folder: string, { isDurable = false } = {}): Promise<boolean> {
   const path = resolve(folder);
   const parent = dirname(path);
+  checkPathNames(path);
   // Node's own recursive mkdir never returns where a system forbids folders, as in /proc.
   // A drive that does not exist is its own parent.
   if (parent !== path && !existsSync(parent)) await createFolder(parent, { isDurable });

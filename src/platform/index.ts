@@ -1,16 +1,29 @@
 /** All that differs between Linux, macOS and Windows. */
 
 export { claimFolder, type Lock } from './claim-folder.js';
+export { deleteFolderIfEmpty, isClutter, listContent } from './clutter.js';
+export { deleteAtExit, keepAtExit } from './delete-at-exit.js';
 export { readDescriptorsMax } from './descriptor-limit.js';
 export { folderForBrowser, usesXdgOpen } from './desktop.js';
 export { locksByOpening } from './file-locks.js';
 export { isOpenToOthers } from './file-privacy.js';
 export { createFolder, syncFolder } from './folders.js';
+export {
+  deleteFile,
+  deleteFileSync,
+  deleteFolder,
+  renamePath,
+  renamePathSync,
+  retryWhileHeld,
+} from './held-files.js';
 export { isOpenInProcess } from './is-open-in-process.js';
 export { connectLocally, listenLocally, socketPathBytesMax } from './local-socket.js';
+export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
 export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
+export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
+export { isDescriptorShortage, isMissing, pathExists, reasonOf } from './system-errors.js';
 export {
   encodeAs,
   type FileKind,

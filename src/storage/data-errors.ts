@@ -5,7 +5,12 @@
 
 import { LetoError, printable, thrownMessage } from '../base/index.js';
 import { diskFailedError } from '../control/index.js';
-import { isDescriptorShortage } from './files/descriptor-shortage.js';
+import {
+  isDescriptorShortage,
+  isMissing,
+  nativeBuildAdvice,
+  nativeTarget,
+} from '../platform/index.js';
 
 const textLengthMax = 500;
 
@@ -53,6 +58,7 @@ export function dataLocked(path: string): LetoError {
 
 /** Makes a LETO_DATA_UNWRITABLE from the error of the write. */
 export function dataUnwritable(path: string, error: unknown): LetoError {
+  if (isDescriptorShortage(error)) return tooManyOpenFiles(path);
   return new LetoError(
     'LETO_DATA_UNWRITABLE',
     `cannot write to ${path} (${textOf(error)}); make it a writable folder with free space, or ` +
@@ -73,25 +79,71 @@ function tooManyOpenFiles(path: string): LetoError {
   );
 }
 
-/**
- * Translates an error that occurred while `path` was opened or read. It may come from LevelDB, the
- * system or the codec.
- */
-export function toDataError(path: string, error: unknown): LetoError {
-  // LevelDB wraps errors that occur while it opens a database; the cause says more.
-  const { cause = error } = error as { readonly cause?: unknown };
-  const { code } = cause as { readonly code?: unknown };
-  if (code === 'LEVEL_LOCKED') return dataLocked(path);
-  if (error instanceof LocatedDamage) return error;
-  if (error instanceof LetoError && code !== 'LETO_DATA_DAMAGED') return error;
-  if (isDescriptorShortage(cause)) return tooManyOpenFiles(path);
-  if (unwritable.test(textOf(cause))) return dataUnwritable(path, cause);
-  return dataDamaged(path, textOf(cause));
+/** Makes a LETO_LEVELDB_MISSING from the error of loading the package. */
+export function levelDbMissing(error: unknown): LetoError {
+  const [reason = ''] = thrownMessage(error).split('\n');
+  const problem = reason.startsWith('No native build')
+    ? `has no prebuilt binary for this system (${nativeTarget})`
+    : `cannot be loaded (${textOf(reason)})`;
+  return new LetoError(
+    'LETO_LEVELDB_MISSING',
+    `LevelDB, which stores the data, ${problem}; ${nativeBuildAdvice('classic-level')}`,
+  );
 }
 
-/** A pattern for the message, since LevelDB has a single code for all errors of the system. */
+/**
+ * Makes the error for a lock that could be neither taken nor found to be held. The cause is often elsewhere, such as in
+ * the temporary folder.
+ */
+export function lockUnknown(location: string, error: unknown): LetoError {
+  const known = toDataError(location, error);
+  if (error instanceof LetoError || known.code === 'LETO_DATA_LOCKED') return known;
+  if (isDescriptorShortage(error)) return known;
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot find out whether ${location} is in use (${textOf(causeOf(error))}); that needs write access to ` +
+      'it and free space in the temporary folder; nothing was changed',
+  );
+}
+
+/**
+ * Translates an error that occurred while `path` was used. It may come from LevelDB, the system or the codec. Only a
+ * failed check of the content is damage, because the advice for damage is to give the data up.
+ */
+export function toDataError(path: string, error: unknown): LetoError {
+  if (error instanceof LocatedDamage) return error;
+  if (error instanceof LetoError)
+    return error.code === 'LETO_DATA_DAMAGED' ? dataDamaged(path, textOf(error)) : error;
+  const cause = causeOf(error);
+  const { code = '' } = Object(cause) as { readonly code?: string };
+  if (code === 'LEVEL_LOCKED') return dataLocked(path);
+  if (code === 'LEVEL_CORRUPTION') return dataDamaged(path, textOf(cause));
+  if (isDescriptorShortage(cause) || unwritable.test(textOf(cause)))
+    return dataUnwritable(path, cause);
+  const advice =
+    code === 'EBUSY'
+      ? 'close the program that has it open, such as a virus scanner or a backup program'
+      : 'check the disk and the system';
+  return new LetoError(
+    'LETO_UNEXPECTED',
+    `cannot use ${path} (${textOf(cause)}); keep the data, ${advice}, and try again`,
+  );
+}
+
+/** Translates as `toDataError` does, for a read of a file that the data must have. */
+export function toReadError(path: string, error: unknown): LetoError {
+  const isGone = isMissing(error) || (error as NodeJS.ErrnoException).code === 'EISDIR';
+  return isGone ? dataDamaged(path, textOf(error)) : toDataError(path, error);
+}
+
+/** LevelDB wraps errors that occur while it opens a database; the cause says more. */
+function causeOf(error: unknown): unknown {
+  return (error as Error | null)?.cause ?? error;
+}
+
+/** A pattern for the message, because LevelDB has a single code for all errors of the system. The last two are Windows'. */
 const unwritable =
-  /permission denied|not permitted|read-only file system|no space left|quota exceeded/i;
+  /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
 
 /** Escapes and shortens the message, in which LevelDB may quote bytes of a damaged file. */
 function textOf(error: unknown): string {

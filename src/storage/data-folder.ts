@@ -6,15 +6,22 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { readdir, rename, rm, rmdir } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../base/index.js';
-import type { Lock } from '../platform/index.js';
-import { createFolder, syncFolder } from '../platform/index.js';
+import {
+  createFolder,
+  deleteFile,
+  deleteFolder,
+  deleteFolderIfEmpty,
+  type Lock,
+  renamePath,
+  syncFolder,
+} from '../platform/index.js';
 import { type AddressesById, beforeLog, nodeId, noTerm } from '../raft/index.js';
 import { dataDamaged, dataUnwritable, toDataError } from './data-errors.js';
 import { DiskStore } from './disk-store.js';
+import { exists } from './files/exists.js';
 import {
   checkOwner,
   type Identity,
@@ -22,7 +29,7 @@ import {
   readIdentity,
   writeIdentity,
 } from './identity.js';
-import { databaseName } from './leveldb/database.js';
+import { databaseName, loadLevelDb } from './leveldb/database.js';
 import { claimData, whileUnused } from './leveldb/database-lock.js';
 import { inspectUnlocked } from './verify/inspect-store.js';
 import { nothingExpected } from './verify/verify-content.js';
@@ -66,10 +73,11 @@ export class DataFolder {
 
   /**
    * Opens the data and verifies all of it, or creates it.
-   * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE
+   * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_LEVELDB_MISSING
    */
   static async open(options: DataOptions): Promise<DataFolder> {
-    if (!options.isNew && !existsSync(options.folder)) throw databaseMissing(options.folder);
+    await loadLevelDb(options.folder);
+    if (!options.isNew && !exists(options.folder)) throw databaseMissing(options.folder);
     try {
       await createFolder(options.folder, { isDurable: true });
     } catch (error) {
@@ -105,12 +113,12 @@ export function deleteUnusedData(folder: string): Promise<void> {
   return whileUnused([folder], async () => {
     const identity = await readIdentity(folder);
     if (!identity) return;
-    await rename(locationOf(folder, identity), stagingPath(folder, identity.storeId));
+    await renamePath(locationOf(folder, identity), stagingPath(folder, identity.storeId));
     await syncFolder(folder);
-    await rm(identityPath(folder));
+    await deleteFile(identityPath(folder));
     await syncFolder(folder);
     await removeStagedDatabases(folder);
-    await rmdir(folder).catch(() => {});
+    await deleteFolderIfEmpty(folder);
   });
 }
 
@@ -120,7 +128,7 @@ export function deleteUnusedData(folder: string): Promise<void> {
  */
 export async function readOwner(folder: string): Promise<Identity | null> {
   const identity = await readIdentity(folder);
-  if (identity || !existsSync(join(folder, databaseName))) return identity;
+  if (identity || !exists(join(folder, databaseName))) return identity;
   const claim = await claimData(folder);
   await checkNeverServed(folder).finally(() => claim.release());
   return null;
@@ -153,7 +161,7 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
   if (identity) checkOwner(folder, identity, options);
   if (identity && locationOf(folder, identity) !== location)
     await moveIntoPlace(folder, identity.storeId);
-  if (!existsSync(location)) {
+  if (!exists(location)) {
     if (identity || !options.isNew) throw databaseMissing(folder);
     await createDatabase(folder, async () => {});
   } else if (!identity) {
@@ -192,14 +200,14 @@ function stagingPath(folder: string, storeId: string): string {
 }
 
 async function moveIntoPlace(folder: string, storeId: string): Promise<void> {
-  await rename(stagingPath(folder, storeId), join(folder, databaseName));
+  await renamePath(stagingPath(folder, storeId), join(folder, databaseName));
   await syncFolder(folder);
 }
 
 /** Returns where the database of an identity is. A restore may have been interrupted just before it moved it. */
 export function locationOf(folder: string, { storeId }: Identity): string {
   const [location, staging] = [join(folder, databaseName), stagingPath(folder, storeId)];
-  return !existsSync(location) && existsSync(staging) ? staging : location;
+  return !exists(location) && exists(staging) ? staging : location;
 }
 
 /** Finishes the creation of the data, which an earlier start may have begun. */
@@ -216,7 +224,7 @@ async function initializeStore(options: DataOptions, store: DiskStore): Promise<
 /** Removes what an interrupted `createDatabase` has left. */
 export async function removeStagedDatabases(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
-    if (name.startsWith(stagingPrefix)) await rm(join(folder, name), { recursive: true });
+    if (name.startsWith(stagingPrefix)) await deleteFolder(join(folder, name));
   }
 }
 

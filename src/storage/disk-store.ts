@@ -18,7 +18,7 @@ import {
   type SnapshotChunk,
   successor,
 } from '../raft/index.js';
-import { diskFailed, toDataError } from './data-errors.js';
+import { diskFailed, toDataError, toReadError } from './data-errors.js';
 import { waitOutShortage } from './files/descriptor-shortage.js';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
@@ -308,7 +308,7 @@ export class DiskStore implements LogStore {
     try {
       return read();
     } catch (error) {
-      throw toDataError(this.#location, error);
+      throw toReadError(this.#location, error);
     }
   }
 

@@ -6,7 +6,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../base/index.js';
-import { dataDamaged, dataForeign, dataOfNewerVersion } from './data-errors.js';
+import { isMissing } from '../platform/index.js';
+import { dataDamaged, dataForeign, dataOfNewerVersion, toDataError } from './data-errors.js';
 import { replaceFile } from './files/durable-file.js';
 import { formatVersion } from './leveldb/format-version.js';
 
@@ -39,8 +40,8 @@ export async function readIdentity(folder: string): Promise<Identity | null> {
   try {
     text = await readFile(path, 'utf8');
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw error;
+    if (isMissing(error)) return null;
+    throw toDataError(path, error);
   }
   return parseIdentity(path, text);
 }

@@ -9,6 +9,7 @@ export { BackupWriter } from './backup/backup-writer.js';
 export { restoreFolder } from './backup/restore-folder.js';
 export { type DataOptions, deleteUnusedData, holdsNodeData, readOwner } from './data-folder.js';
 export { readIdentity } from './identity.js';
+export { loadLevelDb } from './leveldb/database.js';
 export { whileUnused } from './leveldb/database-lock.js';
 export { formatVersion } from './leveldb/format-version.js';
 export { DiskClient } from './thread/disk-client.js';

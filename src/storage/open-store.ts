@@ -1,7 +1,8 @@
 /** Opens the files of a store for disk-store.ts: checks them, takes LevelDB's lock, and cleans up after a crash. */
 
-import { rm, truncate } from 'node:fs/promises';
+import { truncate } from 'node:fs/promises';
 import { join } from 'node:path';
+import { deleteFile } from '../platform/index.js';
 import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.js';
 import type { StoredDatabase } from './leveldb/database-files.js';
 import { upgradeDatabase } from './leveldb/upgrade.js';
@@ -102,7 +103,7 @@ async function takeContent(
   if (removals.length > 0) await database.batch(removals, { sync: true });
   const { storeId, snapshot } = verified.meta;
   // The other slot holds an older or an unfinished snapshot, which only takes room.
-  await rm(join(location, chunkFileNames[otherSlot(snapshot.slot)]), { force: true });
+  await deleteFile(join(location, chunkFileNames[otherSlot(snapshot.slot)]));
   return {
     content: new StoreContent(verified),
     log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), verified.log),

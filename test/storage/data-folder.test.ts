@@ -16,8 +16,8 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { LetoError } from '../../src/base/errors.js';
+import { shortMessage } from '../../src/base/index.js';
 import { nodeId } from '../../src/raft/index.js';
-import { toDataError } from '../../src/storage/data-errors.js';
 import { DataFolder, type DataOptions, deleteUnusedData } from '../../src/storage/data-folder.js';
 import { DiskStore } from '../../src/storage/disk-store.js';
 import { verifyFolder } from '../../src/storage/verify/verify-folder.js';
@@ -41,7 +41,7 @@ async function checkRefused(options: DataOptions, code: string, message: RegExp)
   await assert.rejects(DataFolder.open(options), (error: LetoError) => {
     assert.equal(error.code, code);
     assert.match(error.message, message);
-    assert.ok(error.message.includes(options.folder), 'the message names the folder');
+    assert.ok(error.message.includes(shortMessage(options.folder)), 'the message names the folder');
     return true;
   });
 }
@@ -168,20 +168,6 @@ test('a folder that cannot be written is refused', async (t) => {
   const words = /^cannot write to .*; make it a writable folder with free space, or choose another/;
   for (const name of ['file', 'file/below', 'x'.repeat(300)]) {
     await checkRefused(dataOptions(join(parent, name)), 'LETO_DATA_UNWRITABLE', words);
-  }
-});
-
-test('errors of the system in LevelDB are distinguished from damage', () => {
-  for (const [text, code] of [
-    ['IO error: /x/LOCK: Permission denied', 'LETO_DATA_UNWRITABLE'],
-    ['IO error: /x/000005.ldb: No space left on device', 'LETO_DATA_UNWRITABLE'],
-    ['IO error: /x/LOCK: Read-only file system', 'LETO_DATA_UNWRITABLE'],
-    ['IO error: /x/MANIFEST-000002: No such file or directory', 'LETO_DATA_DAMAGED'],
-    ['IO error: /x/000005.ldb: Input/output error', 'LETO_DATA_DAMAGED'],
-  ] as const) {
-    const cause = Object.assign(new Error(text), { code: 'LEVEL_IO_ERROR' });
-    const error = new Error('Database failed to open', { cause });
-    assert.equal(toDataError('/x', error).code, code, text);
   }
 });
 

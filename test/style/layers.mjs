@@ -30,7 +30,7 @@ export const layers = {
   node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'storage', 'transport'],
   cluster: ['base', 'control', 'platform', 'recording'],
   library: ['base', 'raft', 'kv', 'control', 'replica', 'world', 'cluster'],
-  check: ['base', 'control', 'resp'],
+  check: ['base', 'control', 'resp', 'platform'],
   lesson: ['base', 'control'],
   picture: ['base', 'control'],
   recording: ['base', 'control', 'picture'],

@@ -21,6 +21,7 @@ import {
   clusterIdIn,
   deleteUnusedData,
   loadHttp,
+  loadLevelDb,
   type Node,
   realNowMs,
   startNode,
@@ -159,6 +160,8 @@ export class LetoNode implements Closable {
       if (join) await this.#checkCluster(own, join);
       return own;
     }
+    // Without LevelDB, the wait for other members would be in vain.
+    if (join || cluster) await loadLevelDb(folder);
     if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
     this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
     const clusterId = await askForCluster(join, this.#retryLimits);

@@ -4,8 +4,16 @@
  */
 
 import { existsSync, statSync } from 'node:fs';
-import { appendFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
+import { appendFile, realpath, writeFile } from 'node:fs/promises';
 import { LetoError } from '../../base/index.js';
+import {
+  checkPathNames,
+  deleteFile,
+  isDevice,
+  reasonOf,
+  renamePath,
+  writeToDevice,
+} from '../../platform/index.js';
 
 export class OutputFile {
   readonly #path: string;
@@ -23,8 +31,10 @@ export class OutputFile {
    * @throws {LetoError} LETO_DATA_UNWRITABLE
    */
   static async open(path: string, flag: string): Promise<OutputFile> {
+    // Opening a pipe twice would end its reader.
+    if (isDevice(path)) return new OutputFile(path, flag, false);
     const file = new OutputFile(path, flag, !existsSync(path));
-    await file.#orExplain(appendFile(path, ''));
+    await file.#orExplain(touch(path));
     return file;
   }
 
@@ -36,18 +46,22 @@ export class OutputFile {
 
   /** Deletes the file if it is new and nothing was written. */
   async close(): Promise<void> {
-    if (this.#isUnused) await rm(this.#path, { force: true });
+    if (this.#isUnused) await deleteFile(this.#path);
   }
 
   async #orExplain(written: Promise<void>): Promise<void> {
     try {
       await written;
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      const message = `can't write to ${this.#path} (${code}); choose another ${this.#flag}`;
+      const message = `can't write to ${this.#path} (${reasonOf(error)}); choose another ${this.#flag}`;
       throw new LetoError('LETO_DATA_UNWRITABLE', message);
     }
   }
+}
+
+async function touch(path: string): Promise<void> {
+  checkPathNames(path);
+  await appendFile(path, '');
 }
 
 /**
@@ -55,14 +69,17 @@ export class OutputFile {
  * or a pipe is written directly.
  */
 export async function writeWhole(path: string, text: string): Promise<void> {
+  if (isDevice(path)) return writeToDevice(path, text);
+  checkPathNames(path);
   const target = existsSync(path) ? await realpath(path) : path;
-  if (existsSync(target) && !statSync(target).isFile()) return writeFile(target, text);
+  // This fails immediately, and with EISDIR. A rename would say EPERM on Windows.
+  if (existsSync(target) && statSync(target).isDirectory()) return writeFile(target, text);
   const unfinished = `${target}.new`;
   try {
     await writeFile(unfinished, text);
-    await rename(unfinished, target);
+    await renamePath(unfinished, target);
   } catch (error) {
-    await rm(unfinished, { force: true });
+    await deleteFile(unfinished);
     throw error;
   }
 }

@@ -5,7 +5,6 @@
 
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readdir, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
@@ -13,8 +12,14 @@ import { type ClusterPlan, type NodeId, nodeId } from '../../control/index.js';
 import {
   claimFolder,
   createFolder,
+  deleteFile,
+  deleteFolder,
+  deleteFolderIfEmpty,
   type Lock,
+  listContent,
   ownProcess,
+  pathExists,
+  reasonOf,
   stateOfProcess,
   userPath,
 } from '../../platform/index.js';
@@ -114,7 +119,7 @@ export class ClusterFolder {
     const { nodes, joining } = this.#record;
     const isOther = (other: string) => other !== id;
     await this.#change({ nodes: nodes.filter(isOther), joining: joining.filter(isOther) });
-    await rm(join(this.path, id), { recursive: true, force: true });
+    await deleteFolder(join(this.path, id));
   }
 
   /** Records that an added node has data. */
@@ -221,7 +226,7 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
 }
 
 async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
-  const names = await readdir(path);
+  const names = await listContent(path);
   // There was no record a moment ago.
   if (names.includes(recordName)) throw startingError(path);
   if (names.some((name) => !name.endsWith('.new'))) {
@@ -250,28 +255,42 @@ function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): 
 }
 
 function unwritableError(path: string, error: unknown): LetoError {
-  const { code } = error as NodeJS.ErrnoException;
-  const message = `can't write to ${path} (${code}); choose another --data-dir`;
+  const message = `can't write to ${path} (${reasonOf(error)}); choose another --data-dir`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
+/** Runs `task` while no node can start in `folders`, as `whileUnused` in src/storage does. */
+type NodeGuard = (folders: readonly string[], task: () => Promise<void>) => Promise<void>;
+
 /**
  * Deletes everything that a cluster created in its folder, and the folder itself if empty.
- * @throws {LetoError} LETO_DATA_LOCKED while a cluster uses it
+ * @throws {LetoError} LETO_DATA_LOCKED while a cluster uses it; LETO_DATA_UNWRITABLE; what `guard` throws
  */
-export async function deleteClusterData(path: string): Promise<void> {
-  if (!existsSync(join(path, recordName))) return;
-  const claim = await claimCluster(path);
-  await deleteClaimed(path).finally(() => claim.release());
+export async function deleteClusterData(
+  path: string,
+  guard: NodeGuard = (_, task) => task(),
+): Promise<void> {
+  try {
+    if (!pathExists(join(path, recordName))) return;
+    const claim = await claimCluster(path);
+    await deleteClaimed(path, guard).finally(() => claim.release());
+  } catch (error) {
+    if (error instanceof LetoError) throw error;
+    const advice =
+      'close the programs that have its files open, check its permissions, and try again';
+    const message = `can't delete the data in ${path} (${reasonOf(error)}); ${advice}`;
+    throw new LetoError('LETO_DATA_UNWRITABLE', message);
+  }
 }
 
-async function deleteClaimed(path: string): Promise<void> {
+async function deleteClaimed(path: string, guard: NodeGuard): Promise<void> {
   const fields = await readFields(path);
   if (!fields) return;
   const { nodes, former, formatVersion: version = 0 } = fields;
   const isNewerWithNodes = version > recordVersion && isNameList(nodes) && isNameList(former);
   const record = isNewerWithNodes ? { nodes, former } : await toRecord(path, fields);
-  await deleteRecorded(path, record, { keepsFolder: false });
+  const folders = [...record.nodes, ...record.former].map((node) => join(path, node));
+  await guard(folders, () => deleteRecorded(path, record, { keepsFolder: false }));
 }
 
 async function deleteRecorded(
@@ -279,11 +298,7 @@ async function deleteRecorded(
   record: Pick<ClusterRecord, 'nodes' | 'former'>,
   { keepsFolder }: { readonly keepsFolder: boolean },
 ): Promise<void> {
-  for (const node of [...record.nodes, ...record.former])
-    await rm(join(path, node), { recursive: true, force: true });
-  await rm(join(path, recordName), { force: true });
-  if (keepsFolder) return;
-  await rmdir(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOTEMPTY' && error.code !== 'ENOENT') throw error;
-  });
+  for (const node of [...record.nodes, ...record.former]) await deleteFolder(join(path, node));
+  await deleteFile(join(path, recordName));
+  if (!keepsFolder) await deleteFolderIfEmpty(path);
 }

@@ -1,11 +1,19 @@
 /** The file `cluster.json`, which records the nodes that belong to the data folder of a cluster (cluster-folder.ts). */
 
-import { existsSync } from 'node:fs';
-import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { link, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { checkFormatVersion, decodeText, LetoError } from '../../base/index.js';
 import { isValidName } from '../../control/index.js';
-import { readUserFile, syncFolder, typedFileBytesMax } from '../../platform/index.js';
+import {
+  deleteFile,
+  isMissing,
+  listContent,
+  pathExists,
+  readUserFile,
+  renamePath,
+  syncFolder,
+  typedFileBytesMax,
+} from '../../platform/index.js';
 
 export const recordVersion = 1;
 export const recordName = 'cluster.json';
@@ -39,7 +47,7 @@ export interface ClusterRecord {
 /** Returns null when the folder has no record, and no fields when that is not JSON. */
 export async function readFields(path: string): Promise<Partial<ClusterRecord> | null> {
   const file = join(path, recordName);
-  if (!existsSync(file)) return null;
+  if (!pathExists(file)) return null;
   try {
     // `repairAdvice` has users write the file, and TextEdit makes their quotes smart.
     const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[“”„]/g, '"');
@@ -81,8 +89,12 @@ export function isNameList(list: unknown): list is readonly string[] {
 export async function repairAdvice(path: string): Promise<string> {
   const nodes: string[] = [];
   const clusterIds = new Set<unknown>();
-  for (const name of (await readdir(path)).sort()) {
-    const text = await readFile(join(path, name, 'node.json'), 'utf8').catch(() => '');
+  for (const name of (await listContent(path)).sort()) {
+    const text = await readFile(join(path, name, 'node.json'), 'utf8').catch((error) =>
+      isMissing(error) ? '' : null,
+    );
+    // The advice would leave out a node that cannot be read.
+    if (text === null) return '';
     const [, clusterId, nodeId] = /"clusterId":"([\w-]+)","nodeId":"([\w-]+)"/.exec(text) ?? [];
     if (nodeId !== name) continue;
     nodes.push(name);
@@ -107,7 +119,7 @@ export async function repairAdvice(path: string): Promise<string> {
 export async function replaceRecord(path: string, record: ClusterRecord): Promise<void> {
   const file = join(path, recordName);
   await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
-  await rename(`${file}.new`, file);
+  await renamePath(`${file}.new`, file);
   // After a power loss, an older record would take a node that lost its data for a new one.
   await syncFolder(path);
 }
@@ -127,7 +139,7 @@ export async function writeFirstRecord(path: string, record: ClusterRecord): Pro
     // Some file systems have no links.
     await replaceRecord(path, record);
   } finally {
-    await rm(own, { force: true });
+    await deleteFile(own);
   }
 }
 

@@ -3,44 +3,36 @@
  * that the next start can delete what a killed process left, without a handler of signals.
  */
 
-import { rmSync } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ownProcess, stateOfProcess } from '../../platform/index.js';
+import {
+  deleteAtExit,
+  deleteFolder,
+  keepAtExit,
+  ownProcess,
+  stateOfProcess,
+} from '../../platform/index.js';
 
 /** `leto-cluster-<process>-<random>` */
 const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)-\w{6}$/;
 
-/** The folders of this thread that exist. */
-const own = new Set<string>();
-
-/** What is not deleted now is left to the next start. */
-function deleteOwnAtExit(): void {
-  for (const path of own) {
-    try {
-      rmSync(path, { recursive: true, force: true });
-    } catch {
-      // A disk thread still writes to it.
-    }
-  }
-}
-
 /** Creates a folder that is deleted when the process exits, or after its death by the next start. */
 export async function createTemporaryFolder(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), `leto-cluster-${ownProcess()}-`));
-  if (own.size === 0) process.on('exit', deleteOwnAtExit);
-  own.add(path);
+  deleteAtExit(path);
   return path;
 }
 
 export async function deleteTemporaryFolder(path: string): Promise<void> {
-  await rm(path, { recursive: true, force: true });
-  own.delete(path);
-  if (own.size === 0) process.off('exit', deleteOwnAtExit);
+  // What a virus scanner or an open window still holds is left to the exit, and then to the next start.
+  await deleteFolder(path).then(
+    () => keepAtExit(path),
+    () => {},
+  );
 }
 
-/** Deletes the folders of processes that are gone. What cannot be deleted is left to the next start. */
+/** Deletes the folders of processes that are gone. What cannot be deleted is left to the next start, without a wait. */
 export async function deleteAbandonedFolders(): Promise<void> {
   const names = await readdir(tmpdir()).catch(() => []);
   const isAbandoned = (name: string) => {

@@ -5,10 +5,20 @@
  */
 
 import { existsSync } from 'node:fs';
-import { readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { checkFormatVersion, LetoError } from '../../base/index.js';
-import { createFolder, homeOfUser, socketPathBytesMax, userPath } from '../../platform/index.js';
+import {
+  createFolder,
+  deleteFolder,
+  deleteFolderIfEmpty,
+  homeOfUser,
+  isClutter,
+  reasonOf,
+  renamePath,
+  socketPathBytesMax,
+  userPath,
+} from '../../platform/index.js';
 
 /** The last value of LETO_CLUSTER_HOME and its meaning, which must not change while a cluster runs. */
 let chosen = { given: '', path: '' };
@@ -81,8 +91,7 @@ function isNoFolder(error: unknown): boolean {
 }
 
 function unusableError(path: string, what: string, error: unknown): LetoError {
-  const { code } = error as NodeJS.ErrnoException;
-  const message = `can't ${what} ${path} (${code}); set LETO_CLUSTER_HOME to another folder`;
+  const message = `can't ${what} ${path} (${reasonOf(error)}); set LETO_CLUSTER_HOME to another folder`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
@@ -92,7 +101,7 @@ export async function writeHomeRecord(name: string, record: HomeRecord): Promise
   try {
     const text = `${JSON.stringify({ formatVersion, ...record })}\n`;
     await writeFile(`${file}.new`, text, { mode: 0o600 });
-    await rename(`${file}.new`, file);
+    await renamePath(`${file}.new`, file);
   } catch (error) {
     throw unusableError(clusterHome(name), 'write to', error);
   }
@@ -129,13 +138,13 @@ async function readFields(name: string): Promise<Partial<HomeRecord & { formatVe
  */
 export async function forgetCluster(name: string): Promise<void> {
   try {
-    await rm(clusterHome(name), { recursive: true, force: true });
+    await deleteFolder(clusterHome(name));
   } catch (error) {
     // Windows keeps the log of `up -d` until its process has ended. A folder without a record holds no cluster.
     if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
     throw unusableError(clusterHome(name), 'delete', error);
   }
-  await rmdir(homeFolder()).catch(() => {});
+  await deleteFolderIfEmpty(homeFolder());
 }
 
 /**
@@ -148,5 +157,7 @@ export async function knownClusterNames(): Promise<string[]> {
     if (isNoFolder(error)) return [];
     throw unusableError(homeFolder(), 'read', error);
   });
-  return entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
+  return entries
+    .filter((entry) => entry.isDirectory() && !isClutter(entry.name))
+    .map((entry) => entry.name);
 }

@@ -1,7 +1,8 @@
 /** The file that a Recorder writes to. */
 
-import { open, rm } from 'node:fs/promises';
+import { type FileHandle, open } from 'node:fs/promises';
 import { LetoError } from '../../base/index.js';
+import { checkPathNames, deleteFile, reasonOf } from '../../platform/index.js';
 import type { RecordingSink } from '../../recording/index.js';
 
 /** A newly created file to record into. */
@@ -15,7 +16,7 @@ export interface RecordingFile extends RecordingSink {
  * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file already exists
  */
 export async function createRecordingFile(path: string): Promise<RecordingFile> {
-  const handle = await open(path, 'wx').catch((error: NodeJS.ErrnoException) => {
+  const handle = await createFile(path).catch((error: NodeJS.ErrnoException) => {
     throw unwritableError(path, error);
   });
   const close = () => handle.close();
@@ -24,15 +25,20 @@ export async function createRecordingFile(path: string): Promise<RecordingFile> 
     close,
     discard: async () => {
       await close();
-      await rm(path, { force: true });
+      await deleteFile(path);
     },
   };
 }
 
-function unwritableError(path: string, { code, message }: NodeJS.ErrnoException): LetoError {
+async function createFile(path: string): Promise<FileHandle> {
+  checkPathNames(path);
+  return open(path, 'wx');
+}
+
+function unwritableError(path: string, error: NodeJS.ErrnoException): LetoError {
   const why =
-    code === 'EEXIST'
+    error.code === 'EEXIST'
       ? `${path} already exists, and a recording never replaces a file; choose another name, or move the file away`
-      : `cannot record to ${path} (${code ?? message}); choose a file in a writable folder`;
+      : `cannot record to ${path} (${reasonOf(error)}); choose a file in a writable folder`;
   return new LetoError('LETO_DATA_UNWRITABLE', why);
 }

@@ -5,13 +5,21 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
+import { type FileHandle, link, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { assert, LetoError } from '../../base/index.js';
-import { syncFolder } from '../../platform/index.js';
+import {
+  checkPathNames,
+  deleteAtExit,
+  deleteFile,
+  isDevice,
+  keepAtExit,
+  reasonOf,
+  renamePath,
+  syncFolder,
+} from '../../platform/index.js';
 import type { SnapshotChunk } from '../../raft/index.js';
 import { fileMode, syncFile } from '../files/durable-file.js';
-import { markFinished, markUnfinished } from '../files/unfinished-files.js';
 import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
 
 interface WriterOptions {
@@ -36,10 +44,11 @@ export class BackupWriter {
 
   /** @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file exists */
   static async create(path: string, { replaces }: WriterOptions): Promise<BackupWriter> {
+    if (isDevice(path)) throw notFile(path);
     if (!replaces && existsSync(path)) throw fileExists(path);
     const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
-    const file = await explain(path, open(temporaryPath, 'wx', fileMode));
-    markUnfinished(temporaryPath);
+    const file = await explain(path, createFile(temporaryPath));
+    deleteAtExit(temporaryPath);
     return new BackupWriter(path, temporaryPath, file, replaces);
   }
 
@@ -78,8 +87,8 @@ export class BackupWriter {
   /** Deletes the unfinished file. Does nothing after `finish`. */
   async discard(): Promise<void> {
     await this.#file.close().catch(() => {});
-    await rm(this.#temporaryPath, { force: true });
-    markFinished(this.#temporaryPath);
+    await deleteFile(this.#temporaryPath);
+    keepAtExit(this.#temporaryPath);
   }
 
   /** A link fails when another program has made the file meanwhile; renaming would replace it. */
@@ -89,11 +98,11 @@ export class BackupWriter {
         () => null,
         (error: NodeJS.ErrnoException) => error,
       );
-      if (refusal === null) return rm(this.#temporaryPath);
+      if (refusal === null) return deleteFile(this.#temporaryPath);
       // Some file systems have no links.
       if (refusal.code === 'EEXIST' || existsSync(this.#path)) throw fileExists(this.#path);
     }
-    await explain(this.#path, rename(this.#temporaryPath, this.#path));
+    await explain(this.#path, renamePath(this.#temporaryPath, this.#path));
   }
 
   async #write(bytes: Buffer): Promise<void> {
@@ -107,14 +116,25 @@ export class BackupWriter {
   }
 }
 
+async function createFile(path: string): Promise<FileHandle> {
+  checkPathNames(path);
+  return open(path, 'wx', fileMode);
+}
+
 async function explain<T>(path: string, written: Promise<T>): Promise<T> {
   try {
     return await written;
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    const message = `can't write ${path} (${code}); choose a file in a folder with free space that you may write to`;
+    const message = `can't write ${path} (${reasonOf(error)}); choose a file in a folder with free space that you may write to`;
     throw new LetoError('LETO_DATA_UNWRITABLE', message);
   }
+}
+
+function notFile(path: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `${path} is a device or a pipe, but a backup is read back before it counts; choose a file`,
+  );
 }
 
 function fileExists(path: string): LetoError {

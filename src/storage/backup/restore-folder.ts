@@ -1,10 +1,8 @@
 /** Creates the data folder of a node from a backup, as if a leader had sent it that snapshot. */
 
-import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../../base/index.js';
-import { createFolder } from '../../platform/index.js';
+import { createFolder, deleteFile } from '../../platform/index.js';
 import {
   beforeLog,
   type Configuration,
@@ -13,11 +11,12 @@ import {
   noTerm,
   type SnapshotChunk,
 } from '../../raft/index.js';
-import { toDataError } from '../data-errors.js';
+import { dataUnwritable, toDataError } from '../data-errors.js';
 import { createDatabase, type DataOptions, removeStagedDatabases } from '../data-folder.js';
 import { DiskStore } from '../disk-store.js';
+import { exists } from '../files/exists.js';
 import { identityPath, writeIdentity } from '../identity.js';
-import { databaseName } from '../leveldb/database.js';
+import { databaseName, loadLevelDb } from '../leveldb/database.js';
 import { claimData } from '../leveldb/database-lock.js';
 import type { BackupReader } from './backup-reader.js';
 
@@ -36,16 +35,16 @@ export async function restoreFolder(
 ): Promise<void> {
   const { folder } = options;
   checkEmpty(folder);
+  await loadLevelDb(folder);
   await createFolder(folder, { isDurable: true }).catch((error) => {
-    throw toDataError(folder, error);
+    throw dataUnwritable(folder, error);
   });
   const claim = await claimData(folder);
   await restoreClaimed(options, backup).finally(() => claim.release());
 }
 
 function checkEmpty(folder: string): void {
-  if (existsSync(join(folder, databaseName)) || existsSync(identityPath(folder)))
-    throw folderInUse(folder);
+  if (exists(join(folder, databaseName)) || exists(identityPath(folder))) throw folderInUse(folder);
 }
 
 async function restoreClaimed(
@@ -64,8 +63,8 @@ async function restoreClaimed(
       await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
     });
   } catch (error) {
-    if (!existsSync(join(folder, databaseName)))
-      await rm(identityPath(folder), { force: true })
+    if (!exists(join(folder, databaseName)))
+      await deleteFile(identityPath(folder))
         .then(() => removeStagedDatabases(folder))
         .catch(() => {});
     throw error instanceof LetoError ? error : toDataError(folder, error);

@@ -4,19 +4,11 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
+import { isDescriptorShortage } from '../../platform/index.js';
 
 /** How long a shortage is waited out, before it counts as a failure like any other. */
 const shortageMsMax = 60_000;
 const retryIntervalMs = 50;
-
-/** LevelDB has a single code for all errors of the system, so the text must tell. */
-const shortage = /EMFILE|ENFILE|too many open files/i;
-
-/** True when `error`, or what caused it, is a lack of file descriptors. */
-export function isDescriptorShortage(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
-  return shortage.test(error.message) || isDescriptorShortage(error.cause);
-}
 
 /**
  * Runs `task` again and again while it fails for lack of descriptors, for a minute at most.

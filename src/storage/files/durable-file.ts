@@ -1,10 +1,10 @@
 /** Changes to files that survive a power loss once they resolve. */
 
 import { fdatasync, fsync } from 'node:fs';
-import { open, rename } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
-import { syncFolder } from '../../platform/index.js';
+import { renamePath, syncFolder } from '../../platform/index.js';
 
 export const fileMode = 0o600;
 
@@ -35,6 +35,6 @@ export async function replaceFile(path: string, text: string): Promise<void> {
   } finally {
     await handle.close();
   }
-  await rename(temporary, path);
+  await renamePath(temporary, path);
   await syncFolder(dirname(path));
 }

@@ -8,7 +8,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ByteString } from '../../base/index.js';
 import { damaged, toBuffer, toByteString } from '../../codec/index.js';
-import { dataDamaged, toDataError } from '../data-errors.js';
+import { dataDamaged, toReadError } from '../data-errors.js';
 import { checkFileVersion } from '../files/file-version.js';
 import { listSegmentNames, segmentsName } from '../log/segment-file.js';
 import { markName } from '../log/synced-mark.js';
@@ -104,7 +104,7 @@ async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
   try {
     return parse(await readFile(path));
   } catch (error) {
-    throw toDataError(path, error);
+    throw toReadError(path, error);
   }
 }
 
@@ -125,6 +125,6 @@ async function checkIfPresent(path: string, check: (path: string) => Promise<voi
   } catch (error) {
     // A file that the data needs is missed later.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
-    throw toDataError(path, error);
+    throw toReadError(path, error);
   }
 }

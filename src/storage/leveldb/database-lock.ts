@@ -4,13 +4,20 @@
  * the file. So only the holder of the claim may open LOCK, and no code may read or copy it.
  */
 
-import { existsSync } from 'node:fs';
-import { mkdtemp, open, realpath, rm, symlink } from 'node:fs/promises';
+import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimFolder, isOpenInProcess, type Lock, locksByOpening } from '../../platform/index.js';
-import { dataLocked, toDataError } from '../data-errors.js';
-import { markFinished, markUnfinished } from '../files/unfinished-files.js';
+import {
+  claimFolder,
+  deleteAtExit,
+  deleteFolder,
+  isOpenInProcess,
+  keepAtExit,
+  type Lock,
+  locksByOpening,
+} from '../../platform/index.js';
+import { dataLocked, lockUnknown, toDataError } from '../data-errors.js';
+import { exists } from '../files/exists.js';
 import { databaseName, openDatabase } from './database.js';
 
 const lockName = 'LOCK';
@@ -36,27 +43,17 @@ export async function claimData(folder: string): Promise<Lock> {
 
 /**
  * Takes LevelDB's lock without opening the database. The folder must be claimed.
- * @throws {LetoError} LETO_DATA_LOCKED, or LETO_DATA_UNWRITABLE
+ * @throws {LetoError} LETO_DATA_LOCKED; LETO_DATA_UNWRITABLE or LETO_LEVELDB_MISSING when it cannot be tested
  */
 export async function lockDatabase(location: string): Promise<Lock> {
   const path = join(location, lockName);
-  if (!existsSync(path)) return noLock;
+  if (!exists(path)) return noLock;
   try {
     return await (locksByOpening ? keepOpen(path) : lockThroughLink(path));
   } catch (error) {
     const isBusy = (error as NodeJS.ErrnoException).code === 'EBUSY';
-    throw isBusy ? dataLocked(location) : toDataError(location, error);
+    throw isBusy ? dataLocked(location) : lockUnknown(location, error);
   }
-}
-
-/** Locks as `lockDatabase` does, but does without a lock that cannot be taken for another reason than an owner. */
-export async function tryLockDatabase(location: string): Promise<Lock> {
-  return lockDatabase(location).catch(unlessLocked);
-}
-
-function unlessLocked(error: { readonly code?: unknown }): Lock {
-  if (error.code === 'LETO_DATA_LOCKED') throw error;
-  return noLock;
 }
 
 /** On Windows, LevelDB's lock is a handle that shares the file with no other. */
@@ -68,10 +65,10 @@ async function keepOpen(path: string): Promise<Lock> {
 /** Node cannot take a POSIX lock, so an empty database in a temporary folder takes it, through a link. */
 async function lockThroughLink(path: string): Promise<Lock> {
   const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-lock-'));
-  markUnfinished(scratchFolder);
+  deleteAtExit(scratchFolder);
   const remove = async () => {
-    await rm(scratchFolder, { recursive: true });
-    markFinished(scratchFolder);
+    await deleteFolder(scratchFolder);
+    keepAtExit(scratchFolder);
   };
   try {
     await symlink(await realpath(path), join(scratchFolder, lockName));
@@ -85,7 +82,7 @@ async function lockThroughLink(path: string): Promise<Lock> {
 
 /**
  * Runs `task` while no node can start in any of the folders. They may hold no data, or damaged data.
- * @throws {LetoError} LETO_DATA_LOCKED when one of them is in use
+ * @throws {LetoError} LETO_DATA_LOCKED when one of them is in use; as `lockDatabase` does when that is unknown
  */
 export async function whileUnused(
   folders: readonly string[],
@@ -94,11 +91,10 @@ export async function whileUnused(
   const locks: Lock[] = [];
   try {
     for (const folder of folders) {
-      const claim = await claimData(folder).catch(unlessLocked);
-      if (claim === noLock) continue;
-      locks.unshift(claim);
-      const lock = await tryLockDatabase(join(folder, databaseName));
-      // Windows cannot delete a folder with an open file in it.
+      if (!exists(folder)) continue;
+      locks.unshift(await claimData(folder));
+      const lock = await lockDatabase(join(folder, databaseName));
+      // Windows cannot rename a folder with an open file in it.
       if (locksByOpening) await lock.release();
       else locks.unshift(lock);
     }

@@ -3,10 +3,13 @@
  * opened. The values are in meta-record.ts and snapshot-chunk.ts.
  */
 
+import { join } from 'node:path';
 import type { Level } from 'level';
-import type { ByteString } from '../../base/index.js';
+import { type ByteString, LetoError, thrownMessage } from '../../base/index.js';
 import { damaged } from '../../codec/index.js';
+import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../../platform/index.js';
 import type { LogIndex } from '../../raft/index.js';
+import { levelDbMissing, toDataError } from '../data-errors.js';
 
 /**
  * A key begins with one of these bytes. Then follow, for a chunk its slot and number, and for a run,
@@ -77,6 +80,18 @@ export function parseChunkKey(bytes: Uint8Array): ChunkLocation {
 }
 
 /**
+ * Loads LevelDB on first use, because the threads of nodes import this folder too and never open a database.
+ * @throws {LetoError} LETO_LEVELDB_MISSING, or LETO_DATA_UNWRITABLE for `folder` when no descriptor is free
+ */
+export async function loadLevelDb(folder: string): Promise<typeof Level> {
+  try {
+    return (await import('level')).Level;
+  } catch (error) {
+    throw isDescriptorShortage(error) ? toDataError(folder, error) : levelDbMissing(error);
+  }
+}
+
+/**
  * Opens the database at `location`. Without `createIfMissing: false`, LevelDB would create an empty
  * database in a folder that has lost its files.
  */
@@ -84,15 +99,31 @@ export async function openDatabase(
   location: string,
   options: { readonly createIfMissing: boolean },
 ): Promise<Database> {
-  // Loaded here, since the threads of nodes import this folder too, and never open a database.
-  const { Level } = await import('level');
-  const database: Database = new Level(location, {
+  const LevelDb = await loadLevelDb(location);
+  checkPathLength(location);
+  const database: Database = new LevelDb(location, {
     ...options,
     // `readTable` reads the tables itself, and cannot decompress them.
     compression: false,
     keyEncoding: 'view',
     valueEncoding: 'view',
   });
-  await database.open();
+  await retryWhileHeld(() => database.open(), isFileHeld);
   return database;
+}
+
+/** LevelDB would report a path that is too long as a lock that is taken. */
+function checkPathLength(location: string): void {
+  const excess = join(location, 'MANIFEST-000000').length - nativePathLengthMax;
+  if (excess <= 0) return;
+  const reason = `the path is ${excess} characters too long for LevelDB on this system`;
+  throw new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot use ${location}: ${reason}; choose a data folder with a shorter path`,
+  );
+}
+
+/** Only LevelDB for Windows uses these words. The rest of its message is in the user's language. */
+function isFileHeld(error: unknown): boolean {
+  return /^IO error: (RenameFile|LockFile) /.test(thrownMessage((error as Error).cause));
 }

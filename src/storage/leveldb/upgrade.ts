@@ -4,9 +4,9 @@
  * untouched, and an interrupted upgrade begins anew.
  */
 
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ByteWriter } from '../../codec/index.js';
+import { deleteFolder } from '../../platform/index.js';
 import type { HardState } from '../../raft/index.js';
 import type { EncodedRun } from '../log/encoded-run.js';
 import { storeMarkOf } from '../log/log-record.js';
@@ -46,7 +46,7 @@ export async function convertLog(old: Version1Content, location: string): Promis
   // The records go on from the old number of writes, which the identity knows.
   const start = firstStart(writes);
   const folder = join(location, segmentsName);
-  await rm(folder, { recursive: true, force: true });
+  await deleteFolder(folder);
   await createSegments(folder);
   const mark = storeMarkOf(storeId);
   const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start, nothingSynced));

@@ -3,11 +3,11 @@
  * offline check uses it too. segment-log.ts goes on from what it returns.
  */
 
-import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { assertPresent, type LetoError } from '../../base/index.js';
 import { damaged } from '../../codec/index.js';
 import { type HardState, successor } from '../../raft/index.js';
+import { exists } from '../files/exists.js';
 import {
   alignRecord,
   type ChainEnd,
@@ -60,7 +60,7 @@ export async function readSegments(
   start: LogStart,
   synced: Synced,
 ): Promise<StoredLog> {
-  if (!existsSync(folder)) throw damaged(`its folder ${basename(folder)} is missing`);
+  if (!exists(folder)) throw damaged(`its folder ${basename(folder)} is missing`);
   const segments = await listSegments(folder);
   const reader = new LogReader(folder, mark, start);
   for (let number = start.segment; reader.goesOn; number += 1) {

@@ -3,9 +3,9 @@
  * What is in it is up to log-record.ts and segment-log.ts, its version to file-version.ts.
  */
 
-import { open, readdir, rm, stat } from 'node:fs/promises';
+import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createFolder, syncFolder } from '../../platform/index.js';
+import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
 import { fileMode, syncFileData } from '../files/durable-file.js';
 
@@ -19,6 +19,8 @@ export interface SegmentSize {
 export const segmentsName = 'segments';
 const fileEnding = '.segment';
 const numberDigits = 8;
+/** File managers leave names such as `._00000001.segment` and `00000001 copy.segment`. */
+const namePattern = /^\d+\.segment$/;
 
 export const firstSegment = 1;
 
@@ -55,7 +57,7 @@ export function segmentPath(folder: string, number: number): string {
 
 /** Returns the names of the segments in `folder`, in order. Other files are ignored. */
 export async function listSegmentNames(folder: string): Promise<string[]> {
-  return (await readdir(folder)).filter((name) => name.endsWith(fileEnding)).sort();
+  return (await readdir(folder)).filter((name) => namePattern.test(name)).sort();
 }
 
 export async function listSegments(folder: string): Promise<SegmentSize[]> {
@@ -105,7 +107,7 @@ export async function preallocateSegment(
       if (at === bytes || at % pieceBytes === 0) await syncFileData(handle);
     }
   } catch (error) {
-    await rm(path, { force: true });
+    await deleteFile(path);
     throw error;
   } finally {
     await handle.close();

@@ -3,8 +3,7 @@
  * them, or takes those that the log has given up. Their content is up to segment-log.ts.
  */
 
-import { rename, rm } from 'node:fs/promises';
-import { syncFolder } from '../../platform/index.js';
+import { deleteFile, renamePath, syncFolder } from '../../platform/index.js';
 import {
   preallocateSegment,
   type SegmentSize,
@@ -83,11 +82,11 @@ export class SegmentSupply {
   async #recycle({ number, bytes }: SegmentSize): Promise<void> {
     const path = segmentPath(this.#folder, number);
     if (bytes !== segmentBytesMax || this.#ready.length >= readyMax) {
-      await rm(path, { force: true });
+      await deleteFile(path);
       return;
     }
     const next = this.#last.number + 1;
-    await rename(path, segmentPath(this.#folder, next));
+    await renamePath(path, segmentPath(this.#folder, next));
     // A power loss must not take the new name back once the segment holds records.
     await syncFolder(this.#folder);
     this.#add({ number: next, bytes });

@@ -5,12 +5,12 @@
  * Reasons: docs/internals/design.md#snapshots-on-disk
  */
 
-import { existsSync } from 'node:fs';
-import { open, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { open, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { syncFolder } from '../../platform/index.js';
+import { deleteFile, syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
 import { fileMode } from '../files/durable-file.js';
+import { exists } from '../files/exists.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
 
@@ -63,10 +63,10 @@ export class ChunkFiles {
    */
   async trim(usedBytes: number): Promise<void> {
     for (const file of this.#files) {
-      if (!existsSync(file.path)) continue;
+      if (!exists(file.path)) continue;
       if (usedBytes === 0) {
         file.close();
-        await rm(file.path);
+        await deleteFile(file.path);
       } else if ((await stat(file.path)).size > 2 * usedBytes) {
         await truncate(file.path, usedBytes);
       }
@@ -85,7 +85,7 @@ export async function* readChunkFile(
   count: number,
 ): AsyncGenerator<FiledChunk> {
   const path = join(location, chunkFileNames[slot]);
-  if (count <= 0 || !existsSync(path)) return;
+  if (count <= 0 || !exists(path)) return;
   const { size } = await stat(path);
   const handle = await open(path, 'r');
   const read = async (at: number, length: number) =>

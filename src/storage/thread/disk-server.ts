@@ -43,18 +43,16 @@ export class DiskServer {
     supervisor.on('message', (command: DiskCommand) => this.#handleCommand(command));
     this.#options = options;
     this.#enqueue(async () => {
-      await this.#open(options);
+      // Whoever starts a node waits for it, and must hear immediately that the limit on open files is too low.
+      this.#use(await DataFolder.open(options));
       this.#report({ type: 'opened' });
     });
   }
 
-  async #open(options: DataOptions): Promise<void> {
-    const onShortage = () => this.#reportDelay();
-    const open = () => DataFolder.open(options);
-    // Who starts a new node under a limit that is too low must hear of it, and waits for the node.
-    this.#data = options.isNew ? await open() : await waitOutShortage(open, onShortage);
-    this.#data.store.onShortage = onShortage;
-    this.#data.store.setFault(this.#fault);
+  #use(data: DataFolder): void {
+    this.#data = data;
+    data.store.onShortage = () => this.#reportDelay();
+    data.store.setFault(this.#fault);
   }
 
   /**
@@ -66,7 +64,8 @@ export class DiskServer {
     if (!data || this.#failure) return;
     this.#data = null;
     await data.close({ keepsIdentity: true });
-    await this.#open({ ...this.#options, isNew: false });
+    const open = () => DataFolder.open({ ...this.#options, isNew: false });
+    this.#use(await waitOutShortage(open, () => this.#reportDelay()));
   }
 
   #handleCommand(command: DiskCommand): void {

@@ -4,9 +4,9 @@
  */
 
 import { LetoError } from '../../base/index.js';
-import { toDataError } from '../data-errors.js';
+import { toReadError } from '../data-errors.js';
 import { readDatabase, type StoredDatabase } from '../leveldb/database-files.js';
-import { tryLockDatabase } from '../leveldb/database-lock.js';
+import { lockDatabase } from '../leveldb/database-lock.js';
 import { type Version1Content, verifyVersion1 } from '../leveldb/version-1.js';
 import { type Expected, type VerifiedContent, verifyContent } from './verify-content.js';
 
@@ -24,7 +24,7 @@ export async function inspectStore(location: string, expected: Expected): Promis
     if (old) return { database, old, content: null };
     return { database, old, content: await verifyContent(location, database, expected) };
   } catch (error) {
-    throw toDataError(location, error);
+    throw toReadError(location, error);
   }
 }
 
@@ -42,6 +42,6 @@ export async function inspectUnlocked(
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_DAMAGED') throw error;
   }
-  const lock = await tryLockDatabase(location);
+  const lock = await lockDatabase(location);
   return inspectStore(location, expected).finally(() => lock.release());
 }

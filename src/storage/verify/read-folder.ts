@@ -3,15 +3,15 @@
  * (data-folder.ts), and changes no byte of it. Its readers are verify-folder.ts and visit-state.ts.
  */
 
-import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LetoError } from '../../base/index.js';
+import { deleteAtExit, deleteFolder, keepAtExit } from '../../platform/index.js';
 import type { Entry } from '../../raft/index.js';
 import { toDataError } from '../data-errors.js';
 import { databaseMissing, identityMissing, locationOf } from '../data-folder.js';
-import { markFinished, markUnfinished } from '../files/unfinished-files.js';
+import { exists } from '../files/exists.js';
 import { type Identity, identityPath, readIdentity } from '../identity.js';
 import { type DatabaseRecord, databaseName, metaKey } from '../leveldb/database.js';
 import { claimData, lockDatabase } from '../leveldb/database-lock.js';
@@ -50,7 +50,7 @@ export async function readFolder<T>(
   read: (stored: StoredFolder) => Promise<T>,
 ): Promise<T> {
   const location = join(folder, databaseName);
-  if (!existsSync(location) && !existsSync(identityPath(folder))) throw noData(folder);
+  if (!exists(location) && !exists(identityPath(folder))) throw noData(folder);
   const claim = await claimData(folder);
   try {
     const lock = await lockDatabase(location);
@@ -95,20 +95,20 @@ async function readLocked<T>(
   const identity = await readIdentity(folder);
   if (!identity) throw identityMissing(folder);
   const location = locationOf(folder, identity);
-  if (!existsSync(location)) throw databaseMissing(folder);
+  if (!exists(location)) throw databaseMissing(folder);
   const { database, old, content } = await inspectStore(location, identity);
   const stored = { identity, location, records: database.records };
   if (content) return read({ ...stored, ...content, segments: join(location, segmentsName) });
   const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-verify-'));
-  markUnfinished(scratchFolder);
+  deleteAtExit(scratchFolder);
   try {
     const records = [[metaKey, await convertLog(old, scratchFolder)] as const, ...old.chunks];
     const converted = await verifyContent(scratchFolder, { ...database, records }, identity);
     const segments = join(scratchFolder, segmentsName);
     return await read({ ...stored, ...converted, records, segments });
   } finally {
-    await rm(scratchFolder, { recursive: true });
-    markFinished(scratchFolder);
+    await deleteFolder(scratchFolder);
+    keepAtExit(scratchFolder);
   }
 }
 

@@ -1,8 +1,8 @@
 /** Carries out `stress` on a cluster of its own. The load and the comparison are in src/check. */
 
-import { readdir } from 'node:fs/promises';
 import { LetoError } from '../../../base/index.js';
 import { runStress, type StressOptions, type StressRun } from '../../../check/index.js';
+import { listContent } from '../../../platform/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
@@ -65,7 +65,7 @@ async function runOnOwnCluster(flags: StressFlags, shutdown: ProcessShutdown): P
 async function checkDataDir(dataDir: string | undefined): Promise<void> {
   if (dataDir === undefined) return;
   // A path that is not a readable folder is reported when the cluster starts.
-  const names = await readdir(dataDir).catch(() => []);
+  const names = await listContent(dataDir).catch(() => []);
   if (names.length === 0) return;
   const message = `${dataDir} is not empty, and stress deletes data; choose an empty --data-dir`;
   throw new LetoError('LETO_BAD_OPTION', message);

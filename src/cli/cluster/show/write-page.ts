@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { LetoError } from '../../../base/index.js';
+import { isDevice, reasonOf } from '../../../platform/index.js';
 import { print, printJson } from '../../shell/output.js';
 import { writeWhole } from '../../shell/output-file.js';
 import type { GlobalOptions } from '../verbs/verb.js';
@@ -23,7 +24,7 @@ export async function writePage(
     process.stdout.write(page);
     return;
   }
-  if (!force && existsSync(out)) {
+  if (!force && existsSync(out) && !isDevice(out)) {
     const message = `${out} exists already; choose another --out, or replace it with --force`;
     throw new LetoError('LETO_DATA_UNWRITABLE', message);
   }
@@ -34,7 +35,7 @@ export async function writePage(
   else print(`wrote ${out}`);
 }
 
-function unwritableError(out: string, { code }: NodeJS.ErrnoException): LetoError {
-  const message = `can't write ${out} (${code}); choose a file in a folder that you may write to`;
+function unwritableError(out: string, error: unknown): LetoError {
+  const message = `can't write ${out} (${reasonOf(error)}); choose a file in a folder that you may write to`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }

@@ -1,12 +1,22 @@
 /** The file by which `up` tells scripts that its cluster is ready. It exists only as long as that. */
 
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { LetoError } from '../../../base/index.js';
 import type { Status } from '../../../control/index.js';
+import {
+  checkPathNames,
+  deleteFileSync,
+  isDevice,
+  reasonOf,
+  renamePath,
+  renamePathSync,
+  writeToDevice,
+} from '../../../platform/index.js';
 
 export class ReadyFile {
   readonly #path: string;
+  readonly #isDevice: boolean;
 
   /**
    * Puts aside a file that exists, since scripts would take it for that of this cluster.
@@ -14,28 +24,46 @@ export class ReadyFile {
    */
   constructor(path: string) {
     this.#path = path;
+    this.#isDevice = isDevice(path);
+    if (this.#isDevice) return;
     try {
+      checkPathNames(path);
+      const found = statSync(path, { throwIfNoEntry: false });
+      if (found?.isDirectory()) throw new Error('it is a folder');
       writeFileSync(this.#newPath, '');
-      if (existsSync(path)) renameSync(path, this.#oldPath);
+      if (found) renamePathSync(path, this.#oldPath);
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      const message = `can't write to ${path} (${code}); choose another --ready-file`;
-      throw new LetoError('LETO_DATA_UNWRITABLE', message);
+      throw this.#unwritable(error);
     }
   }
 
-  /** Writes the file atomically, since scripts wait for it to appear. */
+  /**
+   * Writes the file atomically, since scripts wait for it to appear.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE
+   */
   async write(status: Status): Promise<void> {
-    await writeFile(this.#newPath, `${JSON.stringify(status)}\n`);
-    await rename(this.#newPath, this.#path);
+    const text = `${JSON.stringify(status)}\n`;
+    try {
+      if (this.#isDevice) return await writeToDevice(this.#path, text);
+      await writeFile(this.#newPath, text);
+      await renamePath(this.#newPath, this.#path);
+    } catch (error) {
+      throw this.#unwritable(error);
+    }
   }
 
   /** Deletes the file. If the cluster has never started, the earlier file comes back. */
   end(hasStarted: boolean): void {
-    rmSync(this.#newPath, { force: true });
-    rmSync(this.#path, { force: true });
-    if (hasStarted) rmSync(this.#oldPath, { force: true });
-    else if (existsSync(this.#oldPath)) renameSync(this.#oldPath, this.#path);
+    if (this.#isDevice) return;
+    deleteFileSync(this.#newPath);
+    deleteFileSync(this.#path);
+    if (hasStarted) deleteFileSync(this.#oldPath);
+    else if (existsSync(this.#oldPath)) renamePathSync(this.#oldPath, this.#path);
+  }
+
+  #unwritable(error: unknown): LetoError {
+    const message = `can't write to ${this.#path} (${reasonOf(error)}); choose another --ready-file`;
+    return new LetoError('LETO_DATA_UNWRITABLE', message);
   }
 
   get #newPath(): string {

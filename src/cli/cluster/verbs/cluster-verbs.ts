@@ -1,7 +1,5 @@
 /** The verbs that concern a whole cluster: `status`, `events`, `ps`, `down` and `destroy`. */
 
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { Command } from 'commander';
 import { LetoError } from '../../../base/index.js';
 import {
@@ -145,8 +143,6 @@ async function destroy({ name, json }: GlobalOptions): Promise<void> {
 
 /** A cluster of another name may have been started with the same data. @throws {LetoError} LETO_DATA_LOCKED */
 async function deleteUnlessUsed(dataDir: string): Promise<void> {
-  const names = await readdir(dataDir).catch(() => []);
-  const folders = names.map((name) => join(dataDir, name));
   const { whileUnused } = await import('../../../node/index.js');
-  await whileUnused(folders, () => deleteClusterData(dataDir));
+  await deleteClusterData(dataDir, whileUnused);
 }

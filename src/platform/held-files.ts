@@ -1,0 +1,70 @@
+/**
+ * Renames and deletes files that another program may hold open. Windows refuses both meanwhile, and its virus scanners
+ * and indexers open every new file for a moment. Linux passes the same errors on from a Windows drive, as under WSL,
+ * so every system retries.
+ */
+
+import { renameSync, rmSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { codeOf } from './system.js';
+
+/** The pauses between tries, 2 s in all. A permanent error has the same code, and is thrown after the last one. */
+const pausesMs = [5, 15, 30, 50, 100, 200, 400, 400, 400, 400];
+
+const heldCodes = ['EPERM', 'EACCES', 'EBUSY'];
+
+type ErrorTest = (error: unknown) => boolean;
+
+const isHeld: ErrorTest = (error) => heldCodes.includes(codeOf(error));
+/** A deleted file stays in its folder until its last handle is closed. */
+const isHeldInside: ErrorTest = (error) => isHeld(error) || codeOf(error) === 'ENOTEMPTY';
+
+/** Repeats `task` for a short time while it fails with an error that `mayPass`. */
+export async function retryWhileHeld<T>(task: () => Promise<T>, mayPass: ErrorTest): Promise<T> {
+  for (const pauseMs of pausesMs) {
+    try {
+      return await task();
+    } catch (error) {
+      if (!mayPass(error)) throw error;
+    }
+    await delay(pauseMs);
+  }
+  return task();
+}
+
+function retryWhileHeldSync(task: () => void): void {
+  for (const pauseMs of pausesMs) {
+    try {
+      task();
+      return;
+    } catch (error) {
+      if (!isHeld(error)) throw error;
+    }
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
+  }
+  task();
+}
+
+/** Renames a file or folder. It replaces a file, but Windows never replaces a folder, not even an empty one. */
+export function renamePath(from: string, to: string): Promise<void> {
+  return retryWhileHeld(() => rename(from, to), isHeld);
+}
+
+export function renamePathSync(from: string, to: string): void {
+  retryWhileHeldSync(() => renameSync(from, to));
+}
+
+/** Deletes a file, if it exists. */
+export function deleteFile(path: string): Promise<void> {
+  return retryWhileHeld(() => rm(path, { force: true }), isHeld);
+}
+
+export function deleteFileSync(path: string): void {
+  retryWhileHeldSync(() => rmSync(path, { force: true }));
+}
+
+/** Deletes a folder with everything in it, if it exists. */
+export function deleteFolder(path: string): Promise<void> {
+  return retryWhileHeld(() => rm(path, { recursive: true, force: true }), isHeldInside);
+}
