@@ -7,6 +7,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { badOption } from '../base/index.js';
+import { isClutter } from './clutter.js';
 
 export interface PathCare {
   /** Receives the warning when the literal path is kept. The default is a warning of the process. */
@@ -75,7 +76,7 @@ export function keepIfInUse(literal: string, advice: string, care: PathCare): st
 
 function holdsAnything(path: string): boolean {
   try {
-    return !statSync(path).isDirectory() || readdirSync(path).length > 0;
+    return !statSync(path).isDirectory() || !readdirSync(path).every(isClutter);
   } catch (error) {
     // What this user may not look into may well hold data.
     return (error as NodeJS.ErrnoException).code === 'EACCES';

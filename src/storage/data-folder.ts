@@ -136,7 +136,7 @@ export async function readOwner(folder: string): Promise<Identity | null> {
 
 /** True when a node has stored anything in `folder`, intact or not. */
 export function holdsNodeData(folder: string): boolean {
-  return [identityPath(folder), join(folder, databaseName)].some((path) => existsSync(path));
+  return [identityPath(folder), join(folder, databaseName)].some(exists);
 }
 
 /** Checks a database that has no identity. */
