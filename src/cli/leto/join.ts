@@ -195,7 +195,8 @@ function failureText({ tls }: MemberEndpoint, error: NodeJS.ErrnoException): str
     return `it ${what}; ${tls ? 'check that both nodes have the same -tls-ca' : 'if it uses TLS, give -tls-cert, -tls-key and -tls-ca'}`;
   }
   const { code = '', message } = error;
-  const cause = failureCauses[code];
+  const isHandshakeCut = tls !== null && code === 'ECONNRESET';
+  const cause = isHandshakeCut ? 'it hung up; check that it uses TLS too' : failureCauses[code];
   // A host with several addresses, such as localhost, fails with a code and an empty message.
   return cause === undefined ? message.trim() || code : `${cause} (${code})`;
 }
