@@ -7,9 +7,19 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { request as requestWithTls } from 'node:https';
 import { badOption, LetoError } from '../../base/index.js';
-import { formatAddress, parseAddress } from '../../control/index.js';
+import {
+  type Address,
+  formatAddress,
+  parseAddress,
+  type TlsSettings,
+} from '../../control/index.js';
 import { toTlsDialOptions } from '../../node/index.js';
-import type { MemberEndpoint } from './join.js';
+
+/** The address at which a member serves Redis or HTTP clients, and the means to get in. */
+export interface MemberEndpoint extends Address {
+  readonly password: string | null;
+  readonly tls: TlsSettings | null;
+}
 
 /** The status of a node has a few hundred bytes for each peer. */
 const statusBytesMax = 1024 * 1024;

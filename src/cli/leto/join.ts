@@ -12,21 +12,17 @@ import {
   type NodeId,
   nodeId,
   parseAddress,
-  type TlsSettings,
 } from '../../control/index.js';
 import { isRaftPort, toTlsDialOptions } from '../../node/index.js';
 import { logIn, type Passwords } from '../shell/log-in.js';
-import { askForRespPort } from './http-member.js';
+import { askForRespPort, type MemberEndpoint } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */
 const answerMsMax = 5000;
 const backoffMsMin = 50;
 const backoffMsMax = 2000;
 
-/** The address at which a member serves Redis or HTTP clients, and the means to get in. */
-export interface MemberEndpoint extends Address, Passwords {
-  readonly tls: TlsSettings | null;
-}
+export type { MemberEndpoint };
 
 /** How long to keep asking, and a signal to give up earlier. */
 export interface RetryLimits {
