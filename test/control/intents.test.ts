@@ -45,10 +45,10 @@ const refusals = [
     message: 'there is no node n7; the nodes are n1, n2, n3',
   },
   {
-    what: 'a node in upper case',
+    what: 'an unknown node in upper case',
     view,
-    intent: kill('N1'),
-    message: 'there is no node N1; the nodes are n1, n2, n3',
+    intent: kill('N7'),
+    message: 'there is no node N7; the nodes are n1, n2, n3',
   },
   {
     what: 'an empty name',

@@ -14,10 +14,10 @@ import {
   type TlsSettings,
 } from '../../control/index.js';
 import { toTlsDialOptions } from '../../node/index.js';
+import type { Passwords } from '../shell/log-in.js';
 
 /** The address at which a member serves Redis or HTTP clients, and the means to get in. */
-export interface MemberEndpoint extends Address {
-  readonly password: string | null;
+export interface MemberEndpoint extends Address, Passwords {
   readonly tls: TlsSettings | null;
 }
 

@@ -14,7 +14,7 @@ import {
   parseAddress,
 } from '../../control/index.js';
 import { isRaftPort, toTlsDialOptions } from '../../node/index.js';
-import { logIn, type Passwords } from '../shell/log-in.js';
+import { logIn } from '../shell/log-in.js';
 import { askForRespPort, type MemberEndpoint } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */
