@@ -7,6 +7,8 @@
 export async function runLetoCluster(argv: readonly string[]): Promise<void> {
   // Otherwise React loads its development build, which is slower and keeps a record of every frame.
   process.env.NODE_ENV = 'production';
+  // Otherwise ink, when it is `true`, looks for React's developer tools and fails.
+  delete process.env.DEV;
   const { main } = await import('./cluster/main.js');
   await main(argv);
 }

@@ -20,3 +20,4 @@ export {
   stoppedDataDirOf,
 } from './socket/home.js';
 export { DiskHandle } from './threads/disk-handle.js';
+export { processOptions } from './threads/node-options.js';

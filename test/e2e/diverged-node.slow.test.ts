@@ -27,9 +27,8 @@ for (const transport of ['message-port', 'tcp']) {
     const program = Program.create(t);
     const preload = join(program.home, 'bug.cjs');
     writeFileSync(preload, plantedBug);
-    const { NODE_OPTIONS: options = '' } = process.env;
-    process.env.NODE_OPTIONS = `${options} --require ${JSON.stringify(preload)}`;
-    t.after(() => Object.assign(process.env, { NODE_OPTIONS: options }));
+    process.env.LETO_THREAD_OPTIONS = `--require ${JSON.stringify(preload)}`;
+    t.after(() => delete process.env.LETO_THREAD_OPTIONS);
     const { port, raftPort } = await clusterPorts();
     const run = async (...args: string[]) => {
       const { code, stdout, stderr } = await program.run(...args);

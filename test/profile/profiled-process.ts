@@ -100,6 +100,7 @@ function spawnServer(t: Ending, options: ServerOptions): ChildProcess {
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     serialization: 'advanced',
+    env: { ...process.env, LETO_THREAD_OPTIONS: `--import ${JSON.stringify(probe)}` },
   });
   return endWithTest(t, child);
 }

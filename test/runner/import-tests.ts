@@ -4,7 +4,6 @@ import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { nextFileTitle } from './reporter.js';
 
-// This process does not preload it, since its threads would too, and then start otherwise than for users.
 const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
 await import(lifeline.href);
 process.env.TEST_OWNER_PID = String(process.pid);

@@ -42,7 +42,26 @@ const display: readonly Row[] = [
   ],
 ];
 
+const node: readonly Row[] = [
+  [
+    ['NODE_OPTIONS'],
+    'Applies to the main thread, as usual. The threads of nodes and disks take only some options from it and from ' +
+      "Node's command line: those for warnings, permissions, symbolic links, TLS versions, DNS order and profiles, " +
+      "and the hooks of Yarn's Plug'n'Play. They run no other `--import`, `--require` or loader. V8's flags, such " +
+      'as `--max-old-space-size`, apply to all threads.',
+  ],
+  [
+    ['LETO_THREAD_OPTIONS'],
+    'Further options for those threads, written like `NODE_OPTIONS`. Use it if they need a loader to find ' +
+      'packages, as in `--require ./resolver.cjs`.',
+  ],
+];
+
 const internal: readonly Row[] = [
+  [
+    ['DEV'],
+    "`leto-cluster` unsets it for itself, so that the terminal UI does not look for React's developer tools.",
+  ],
   [
     ['NODE_ENV'],
     '`leto-cluster` sets it to `production` for itself, so that React does not load its development build.',
@@ -73,6 +92,10 @@ ${variablesTable(files)}
 ## Display
 
 ${variablesTable(display)}
+
+## Node.js
+
+${variablesTable(node)}
 
 ## Set by the programs
 

@@ -5,6 +5,7 @@
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../base/index.js';
+import { threadOptions } from './node-options.js';
 
 /** How many disks share a thread. While one of them syncs, the others wait. */
 const disksMax = 8;
@@ -52,7 +53,7 @@ export class DiskThread {
     this.#url = url;
     // A profile shows the thread by the node that it was started for.
     const resourceLimits = { maxYoungGenerationSizeMb: youngGenerationMiBMax };
-    this.#worker = new Worker(url, { workerData: { nodeId }, resourceLimits });
+    this.#worker = new Worker(url, { ...threadOptions(), workerData: { nodeId }, resourceLimits });
     // The ports of its disks keep the process alive, if anything does.
     this.#worker.unref();
     this.#end = new Promise((resolve) => {

@@ -8,6 +8,7 @@ import { fromErrorData, toErrorData } from '../../base/index.js';
 import { nodesMax } from '../../control/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
 import { loadPiscina } from '../load-packages.js';
+import { threadOptions } from './node-options.js';
 import type { Threads } from './threads.js';
 import { letProcessEndDespite } from './unref-pool.js';
 
@@ -36,6 +37,7 @@ export class NodePool {
     // Read once, for all threads.
     readDescriptorsMax();
     this.threads = new (loadPiscina().Piscina)({
+      ...threadOptions(),
       minThreads: count,
       maxThreads: nodesMax,
       concurrentTasksPerWorker: 1,

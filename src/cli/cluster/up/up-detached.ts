@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { openSync } from 'node:fs';
-import { logPath, makeClusterHome } from '../../../cluster/index.js';
+import { logPath, makeClusterHome, processOptions } from '../../../cluster/index.js';
 import { planCluster, type Status } from '../../../control/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
@@ -34,11 +34,12 @@ export async function upDetached(
   for (const warning of warnings) printError(warning);
   await makeClusterHome(name);
   const log = openSync(logPath(name), 'a', 0o600);
-  const child = spawn(process.execPath, argv.slice(1), {
+  const { execArgv, env } = processOptions();
+  const child = spawn(process.execPath, [...execArgv, ...argv.slice(1)], {
     detached: true,
     windowsHide: true,
     stdio: ['ignore', log, log, 'ipc'],
-    env: { ...process.env, [backgroundVariable]: '1' },
+    env: { ...env, [backgroundVariable]: '1' },
   });
   const exited = once(child, 'exit').then((): BackgroundMessage => {
     return {
