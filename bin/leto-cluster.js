@@ -1,8 +1,4 @@
 #!/usr/bin/env node
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 11)) {
-  const message = `Node ${process.versions.node} is too old; install Node 20.11 or later`;
-  process.stderr.write(`leto-cluster: ${message}\n`);
-  process.exit(1);
-}
-import('../dist/app/cli/index.js').then(({ runLetoCluster }) => runLetoCluster(process.argv));
+import { load } from './load.js';
+
+load('leto-cluster').then(({ runLetoCluster }) => runLetoCluster(process.argv));

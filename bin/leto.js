@@ -1,8 +1,18 @@
 #!/usr/bin/env node
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 11)) {
-  const message = `Node ${process.versions.node} is too old; install Node 20.11 or later`;
-  process.stderr.write(`leto: ${message}\n`);
-  process.exit(1);
+// A SIGHUP would end the process while it loads. Hold it back until the program listens for it.
+let isHangUpHeld = false;
+function holdHangUp() {
+  isHangUpHeld = true;
 }
-import('../dist/app/cli/index.js').then(({ runLeto }) => runLeto(process.argv));
+process.on('SIGHUP', holdHangUp);
+process.on('newListener', function release(event) {
+  if (event !== 'SIGHUP') return;
+  process.off('newListener', release);
+  // The new listener is added only after this event.
+  process.nextTick(() => {
+    process.off('SIGHUP', holdHangUp);
+    if (isHangUpHeld) process.emit('SIGHUP', 'SIGHUP');
+  });
+});
+
+import('./load.js').then(({ load }) => load('leto')).then(({ runLeto }) => runLeto(process.argv));

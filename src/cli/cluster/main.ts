@@ -2,7 +2,8 @@
 
 import { CommanderError } from 'commander';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
-import { ignoreLostErrors, onOutputLost, reportError } from '../shell/output.js';
+import { ignoreLostErrors, onOutputLost, printError, reportError } from '../shell/output.js';
+import { checkNpmStart } from './npm-start.js';
 import { buildProgram } from './program.js';
 import { notifyParentOfFailure } from './up/up.js';
 
@@ -12,7 +13,10 @@ export async function main(argv: readonly string[]): Promise<void> {
   onOutputLost((loss) => process.exit(loss === 'diskFull' ? exitCodes.failed : exitCodes.done));
   try {
     process.exitCode = exitCodes.done;
-    await buildProgram(argv).parseAsync(argv);
+    const program = buildProgram(argv);
+    const warning = checkNpmStart(program, argv.slice(2), process.env);
+    if (warning !== null) printError(warning);
+    await program.parseAsync(argv);
   } catch (error) {
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? exitCodes.done : exitCodes.usage;

@@ -1,0 +1,17 @@
+/** Loads the programs, or says why they cannot run. Old versions of Node must be able to parse this file. */
+
+export function load(program) {
+  const refuse = (message) => {
+    process.stderr.write(`${program}: ${message}\n`);
+    process.exit(1);
+  };
+  const [major, minor] = process.versions.node.split('.').map(Number);
+  if (major < 20 || (major === 20 && minor < 11))
+    refuse(`Node ${process.versions.node} is too old; install Node 20.11 or later`);
+  return import('../dist/app/cli/index.js').catch((error) => {
+    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    refuse(
+      'the package is not built; in a clone run "npm ci", otherwise install it again without --ignore-scripts',
+    );
+  });
+}
