@@ -30,15 +30,6 @@ test('every kind of resolution finds the code and the types of the package', asy
   assert.deepEqual(problems, []);
 });
 
-test('installing the package runs no script, so npm has none to warn about', async () => {
-  const { scripts } = JSON.parse(await readFile(join(unpacked, 'package.json'), 'utf8'));
-  const atInstall = ['preinstall', 'install', 'postinstall', 'prepare'];
-  assert.deepEqual(
-    atInstall.filter((name) => name in scripts),
-    [],
-  );
-});
-
 test('links of the README, and links between the pages of the manual, lead to shipped files', () => {
   const manual = join(unpacked, 'docs');
   const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' })

@@ -22,7 +22,8 @@ export const declaredPackages = Object.keys({
 export async function pack(folder: string): Promise<string> {
   const flags = ['--ignore-scripts', '--pack-destination', folder];
   const { stdout } = await execute('npm', ['pack', ...flags], { cwd: root });
-  return join(folder, stdout.trim());
+  // npm 10 announces the script `prepare` first.
+  return join(folder, stdout.trim().split('\n').at(-1) ?? '');
 }
 
 export async function unpack(tarball: string, folder: string): Promise<void> {
