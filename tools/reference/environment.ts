@@ -55,6 +55,11 @@ const node: readonly Row[] = [
     'Further options for those threads, written like `NODE_OPTIONS`. Use it if they need a loader to find ' +
       'packages, as in `--require ./resolver.cjs`.',
   ],
+  [
+    ['npm_config_*'],
+    'Under `npm start` in a clone, `leto-cluster` reads these to detect options that ' +
+      '[npm did not pass on](../operating/troubleshooting.md#npm-did-not-pass-on-an-option).',
+  ],
 ];
 
 const internal: readonly Row[] = [

@@ -14,7 +14,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   try {
     process.exitCode = exitCodes.done;
     const program = buildProgram(argv);
-    const warning = checkNpmStart(program, argv.slice(2), process.env);
+    const warning = checkNpmStart(program, argv.slice(2), { ...process.env });
     if (warning !== null) printError(warning);
     await program.parseAsync(argv);
   } catch (error) {

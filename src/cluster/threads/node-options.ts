@@ -33,7 +33,7 @@ function anyOf(names: readonly string[]): RegExp {
 /** Returns the `execArgv` and `env` for a new thread. */
 export function threadOptions(
   execArgv: readonly string[] = process.execArgv,
-  env: NodeJS.ProcessEnv = process.env,
+  env: NodeJS.ProcessEnv = { ...process.env },
 ): { execArgv: string[]; env: Record<string, string> } {
   const { NODE_OPTIONS, ...others } = withoutWatchMode(env);
   return {
@@ -48,7 +48,7 @@ export function threadOptions(
 /** Returns the `execArgv` and `env` for a process that continues this one. It reads `NODE_OPTIONS` itself. */
 export function processOptions(
   execArgv: readonly string[] = process.execArgv,
-  env: NodeJS.ProcessEnv = process.env,
+  env: NodeJS.ProcessEnv = { ...process.env },
 ): { execArgv: string[]; env: NodeJS.ProcessEnv } {
   const heapSizes = execArgv.filter((word) => /^--max[-_]\w+[-_]space[-_]size.*=/.test(word));
   return { execArgv: [...keptOptions(execArgv), ...heapSizes], env: withoutWatchMode(env) };
