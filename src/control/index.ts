@@ -41,7 +41,6 @@ export { noLeaderError } from './intents/no-leader.js';
 export { fasterThan, slowerThan, speedText } from './intents/speeds.js';
 export {
   mayLeaveNodesOpen,
-  resolveLeader,
   resolveNode,
   resolveNodeOrLeader,
   resolveTarget,

@@ -52,7 +52,7 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 }
 
 /** @throws {LetoError} LETO_NO_SUCH_NODE while there is no leader */
-export function resolveLeader(view: ClusterView): NodeId {
+function resolveLeader(view: ClusterView): NodeId {
   const leader = leaderOf(view);
   if (leader) return leader.id;
   throw new LetoError('LETO_NO_SUCH_NODE', 'there is no leader now; name a node, or try again');
