@@ -20,12 +20,14 @@ export { joinNames } from './join-names.js';
 export { commandBytesMax, valueBytesMax } from './limits.js';
 export { percentile } from './percentile.js';
 export { Prng } from './prng.js';
+export { excessIn, type ShapeLimits } from './shape-limits.js';
 export { newSharedMemory, type SharedMemory } from './shared-memory.js';
 export {
   shortened,
   shortMessage,
   shownLimits,
   withEscapedControls,
+  withoutControls,
   withVisibleControls,
 } from './shown-text.js';
 export { splitWords } from './split-words.js';

@@ -33,8 +33,16 @@ export function shortMessage(message: string): string {
   return text.length > messageLengthMax ? shortened(text, cutMessageLength) : text;
 }
 
-/** C0, DEL and C1, the line and paragraph separators, and the characters that reorder text. */
-const controls = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+/**
+ * C0, DEL and C1, the line and paragraph separators, and the bidirectional embeddings, overrides and isolates. The
+ * direction marks are not among them: Arabic and Hebrew text needs them, and they act like any letter of those scripts.
+ */
+const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
+
+/** Returns text with a space for each control character, for a layout that depends on its length. */
+export function withoutControls(text: string): string {
+  return text.replace(controls, ' ');
+}
 
 /**
  * Returns text in which each control character is spelled out, as `\x1b` or `\u202e`, so that it cannot command a

@@ -29,12 +29,12 @@ test('an error that quotes a megabyte is short, and keeps its advice', () => {
   }
 });
 
-const text = 'a\x00\x07\x1b[2J\x7f\x9b\r\n\u2028\u202e\u2066\u061cé日👩‍💻';
+const text = 'a\x00\x07\x1b[2J\x7f\x9b\r\n\u2028\u202e\u2066\u200fé日👩‍💻';
 
 test('control characters are spelled out, and other characters stay', () => {
   assert.equal(
     withVisibleControls(text, '\n'),
-    'a\\x00\\x07\\x1b[2J\\x7f\\x9b\\x0d\n\\u2028\\u202e\\u2066\\u061cé日👩‍💻',
+    'a\\x00\\x07\\x1b[2J\\x7f\\x9b\\x0d\n\\u2028\\u202e\\u2066\u200fé日👩‍💻',
   );
 });
 

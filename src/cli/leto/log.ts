@@ -4,6 +4,7 @@
  */
 
 import { pino } from 'pino';
+import { shortMessage, withEscapedControls, withVisibleControls } from '../../base/index.js';
 import type { NodeEvent, NodeId } from '../../control/index.js';
 import { activityText, eventText, type NodeActivity, type NodeObserver } from '../../node/index.js';
 
@@ -60,10 +61,11 @@ export class LetoLog implements NodeObserver {
       level: minSeverity[level],
       customLevels: { notice: noticeLevel },
       base: { node: id },
+      serializers: { msg: shortMessage },
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label: string) => ({ level: label }) },
     };
-    this.#logger = pino(options, { write });
+    this.#logger = pino(options, { write: (line) => write(withEscapedControls(line)) });
   }
 
   setLevel(level: LogLevel): void {
@@ -100,5 +102,5 @@ export class LetoLog implements NodeObserver {
 /** Turns a JSON line of the log into `time message`, for a terminal. */
 export function humanLine(line: string): string {
   const { time, msg } = JSON.parse(line) as { readonly time: string; readonly msg: string };
-  return `${time} ${msg}\n`;
+  return `${time} ${withVisibleControls(msg)}\n`;
 }

@@ -7,8 +7,9 @@ import {
   withVisibleControls,
 } from '../../base/index.js';
 
+/** Writes lines for people. Control characters are spelled out, also in a pipe, which often ends in a terminal. */
 export function print(text: string): void {
-  process.stdout.write(`${text}\n`);
+  process.stdout.write(`${withVisibleControls(text, '\n\t')}\n`);
 }
 
 /** Why stdout takes no more: its reader has gone, as in `events -f | head`, or its disk is full. */
@@ -45,21 +46,30 @@ type Program = 'leto-cluster' | 'leto';
 
 /** Writes one line to stderr; the message says what is wrong and what to do. */
 export function printError(message: string, program: Program = 'leto-cluster'): void {
+  process.stderr.write(`${program}: ${messageLine(message)}\n`);
+}
+
+function messageLine(message: string): string {
   const line = shortMessage(message)
     .trim()
     .replaceAll(/\s*\n\s*/g, ' ');
-  process.stderr.write(`${program}: ${withVisibleControls(line)}\n`);
+  return withVisibleControls(line);
 }
 
 /** Writes a LetoError as one line, and any other error with its stack, since it is a bug. */
 export function reportError(error: unknown, program: Program = 'leto-cluster'): void {
   if (error instanceof LetoError) printError(error.message, program);
-  else process.stderr.write(`${program}: ${error instanceof Error ? error.stack : error}\n`);
+  else {
+    const stack = String(error instanceof Error ? error.stack : error);
+    const [message = '', ...frames] = stack.split('\n    at ');
+    const lines = [message, ...frames.slice(-Error.stackTraceLimit)].map(messageLine);
+    process.stderr.write(`${program}: ${lines.join('\n    at ')}\n`);
+  }
 }
 
 /** Shows progress on one line of stderr that is overwritten; does nothing without a terminal. */
 export function showProgress(): { show(text: string): void; end(): void } {
   if (!process.stderr.isTTY) return { show: () => {}, end: () => {} };
-  const show = (text: string) => process.stderr.write(`\r\x1b[K${text}`);
+  const show = (text: string) => process.stderr.write(`\r\x1b[K${withVisibleControls(text)}`);
   return { show, end: () => show('') };
 }

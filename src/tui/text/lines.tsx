@@ -2,6 +2,7 @@
 
 import { Box, Text, Transform } from 'ink';
 import { createContext, memo, type ReactNode, use } from 'react';
+import { withoutControls } from '../../base/index.js';
 import { type Line, type Paint, paintPlain } from '../terminal/paint.js';
 import { cutLine } from './format.js';
 
@@ -22,7 +23,7 @@ export function Lines({ lines, columns, rows }: LinesProps): ReactNode {
 
 /** A control character would be a command to the terminal, whoever wrote it. */
 function asText(line: Line): Line {
-  return line.map((span) => ({ ...span, text: span.text.replace(/\p{Cc}/gu, ' ') }));
+  return line.map((span) => ({ ...span, text: withoutControls(span.text) }));
 }
 
 interface PaintedLinesProps {
