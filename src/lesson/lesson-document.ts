@@ -33,12 +33,13 @@ interface OpenSection {
   readonly title: string;
   readonly line: number;
   readonly text: string[];
-  readonly items: { key: string; value: string; line: number }[];
+  readonly items: { key: string; lines: string[]; line: number }[];
 }
 
-const heading = /^(#+)\s*(.*)$/;
-const item = /^[-*]\s+(?:([a-z][a-z ]*):(?:\s+(.*))?|.*)$/;
-const continuation = /^\s+(\S.*)$/;
+// Without the flag `s`, a stray carriage return would make these fail only after quadratic backtracking.
+const heading = /^(#+)\s*(.*)$/s;
+const item = /^[-*]\s+(?:([a-z][a-z ]*):(?:\s+(.*))?|.*)$/s;
+const continuation = /^\s+(\S.*)$/s;
 
 /** Splits a file into its sections. Never throws: what does not fit is a mistake. */
 export function readLessonDocument(text: string): LessonDocument {
@@ -51,7 +52,10 @@ export function readLessonDocument(text: string): LessonDocument {
 
 /** Blanks comments out, and keeps their line breaks, so that later lines keep their numbers. */
 function withoutComments(text: string): string {
-  return text.replace(/<!--[\s\S]*?-->/g, (comment) => comment.replace(/[^\n]/g, ''));
+  // An unclosed comment stays text. It matches too, so that the rest is not searched again for each `<!--` in it.
+  return text.replace(/<!--.*?(-->|$)/gs, (comment, end) =>
+    end === '' ? comment : comment.replace(/[^\n]+/g, ''),
+  );
 }
 
 class DocumentReader {
@@ -94,8 +98,8 @@ class DocumentReader {
     if (words) {
       const [, key, value = ''] = words;
       if (key === undefined) this.#complain(line, 'write an item as: - key: value');
-      else section.items.push({ key: key.trim(), value: value.trim(), line });
-    } else if (last && more !== undefined) last.value = `${last.value} ${more}`.trim();
+      else section.items.push({ key: key.trim(), lines: [value.trim()], line });
+    } else if (last && more !== undefined) last.lines.push(more);
     else if (last) {
       this.#complain(line, 'text comes before the items; indent the second line of an item');
     } else section.text.push(text.trim());
@@ -107,5 +111,6 @@ class DocumentReader {
 }
 
 function closed({ title, line, text, items }: OpenSection): Section {
-  return { title, line, text: text.join(' '), items };
+  const joined = items.map(({ lines, ...rest }) => ({ ...rest, value: lines.join(' ').trim() }));
+  return { title, line, text: text.join(' '), items: joined };
 }

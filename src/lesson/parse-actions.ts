@@ -1,8 +1,9 @@
 /** Reads what a step does: a verb of leto-cluster, or a command that a client sends to a node. */
 
-import { LetoError } from '../base/index.js';
+import { badOption } from '../base/index.js';
 import { type Intent, nodeNamesOf, parseVerbLine, withNodesReplaced } from '../control/index.js';
 import type { Action, CommandAction } from './lesson.js';
+import { lessonLimits } from './lesson-limits.js';
 import { type LessonScene, leaderIn } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 
@@ -28,6 +29,7 @@ export function parseActionLine(
   if (name === undefined || commands === undefined) return parseVerb(line, checkNode);
   checkNode(name);
   const words = commands.split('; ').map(splitCommand);
+  checkAmounts(words, Number(times));
   return (scene) => {
     const [node] = idsCalled(scene, name);
     if (!node) return null;
@@ -37,12 +39,9 @@ export function parseActionLine(
 
 /** A word such as `<1000 bytes>` stands for that many zeros. */
 const filler = /<(\d+) bytes>/;
-const fillerBytesMax = 10_000_000;
 
 function splitCommand(command: string): readonly string[] {
-  const words = command.match(/<\d+ bytes>|\S+/g) ?? [];
-  for (const word of words) fillerBytesOf(word);
-  return words;
+  return command.match(/<\d+ bytes>|\S+/g) ?? [];
 }
 
 export function isFiller(word: string): boolean {
@@ -51,9 +50,22 @@ export function isFiller(word: string): boolean {
 
 /** @throws {LetoError} LETO_BAD_OPTION when the value would be too large */
 function fillerBytesOf(word: string): number {
+  const { fillerBytesMax } = lessonLimits;
   const bytes = Number(filler.exec(word)?.[1] ?? 0);
   if (bytes <= fillerBytesMax) return bytes;
-  throw new LetoError('LETO_BAD_OPTION', `a value has at most ${fillerBytesMax} bytes`);
+  throw badOption(`a value has at most ${fillerBytesMax} bytes`);
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when an action sends more than `lessonLimits` allow */
+function checkAmounts(commands: readonly (readonly string[])[], times: number): void {
+  const { commandsMax, sentBytesMax } = lessonLimits;
+  const sizes = commands.flat().map((word) => (isFiller(word) ? fillerBytesOf(word) : word.length));
+  if (times * commands.length > commandsMax) {
+    throw badOption(`an action sends at most ${commandsMax} commands; repeat it less often`);
+  }
+  if (Math.max(1, times) * sizes.reduce((sum, bytes) => sum + bytes, 0) > sentBytesMax) {
+    throw badOption(`an action sends at most ${sentBytesMax} bytes; use fewer or smaller values`);
+  }
 }
 
 /** Returns the word as it is sent. */
@@ -63,6 +75,8 @@ export function expandWord(word: string): string {
 
 function parseVerb(line: string, checkNode: (name: string) => void): ActionLine {
   const written = parseVerbLine(line);
+  checkFile(written);
+  checkHeldName(written);
   const names = nodeNamesOf(written);
   for (const name of names) checkNode(name);
   return (scene) => {
@@ -71,6 +85,24 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
     if (names.some((name) => idsOf(name).length === 0)) return null;
     return withNodesReplaced(written, idsOf).map((intent) => ({ type: 'intent', intent }));
   };
+}
+
+/**
+ * A recording contains text of the lesson. A lesson that could choose any path could create a file that another program
+ * runs, such as the profile of a shell.
+ */
+function checkFile(intent: Intent): void {
+  if (intent.type !== 'record' || intent.file === undefined) return;
+  if (/^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*\.jsonl$/u.test(intent.file)) return;
+  throw badOption(
+    'a lesson records only to a .jsonl file in the current folder, as in: record run.jsonl',
+  );
+}
+
+/** The lesson shows each verb for copying into a shell, and shells do not agree on how to quote other words. */
+function checkHeldName(intent: Intent): void {
+  if (!('event' in intent) || /^\w+$/.test(intent.event)) return;
+  throw badOption(`${intent.type} needs the number of a message or a node, not ${intent.event}`);
 }
 
 /**

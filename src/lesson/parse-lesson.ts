@@ -3,11 +3,20 @@
  * are explained in docs/teaching/writing-lessons.md.
  */
 
-import { badOption, checkFormatVersion, LetoError, toErrorData } from '../base/index.js';
+import {
+  badOption,
+  checkFormatVersion,
+  LetoError,
+  shortened,
+  shortMessage,
+  shownLimits,
+  toErrorData,
+} from '../base/index.js';
 import { checkDashes, matchName, nodesMax } from '../control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
 import type { Action, Condition, Lesson, LessonSettings, Step } from './lesson.js';
 import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.js';
+import { firstExcess, lessonLimits } from './lesson-limits.js';
 import type { LessonScene } from './lesson-scene.js';
 import { nouns } from './nouns.js';
 import { type ActionLine, type Expectation, parseActionLine } from './parse-actions.js';
@@ -39,6 +48,7 @@ const repeatableKeys: readonly string[] = ['do', 'repeat', 'when', 'until', 'sho
 const nodesDefault = 3;
 /** The number of mistakes that one message tells. */
 const mistakesShownMax = 10;
+const mistakeLengthMax = 500;
 
 /**
  * Reads a lesson. `file` names the file in messages, `name` is the name of the lesson.
@@ -48,14 +58,26 @@ const mistakesShownMax = 10;
 export function parseLesson(text: string, file: string, name: string): Lesson {
   const parser = new LessonParser(text);
   parser.checkVersion(file);
+  parser.checkLimits(file);
   const lesson = parser.parse(name);
-  const [first, ...more] = parser.mistakes.toSorted((a, b) => a.line - b.line);
-  if (!first) return lesson;
-  const shown = more.slice(0, mistakesShownMax - 1);
-  const others = shown.map(({ line, message }) => `; line ${line}: ${message}`).join('');
-  const rest = more.length > shown.length ? `; and ${more.length - shown.length} more` : '';
-  const message = `${file}:${first.line}: ${first.message}${others}${rest}`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  if (parser.mistakes.length === 0) return lesson;
+  throw mistakesError(file, parser.mistakes);
+}
+
+/** Lists the first mistakes: as many as fit into a message that is shown whole. */
+function mistakesError(file: string, mistakes: readonly Mistake[]): LetoError {
+  const texts = mistakes
+    .toSorted((a, b) => a.line - b.line)
+    .slice(0, mistakesShownMax)
+    .map(({ line, message }, at) => {
+      return `${at === 0 ? `${file}:` : 'line '}${line}: ${shortened(shortMessage(message), mistakeLengthMax)}`;
+    });
+  const messageOf = () => {
+    const more = mistakes.length - texts.length;
+    return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+  };
+  while (texts.length > 1 && messageOf().length > shownLimits.messageLengthMax) texts.pop();
+  return badOption(messageOf());
 }
 
 class LessonParser {
@@ -76,6 +98,11 @@ class LessonParser {
     if (!item?.value) return;
     if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
     else this.#complain(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
+  }
+
+  checkLimits(file: string): void {
+    const excess = firstExcess(this.#head, this.#sections);
+    if (excess) throw mistakesError(file, [excess]);
   }
 
   parse(name: string): Lesson {
@@ -159,6 +186,10 @@ class LessonParser {
           throw badOption('write it as: - remember: old = leader');
         }
         if (Object.hasOwn(nouns, name)) throw badOption(`${name} already has a meaning`);
+        const { nameLengthMax } = lessonLimits;
+        if (name.length > nameLengthMax) {
+          throw badOption(`a name has at most ${nameLengthMax} characters`);
+        }
         this.#checkNode(noun);
         return [name, noun] as const;
       }),

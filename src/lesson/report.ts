@@ -2,35 +2,42 @@
 
 import { unreachable } from '../base/index.js';
 import type { LessonEvent, LessonOutcome, TimedLessonEvent } from './lesson-events.js';
+import { type Block, type Inline, toMarkdown } from './markdown.js';
 
 /** Renders each step, what was done in it, and the evidence for it. */
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
-  return events.flatMap((event) => section(event) ?? []).join('\n');
+  return toMarkdown(events.flatMap(blocksOf));
 }
 
-function section(event: TimedLessonEvent): string | null {
+function blocksOf(event: TimedLessonEvent): readonly Block[] {
   switch (event.type) {
     case 'lesson':
       return opening(event, event.at);
-    case 'step': {
-      const question = event.question === '' ? '' : `\n*${event.question}*\n`;
-      return `\n## Step ${event.number}: ${event.title}\n\n${event.words}\n${question}`;
-    }
+    case 'step':
+      return [
+        heading(`Step ${event.number}: `, { prose: event.title }),
+        paragraph({ prose: event.words }),
+        ...(event.question === '' ? [] : [paragraph({ prose: `*${event.question}*` })]),
+      ];
     case 'did':
-      return `    $ ${event.command}${event.by === 'student' ? '    # by the student' : ''}`;
+      return [code(`$ ${event.command}${event.by === 'student' ? '    # by the student' : ''}`)];
     case 'reply':
-      return `    ${event.text}`;
+      return [code(event.text)];
     case 'trouble':
-      return `    (${event.message}; retrying)`;
+      return [code(`(${event.message}; retrying)`)];
     case 'evidence':
-      return evidence(event, event.at);
+      return [
+        paragraph(`Done by the ${event.by} at ${event.at}.`),
+        paragraph({ prose: '**Evidence:** ' }, `${event.text}.`),
+        ...(event.answer === '' ? [] : [paragraph({ prose: event.answer })]),
+      ];
     case 'newCluster':
-      return `\nStep ${event.number} begins on a new cluster.`;
+      return [paragraph(`Step ${event.number} begins on a new cluster.`)];
     case 'hint':
-      return `    (hint: ${event.text})`;
+      return [code(`(hint: ${event.text})`)];
     case 'commands':
     case 'notYet':
-      return null;
+      return [];
     case 'end':
       return ending(event.outcome, event.at);
     default:
@@ -38,27 +45,38 @@ function section(event: TimedLessonEvent): string | null {
   }
 }
 
-function opening(event: Extract<LessonEvent, { type: 'lesson' }>, at: string): string {
+function opening(event: Extract<LessonEvent, { type: 'lesson' }>, at: string): readonly Block[] {
   const nodes = event.nodes.map(({ id, port }) => `${id} at 127.0.0.1:${port}`).join(', ');
+  const source = event.section === '' ? '' : ` (Ongaro's dissertation, ${event.section})`;
   return [
-    `# ${event.title}`,
-    '',
-    event.section === ''
-      ? event.teaches
-      : `${event.teaches} (Ongaro's dissertation, ${event.section})`,
-    '',
-    `Lesson \`${event.name}\`, ${event.steps} steps, started at ${at} on a cluster of ${nodes}.`,
-  ].join('\n');
+    { type: 'title', parts: [{ prose: event.title }] },
+    paragraph({ prose: event.teaches }, source),
+    paragraph(
+      { prose: `Lesson \`${event.name}\`` },
+      `, ${event.steps} steps, started at ${at} on a cluster of ${nodes}.`,
+    ),
+  ];
 }
 
-function evidence(event: Extract<LessonEvent, { type: 'evidence' }>, at: string): string {
-  const answer = event.answer === '' ? '' : `\n\n${event.answer}`;
-  return `\nDone by the ${event.by} at ${at}.\n\n**Evidence:** ${event.text}.${answer}`;
+function ending(outcome: LessonOutcome, at: string): readonly Block[] {
+  if (outcome.type !== 'done') {
+    return [heading('Not finished'), paragraph(`The lesson ended at ${at}: ${outcome.why}.`)];
+  }
+  return [
+    heading('What held throughout'),
+    ...outcome.promises.map((promise): Block => ({ type: 'item', parts: [promise] })),
+    paragraph(`The last step was completed at ${at}.`),
+  ];
 }
 
-function ending(outcome: LessonOutcome, at: string): string {
-  if (outcome.type !== 'done')
-    return `\n## Not finished\n\nThe lesson ended at ${at}: ${outcome.why}.\n`;
-  const held = outcome.promises.map((promise) => `- ${promise}`).join('\n');
-  return `\n## What held throughout\n\n${held}\n\nThe last step was completed at ${at}.\n`;
+function heading(...parts: readonly Inline[]): Block {
+  return { type: 'heading', parts };
+}
+
+function paragraph(...parts: readonly Inline[]): Block {
+  return { type: 'paragraph', parts };
+}
+
+function code(text: string): Block {
+  return { type: 'code', text };
 }

@@ -42,9 +42,10 @@ function checkGroups(groups: readonly (readonly string[])[]): void {
   if (groups.length === 0 || groups.some((group) => group.length === 0) || names.includes('')) {
     throw badOption('each group of a partition needs one node or more, as in n1,n2');
   }
-  const duplicate = names.find((name, at) => names.indexOf(name) !== at);
-  if (duplicate !== undefined) {
-    throw badOption(`${duplicate} is listed twice; a node belongs to one group`);
+  const seen = new Set<string>();
+  for (const name of names) {
+    if (seen.has(name)) throw badOption(`${name} is listed twice; a node belongs to one group`);
+    seen.add(name);
   }
 }
 

@@ -1,0 +1,48 @@
+/** The limits of a lesson, far above what teaching needs. A lesson may come from anybody. */
+
+import type { Mistake, Section } from './lesson-document.js';
+
+export const lessonLimits = {
+  stepsMax: 200,
+  /** The items under one heading. */
+  itemsMax: 100,
+  /** The characters of a heading, of the text under it, or of one item. */
+  textLengthMax: 10_000,
+  /** The items `remember` of a lesson, and the name in one. */
+  namesMax: 200,
+  nameLengthMax: 64,
+  /** The size of one `<1000 bytes>`. */
+  fillerBytesMax: 10_000_000,
+  /** What one action sends, with all its repetitions. */
+  commandsMax: 100_000,
+  sentBytesMax: 256 * 1024 ** 2,
+} as const;
+
+/** Returns the first place at which the sections of a file exceed a limit, or null. */
+export function firstExcess(head: Section, steps: readonly Section[]): Mistake | null {
+  const { stepsMax, itemsMax, textLengthMax, namesMax } = lessonLimits;
+  const extraStep = steps[stepsMax];
+  if (extraStep) {
+    return { line: extraStep.line, message: `a lesson has at most ${stepsMax} steps; split it` };
+  }
+  for (const { title, text, line, items } of [head, ...steps]) {
+    const extraItem = items[itemsMax];
+    if (extraItem) {
+      return { line: extraItem.line, message: `a step has at most ${itemsMax} items; split it` };
+    }
+    const texts = [{ value: title, line }, { value: text, line }, ...items];
+    const long = texts.find(({ value }) => value.length > textLengthMax);
+    if (long) {
+      const message = `a heading, its text and each item have at most ${textLengthMax} characters; shorten this one`;
+      return { line: long.line, message };
+    }
+  }
+  const extraName = steps.flatMap(({ items }) => items).filter(({ key }) => key === 'remember')[
+    namesMax
+  ];
+  if (!extraName) return null;
+  return {
+    line: extraName.line,
+    message: `a lesson remembers at most ${namesMax} names; split it`,
+  };
+}
