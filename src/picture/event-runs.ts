@@ -22,7 +22,7 @@ export interface EventRun {
  * so are the candidates that split the votes of a term.
  */
 export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
-  const runs: EventRun[] = [];
+  const runs: (EventRun & { readonly failures: ClusterEvent[] })[] = [];
   const latest = new Map<string, { readonly at: number; readonly event: ClusterEvent }>();
   const isMatch = textFilter(filter);
   const wonTerms = new Set(events.map((one) => one.event === 'becameLeader' && one.term));
@@ -35,8 +35,8 @@ export function eventRuns(events: readonly ClusterEvent[], filter: string): Even
     // Link changes with other events in between stay apart: each may have had its own effects.
     const isApart = source === 'links' && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
-      const failures = run.failures.length > 0 ? [...run.failures, event] : [];
-      runs[previous.at] = { ...run, last: event, count: run.count + 1, failures };
+      if (run.failures.length > 0) run.failures.push(event);
+      runs[previous.at] = { ...run, last: event, count: run.count + 1 };
     } else {
       latest.set(source, { at: runs.length, event });
       const failures = source.startsWith('term') ? [event] : [];

@@ -1,3 +1,30 @@
+/** Builds the HTML and SVG of a report. `markup` escapes every value, so that no field of a recording can be forgotten. */
+
+/** Text that is inserted as it is. */
+export class Markup {
+  constructor(readonly source: string) {}
+}
+
+type Content = Markup | string | number | readonly Content[];
+
+/**
+ * The tag of a template whose values are shown as text, in an element or a quoted attribute.
+ * @example markup`<ul>${names.map((name) => markup`<li>${name}</li>`)}</ul>`
+ */
+export function markup(parts: TemplateStringsArray, ...values: readonly Content[]): Markup {
+  return new Markup(String.raw({ raw: parts }, ...values.map(sourceOf)));
+}
+
+/** Returns the items with a separator between them, by default a line break. */
+export function joined(items: readonly Markup[], separator = '\n'): Markup {
+  return new Markup(items.map(sourceOf).join(separator));
+}
+
+function sourceOf(content: Content): string {
+  if (content instanceof Markup) return content.source;
+  return Array.isArray(content) ? content.map(sourceOf).join('') : escapeHtml(String(content));
+}
+
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -6,12 +33,9 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/**
- * Escapes text for use in an element or a quoted attribute. Control and format characters become
- * `?`.
- */
-export function escapeHtml(text: string): string {
+/** Control and format characters become `?`. */
+function escapeHtml(text: string): string {
   return text
     .replace(/[&<>"']/g, (char) => entities[char] ?? char)
-    .replace(/[\p{Cc}\p{Cf}]/gu, '?');
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '?');
 }

@@ -8,50 +8,110 @@ import { isValidName } from '../control/index.js';
 
 const number = v.pipe(v.number(), v.finite());
 const name = v.pipe(v.string(), v.check(isValidName));
+/** A duration can be added to such a date. */
+const dateMsMax = Date.UTC(10_000, 0);
 const date = v.pipe(
   v.string(),
-  v.check((text) => Number.isFinite(Date.parse(text))),
+  v.check((text) => Math.abs(Date.parse(text)) <= dateMsMax),
 );
 
 /** valibot takes an array for an object. */
 export const anyObject = v.custom<Readonly<Record<string, unknown>>>(
   (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 );
-const objects = v.array(anyObject);
-const anyList = v.array(v.unknown());
+
+/** JSON writes a number that is not finite as null, and earlier builds lack some fields. */
+const figure = v.nullish(number);
+const text = v.string();
+const names = v.array(name);
+
+function figures<const K extends string>(...keys: readonly K[]) {
+  return v.entriesFromList(keys, figure);
+}
 
 const report = v.nullish(
   v.object({
-    role: v.string(),
-    ...v.entriesFromList(['voters', 'learners', 'peers', 'logTerms'], anyList),
+    role: v.picklist(['follower', 'preCandidate', 'candidate', 'leader', 'learner']),
+    ...v.entriesFromList(['voters', 'learners'], names),
+    ...v.entriesFromList(['votedFor', 'leader'], v.nullish(name)),
     ...v.entriesFromList(
       ['term', 'lastLogIndex', 'commitIndex', 'lastApplied', 'snapshotIndex', 'firstLogIndex'],
       number,
     ),
+    ...figures('lastLogTerm', 'termStartIndex', 'syncMsP99'),
+    ...figures('keys', 'usedBytes', 'clients', 'sessions'),
+    peers: v.array(v.object({ id: name, mode: text, ...figures('nextIndex', 'matchIndex') })),
+    logTerms: v.array(v.object(figures('from', 'term'))),
+    votes: v.nullish(v.object(figures('granted', 'needed'))),
+    electionTimer: v.nullish(v.object(figures('leftMs', 'timeoutMs'))),
   }),
 );
-const node = v.object({ id: name, report });
-const faults = v.object({ disks: objects, recording: v.nullable(anyObject) });
+const node = v.object({
+  id: name,
+  state: v.picklist(['starting', 'running', 'paused', 'dead']),
+  error: v.nullable(text),
+  host: text,
+  dataDir: text,
+  ...figures('respPort', 'raftPort', 'httpPort', 'startedAtMs'),
+  report,
+});
+const linkFigures = figures('drop', 'delayMs', 'jitterMs');
+const links = v.array(v.object({ from: name, to: name, ...linkFigures }));
+const faults = v.object({
+  disks: v.array(v.object({ node: name, type: text, delayMs: figure })),
+  recording: v.nullable(v.object({ file: text, startedAtMs: figure })),
+});
+const reason = v.pipe(
+  v.object({ type: v.optional(text), storedBy: v.optional(names), granted: v.optional(names) }),
+  v.check(({ type, storedBy }) => type !== 'stored' || storedBy !== undefined),
+  v.check(({ type, granted }) => type !== 'tooFewVotes' || granted !== undefined),
+);
 const event = v.object({
   at: date,
   order: number,
   node: v.nullable(name),
-  event: v.string(),
-  text: v.string(),
+  event: text,
+  text,
+  reason: v.optional(reason),
+  ...v.entriesFromList(['leader', 'candidate'], v.nullish(name)),
+  ...v.entriesFromList(['from', 'to'], v.nullish(v.union([number, name]))),
+  ...figures('term', 'index'),
+  ...linkFigures,
 });
-const biography = v.object({
-  index: number,
-  entries: v.array(v.object({ title: v.string(), because: v.string(), steps: objects })),
+const note = v.object({ from: name, to: name, type: text, term: figure, details: text });
+const held = v.array(
+  v.variant('type', [
+    v.object({ type: v.literal('message'), node: name, number, message: note }),
+    v.object({ type: v.literal('timer'), node: name, inMs: figure }),
+  ]),
+);
+const act = v.object({ verb: text, nodes: names, atMs: figure });
+const step = v.object({ at: v.nullable(date), type: text, text });
+const entry = v.object({
+  ...v.entriesFromList(['title', 'fate', 'because'], text),
+  term: figure,
+  command: v.nullish(text),
+  steps: v.array(step),
 });
+const biography = v.object({ index: number, entries: v.array(entry), note: v.nullable(text) });
 
 const view = v.object({
   cluster: name,
   speed: number,
-  ...v.entriesFromList(['links', 'notes', 'rates', 'held'], objects),
-  faults,
   nodes: v.array(node),
+  links,
+  faults,
+  lastAct: v.nullish(act),
   events: v.array(event),
+  notes: v.array(note),
+  rates: v.array(v.object({ from: name, to: name, perSecond: figure })),
+  held,
   dropped: v.array(biography),
+});
+const traffic = v.object({
+  notes: v.array(note),
+  sent: v.array(v.object({ to: name, count: number })),
+  overMs: figure,
 });
 
 function change<const T extends string, E extends v.ObjectEntries>(type: T, entries: E) {
@@ -59,17 +119,17 @@ function change<const T extends string, E extends v.ObjectEntries>(type: T, entr
 }
 
 const telemetry = v.variant('type', [
-  change('node', { id: name, change: v.pipe(anyObject, v.object({ report })) }),
+  change('node', { id: name, change: v.pipe(anyObject, v.partial(node)) }),
   change('nodeAdded', { node }),
   change('nodeRemoved', { id: name }),
   change('rows', { rows: v.array(v.object({ id: name, numbers: v.array(number) })) }),
-  change('links', { links: objects }),
+  change('links', { links }),
   change('faults', { change: v.pipe(anyObject, v.partial(faults)) }),
-  change('act', { act: v.object({ verb: v.string(), nodes: v.array(name) }) }),
+  change('act', { act }),
   change('speed', { speed: number }),
-  change('held', { held: objects }),
+  change('held', { held }),
   change('dropped', { biography }),
-  change('traffic', { from: name, report: v.object({ notes: objects, sent: objects }) }),
+  change('traffic', { from: name, report: traffic }),
   change('event', { event }),
 ]);
 

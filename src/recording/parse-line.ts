@@ -1,7 +1,7 @@
 /** Parses single lines of a recording, and validates them with line-schemas.ts. */
 
 import * as v from 'valibot';
-import { checkFormatVersion } from '../base/index.js';
+import { checkFormatVersion, excessIn } from '../base/index.js';
 import {
   type RecordingHead,
   type RecordingLine,
@@ -11,6 +11,7 @@ import {
 import { anyObject, headSchema, linesSchema } from './line-schemas.js';
 import type { LineSource } from './line-source.js';
 import { damagedRecordingError, notARecordingError } from './recording-errors.js';
+import { recordingLimits } from './recording-limits.js';
 import { type OldLine, Version1Migration } from './version-1.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -21,7 +22,7 @@ type Fields = Readonly<Record<string, unknown>>;
  */
 export function parseHead(path: string, text: string): RecordingHead {
   const head = parse(text);
-  if (head?.format !== recordingFormat) throw notARecordingError(path);
+  if (typeof head === 'string' || head.format !== recordingFormat) throw notARecordingError(path);
   const { version } = head;
   checkFormatVersion(path, version, recordingVersion);
   if (version !== 1 && version !== recordingVersion) throw notARecordingError(path);
@@ -41,16 +42,17 @@ export function lineParserFor(source: LineSource, version: number, offset: numbe
   const migration = version === 1 ? new Version1Migration(oldLines(source, offset)) : null;
   return (number, text) => {
     const line = parse(text);
-    if (!line) throw damagedRecordingError(source.name, number, 'this is not JSON');
+    if (typeof line === 'string') throw damagedRecordingError(source.name, number, line);
     const lines = migration ? migrated(migration, line) : [line];
-    if (v.is(linesSchema, lines)) return lines as readonly RecordingLine[];
+    if (v.is(linesSchema, lines)) return lines as unknown as readonly RecordingLine[];
     throw damagedRecordingError(source.name, number, 'this is not a line of a recording');
   };
 }
 
 function* oldLines(source: LineSource, offset: number): Generator<OldLine | null> {
   for (const line of source.lines(offset, source.end)) {
-    yield line && (parse(line.text) as OldLine | null);
+    const fields = line && parse(line.text);
+    yield typeof fields === 'string' ? null : (fields as OldLine | null);
   }
 }
 
@@ -63,10 +65,21 @@ function migrated(migration: Version1Migration, line: object): readonly unknown[
   }
 }
 
-function parse(text: string): Fields | null {
+/** Returns the fields of a line, or what is wrong with it. */
+function parse(text: string): Fields | string {
+  const { lineLengthMax, shape, durationMsMax } = recordingLimits;
+  if (text.length > lineLengthMax) return 'the line is too long';
+  const value = jsonValueOf(text);
+  if (!v.is(anyObject, value)) return 'this is not JSON';
+  const excess = excessIn(value, shape);
+  if (excess !== null) return `the line has ${excess}`;
+  const isLate = typeof value.t === 'number' && value.t > durationMsMax;
+  return isLate ? `the time is beyond the limit of ${durationMsMax} ms` : value;
+}
+
+function jsonValueOf(text: string): unknown {
   try {
-    const value: unknown = JSON.parse(text);
-    return v.is(anyObject, value) ? value : null;
+    return JSON.parse(text);
   } catch {
     return null;
   }

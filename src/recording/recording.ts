@@ -14,6 +14,7 @@ import {
   emptyRecordingError,
   notARecordingError,
 } from './recording-errors.js';
+import { recordingLimits } from './recording-limits.js';
 
 /** An event and its time, in milliseconds since the recording began. */
 export interface TimedEvent {
@@ -172,7 +173,9 @@ export class Recording {
 
   #buildIndex(): void {
     const everyBytes = Math.max(keyframeEveryBytesMin, this.#source.end / keyframesMax);
+    const ids = new Set<string>();
     for (const { line, offset, number, before, view } of this.#foldedLines()) {
+      this.#checkNodes(view, ids, number);
       if (line.t < this.#durationMs)
         throw damagedRecordingError(this.path, number, 'time goes backwards');
       const last = this.#keyframes.at(-1);
@@ -183,6 +186,15 @@ export class Recording {
       for (const { t } of this.#newEvents(before, line)) this.#eventTimesMs.push(t);
     }
     if (this.#keyframes.length === 0) throw emptyRecordingError(this.path);
+  }
+
+  /** The work for each line, and the size of a report, grow with the nodes. `ids` collects those seen so far. */
+  #checkNodes({ nodes, rates }: ClusterView, ids: Set<string>, number: number): void {
+    const { nodeIdsMax } = recordingLimits;
+    for (const { id } of nodes) ids.add(id);
+    for (const { from, to } of rates) ids.add(from).add(to);
+    if (Math.max(ids.size, nodes.length) <= nodeIdsMax && rates.length <= nodeIdsMax ** 2) return;
+    throw damagedRecordingError(this.path, number, `there are more than ${nodeIdsMax} nodes`);
   }
 
   *#foldedLines(): Generator<FoldedLine> {

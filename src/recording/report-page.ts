@@ -6,7 +6,7 @@
 import { clockText } from '../control/index.js';
 import { spaceTimeDrawing, termStyle } from '../picture/index.js';
 import { drawingSvg } from './drawing-svg.js';
-import { escapeHtml } from './html.js';
+import { joined, Markup, markup } from './html.js';
 import { biographiesHtml } from './report-biographies.js';
 import { allMarks } from './report-marks.js';
 import { barSvg, phaseStyles } from './report-phase-styles.js';
@@ -23,20 +23,20 @@ const columnsMax = 1000;
 
 /** Returns the HTML page. It is self-contained: it loads nothing and runs no script. */
 export function reportPage(summary: RunSummary): string {
-  const name = escapeHtml(summary.cluster);
-  return `<!doctype html>
+  const name = summary.cluster;
+  return markup`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${name}: a run of ${clockText(summary.durationMs)}</title>
-<style>${termStyle}${reportStyle}</style>
+<style>${new Markup(termStyle + reportStyle)}</style>
 </head>
 <body>
 <main>
 <h1>Cluster ${name}</h1>
-<p class="quiet">A run recorded by leto-cluster, starting at ${escapeHtml(summary.startedAt)}. Times are relative to that start.</p>
+<p class="quiet">A run recorded by leto-cluster, starting at ${summary.startedAt}. Times are relative to that start.</p>
 ${missedNote(summary)}
 ${statisticsList(runStatisticsOf(summary))}
 <h2>Timeline</h2>
@@ -55,45 +55,44 @@ ${eventsTable(summary)}
 </main>
 </body>
 </html>
-`;
+`.source;
 }
 
-function spaceTimeSvg({ lanes, events }: RunSummary): string {
+function spaceTimeSvg({ lanes, events }: RunSummary): Markup {
   const ids = lanes.map(({ node }) => node);
   const all = events.map(({ event }) => event);
   return drawingSvg(spaceTimeDrawing(ids, all, columnsMax), 'Events of each node');
 }
 
-function missedNote({ missed: { messages, changes } }: RunSummary): string {
+function missedNote({ missed: { messages, changes } }: RunSummary): Markup {
   if (changes === 0) {
     return messages === 0
-      ? ''
-      : '<p class="quiet">Some messages are missing because the disk was too slow.</p>';
+      ? markup``
+      : markup`<p class="quiet">Some messages are missing because the disk was too slow.</p>`;
   }
-  return `<p class="alert">${changes} changes are missing because the disk was too slow.</p>`;
+  return markup`<p class="alert">${changes} changes are missing because the disk was too slow.</p>`;
 }
 
-function statisticsList(statistics: RunStatistics): string {
+function statisticsList(statistics: RunStatistics): Markup {
   const { terms, leaders, firstLeaderMs } = statistics;
-  const names = leaders.map(
-    ({ node, ms }) => `${escapeHtml(node)} <small>${preciseText(ms)}</small>`,
-  );
+  const names = leaders.map(({ node, ms }) => markup`${node} <small>${preciseText(ms)}</small>`);
   const first = firstLeaderMs === null ? '' : `, first leader after ${preciseText(firstLeaderMs)}`;
-  const rows: readonly (readonly [string, string])[] = [
+  const rows: readonly (readonly [string, Markup | string])[] = [
     ['Duration', preciseText(statistics.durationMs)],
-    ['Terms', `${terms.length} <small>${termsText(terms)}</small>`],
-    ['Leaders, and time as leader', names.join(', ') || 'none'],
+    ['Terms', markup`${terms.length} <small>${termsText(terms)}</small>`],
+    ['Leaders, and time as leader', names.length > 0 ? joined(names, ', ') : 'none'],
     [
       'Elections won',
-      `${statistics.electionsWon} <small>of ${statistics.campaigns} campaigns</small>`,
+      markup`${statistics.electionsWon} <small>of ${statistics.campaigns} campaigns</small>`,
     ],
     [
       'Longest time without a leader',
-      `${preciseText(statistics.leaderlessMsMax)} <small>${preciseText(statistics.leaderlessMs)} in total${first}</small>`,
+      markup`${preciseText(statistics.leaderlessMsMax)} <small>${preciseText(statistics.leaderlessMs)} in total${first}</small>`,
     ],
     ['Entries committed', String(statistics.commits)],
   ];
-  return `<dl>${rows.map(([term, value]) => `<div><dt>${term}</dt><dd>${value}</dd></div>`).join('\n')}</dl>`;
+  const items = rows.map(([term, value]) => markup`<div><dt>${term}</dt><dd>${value}</dd></div>`);
+  return markup`<dl>${joined(items)}</dl>`;
 }
 
 function termsText(terms: readonly number[]): string {
@@ -102,16 +101,16 @@ function termsText(terms: readonly number[]): string {
   return terms.length === 1 ? `term ${first}` : `${first} to ${terms.at(-1)}`;
 }
 
-function legendHtml(): string {
+function legendHtml(): Markup {
   const roles = Object.values(phaseStyles).map((style) => {
-    const box = `<svg viewBox="0 0 22 14" aria-hidden="true">${barSvg(style, 1, 1, 20, 12)}</svg>`;
-    return `<li>${box}${style.letter} ${style.label}</li>`;
+    const box = markup`<svg viewBox="0 0 22 14" aria-hidden="true">${barSvg(style, 1, 1, 20, 12)}</svg>`;
+    return markup`<li>${box}${style.letter} ${style.label}</li>`;
   });
-  const marks = allMarks.map(({ glyph, label }) => `<li>${glyph} ${label}</li>`);
-  return `<ul class="key">${roles.join('')}</ul>\n<ul class="key">${marks.join('')}</ul>`;
+  const marks = allMarks.map(({ glyph, label }) => markup`<li>${glyph} ${label}</li>`);
+  return markup`<ul class="key">${roles}</ul>\n<ul class="key">${marks}</ul>`;
 }
 
-function eventsTable({ events }: RunSummary): string {
+function eventsTable({ events }: RunSummary): Markup {
   const hidden = events.length - eventsListedMax;
   const half = eventsListedMax / 2;
   const rows = events.map(({ t, event }) => eventRow(t, event.node ?? '', event.text));
@@ -120,14 +119,14 @@ function eventsTable({ events }: RunSummary): string {
       ? rows
       : [
           ...rows.slice(0, half),
-          `<tr><td></td><td></td><td class="quiet">${hidden} more events are not shown</td></tr>`,
+          markup`<tr><td></td><td></td><td class="quiet">${hidden} more events are not shown</td></tr>`,
           ...rows.slice(-half),
         ];
-  return `<table><thead><tr><th>Time</th><th>Node</th><th>Event</th></tr></thead><tbody>
-${shown.join('\n')}
+  return markup`<table><thead><tr><th>Time</th><th>Node</th><th>Event</th></tr></thead><tbody>
+${joined(shown)}
 </tbody></table>`;
 }
 
-function eventRow(t: number, node: string, text: string): string {
-  return `<tr><td>${preciseText(t)}</td><td>${escapeHtml(node)}</td><td>${escapeHtml(text)}</td></tr>`;
+function eventRow(t: number, node: string, text: string): Markup {
+  return markup`<tr><td>${preciseText(t)}</td><td>${node}</td><td>${text}</td></tr>`;
 }

@@ -3,6 +3,7 @@
  */
 
 import type { NodePhase } from '../picture/index.js';
+import { type Markup, markup } from './html.js';
 
 /** The look of one phase. Letter and pattern make it readable without colour. */
 interface PhaseStyle {
@@ -37,7 +38,7 @@ function phaseStyle(
 }
 
 /** The SVG patterns that `barSvg` refers to. They must be in the page once. */
-export const patterns = `<defs>
+export const patterns = markup`<defs>
 <pattern id="stripes" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M0 0V6" stroke="var(--ink)" stroke-opacity=".5" stroke-width="2"/></pattern>
 <pattern id="dots" width="5" height="5" patternUnits="userSpaceOnUse"><circle cx="2" cy="2" r="1" fill="var(--ink)" fill-opacity=".6"/></pattern>
 <pattern id="cross" width="7" height="7" patternUnits="userSpaceOnUse"><path d="M0 0L7 7M7 0L0 7" stroke="var(--quiet)" stroke-width=".7"/></pattern>
@@ -50,10 +51,10 @@ export function barSvg(
   y: number,
   w: number,
   h: number,
-): string {
-  const box = `x="${roundToTenth(x)}" y="${y}" width="${roundToTenth(w)}" height="${h}"`;
-  const base = `<rect ${box} fill="${fill}" stroke="var(--quiet)" stroke-width=".5"/>`;
-  return pattern === 'none' ? base : `${base}<rect ${box} fill="url(#${pattern})"/>`;
+): Markup {
+  const box = markup`x="${roundToTenth(x)}" y="${y}" width="${roundToTenth(w)}" height="${h}"`;
+  const base = markup`<rect ${box} fill="${fill}" stroke="var(--quiet)" stroke-width=".5"/>`;
+  return pattern === 'none' ? base : markup`${base}<rect ${box} fill="url(#${pattern})"/>`;
 }
 
 /** Rounds a coordinate: in a viewBox 1000 wide, finer steps are invisible. */

@@ -18,6 +18,7 @@ import {
   toClusterEvent,
 } from '../control/index.js';
 import type { RecordingLine } from './format.js';
+import { recordingLimits } from './recording-limits.js';
 
 /** An event had no order and no text, and a reason only when it was a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };
@@ -39,13 +40,14 @@ export interface OldLine {
 export class Version1Migration {
   /** The order of each event of the recording, by its JSON. */
   readonly #orders: ReadonlyMap<string, number>;
-  readonly #diskEvents: readonly OldEvent[];
+  /** Version 1 told the faults of disks by events alone. These are the faults after each order, from 0. */
+  readonly #disks = [noArmedFaults.disks];
 
   /** Takes all lines, since a later one may put its event before those of earlier ones. */
   constructor(lines: Iterable<OldLine | null>) {
     const events = eventsInOrder(lines);
     this.#orders = new Map(events.map((event, at) => [JSON.stringify(event), at + 1]));
-    this.#diskEvents = events.filter((event) => event?.event === 'diskChanged');
+    for (const event of events) this.#disks.push(disksAfter(this.#disksAt(events.length), event));
   }
 
   /** Returns the lines that stand for an old one. It does not depend on earlier calls. */
@@ -120,16 +122,16 @@ export class Version1Migration {
     return this.#orders.get(JSON.stringify(event)) ?? 0;
   }
 
-  /** Version 1 told the faults of disks by events alone. */
   #disksAt(order: number): ArmedFaults['disks'] {
-    let disks = noArmedFaults.disks;
-    for (const event of this.#diskEvents) {
-      if (this.#orderOf(event) > order) break;
-      const { node, fault: type = 'ok', delayMs = 0 } = event;
-      if (node) disks = disksWith(disks, node, type === 'slow' ? { type, delayMs } : { type });
-    }
-    return disks;
+    return this.#disks[Math.min(order, this.#disks.length - 1)] ?? [];
   }
+}
+
+function disksAfter(disks: ArmedFaults['disks'], event: OldEvent | null): ArmedFaults['disks'] {
+  if (event?.event !== 'diskChanged' || !event.node) return disks;
+  const { node, fault: type = 'ok', delayMs = 0 } = event;
+  const after = disksWith(disks, node, type === 'slow' ? { type, delayMs } : { type });
+  return after.slice(-recordingLimits.nodeIdsMax);
 }
 
 /** A full view repeats the events before it, and adds those that a slow disk has missed. */
@@ -138,13 +140,15 @@ function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
   const seen = new Set<string>();
   const add = (event: OldEvent, later: number) => {
     const key = JSON.stringify(event);
-    if (!seen.has(key)) events.splice(Math.max(0, events.length - later), 0, event);
+    const behind = Math.min(later, events.length, recordingLimits.shape.itemsMax);
+    if (!seen.has(key)) events.splice(events.length - behind, 0, event);
     seen.add(key);
   };
   for (const line of lines) {
     const { view, telemetry } = line ?? {};
     if (Array.isArray(view?.events)) for (const event of view.events) add(event, 0);
-    if (telemetry?.type === 'event') add(telemetry.event, telemetry.later ?? 0);
+    if (telemetry?.type === 'event')
+      add(telemetry.event, typeof telemetry.later === 'number' ? telemetry.later : 0);
   }
   return events;
 }
