@@ -1,6 +1,14 @@
 /** The public interface of world: a cluster in simulated time (world.ts). */
 
 export type { WorldOptions } from './options.js';
-export type { WorldAct, WorldRecipe } from './recipe.js';
-export { createWorld, type MessageOnItsWay, replayWorld, type World } from './world.js';
+export { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
+export {
+  createWorld,
+  forkInSteps,
+  type MessageOnItsWay,
+  replayInSteps,
+  replayWorld,
+  type World,
+  type WorldReplay,
+} from './world.js';
 export type { RequestOptions, WorldRequest } from './world-request.js';

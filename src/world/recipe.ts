@@ -22,6 +22,9 @@ export type WorldAct =
  */
 export const recipeVersion = 2;
 
+/** The most that may be done to one world, since all of it is kept. */
+export const actsMax = 100_000;
+
 /** It is plain data, so that it can be kept as JSON, in a file or a link. */
 export interface WorldRecipe {
   /** The version of the format. Absent means 1. */

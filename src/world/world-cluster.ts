@@ -17,6 +17,7 @@ import type { Scheduled } from './event-queue.js';
 import { type LinkMessage, Links } from './links.js';
 import { lifeSeed } from './seeds.js';
 import { VirtualCluster } from './virtual-cluster.js';
+import type { Work } from './work.js';
 import type { WorldNode } from './world-node.js';
 import type { OpenRequest } from './world-request.js';
 
@@ -133,9 +134,21 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.nowMs = Math.max(this.nowMs, untilMs);
   }
 
-  /** Runs the events up to the next message that arrives or timer that expires. */
-  step(): void {
-    while (this.queue.size > 0) if (this.#runNext()) return;
+  /** Does what `runUntil` does, and yields the time after each event. */
+  *runningUntil(untilMs: number): Work<void, number> {
+    while (this.queue.nextAtMs <= untilMs) {
+      this.#runNext();
+      yield this.nowMs;
+    }
+    this.runUntil(untilMs);
+  }
+
+  /** Runs events until `count` messages have arrived or timers have expired, and yields the time after each. */
+  *stepping(count: number): Work<void, number> {
+    for (let taken = 0; taken < count && this.queue.size > 0; ) {
+      if (this.#runNext()) taken += 1;
+      yield this.nowMs;
+    }
   }
 
   /** Lets a message arrive now. */

@@ -33,6 +33,7 @@ import { bestTransferTarget } from '../raft/index.js';
 import type { Journal } from './journal.js';
 import type { MemberChanges } from './member-changes.js';
 import { noMembers } from './virtual-node.js';
+import { finished, type Work } from './work.js';
 import type { WorldCluster } from './world-cluster.js';
 import { WorldNode } from './world-node.js';
 import type { WorldTime } from './world-time.js';
@@ -58,12 +59,12 @@ export class WorldOperator {
     this.#parts = parts;
   }
 
-  /** Returns the nodes that the intent named or met. @throws {LetoError} */
-  act(intent: Intent): readonly NodeId[] {
+  /** Returns the nodes that the intent named or met. Only `step` pauses. @throws {LetoError} */
+  *act(intent: Intent): Work<readonly NodeId[], number> {
     const { journal, watch, time } = this.#parts;
     watch.refresh();
     const before = journal.view;
-    const nodes = this.#carryOut(intent);
+    const nodes = yield* this.#carryOut(intent);
     watch.refresh();
     this.#history.add(intent, before, nodes);
     if (intent.type !== 'undo') {
@@ -78,7 +79,7 @@ export class WorldOperator {
     journal.publish({ type: 'act', act: { verb, nodes, atMs: cluster.nowMs } });
   }
 
-  #carryOut(intent: Intent): readonly NodeId[] {
+  *#carryOut(intent: Intent): Work<readonly NodeId[], number> {
     const { journal, time } = this.#parts;
     switch (intent.type) {
       case 'kill':
@@ -111,7 +112,7 @@ export class WorldOperator {
       case 'run':
       case 'lose':
       case 'delay':
-        return time.change(intent);
+        return yield* time.change(intent);
       case 'undo':
         return this.#undoLast();
       case 'record':
@@ -134,7 +135,9 @@ export class WorldOperator {
   #undo(undo: Undo): readonly NodeId[] {
     if (undo.type === 'links') this.#changeLinks(undo.links);
     if (undo.type === 'disarm') this.#parts.time.disarm();
-    return undo.type === 'intents' ? undo.intents.flatMap((intent) => this.#carryOut(intent)) : [];
+    return undo.type === 'intents'
+      ? undo.intents.flatMap((intent) => finished(this.#carryOut(intent)))
+      : [];
   }
 
   #changeLives({ type, target }: NodeIntent): readonly NodeId[] {

@@ -18,6 +18,7 @@ import {
   timerError,
 } from '../control/index.js';
 import type { Journal } from './journal.js';
+import type { Work } from './work.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
@@ -34,14 +35,14 @@ export class WorldTime {
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE, LETO_NO_SUCH_NODE */
-  change(intent: TimeIntent): readonly NodeId[] {
+  *change(intent: TimeIntent): Work<readonly NodeId[], number> {
     checkTimeIntent(intent);
     switch (intent.type) {
       case 'speed':
         this.#setSpeed(intent.factor);
         return [];
       case 'step':
-        this.#step(intent.count);
+        yield* this.#step(intent.count);
         return [];
       case 'align':
         this.#align();
@@ -77,10 +78,10 @@ export class WorldTime {
     this.#journal.record(null, { type: 'speedChanged', speed }, this.#cluster.nowMs);
   }
 
-  #step(count: number): void {
+  #step(count: number): Work<void, number> {
     this.#checkStopped();
     if (this.#cluster.running.length === 0) throw nothingHeldError();
-    for (let taken = 0; taken < count; taken += 1) this.#cluster.step();
+    return this.#cluster.stepping(count);
   }
 
   #actOnHeld({ type, event }: HeldIntent): void {

@@ -5,10 +5,11 @@
 
 import {
   assert,
-  checkFormatVersion,
+  badOption,
   isWithin,
   LetoError,
   splitWords,
+  thrownMessage,
   toUtf8,
   unreachable,
 } from '../base/index.js';
@@ -28,9 +29,11 @@ import {
 import type { Replica } from '../replica/index.js';
 import { findKeys, readLog, toMessageNote } from '../telemetry/index.js';
 import { buildWorld } from './build-world.js';
+import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.js';
 import { planWorld, type WorldOptions } from './options.js';
-import { recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+import { actsMax, recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 import { sendRequest } from './send-request.js';
+import { finished, type Work } from './work.js';
 import type { WorldNode } from './world-node.js';
 import type { WorldOperator, WorldParts } from './world-operator.js';
 import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
@@ -44,8 +47,11 @@ export interface MessageOnItsWay extends MessageNote {
   readonly dueAtMs: number;
 }
 
-/** The most that may be done to one world, since all of it is kept. */
-export const actsMax = 100_000;
+/** The rebuilding of a world, which yields the simulated time that it has reached. */
+export type WorldReplay = Work<World, number>;
+
+/** The longest time that `replayWorld` replays. It blocks its caller meanwhile. */
+export const replayMsMax = 24 * 3_600_000;
 /** The longest time that one call of `advance` lets pass. */
 export const advanceMsMax = 3_600_000;
 /** Times in recipes are whole microseconds, so that they stay short. */
@@ -133,9 +139,13 @@ export class World {
    * @example const [old] = world.act({ type: 'kill', target: 'leader' });
    */
   act(intent: Intent): readonly NodeId[] {
+    return finished(this.#acting(intent));
+  }
+
+  *#acting(intent: Intent): Work<readonly NodeId[], number> {
     const atMs = this.#settle();
     const exact = withExactNames(this.view, intent);
-    const nodes = this.#operator.act(exact);
+    const nodes = yield* this.#operator.act(exact);
     this.#acts.push({ atMs, intent: exact });
     return nodes;
   }
@@ -154,11 +164,11 @@ export class World {
   ): WorldRequest {
     const words = typeof command === 'string' ? splitWords(toUtf8(command)) : command.map(toUtf8);
     if (!words) throw new LetoError('LETO_BAD_OPTION', 'a quote is missing in the command');
-    checkRequestOptions(options);
     return this.#request(node, words, options);
   }
 
   #request(node: string, words: readonly string[], options: RequestOptions): WorldRequest {
+    checkRequestOptions(options);
     const atMs = this.#settle();
     const request = sendRequest(this.#parts.cluster, this.#nodeOf(node), words, options);
     const isPlain = Object.keys(options).length === 0;
@@ -224,23 +234,26 @@ export class World {
    * @example const before = world.fork(world.nowMs - 500);
    */
   fork(atMs = this.nowMs): World {
-    return World.again(this.recipe, atMs);
+    return finished(forkInSteps(this, atMs));
   }
 
-  /** Rebuilds a world from its recipe, as it was at a moment. */
-  static again({ version, options, acts, nowMs }: WorldRecipe, untilMs: number): World {
-    checkFormatVersion('this world', version, recipeVersion);
-    if (!isWithin(untilMs, 0, nowMs)) {
-      throw new LetoError('LETO_BAD_OPTION', `the moment is ${untilMs} ms; give 0 to ${nowMs}`);
-    }
-    const world = new World(options, version ?? 1);
-    for (const act of acts) {
+  /** Rebuilds a world from its recipe, as it was at a moment. Steps can pass that moment, but not `msMax`. */
+  static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
+    const world = new World(recipe.options, recipe.version ?? 1);
+    for (const [at, act] of recipe.acts.entries()) {
       if (act.atMs > untilMs) break;
-      world.#runUntil(act.atMs);
-      if ('intent' in act) world.act(act.intent);
-      else world.#request(act.node, act.words, act.options ?? {});
+      yield* world.#runningUntil(act.atMs);
+      try {
+        if ('intent' in act) yield* world.#acting(act.intent);
+        else world.#request(act.node, act.words, act.options ?? {});
+      } catch (error) {
+        if (error instanceof LetoError) throw error;
+        throw badOption(`act ${at + 1} of the world is not valid (${thrownMessage(error)})`);
+      }
+      checkReplayTime(world.nowMs, msMax);
+      yield world.nowMs;
     }
-    world.#runUntil(untilMs);
+    yield* world.#runningUntil(untilMs);
     world.takeChanges();
     return world;
   }
@@ -254,12 +267,12 @@ export class World {
       const message = `this world has taken ${actsMax} acts; begin a new one`;
       throw new LetoError('LETO_BAD_OPTION', message);
     }
-    this.#runUntil(this.nowMs);
+    finished(this.#runningUntil(this.nowMs));
     return this.nowMs;
   }
 
-  #runUntil(ms: number): void {
-    if (this.#parts.journal.view.speed > 0) this.#parts.cluster.runUntil(ms);
+  *#runningUntil(ms: number): Work<void, number> {
+    if (this.#parts.journal.view.speed > 0) yield* this.#parts.cluster.runningUntil(ms);
   }
 }
 
@@ -274,18 +287,40 @@ export function createWorld(options: WorldOptions = {}): World {
 
 /**
  * Rebuilds a world from its recipe, as it was at a moment: by default at its end.
- * @throws {LetoError} LETO_BAD_OPTION when the recipe ends before that moment, LETO_DATA_FOREIGN when a newer
- * build made it
+ * @throws {LetoError} LETO_BAD_OPTION when the recipe is invalid or ends before that moment, or when the moment is
+ * beyond 24 simulated hours (less with a faster heartbeat); LETO_DATA_FOREIGN when a newer build made it
  * @example const again = replayWorld(JSON.parse(JSON.stringify(world.recipe)));
  */
-export function replayWorld(recipe: WorldRecipe, atMs = recipe.nowMs): World {
-  return World.again(recipe, atMs);
+export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
+  return finished(replayInSteps(recipe, { atMs, msMax: replayMsMax }));
 }
 
-/** Runs work that pauses now and then to its end. */
-function finished<T>(work: Generator<undefined, T, undefined>): T {
-  for (;;) {
-    const { done, value } = work.next();
-    if (done) return value;
-  }
+interface ReplayBounds {
+  /** The moment to reach, by default the end. */
+  readonly atMs?: number | undefined;
+  /** The limit of that moment at the default heartbeat. */
+  readonly msMax: number;
+}
+
+/**
+ * Checks a recipe immediately, and returns the work of replaying it.
+ * @throws {LetoError} as `replayWorld` does
+ */
+export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldReplay {
+  checkRecipe(recipe);
+  const { atMs = recipe.nowMs } = bounds;
+  const msMax = replayMsMaxOf(recipe, bounds.msMax);
+  checkMoment(atMs, recipe.nowMs);
+  checkReplayTime(atMs, msMax);
+  return World.again(recipe, atMs, msMax);
+}
+
+/** Does what `world.fork` does, in steps. */
+export function forkInSteps(world: World, atMs: number): WorldReplay {
+  checkMoment(atMs, world.nowMs);
+  return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
+}
+
+function checkMoment(atMs: number, nowMs: number): void {
+  if (!isWithin(atMs, 0, nowMs)) throw badOption(`the moment is ${atMs} ms; give 0 to ${nowMs}`);
 }

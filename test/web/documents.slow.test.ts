@@ -10,9 +10,12 @@ import { linesOfText, Recording, reportPage, summarize } from '../../src/recordi
 import { DocumentServer, liveReport, pageDocument } from '../../src/web/index.js';
 import { toWorldLink } from '../../src/web/page/sources/world-link.js';
 import { createWorld } from '../../src/world/index.js';
+import { assertNoControls, hostile } from '../helpers/hostile-text.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
+import { hostileLesson } from '../lesson/hostile-lesson.js';
 import { eventLine, textOf } from '../recording/fixtures.js';
+import { hostileRecording } from '../recording/hostile.js';
 import { healthy } from '../tui/fixtures.js';
 import { newPage, openBrowser } from './browser.js';
 
@@ -209,3 +212,41 @@ test(
     await told.waitFor({ state: 'detached' });
   },
 );
+
+test('a link of several days shows its progress, and can be abandoned', options, async () => {
+  const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
+  const page = await openPage(pageDocument(), link);
+  await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
+  await page.getByRole('button', { name: 'Start a new world instead' }).click();
+  await page.getByText('time runs at 0.1x').waitFor();
+});
+
+test('a long link opens, and an earlier moment of it can be shown', options, async () => {
+  const world = createWorld();
+  world.advance(300_000);
+  world.act({ type: 'kill', target: 'n3' });
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  await page.getByLabel(/^n3 .* dead$/).waitFor();
+  await page.getByLabel('Go to a time').fill('290000');
+  await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+});
+
+async function assertShownAsText(page: Page): Promise<void> {
+  await page.getByText('\\x1b]0;MARK').filter({ visible: true }).first().waitFor();
+  const html = await page.locator('#page').innerHTML();
+  // Nobody reads the name of a class.
+  assertNoControls(html.replace(/ class="[^"]*"/g, ''));
+  assert.equal(await page.locator('img, a[href^="javascript"]').count(), 0);
+}
+
+test('the text of a lesson, a recording and a link stays text on the page', options, async () => {
+  await assertShownAsText(await openPage(pageDocument({ l: hostileLesson() }), '#lesson=l'));
+  const acts = [{ atMs: 0, intent: { type: 'kill', target: hostile } } as const];
+  const link = toWorldLink({ options: {}, acts, nowMs: 0 });
+  await assertShownAsText(await openPage(pageDocument(), link));
+  const text = hostileRecording();
+  const report = reportPage(summarize(new Recording(linesOfText('run', text))));
+  const page = await openPage(liveReport(report, text), '#play');
+  await page.getByLabel('Go to a time').press('End');
+  await assertShownAsText(page);
+});

@@ -2,15 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { LetoError } from '../../base/index.js';
 import { freeKeysAfterClicks } from './input/use-keys.js';
 import { lessonInLink, lessonsInDocument } from './lesson/lesson-texts.js';
+import { LinkedPage } from './linked-page.js';
 import { PageRoot } from './page-root.js';
-import { SimulatedPage } from './panels/simulation.js';
 import { RecordedPage, recordingId } from './recorded-page.js';
 import { LiveWorld } from './sources/live-world.js';
-import { SimulatedWorld } from './sources/simulated-world.js';
-import { fromWorldLink, isWorldLink } from './sources/world-link.js';
+import { isWorldLink } from './sources/world-link.js';
+import { showControlsIn } from './visible-controls.js';
 
 function contents(): ReactNode {
   const recording = document.getElementById(recordingId);
@@ -20,26 +19,16 @@ function contents(): ReactNode {
   const { hash } = location;
   // A page that was opened from a file has no cluster behind it.
   const isSimulated = isWorldLink(hash) || lessonInLink(hash) !== null;
-  if (isSimulated || location.protocol === 'file:') return simulation(hash);
+  if (isSimulated || location.protocol === 'file:') {
+    return <LinkedPage fragment={hash} lessons={lessonsInDocument()} />;
+  }
   // The fragment is the token, which browsers send to no server.
   return <PageRoot live={new LiveWorld(hash.slice(1))} />;
 }
 
-/** Shows what an address asks for, or else a new world and the reason. */
-function simulation(hash: string): ReactNode {
-  const lessons = lessonsInDocument();
-  try {
-    const world = new SimulatedWorld(fromWorldLink(hash), lessons);
-    const name = lessonInLink(hash);
-    if (name !== null) world.teach({ type: 'begin', name });
-    return <SimulatedPage world={world} problem={null} />;
-  } catch (error) {
-    const why = error instanceof LetoError ? error.message : 'a part of it is missing';
-    const problem = `This link does not work: ${why}. Here is a new world instead.`;
-    return <SimulatedPage world={new SimulatedWorld(null, lessons)} problem={problem} />;
-  }
-}
-
 freeKeysAfterClicks();
 const place = document.getElementById('page');
-if (place) createRoot(place).render(contents());
+if (place) {
+  showControlsIn(place);
+  createRoot(place).render(contents());
+}

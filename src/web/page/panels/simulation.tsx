@@ -1,12 +1,13 @@
 /** The page on a simulated cluster: its timeline goes back to any moment, and a link takes it elsewhere. */
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react';
+import { thrownMessage } from '../../../base/index.js';
 import { ClusterPage } from '../cluster-page.js';
 import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
 import type { SimulatedWorld } from '../sources/simulated-world.js';
 import { useRecording } from '../sources/use-recording.js';
-import { toWorldLink } from '../sources/world-link.js';
+import { linkToShare } from '../sources/world-link.js';
 import { Playing } from '../time/playing.js';
 import { Timeline } from '../time/timeline.js';
 import { Problem } from './problem.js';
@@ -19,26 +20,31 @@ interface SimulatedPageProps {
 
 /** The world waits while a recording is shown in its place. */
 export function SimulatedPage({ world, problem: firstProblem }: SimulatedPageProps): ReactNode {
-  const { recorded, problem, leave, closeProblem } = useRecording(firstProblem);
+  const { recorded, problem, leave, showProblem, closeProblem } = useRecording(firstProblem);
   return (
     <>
       {problem && <Problem text={problem} onClose={closeProblem} />}
       {recorded ? (
         <Playing world={recorded} leaveText="Back to the simulation" onLeave={leave} />
       ) : (
-        <Simulation world={world} />
+        <Simulation world={world} onProblem={showProblem} />
       )}
     </>
   );
 }
 
-function Simulation({ world }: { world: SimulatedWorld }): ReactNode {
+interface SimulationProps {
+  readonly world: SimulatedWorld;
+  readonly onProblem: (text: string) => void;
+}
+
+function Simulation({ world, onProblem }: SimulationProps): ReactNode {
   const { view, mayAct } = useSyncExternalStore(world.subscribe, world.state);
   if (!view) return null;
-  const { branch, branches, isPast, isTaught } = world;
+  const { branch, branches, isPast, isTaught, sought } = world;
   const timeline = (
     <Timeline
-      positionMs={world.nowMs()}
+      positionMs={sought?.untilMs ?? world.nowMs()}
       durationMs={branch.world.nowMs}
       startDateMs={0}
       events={branch.world.view.events}
@@ -46,6 +52,7 @@ function Simulation({ world }: { world: SimulatedWorld }): ReactNode {
       format={secondsText}
     >
       <b className="live">simulated</b>
+      {sought && <progress aria-label="Replayed" value={sought.reachedMs} max={sought.untilMs} />}
       {branches.length > 1 && (
         <select
           aria-label="Branch"
@@ -74,7 +81,7 @@ function Simulation({ world }: { world: SimulatedWorld }): ReactNode {
           </button>
         </>
       )}
-      <CopyLink world={world} />
+      <CopyLink world={world} onProblem={onProblem} />
       <LessonPicker world={world} />
     </Timeline>
   );
@@ -97,11 +104,16 @@ function secondsText(ms: number): string {
 /** How long to say that the link was copied. Then another moment can be. */
 const copiedMs = 2000;
 
-function CopyLink({ world }: { world: SimulatedWorld }): ReactNode {
+function CopyLink({ world, onProblem }: SimulationProps): ReactNode {
   const [isCopied, setCopied] = useState(false);
   const copy = () => {
-    // The address itself changes too, for browsers that give no access to the clipboard.
-    history.replaceState(null, '', toWorldLink(world.recipe));
+    try {
+      // The address itself changes too, for browsers that give no access to the clipboard.
+      history.replaceState(null, '', linkToShare(world.recipe));
+    } catch (error) {
+      onProblem(`No link was copied: ${thrownMessage(error)}. Go back to an earlier moment.`);
+      return;
+    }
     void navigator.clipboard?.writeText(location.href).then(() => {
       setCopied(true);
       setTimeout(() => setCopied(false), copiedMs);

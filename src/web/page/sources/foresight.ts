@@ -4,7 +4,8 @@
  */
 
 import { foretellEvent } from '../../../control/index.js';
-import type { World } from '../../../world/index.js';
+import { forkInSteps, type World } from '../../../world/index.js';
+import { SlicedReplay } from './sliced-replay.js';
 
 /** What was told of a world, which is true until something is done to it or time goes on. */
 interface Forecast {
@@ -24,10 +25,11 @@ interface TurningPoint {
 }
 
 export class Foresight {
-  /** Runs in front of the world. Null before the first look. */
+  /** Runs in front of the world. Null before the first look, and while it is made. */
   #ahead: World | null = null;
+  #copying: SlicedReplay | null = null;
   /** How much was done to the world when it was copied. */
-  #deeds = 0;
+  #deeds: number | null = null;
   /** What the copy has met, and the world has not. */
   #points: TurningPoint[] = [];
   #toldMs = 0;
@@ -42,7 +44,10 @@ export class Foresight {
   /** Lets time pass in the world as `World.advance` does, but stops it before the next turning point. */
   advance(world: World, ms: number): void {
     const untilMs = world.nowMs + ms * world.view.speed;
-    this.#look(world, untilMs);
+    const ahead = this.#copyOf(world);
+    // The world waits for its copy, or it could pass a turning point.
+    if (!ahead) return;
+    this.#look(world, ahead, untilMs);
     const next = this.#points.find(({ atMs }) => atMs > this.#toldMs);
     if (!next || next.atMs > untilMs) {
       world.advance(ms);
@@ -55,16 +60,23 @@ export class Foresight {
     this.#forecast = { world, acts: world.recipe.acts.length, texts };
   }
 
-  #look(world: World, untilMs: number): void {
+  /** Returns null while the copy is not complete. */
+  #copyOf(world: World): World | null {
     const deeds = deedsIn(world);
-    if (!this.#ahead || deeds !== this.#deeds) {
+    if (deeds !== this.#deeds) {
       this.#deeds = deeds;
-      this.#ahead = world.fork();
-      this.#ahead.act({ type: 'speed', factor: 1 });
-      this.#ahead.takeChanges();
+      this.#copying = new SlicedReplay(forkInSteps(world, world.nowMs), world.nowMs);
+      this.#ahead = null;
       this.#points = [];
     }
-    const ahead = this.#ahead;
+    if (this.#ahead) return this.#ahead;
+    this.#ahead = this.#copying?.proceed() ?? null;
+    this.#ahead?.act({ type: 'speed', factor: 1 });
+    this.#ahead?.takeChanges();
+    return this.#ahead;
+  }
+
+  #look(world: World, ahead: World, untilMs: number): void {
     ahead.advance(Math.max(0, untilMs - ahead.nowMs));
     for (const change of ahead.takeChanges()) {
       const text = change.type === 'event' ? foretellEvent(change.event) : null;

@@ -11,11 +11,18 @@ import {
 } from '../../../control/index.js';
 import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
-import { createWorld, replayWorld, type World, type WorldRecipe } from '../../../world/index.js';
+import {
+  actsMax,
+  createWorld,
+  forkInSteps,
+  type World,
+  type WorldRecipe,
+} from '../../../world/index.js';
 import type { CommandReply } from '../../protocol.js';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import { Foresight } from './foresight.js';
 import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import { SlicedReplay } from './sliced-replay.js';
 
 /** How often the page moves on, and the longest step: a hidden tab does not catch up. */
 const frameMs = 40;
@@ -43,6 +50,8 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   #branch: Branch;
   /** An earlier moment of the branch. Null while its end is shown. */
   #past: World | null = null;
+  /** The earlier moment that is being rebuilt, to be shown next. */
+  #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
   /** Null while time does not stop at turning points. */
   #foresight: Foresight | null = null;
@@ -50,10 +59,10 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   #deeds: Deed[] = [];
   #state: ShownState;
 
-  /** `lessons` are those that can be given. */
-  constructor(recipe: WorldRecipe | null, lessons: readonly Lesson[]) {
+  /** `shared` is the world of a link, or null for a new one. `lessons` are those that can be given. */
+  constructor(shared: World | null, lessons: readonly Lesson[]) {
     this.#desk = lessons.length === 0 ? null : this.#newDesk(lessons);
-    this.#branch = { world: recipe ? sharedWorld(recipe) : newWorld(), fromMs: 0 };
+    this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
     this.#branches = [this.#branch];
     this.#state = this.#current();
   }
@@ -68,7 +77,8 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     let lastMs = performance.now();
     this.#timer ??= setInterval(() => {
       const nowMs = performance.now();
-      if (!this.#past) this.#advance(Math.min(stepMsMax, nowMs - lastMs));
+      if (this.#sought) this.#keepSeeking();
+      else if (!this.#past) this.#advance(Math.min(stepMsMax, nowMs - lastMs));
       lastMs = nowMs;
       this.#changed();
     }, frameMs);
@@ -90,6 +100,11 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 
   get isPast(): boolean {
     return this.#past !== null;
+  }
+
+  /** Null unless an earlier moment is still being rebuilt. */
+  get sought(): Pick<SlicedReplay, 'reachedMs' | 'untilMs'> | null {
+    return this.#sought;
   }
 
   /** How the shown moment came about, to make it again elsewhere. */
@@ -115,12 +130,22 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   /** Shows an earlier moment of the branch, in simulated milliseconds. */
   readonly seek = (ms: number) => {
     const { world } = this.#branch;
-    this.#past = ms < world.nowMs ? world.fork(ms) : null;
+    this.#sought = ms < world.nowMs ? new SlicedReplay(forkInSteps(world, ms), ms) : null;
+    if (this.#sought) this.#keepSeeking();
+    else this.#past = null;
     this.#changed();
   };
 
+  #keepSeeking(): void {
+    const past = this.#sought?.proceed();
+    if (!past) return;
+    this.#past = past;
+    this.#sought = null;
+  }
+
   /** Goes on from the shown moment, in a branch of its own if it is an earlier one. */
   goOn(): void {
+    this.#sought = null;
     if (!this.#past) return;
     this.#branch = { world: this.#past, fromMs: this.#past.nowMs };
     this.#branches = [...this.#branches, this.#branch];
@@ -139,6 +164,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     }
     this.#branch = branch;
     this.#past = null;
+    this.#sought = null;
     this.#changed();
   }
 
@@ -241,9 +267,9 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 }
 
 /** Who opens a link sees the very moment that was sent, until time goes on. */
-function sharedWorld(recipe: WorldRecipe): World {
-  const world = replayWorld(recipe);
-  if (world.view.speed > 0) world.act({ type: 'speed', factor: 0 });
+function stopped(world: World): World {
+  const mayAct = world.recipe.acts.length < actsMax;
+  if (mayAct && world.view.speed > 0) world.act({ type: 'speed', factor: 0 });
   return world;
 }
 

@@ -15,6 +15,7 @@ interface OpenRecording {
     ...recording: ConstructorParameters<typeof RecordedWorld>
   ) => RecordedWorld | null;
   readonly leave: () => void;
+  readonly showProblem: (text: string) => void;
   readonly closeProblem: () => void;
 }
 
@@ -40,5 +41,12 @@ export function useRecording(firstProblem: string | null = null): OpenRecording 
     );
   });
   const leave = () => setRecorded(null);
-  return { recorded, problem, open, leave, closeProblem: () => setProblem(null) };
+  return {
+    recorded,
+    problem,
+    open,
+    leave,
+    showProblem: setProblem,
+    closeProblem: () => setProblem(null),
+  };
 }
