@@ -3,7 +3,7 @@
 import type { Operation } from './operation.js';
 
 /** The maximum number of operations in one history, to bound memory. */
-const operationsMax = 2_000_000;
+export const operationsMax = 2_000_000;
 
 /** The number of operations by outcome. */
 export interface Tally {

@@ -3,7 +3,9 @@
  * it is enforced; when one moves, only its line here changes.
  */
 
-export { commandBytesMax, valueBytesMax } from '../../src/base/index.js';
+export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/base/index.js';
+export { operationsMax } from '../../src/check/history-recorder.js';
+export { configurationsMax, judgeMsMax } from '../../src/cli/cluster/measure/check.js';
 export { logBytesMax as backgroundLogBytesMax } from '../../src/cli/cluster/up/background-log.js';
 export { joinMsMax } from '../../src/cli/leto/leto-node.js';
 export { staticMembersMax } from '../../src/cli/leto/static-members.js';
@@ -36,11 +38,13 @@ export {
 } from '../../src/kv/store/function-libraries.js';
 export { scriptBytesMax, scriptsMax } from '../../src/kv/store/script-cache.js';
 export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
+export { lessonLimits } from '../../src/lesson/lesson-limits.js';
 export { unreadEventsMax } from '../../src/library/event-stream.js';
 export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
 export { socketPathBytesMax } from '../../src/platform/index.js';
 export { membersMax } from '../../src/raft/index.js';
 export { changesQueuedCharsMax, messagesQueuedCharsMax } from '../../src/recording/recorder.js';
+export { recordingLimits } from '../../src/recording/recording-limits.js';
 export { eventsListedMax } from '../../src/recording/report-page.js';
 export { defaultReplicaOptions } from '../../src/replica/index.js';
 export { requestLimits, unauthenticatedLimits } from '../../src/resp/index.js';
@@ -62,8 +66,11 @@ export {
   pendingHandshakesMax,
 } from '../../src/transport/tcp-pending-handshakes.js';
 export { recordingBytesMax } from '../../src/web/index.js';
+export { linkLimits } from '../../src/web/page/sources/world-link.js';
 export {
   connectionsMax as pageConnectionsMax,
   messageBytesMax as pageMessageBytesMax,
 } from '../../src/web/web-server.js';
-export { actsMax, advanceMsMax } from '../../src/world/world.js';
+export { recipeShape } from '../../src/world/check-recipe.js';
+export { actsMax } from '../../src/world/index.js';
+export { advanceMsMax, replayMsMax } from '../../src/world/world.js';

@@ -1,6 +1,6 @@
 /** The page of the limits that a user can reach. The values come from the code, through limit-values.ts. */
 
-import { assertPresent } from '../../src/base/index.js';
+import { assertPresent, type ShapeLimits } from '../../src/base/index.js';
 import * as limits from './limit-values.js';
 import { table } from './markdown.js';
 
@@ -243,6 +243,12 @@ const watching: readonly Row[] = [
     count(limits.eventsListedMax),
     'The middle of the run is left out.',
   ],
+  ['Operations in the history of `check`', count(limits.operationsMax), 'The clients stop early.'],
+  [
+    'Search for the verdict of `check`',
+    `${time(limits.judgeMsMax)}, and ${count(limits.configurationsMax)} states for one key`,
+    'The verdict is `unknown`.',
+  ],
   [
     'Actions on one simulated world',
     count(limits.actsMax),
@@ -250,6 +256,75 @@ const watching: readonly Row[] = [
   ],
   ['One call of `world.advance()`', time(limits.advanceMsMax), '`LETO_BAD_OPTION`'],
 ];
+
+const { lessonLimits, recordingLimits, recipeShape, linkLimits, shownLimits } = limits;
+const days = (ms: number) => `${count(ms / (24 * 3_600_000))} days`;
+const lessonRefused = 'The lesson is refused, with the line number.';
+const recordingRefused = 'The recording is refused, with the line number.';
+const recipeRefused = '`LETO_BAD_OPTION`; the page says why, and starts a new world.';
+
+const foreign: readonly Row[] = [
+  [
+    'Steps of a lesson',
+    `${count(lessonLimits.stepsMax)}, with ${count(lessonLimits.itemsMax)} items each`,
+    lessonRefused,
+  ],
+  [
+    'Heading, text or item of a lesson',
+    `${count(lessonLimits.textLengthMax)} characters`,
+    lessonRefused,
+  ],
+  [
+    'Names that a lesson remembers',
+    `${count(lessonLimits.namesMax)}, of ${count(lessonLimits.nameLengthMax)} characters each`,
+    lessonRefused,
+  ],
+  ['One `<n bytes>` in a lesson', `${count(lessonLimits.fillerBytesMax)} bytes`, lessonRefused],
+  [
+    'One action of a lesson, with its repetitions',
+    `${count(lessonLimits.commandsMax)} commands, ${bytes(lessonLimits.sentBytesMax)}`,
+    lessonRefused,
+  ],
+  ['Line of a recording', bytes(recordingLimits.lineLengthMax), recordingRefused],
+  ['JSON in that line', shape(recordingLimits.shape), recordingRefused],
+  ['Duration of a recording', days(recordingLimits.durationMsMax), recordingRefused],
+  ['Different nodes in a recording', count(recordingLimits.nodeIdsMax), recordingRefused],
+  [
+    'Simulated time that `replayWorld()` replays',
+    `${time(limits.replayMsMax)}, proportionally less with a faster heartbeat than the default`,
+    '`LETO_BAD_OPTION`',
+  ],
+  [
+    'Simulated time of a world link',
+    `${days(linkLimits.replayMsMax)}, reduced in the same way`,
+    'The page neither makes nor opens the link.',
+  ],
+  [
+    'Link that the page makes',
+    `${count(linkLimits.madeLengthMax)} characters`,
+    '*Copy link* says that it is too long.',
+  ],
+  [
+    'Link that the page opens',
+    `${count(linkLimits.openedLengthMax)} characters`,
+    'The page says why, and starts a new world.',
+  ],
+  [
+    'Actions in a link or recipe',
+    `${count(limits.actsMax)}, each command within the size of a real one`,
+    recipeRefused,
+  ],
+  ['JSON of its options, and of each action', shape(recipeShape), recipeRefused],
+  [
+    'Error message',
+    `${count(shownLimits.messageLengthMax)} characters, and ${count(shownLimits.wordLengthMax)} in one word`,
+    'The middle is replaced by `...`.',
+  ],
+];
+
+function shape({ depthMax, itemsMax, textLengthMax }: ShapeLimits): string {
+  return `${depthMax} levels, lists of ${count(itemsMax)} items, strings of ${count(textLengthMax)} characters, numbers below 2^53`;
+}
 
 function limitsTable(rows: readonly Row[]): string {
   return table(['limit', 'value', 'beyond it'], rows);
@@ -294,5 +369,11 @@ ${limitsTable(http)}
 ## Watching, recording and simulating
 
 ${limitsTable(watching)}
+
+## Lessons, recordings and links
+
+These may come from other people. [SECURITY](../../SECURITY.md#lessons-recordings-and-links) says what they can do.
+
+${limitsTable(foreign)}
 `;
 }

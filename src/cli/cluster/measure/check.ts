@@ -42,9 +42,9 @@ export interface CheckFlags {
 export const seedMax = 2 ** 32 - 1;
 
 /** How many configurations the search may keep in memory for one key. */
-const configurationsMax = 2_000_000;
+export const configurationsMax = 2_000_000;
 /** How long the search for a verdict may take before the verdict is unknown. */
-const judgeMsMax = 120_000;
+export const judgeMsMax = 120_000;
 
 /** Breaks a cluster under load and judges the answers of its clients; returns the exit code. */
 export async function check(flags: CheckFlags, globals: GlobalOptions): Promise<number> {
