@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -30,6 +30,26 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y redis-server redis-tools tmux iproute2 strace
       # Network namespaces and small disks need root.
       - run: sudo --preserve-env env "PATH=$PATH" npm run test:all
+
+  laptops:
+    if: github.event_name != 'schedule'
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+        node: [22, 24, 26]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
+      - run: npm run check:style
+      - run: npm run test:native
+      - run: npm run test:fast
 
   fresh-seeds:
     if: github.event_name == 'schedule'

@@ -17,7 +17,7 @@ export {
   retryWhileHeld,
 } from './held-files.js';
 export { isOpenInProcess } from './is-open-in-process.js';
-export { connectLocally, listenLocally, socketPathBytesMax } from './local-socket.js';
+export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
 export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';

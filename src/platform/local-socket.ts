@@ -10,7 +10,11 @@ import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.js';
 import { isWindows } from './system.js';
 
 /** Every Unix system allows a socket's path this length. */
-export const socketPathBytesMax = isWindows ? Number.POSITIVE_INFINITY : 103;
+export const socketPathBytesMax = 103;
+
+export function fitsSocket(path: string): boolean {
+  return isWindows || Buffer.byteLength(path) <= socketPathBytesMax;
+}
 
 /**
  * Makes the server listen, and passes each connection of this user to `accept`. Resolves to a function that closes

@@ -16,7 +16,7 @@ function pipeFor(t: TestContext): string {
 async function startEcho(t: TestContext, path = join(temporaryFolder(t), 'control.sock')) {
   const pipe = pipeFor(t);
   const accepted: Socket[] = [];
-  const stop = await listenOnPipe(createServer(), { path, pipe }, (socket) => {
+  const stop = await listenOnPipe(endWithTest(t, createServer()), { path, pipe }, (socket) => {
     accepted.push(endWithTest(t, socket).pipe(socket));
   });
   atEnd(t, () => stop?.());

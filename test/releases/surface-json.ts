@@ -35,6 +35,7 @@ const outputNames: Readonly<Record<string, string>> = {
   'stress stress': 'stress',
   'up showEvents': 'events',
   'up-detached show': 'status',
+  'send-verb show': 'send',
   'why-verb why': 'why <index>',
   'why-verb showDropped': 'why',
   'write-page writePage': 'report',

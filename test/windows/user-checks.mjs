@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
@@ -153,6 +153,20 @@ test('the page is served, and kills a node', async (t) => {
   await once(socket, 'message');
   socket.send(JSON.stringify({ type: 'act', number: 1, line: 'kill n2' }));
   await until('the kill', async () => (await user.status()).nodes[1].state === 'dead');
+});
+
+test('the control socket is closed to those who cannot read its file', async (t) => {
+  const user = new User(t);
+  await user.verb('up', '-d', '--port', 0, '-n', 1);
+  const path = join(user.home, '.leto-cluster/default/control.sock');
+  if (process.platform !== 'win32') return assert.equal(statSync(path).mode & 0o077, 0);
+  const [pipe] = /\\\\.*/.exec(readFileSync(path, 'utf8'));
+  const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'down' }).padEnd(100);
+  const socket = connect(pipe);
+  await once(socket, 'connect');
+  socket.write(`Content-Length: ${request.length}\r\n\r\n${request}`);
+  assert.equal(await text(socket), '');
+  assert.equal((await user.status()).nodes[0].state, 'running');
 });
 
 test('a port that is in use is named', async (t) => {

@@ -56,7 +56,7 @@ const cluster: readonly Row[] = [
   ],
   ['Retries of `leto -join`', time(limits.joinMsMax), 'The node exits.'],
   [
-    'Path of the control socket',
+    'Path of the control socket, except on Windows',
     bytes(limits.socketPathBytesMax),
     '`up` fails; set `LETO_CLUSTER_HOME` to a shorter path.',
   ],

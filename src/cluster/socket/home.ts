@@ -12,11 +12,11 @@ import {
   createFolder,
   deleteFolder,
   deleteFolderIfEmpty,
+  fitsSocket,
   homeOfUser,
   isClutter,
   reasonOf,
   renamePath,
-  socketPathBytesMax,
   userPath,
 } from '../../platform/index.js';
 
@@ -45,7 +45,7 @@ export function clusterHome(name: string): string {
 /** @throws {LetoError} LETO_BAD_OPTION when the path is too long for a socket */
 export function socketPath(name: string): string {
   const path = join(clusterHome(name), 'control.sock');
-  if (Buffer.byteLength(path) <= socketPathBytesMax) return path;
+  if (fitsSocket(path)) return path;
   const message = `${path} is too long for a socket; set LETO_CLUSTER_HOME to a folder with a shorter path`;
   throw new LetoError('LETO_BAD_OPTION', message);
 }
