@@ -118,14 +118,15 @@ test('leto reads files from PowerShell and Notepad, and its data is verified and
   ];
   writeFileSync(join(user.home, 'leto.conf'), lines.join('\r\n'));
   const flags = ['-config', 'leto.conf', '-password-file', 'password.txt'];
+  const data = ['-id', 'a', '-raftdir', 'data'];
   const node = user.start('leto', ...flags);
   await until('a write', () => ask(port, 'horse', 'set', 'a', 'kept'));
   for (const action of [['-verify'], ['-backup', 'early.leto']])
-    assert.match((await user.run('leto', '-raftdir', 'data', ...action)).output, /in use/);
+    assert.match((await user.run('leto', ...data, ...action)).output, /in use/);
   await node.end();
 
-  await user.succeed('leto', '-raftdir', 'data', '-verify');
-  await user.succeed('leto', '-raftdir', 'data', '-backup', 'offline.leto');
+  await user.succeed('leto', ...data, '-verify');
+  await user.succeed('leto', ...data, '-backup', 'offline.leto');
   user.start('leto', ...flags, '-raftdir', 'copy', '-restore', 'offline.leto');
   assert.equal(await until('a read', () => ask(port, 'horse', 'get', 'a')), 'kept');
 });
