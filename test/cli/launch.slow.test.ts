@@ -1,11 +1,9 @@
 /** How the programs are launched: through `npm start`, unbuilt, in a developer's environment, or with an early SIGHUP. */
 
 import assert from 'node:assert/strict';
-import { exec } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
 import { Terminal } from '../e2e/terminal.js';
 import { LetoProcess, patiently, until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
@@ -13,7 +11,7 @@ import { reservePorts } from '../helpers/ports.js';
 import { Program, programFile } from '../helpers/program.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
-import { execute } from '../package/packed.js';
+import { execute, executeLine } from '../package/packed.js';
 import { root } from '../style/source-files.js';
 
 /** What is typed when the shell has removed `--`, and what the program then names. */
@@ -27,7 +25,7 @@ const lostOptions = {
 
 /** `rest` always ends the program with a usage error, so no cluster starts if a check fails. */
 function npmStart(typed: string, rest = '--speed fast') {
-  return promisify(exec)(`npm start ${typed} -- ${rest}`, { cwd: root });
+  return executeLine(`npm start ${typed} -- ${rest}`, { cwd: root });
 }
 
 for (const [typed, named] of Object.entries(lostOptions)) {

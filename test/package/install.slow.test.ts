@@ -4,12 +4,11 @@
  */
 
 import assert from 'node:assert/strict';
-import { exec, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 import type { Status } from '../../src/control/index.js';
 import { patiently, until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
@@ -17,7 +16,7 @@ import { reservePorts } from '../helpers/ports.js';
 import { atEnd, fileEnding, temporaryFolder } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
 import { root } from '../style/source-files.js';
-import { execute } from './packed.js';
+import { execute, executeLine } from './packed.js';
 
 const folder = temporaryFolder(fileEnding(), 'install');
 const repository = join(folder, 'source');
@@ -41,7 +40,7 @@ const env: NodeJS.ProcessEnv = {
 
 /** Runs a line in the system's shell, and returns its output. */
 function shell(line: string, cwd: string) {
-  return promisify(exec)(line, { cwd, env });
+  return executeLine(line, { cwd, env });
 }
 
 function offline(): string | false {
@@ -52,7 +51,7 @@ function offline(): string | false {
 
 /** Shares npm's downloads, but not what npx installs or npm logs, which would stay behind. */
 async function shareDownloads(): Promise<void> {
-  const { stdout } = await promisify(exec)('npm config get cache');
+  const { stdout } = await executeLine('npm config get cache');
   const downloads = join(stdout.trim(), '_cacache');
   for (const each of [downloads, cache]) mkdirSync(each, { recursive: true });
   symlinkSync(downloads, join(cache, '_cacache'), 'junction');

@@ -9,7 +9,7 @@ import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/co
 import { publint } from 'publint';
 import { fileEnding, temporaryFolder } from '../helpers/resources.js';
 import { root } from '../style/source-files.js';
-import { createProject, execute, pack, unpack } from './packed.js';
+import { createProject, execute, executeLine, pack, unpack } from './packed.js';
 
 const folder = temporaryFolder(fileEnding());
 const unpacked = join(folder, 'unpacked');
@@ -90,7 +90,7 @@ export const disk: DiskThread = new DiskThread(new URL('file:///disk-worker.js')
 test('a recipe passes and an old program compiles in a project that has the packed package', async () => {
   const project = await createProject('node-test', folder, tarball);
   const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
-  const { stdout } = await execute('npm', ['test'], { cwd: project, env });
+  const { stdout } = await executeLine('npm test', { cwd: project, env });
   assert.match(stdout, /pass 1\b/);
   await writeFile(join(project, 'old.mts'), oldProgram);
   await execute(process.execPath, [compiler, ...strictWithoutNode, 'old.mts'], { cwd: project });

@@ -1,12 +1,14 @@
 /** Packs this package as `npm pack` does, but from what is built already, and gives it to projects. */
 
-import { execFile } from 'node:child_process';
+import { exec, execFile } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../style/source-files.js';
 
 export const execute = promisify(execFile);
+/** Runs a line in the system's shell. On Windows, npm is a script that only a shell can start. */
+export const executeLine = promisify(exec);
 
 const manifest: Record<'dependencies' | 'peerDependencies', object> = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),
@@ -20,8 +22,8 @@ export const declaredPackages = Object.keys({
 
 /** Packs the package into `folder`, and returns the path of the tarball. */
 export async function pack(folder: string): Promise<string> {
-  const flags = ['--ignore-scripts', '--pack-destination', folder];
-  const { stdout } = await execute('npm', ['pack', ...flags], { cwd: root });
+  const line = `npm pack --ignore-scripts --pack-destination "${folder}"`;
+  const { stdout } = await executeLine(line, { cwd: root });
   // npm 10 announces the script `prepare` first.
   return join(folder, stdout.trim().split('\n').at(-1) ?? '');
 }
@@ -42,6 +44,6 @@ export async function createProject(
   const modules = join(project, 'node_modules');
   await unpack(tarball, join(modules, 'leto-cluster'));
   for (const name of declaredPackages)
-    symlinkSync(join(root, 'node_modules', name), join(modules, name));
+    symlinkSync(join(root, 'node_modules', name), join(modules, name), 'junction');
   return project;
 }

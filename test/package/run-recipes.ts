@@ -7,7 +7,7 @@ import { cpSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Endings, temporaryFolder } from '../helpers/resources.js';
 import { root } from '../style/source-files.js';
-import { execute, pack } from './packed.js';
+import { executeLine, pack } from './packed.js';
 
 const recipeMsMax = 300_000;
 
@@ -30,8 +30,8 @@ async function run(name: string, tarball: string): Promise<void> {
   cpSync(join(root, 'examples', name), cwd, { recursive: true });
   const options = { cwd, timeout: recipeMsMax };
   try {
-    await execute('npm', ['install', '--no-audit', '--no-fund', tarball], options);
-    await execute('npm', ['test'], options);
+    await executeLine(`npm install --no-audit --no-fund "${tarball}"`, options);
+    await executeLine('npm test', options);
     process.stdout.write(`ok ${name}\n`);
   } catch (error) {
     const { stdout = '', stderr = '' } = error as { stdout?: string; stderr?: string };

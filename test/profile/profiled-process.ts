@@ -21,9 +21,8 @@ interface ProcessOptions {
 /** The results of a measurement by the name of the thread: `n1`, `n1 disk` or `supervisor`. */
 export type ThreadResults<M extends Measurement> = ReadonlyMap<string, Results[M]>;
 
-const [probe, server] = ['./probe.js', './server.js'].map((file) =>
-  fileURLToPath(new URL(file, import.meta.url)),
-);
+const probe = new URL('./probe.js', import.meta.url).href;
+const server = fileURLToPath(new URL('./server.js', import.meta.url));
 
 export class ProfiledProcess {
   readonly leader: string;
@@ -96,11 +95,11 @@ async function startLeto(t: Ending): Promise<Started> {
 }
 
 function spawnServer(t: Ending, options: ServerOptions): ChildProcess {
-  const args = ['--import', probe ?? '', server ?? '', JSON.stringify(options)];
+  const args = ['--import', probe, server, JSON.stringify(options)];
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     serialization: 'advanced',
-    env: { ...process.env, LETO_THREAD_OPTIONS: `--import ${JSON.stringify(probe)}` },
+    env: { ...process.env, LETO_THREAD_OPTIONS: `--import ${probe}` },
   });
   return endWithTest(t, child);
 }

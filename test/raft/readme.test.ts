@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { test } from 'node:test';
 import { root, sourceFiles } from '../style/source-files.js';
 
@@ -36,13 +36,13 @@ test('every rule in the README of src/raft names its code, and tests that exist'
 test('every file of src/raft imports only files of lower layers, as its README lists them', () => {
   const lines = readme.slice(readme.indexOf('## Layers')).match(/^\d+\. `.*$/gm) ?? [];
   const layers = lines.map((line) => [...line.matchAll(/`(.+?)`/g)].map(([, file = '']) => file));
-  const files = sourceFiles('src/raft').map((file) => relative('src/raft', file));
+  const files = sourceFiles('src/raft').map((file) => posix.relative('src/raft', file));
   assert.deepEqual(files.sort(), layers.flat().sort());
   for (const [layer, names] of layers.entries()) {
     const lower = ['../base/index.ts', ...layers.slice(0, layer).flat()];
     for (const name of names) {
       for (const [, path] of read(`src/raft/${name}`).matchAll(/from '(\..+)\.js'/g)) {
-        const other = join(dirname(name), `${path}.ts`);
+        const other = posix.join(dirname(name), `${path}.ts`);
         assert.ok(lower.includes(other), `${name} imports ${other}, which is not below it`);
       }
     }

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { closeSync, openSync } from 'node:fs';
+import { devNull } from 'node:os';
 
 /** Leaves this process without a file descriptor. Returns what gives them back. */
 export function takeAllDescriptors(): () => void {
   const taken: number[] = [];
   try {
-    for (;;) taken.push(openSync('/dev/null', 'r'));
+    for (;;) taken.push(openSync(devNull, 'r'));
   } catch (error) {
     assert.equal((error as NodeJS.ErrnoException).code, 'EMFILE');
   }

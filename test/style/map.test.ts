@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { root } from './source-files.js';
 
 interface Row {
@@ -29,7 +30,9 @@ function mapOfHouse(): Record<string, Row> {
 }
 
 test('the table of folders says what the layer tool enforces', async () => {
-  const { layers, homes } = (await import(join(root, 'test/style/layers.mjs'))) as {
+  const { layers, homes } = (await import(
+    pathToFileURL(join(root, 'test/style/layers.mjs')).href
+  )) as {
     readonly layers: Record<string, string[]>;
     readonly homes: Record<string, string[]>;
   };

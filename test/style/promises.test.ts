@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 /**
  * What anybody may expect of a Raft store, by subject: elections (E), replication and commit (R),
@@ -10,7 +11,7 @@ import { test } from 'node:test';
  */
 const promises = { E: 13, R: 11, S: 8, P: 7, M: 6, C: 10 } as const;
 
-const sources = new URL('../../../test/', import.meta.url).pathname;
+const sources = fileURLToPath(new URL('../../../test/', import.meta.url));
 
 function provenPromises(): Set<string> {
   const proven = new Set<string>();

@@ -1,12 +1,13 @@
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
-/** The project's folder, with a slash at its end. */
-export const root = new URL('../../../', import.meta.url).pathname;
+/** The project's folder, with a separator at its end. */
+export const root = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** Every TypeScript file below `folder`, as a path from the root. */
+/** Every TypeScript file below `folder`, as a path from the root with forward slashes. */
 export function sourceFiles(folder: string): string[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.tsx?$/.test(name) && !name.includes('node_modules'))
-    .map((name) => join(folder, name));
+    .map((name) => join(folder, name).replaceAll(sep, '/'));
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { runTui, type TuiOptions } from '../../src/tui/index.js';
 import { endWithTest } from '../helpers/resources.js';
 import { FakeTerminal } from './fake-terminal.js';
@@ -160,7 +161,7 @@ for (const [ending, code] of [
   ['exit', 3],
 ] as const) {
   test(`an ${ending} anywhere in the process restores the terminal`, async (t) => {
-    const script = new URL('./process-that-ends.js', import.meta.url).pathname;
+    const script = fileURLToPath(new URL('./process-that-ends.js', import.meta.url));
     const child = endWithTest(t, spawn(process.execPath, [script, ending]));
     const written: string[] = [];
     child.stdout.on('data', (data: Buffer) => written.push(data.toString()));

@@ -5,11 +5,12 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, normalize, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { codeBlock } from '../reference/markdown.js';
 import type { SitePage } from './site-page.js';
 
 /** The project's folder, with a slash at its end. */
-export const projectFolder = new URL('../../../', import.meta.url).pathname;
+export const projectFolder = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
  * The pages of documents that lie outside docs, and of folders that have a page. The first part of a page's path
