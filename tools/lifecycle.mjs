@@ -21,6 +21,8 @@ import { join } from 'node:path';
 const { env } = process;
 const manifestText = readFileSync('package.json', 'utf8');
 const manifest = JSON.parse(manifestText);
+/** npm sets this variable while it prepares a git URL. */
+const isTemporaryClone = env._PACOTE_NO_PREPARE_ !== undefined;
 /** Holds package.json while a tarball is packed. */
 const savedManifest = 'dist/package.json.saved';
 
@@ -41,7 +43,7 @@ function build() {
   const hasTools = existsSync('node_modules/esbuild');
   if (!hasTools) npm(`install --include=dev --include=optional ${quietly}`);
   npm('run build');
-  if (!hasTools) npm(`prune --omit=dev ${quietly}`);
+  if (!hasTools && !isTemporaryClone) npm(`prune --omit=dev ${quietly}`);
 }
 
 /**
@@ -53,8 +55,8 @@ function build() {
  */
 function undoGlobalLink() {
   const prefix = env.npm_config_global_prefix;
-  // Without this variable, the link is the one that `npm link` was asked for.
-  if (!env._PACOTE_NO_PREPARE_ || !prefix) return;
+  // Anywhere else, the link is the one that `npm link` was asked for.
+  if (!isTemporaryClone || !prefix) return;
   // On Windows there is no folder `lib`.
   for (const modules of ['lib/node_modules', 'node_modules']) {
     const folder = join(prefix, modules, manifest.name);

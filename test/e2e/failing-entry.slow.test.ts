@@ -24,7 +24,10 @@ test('an entry that stops every node is named, and the state before it is restor
   ) as [string, string, string, string];
   writeFileSync(preload, plantedBug);
   process.env.LETO_THREAD_OPTIONS = `--require ${JSON.stringify(preload)}`;
-  t.after(() => delete process.env.LETO_THREAD_OPTIONS);
+  // An offline backup applies the log in the main thread.
+  const { NODE_OPTIONS: options = '' } = process.env;
+  process.env.NODE_OPTIONS = `${options} ${process.env.LETO_THREAD_OPTIONS}`;
+  t.after(() => Object.assign(process.env, { NODE_OPTIONS: options, LETO_THREAD_OPTIONS: '' }));
   const port = await reservePorts(4);
   const up = (folder: string) => program.run('up', '-d', '-p', `${port}`, '--data-dir', folder);
   assert.equal((await up(data)).code, 0);
