@@ -51,7 +51,7 @@ export class LocalCluster extends ClusterVerbs {
   readonly #plan: ClusterPlan;
   readonly #folder: ClusterFolder;
   readonly #supervisor: Supervisor;
-  readonly #intentListeners = new Set<(intent: Intent) => void>();
+  readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
   #closing: Promise<void> | null = null;
   #isForced = false;
 
@@ -149,15 +149,15 @@ export class LocalCluster extends ClusterVerbs {
     this.#supervisor.board.checkOpen();
     const intent = withExactNames(this.view(), given);
     const { nodes, fault } = await this.#supervisor.dispatch(intent);
-    for (const listener of this.#intentListeners) listener(intent);
+    for (const listener of this.#intentListeners) listener(intent, given);
     return { nodes, undo: fault && (() => this.#supervisor.undo(fault)) };
   }
 
   /**
-   * Calls `listener` with each intent that has been carried out, whoever asked for it. Returns a
-   * function that unsubscribes.
+   * Calls `listener` with each intent that has been carried out, whoever asked for it, and with the object
+   * that was dispatched, whose names may differ in case. Returns a function that unsubscribes.
    */
-  onIntent(listener: (intent: Intent) => void): () => void {
+  onIntent(listener: (intent: Intent, given: Intent) => void): () => void {
     this.#intentListeners.add(listener);
     return () => this.#intentListeners.delete(listener);
   }

@@ -6,6 +6,7 @@ import { humanLine, LetoLog, type LogLevel, logLevels } from '../../src/cli/leto
 import { nodeId } from '../../src/control/index.js';
 import { toCommandActivity } from '../../src/server/statistics/node-activity.js';
 import { exampleEvent } from '../control/example-events.js';
+import { assertNoControls, hostile } from '../helpers/hostile-text.js';
 
 const id = nodeId('id1');
 
@@ -75,3 +76,12 @@ for (const [words, text] of commands) {
     assert.deepEqual(lines, [`id1's client 7 sent ${text}`]);
   });
 }
+
+test('a log line is short and has no control character, and its JSON keeps the text', () => {
+  let line = '';
+  new LetoLog(id, 'quiet', (written) => {
+    line += written;
+  }).warn(`${hostile} ${'x'.repeat(100_000)}`);
+  assertNoControls(line + humanLine(line));
+  assert.ok(JSON.parse(line).msg.startsWith(hostile) && line.length < 1000);
+});

@@ -29,6 +29,7 @@ test('the console and the report show the text of a lesson as text', async (t) =
   assert.match(await runLesson(program, '--plain', '--report', file), /\\x1b\]0;MARK\\x07/);
   const report = readFileSync(file, 'utf8');
   assert.match(report, /\*\*Evidence:\*\* .*&lt;img/);
+  assert.doesNotMatch(report, /by the student/);
   assertInertMarkdown(report);
 });
 

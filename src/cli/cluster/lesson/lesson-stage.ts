@@ -70,7 +70,7 @@ export class LessonStage {
     this.#deeds = [];
     if (this.#options.isWatched) cluster.watch(() => this.#notify());
     else cluster.onChange(() => this.#notify());
-    cluster.onIntent((intent) => this.#record(intent));
+    cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
     await this.#control.serve(cluster);
     await Promise.race([cluster.waitForReady(), this.#shutdown.untilRequested()]);
@@ -150,8 +150,8 @@ export class LessonStage {
     }
   }
 
-  #record(intent: Intent): void {
-    if (this.#ownIntents.has(intent)) return;
+  #record(intent: Intent, given: Intent): void {
+    if (this.#ownIntents.has(given)) return;
     this.#addDeed({ command: commandLineOf(intent, this.#options.name), reply: null });
   }
 
