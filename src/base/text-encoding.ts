@@ -33,9 +33,16 @@ export function textFormOf(bytes: Uint8Array): TextForm {
   const head = bytes.subarray(0, textHeadBytes);
   const encoding = encodingOf(head);
   const text = decodeAs(head, encoding);
-  const [, problem = text.includes('\0') ? binaryProblem : null] =
+  const [, problem = isBinary(text) ? binaryProblem : null] =
     otherFormats.find(([start]) => text.startsWith(start)) ?? [];
   return { encoding, problem };
+}
+
+/** A stray NUL does not make a text binary, and neither do the escape codes of a terminal. */
+function isBinary(text: string): boolean {
+  if (!text.includes('\0')) return false;
+  const controlCount = text.match(/[^\P{Cc}\s]/gu)?.length ?? 0;
+  return controlCount > Math.max(2, text.length / 100);
 }
 
 /** Returns the text of a whole file, without a byte order mark and with `\n` at the end of lines. */

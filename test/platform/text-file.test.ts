@@ -21,7 +21,8 @@ test('a text is the same however it was saved', (t) => {
   const text = '# Wahl für 5 €\n\n- say: 選挙 😀 \ufffd\n';
   for (const [form, bytes] of savedForms(text))
     assert.equal(readTextFile(fileWith(t, bytes), kind).trimEnd(), text.trimEnd(), form);
-  assert.equal(readTextFile(fileWith(t, ''), kind), '');
+  for (const same of ['', '# a stray\0 byte'])
+    assert.equal(readTextFile(fileWith(t, same), kind), same);
   assert.equal(readTextFile(fileWith(t, '\ufeffa\r\r\n\ufeffb'), kind), 'a\nb');
 });
 
@@ -39,7 +40,7 @@ test('what is not plain text is refused with its cause', (t) => {
     ['PK\x03\x04\0', /is a ZIP archive or a word processor document/],
     [gzipSync('hello'), /is compressed with gzip/],
     [Buffer.alloc(100), /is a binary file/],
-    [Buffer.from('a line in UTF-8, and then\ni\0d\0'), /mixes encodings/],
+    [Buffer.from('a line in UTF-8, and then\ni\0d\0\n\0'), /mixes encodings/],
   ] as const) {
     assert.throws(() => readTextFile(fileWith(t, content), kind), { code: kind.code, message });
   }

@@ -17,8 +17,8 @@ export interface SettingLine {
 /** Editors choose smart quotes by language, and often get the direction wrong. */
 const quoteMarks = { single: "'‘’‚‹›`", double: '"“”„«»' } as const;
 
-/** Characters without width, which come with text that is copied from a page. */
-const invisible = /[\u200b\u2060\ufeff]/g;
+/** Characters without width, which come with text that is copied from a page or a terminal. */
+const invisible = /[\u200b\u2060\ufeff]|[^\P{Cc}\s]/gu;
 const commentLine = /^(?:#|;|\/\/|-{3}$)/;
 /** A colon that touches the value belongs to it, as in `listen :5379`. */
 const nameForm =

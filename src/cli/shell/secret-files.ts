@@ -89,7 +89,7 @@ function encodingDoubt(bytes: Buffer, value: string, shown: string): string | nu
 }
 
 const spellings: readonly (readonly [form: RegExp, what: string])[] = [
-  [/^[\s\p{Cf}]|[\s\p{Cf}]$/u, 'a space or an invisible character at its start or end'],
+  [/^[\s\p{Cf}]|[\s\p{Cf}\p{Cc}]$/u, 'a space or an invisible character at its start or end'],
   [/^["'“‘„].*["'”’“]$/s, 'quotes around it'],
   [/(?:^|\s)#\s/, 'a comment'],
 ];
