@@ -6,9 +6,12 @@
 export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/base/index.js';
 export { operationsMax } from '../../src/check/history-recorder.js';
 export { configurationsMax, judgeMsMax } from '../../src/cli/cluster/measure/check.js';
+export { figuresBytesMax } from '../../src/cli/cluster/measure/saved-figures.js';
 export { logBytesMax as backgroundLogBytesMax } from '../../src/cli/cluster/up/background-log.js';
+export { configLineCharsMax } from '../../src/cli/leto/config-file.js';
 export { joinMsMax } from '../../src/cli/leto/leto-node.js';
 export { staticMembersMax } from '../../src/cli/leto/static-members.js';
+export { pemBytesMax } from '../../src/cli/shell/tls-files.js';
 export { eventsKeptMax } from '../../src/control/events/events.js';
 export {
   adminMsMax,
@@ -43,6 +46,7 @@ export { unreadEventsMax } from '../../src/library/event-stream.js';
 export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
 export { socketPathBytesMax } from '../../src/platform/local-socket.js';
 export { membersMax } from '../../src/raft/index.js';
+export { recordingInMemoryBytesMax } from '../../src/recording/index.js';
 export { changesQueuedCharsMax, messagesQueuedCharsMax } from '../../src/recording/recorder.js';
 export { recordingLimits } from '../../src/recording/recording-limits.js';
 export { eventsListedMax } from '../../src/recording/report-page.js';

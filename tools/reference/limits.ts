@@ -62,6 +62,24 @@ const cluster: readonly Row[] = [
   ],
 ];
 
+const fileRefused = 'The file is refused.';
+
+const files: readonly Row[] = [
+  [
+    'Settings file, password, secret, lesson or `cluster.json`',
+    bytes(limits.typedFileBytesMax),
+    fileRefused,
+  ],
+  ['Line of a settings file', `${count(limits.configLineCharsMax)} characters`, fileRefused],
+  ['File of certificates, or a key', bytes(limits.pemBytesMax), fileRefused],
+  ['File of `bench --save`', bytes(limits.figuresBytesMax), fileRefused],
+  [
+    'Recording from a pipe, or dropped onto the page',
+    bytes(limits.recordingInMemoryBytesMax),
+    'It is refused. `replay` and `report` stream a regular file of any size.',
+  ],
+];
+
 const memory: readonly Row[] = [
   [
     'Keys and values: `--max-memory`',
@@ -338,6 +356,12 @@ Only the memory limits can be changed, with \`up --max-memory\` or the \`maxMemo
 ## Cluster
 
 ${limitsTable(cluster)}
+
+## Files
+
+These limits also apply to pipes and devices. [Text files](files.md) lists the encodings.
+
+${limitsTable(files)}
 
 ## Memory
 

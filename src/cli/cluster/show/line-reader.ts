@@ -9,7 +9,7 @@ import { isCompleteLine, type TextLine } from '../../../recording/index.js';
 
 const chunkBytes = 256 * 1024;
 /** The maximum length of a line. A view with many nodes and events is far shorter. */
-export const lineBytesMax = 16 * 1024 ** 2;
+const lineBytesMax = 16 * 1024 ** 2;
 
 /** An open file, and how its text is stored. */
 export interface LineFile {
