@@ -101,9 +101,9 @@ test('a path means the same in each style of writing', (t) => {
 
 test('colons and semicolons stay in addresses, and switches take the usual words', (t) => {
   const text =
-    'listen :1\nhttp: :2\njoin:3\nCLUSTER 1,:1 ; 2,:2; 3,:3 ; all\nv = Yes\ndebug OFF\ntrace # all';
+    'listen :1\nhttp: :2\njoin:3\nCLUSTER 1,:1 ; 2,:2;  3,:3 # all\nv = Yes\ndebug OFF\ntrace # all';
   assert.deepEqual(read(t, text), {
-    ...{ listen: ':1', http: ':2', join: ':3', cluster: '1,:1 ; 2,:2; 3,:3' },
+    ...{ listen: ':1', http: ':2', join: ':3', cluster: '1,:1 ; 2,:2;  3,:3' },
     ...{ v: 'true', debug: '', trace: 'true' },
   });
 });

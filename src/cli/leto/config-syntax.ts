@@ -25,8 +25,7 @@ const nameForm =
   /^[-–—]{0,2}(["']?)([a-z][\w-]*)\1(?:\s*(?::=|=[=>]?)|:(?!\d+(?:\s|$))|\s+:(?=\s|$)|(?=[\s:]|$))/i;
 const afterQuote = /^(?:[,;]?$|,?\s*(?:#|;|\/\/|\\$))/;
 const comment = /(?:^|\s)(?:#|\/\/(?=\s|$))|\s(?:\/\/|\\$)/;
-/** Semicolons separate the members of a cluster. */
-const semicolonComment = /(?:^|\s);(?!\s*[\w-]+\s*,\s*\S*:\d)|;\s+(?![\w-]+\s*,\s*\S*:\d)/;
+const semicolonComment = /(?:^|\s);|;\s/;
 
 /** Returns null for a blank line or a comment. */
 export function parseSettingLine(written: string): SettingLine | null {
@@ -37,15 +36,18 @@ export function parseSettingLine(written: string): SettingLine | null {
     const mistake = 'this is not a setting; write a name and its value, as in: listen :5379';
     return { name: '', value: '', quotes: 'none', mistake };
   }
-  return { name, ...parseValue(line.slice(start.length).trim()) };
+  // Semicolons separate the members of a cluster.
+  const isList = name.toLowerCase() === 'cluster';
+  return { name, ...parseValue(line.slice(start.length).trim(), isList) };
 }
 
-function parseValue(text: string): Omit<SettingLine, 'name'> {
+function parseValue(text: string, isList: boolean): Omit<SettingLine, 'name'> {
   const quotes = (['single', 'double'] as const).find(
     (kind) => text !== '' && quoteMarks[kind].includes(text.charAt(0)),
   );
   if (quotes === undefined) {
-    const [value = ''] = text.split(comment, 1)[0]?.split(semicolonComment, 1) ?? [];
+    const [before = ''] = text.split(comment, 1);
+    const [value = ''] = isList ? [before] : before.split(semicolonComment, 1);
     return { value: value.trim().replace(/[,;]$/, '').trim(), quotes: 'none', mistake: null };
   }
   for (let end = 1; end < text.length; end += 1) {
