@@ -38,14 +38,15 @@ interface OpenSection {
 
 // Without the flag `s`, a stray carriage return would make these fail only after quadratic backtracking.
 const heading = /^(#+)\s*(.*)$/s;
-const item = /^[-*]\s+(?:([a-z][a-z ]*):(?:\s+(.*))?|.*)$/s;
+const item = /^[-*]\s+(?:([A-Za-z][A-Za-z ]*):(?:\s+(.*))?|.*)$/s;
 const continuation = /^\s+(\S.*)$/s;
 
 /** Splits a file into its sections. Never throws: what does not fit is a mistake. */
 export function readLessonDocument(text: string): LessonDocument {
   const reader = new DocumentReader();
   for (const [at, line] of withoutComments(text).split(/\r?\n/).entries()) {
-    reader.read(line.trimEnd(), at + 1);
+    // Text that is copied from a page has no-break spaces, and some editors keep tabs.
+    reader.read(line.replace(/[\t\u00a0\u202f]/g, ' ').trimEnd(), at + 1);
   }
   return reader.end();
 }
@@ -98,7 +99,7 @@ class DocumentReader {
     if (words) {
       const [, key, value = ''] = words;
       if (key === undefined) this.#complain(line, 'write an item as: - key: value');
-      else section.items.push({ key: key.trim(), lines: [value.trim()], line });
+      else section.items.push({ key: key.trim().toLowerCase(), lines: [value.trim()], line });
     } else if (last && more !== undefined) last.lines.push(more);
     else if (last) {
       this.#complain(line, 'text comes before the items; indent the second line of an item');

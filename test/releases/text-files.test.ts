@@ -43,6 +43,13 @@ test('lessons of eeee35a are read, with every form of their language', () => {
   assert.deepEqual(conditionsOf(figure8), [2, 2, 2, 2, 2, 3, 3, 2]);
 });
 
+test('tabs, no-break spaces and capital letters in the names of items change no lesson', () => {
+  const typed = everyForm.replace(/^- (\w+):/gm, (item) => item.toUpperCase());
+  const shown = (text: string) => JSON.stringify(lessonOf(text));
+  for (const space of ['\t', '\u00a0'])
+    assert.equal(shown(typed.replaceAll(' ', space)), shown(everyForm));
+});
+
 test('a lesson may name its version, and a newer one gets no list of mistakes', () => {
   assert.equal(lessonOf(lessonWithVersion('1')).steps.length, 3);
   assert.throws(() => lessonOf('# New\n\n- colour: red\n- version: 99\n\n### More'), newerError);
