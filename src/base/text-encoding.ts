@@ -12,7 +12,7 @@ declare const TextDecoder: new (
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 /** What the start of a file shows about the rest. */
-export interface TextForm {
+interface TextForm {
   readonly encoding: TextEncoding;
   /** Why the file is not plain text, completing the sentence "<file> ...". Null when it is. */
   readonly problem: string | null;

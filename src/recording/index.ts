@@ -9,5 +9,6 @@ export {
 export { Player } from './player.js';
 export { Recorder, type RecordingSink } from './recorder.js';
 export { Recording } from './recording.js';
+export { recordingLimits } from './recording-limits.js';
 export { reportPage } from './report-page.js';
 export { summarize } from './summary.js';

@@ -1,7 +1,7 @@
 /** The file of `leto -config`: what it may hold, and what is said about the rest. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -22,7 +22,10 @@ function read(
   const flags = parseFlags(['-config', file, ...line.split(' ').filter((word) => word !== '')]);
   assert.ok(flags);
   const { config, ...settings } = Object.fromEntries(
-    withConfigFile(flags, (warning) => warnings.push(warning)),
+    withConfigFile(flags, {
+      warn: (text) => warnings.push(text),
+      isInUse: (folder) => existsSync(join(folder, 'node.json')),
+    }),
   );
   assert.equal(config, file);
   return settings;
@@ -143,7 +146,7 @@ test('a node stays in the folder that a release made from the literal value', (t
     assert.match(warnings.join(), /leto\.conf:1: using ".*", which already exists; /);
     assert.deepEqual(read(t, `raftdir ${value}`, '-raftdir other'), { raftdir: 'other' });
   }
-  putFile('B\ufffdcher/raft-log');
+  putFile('B\ufffdcher/node.json');
   assert.equal(read(t, Buffer.from('raftdir B\xfccher', 'latin1')).raftdir, resolve('B\ufffdcher'));
   putFile('~/kept/node.json');
   assert.deepEqual(read(t, '', '-raftdir=~/kept'), { raftdir: resolve('~/kept') });

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { LetoNodes, until } from '../helpers/leto.js';
+import { LetoNodes, LetoProcess, until } from '../helpers/leto.js';
 import { openClient } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { temporaryFolder } from '../helpers/resources.js';
@@ -46,6 +46,21 @@ test('a node joins an earlier release that reads the same UTF-16 secret', async 
   await nodes.join(2, 1);
   await nodes.command(1, 'set', 'a', '1');
   await until(async () => (await nodes.leader(2)) > 0);
+});
+
+test('a node keeps the data that a release stored under the literal value of a setting', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
+  writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
+  const [args, cwd] = [['-config', 'leto.conf'], nodes.folder];
+  const program = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
+  const old = new LetoProcess(t, args, { cwd, program });
+  await nodes.command(1, 'set', 'a', 'kept');
+  await old.end('SIGTERM');
+  const node = new LetoProcess(t, args, { cwd });
+  await node.says(/WARNING: leto\.conf:4: using .* # my keys.*, which already exists/);
+  await nodes.answers(1, 'kept', 'get', 'a');
+  await node.end('SIGTERM');
 });
 
 /** Runs lines of bash in `folder`, with the home folder `folder/home`. */

@@ -66,9 +66,10 @@ test('a recording that is dropped onto a simulated world plays in its place', op
   await page.getByRole('button', { name: 'Stop time' }).click();
   await page.getByRole('button', { name: 'Resume time' }).waitFor();
   const text = textOf([{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')]);
+  const utf16 = Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
   await page.evaluate(`{
     const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([${JSON.stringify(text)}], 'run.jsonl'));
+    dataTransfer.items.add(new File([new Uint8Array([${utf16.join()}])], 'run.jsonl'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
   await page.getByLabel('Go to a time').press('End');

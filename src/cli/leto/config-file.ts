@@ -11,9 +11,9 @@
 
 import { closest } from 'fastest-levenshtein';
 import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
-import { readUserFile, toText, typedFileBytesMax } from '../../platform/index.js';
+import { type PathCare, readUserFile, toText, typedFileBytesMax } from '../../platform/index.js';
 import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.js';
-import { isPathFlag, pathOfSetting, type Warn, withUserPaths } from './flag-paths.js';
+import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.js';
 import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.js';
 
 const configKind = {
@@ -34,11 +34,12 @@ const switchWords = new Map([
 
 /**
  * Adds the settings of the file that -config names, and expands `~` in all paths. Command-line flags override the file.
+ * `care.isInUse` says whether a data directory is in use.
  * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a
  * newer build
  */
-export function withConfigFile(typed: FlagValues, warn: Warn = () => {}): FlagValues {
-  const given = withUserPaths(typed, warn);
+export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValues {
+  const given = withUserPaths(typed, care);
   const file = given.get('config');
   if (file === undefined) return given;
   const { bytes } = readUserFile(file, configKind);
@@ -49,17 +50,17 @@ export function withConfigFile(typed: FlagValues, warn: Warn = () => {}): FlagVa
   }
   const literals = literalValues(bytes.toString('utf8'));
   const settings = new Map<string, string>();
-  const add = (line: SettingLine, warnHere: Warn) => {
+  const add = (line: SettingLine, careHere: PathCare) => {
     const { name } = line;
     if (name === 'config') throw badOption('a file of settings cannot name another one');
     if (settings.has(name)) throw badOption(`${name} is set twice`);
     if (name === 'version') checkVersion(line.value);
     else if (!isPathFlag(name)) settings.set(name, settingOf(line));
-    else settings.set(name, given.get(name) ?? pathOfSetting(line, literals.get(name), warnHere));
+    else settings.set(name, given.get(name) ?? pathOfSetting(line, literals.get(name), careHere));
   };
   for (const { place, ...line } of lines) {
     try {
-      add(line, (warning) => warn(`${place}: ${warning}`));
+      add(line, { ...care, warn: (warning) => care.warn?.(`${place}: ${warning}`) });
     } catch (error) {
       throw error instanceof LetoError ? badOption(`${place}: ${error.message}`) : error;
     }

@@ -2,7 +2,6 @@
 
 import { sep } from 'node:path';
 import { badOption } from '../../base/index.js';
-import { holdsNodeData } from '../../node/index.js';
 import {
   choosePath,
   expandHome,
@@ -13,8 +12,6 @@ import {
 import type { SettingLine } from './config-syntax.js';
 import { type Flag, type FlagValues, flagNames, flags } from './flags.js';
 
-export type Warn = (warning: string) => void;
-
 export function isPathFlag(name: string): boolean {
   return ['file', 'folder'].includes(argumentOf(name));
 }
@@ -23,9 +20,9 @@ export function isPathFlag(name: string): boolean {
  * Expands `~` in the flags of the command line.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function withUserPaths(given: FlagValues, warn: Warn): FlagValues {
+export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
   const expanded = (name: string, value: string) =>
-    isPathFlag(name) ? userPath(value, careFor(name, warn)) : value;
+    isPathFlag(name) ? userPath(value, careFor(name, care)) : value;
   return new Map([...given].map(([name, value]) => [name, expanded(name, value)]));
 }
 
@@ -34,9 +31,13 @@ export function withUserPaths(given: FlagValues, warn: Warn): FlagValues {
  * the line says, a node never leaves data that is there, and never creates a folder from a slip of syntax.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function pathOfSetting(line: SettingLine, literal: string | undefined, warn: Warn): string {
+export function pathOfSetting(
+  line: SettingLine,
+  literal: string | undefined,
+  given: PathCare,
+): string {
   const { name, value } = line;
-  const care = careFor(name, warn);
+  const care = careFor(name, given);
   const mistake = line.mistake ?? slipIn(line);
   if (mistake !== null) {
     const kept = literal ? keepIfInUse(literal, mistake, care) : null;
@@ -45,7 +46,7 @@ export function pathOfSetting(line: SettingLine, literal: string | undefined, wa
   }
   const path = userPath(value, care);
   if (sep !== '\\' && path.includes('\\'))
-    warn(`"${path}" has a backslash, which does not separate folders on this system`);
+    care.warn?.(`"${path}" has a backslash, which does not separate folders on this system`);
   return !literal || literal === value ? path : choosePath(literal, path, care);
 }
 
@@ -66,8 +67,10 @@ function slipIn({ name, value, quotes }: SettingLine): string | null {
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
 }
 
-function careFor(name: string, warn: Warn): PathCare {
-  return argumentOf(name) === 'folder' ? { warn, isInUse: holdsNodeData } : { warn };
+/** `isInUse` looks for the data of a node, so it does not apply to files. */
+function careFor(name: string, care: PathCare): PathCare {
+  const { isInUse: _, ...forFiles } = care;
+  return argumentOf(name) === 'folder' ? care : forFiles;
 }
 
 function argumentOf(name: string): string {

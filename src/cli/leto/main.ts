@@ -1,6 +1,6 @@
 /** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
 
-import { describeData } from '../../node/index.js';
+import { describeData, holdsNodeData } from '../../node/index.js';
 import { endingSignals, reloadSignal } from '../../platform/index.js';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
 import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.js';
@@ -49,7 +49,10 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
   const warnings: string[] = [];
-  const flags = withConfigFile(given, (warning) => warnings.push(warning));
+  const flags = withConfigFile(given, {
+    warn: (text) => warnings.push(text),
+    isInUse: holdsNodeData,
+  });
   checkBeforeIndex(flags);
   const backupFile = flags.get('backup');
   const restoreFile = flags.get('restore');

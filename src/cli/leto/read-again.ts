@@ -1,6 +1,7 @@
 /** What a running `leto` does on SIGHUP: it reads its certificates, password and log level again. */
 
 import { toErrorData } from '../../base/index.js';
+import { holdsNodeData } from '../../node/index.js';
 import { withConfigFile } from './config-file.js';
 import type { FlagValues } from './flags.js';
 import type { LetoNode } from './leto-node.js';
@@ -21,12 +22,10 @@ export function readAgain(
 ): void {
   const { id } = started;
   try {
-    const plan = planLeto(
-      withConfigFile(given, (warning) => log.warn(`WARNING: ${warning}`)),
-      id,
-    );
+    const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
+    const plan = planLeto(withConfigFile(given, { warn, isInUse: holdsNodeData }), id);
     const { protection, level, warnings } = plan;
-    for (const warning of warnings) log.warn(`WARNING: ${warning}`);
+    for (const warning of warnings) warn(warning);
     log.setLevel(level);
     node.protect(protection);
     log.notice(`${id} has read its certificates, password and log level again`);

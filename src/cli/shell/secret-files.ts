@@ -20,7 +20,7 @@ import {
 const secretCharsMin = 16;
 
 /** A password or a secret. */
-export interface Credential {
+interface Credential {
   /** The reading of the bytes as UTF-8. */
   readonly value: string;
   /** What an editor shows, if that differs. */

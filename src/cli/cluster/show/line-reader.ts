@@ -5,14 +5,12 @@
 import { readSync } from 'node:fs';
 import { decodeAs, type TextEncoding } from '../../../base/index.js';
 import { encodeAs } from '../../../platform/index.js';
-import { isCompleteLine, type TextLine } from '../../../recording/index.js';
+import { isCompleteLine, recordingLimits, type TextLine } from '../../../recording/index.js';
 
 const chunkBytes = 256 * 1024;
-/** The maximum length of a line. A view with many nodes and events is far shorter. */
-const lineBytesMax = 16 * 1024 ** 2;
 
 /** An open file, and how its text is stored. */
-export interface LineFile {
+interface LineFile {
   readonly descriptor: number;
   readonly encoding: TextEncoding;
   readonly lineEnd: '\n' | '\r';
@@ -43,7 +41,7 @@ export function* readLines(
     }
     rest = rest.subarray(begin);
     offset += begin;
-    if (rest.length > lineBytesMax) {
+    if (rest.length > recordingLimits.lineLengthMax * mark.length) {
       yield null;
       return;
     }
