@@ -44,6 +44,7 @@ export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
 export { lessonLimits } from '../../src/lesson/lesson-limits.js';
 export { unreadEventsMax } from '../../src/library/event-stream.js';
 export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
+export { typedFileBytesMax } from '../../src/platform/index.js';
 export { socketPathBytesMax } from '../../src/platform/local-socket.js';
 export { membersMax } from '../../src/raft/index.js';
 export { recordingInMemoryBytesMax } from '../../src/recording/index.js';
