@@ -20,8 +20,8 @@ export const anyObject = v.custom<Readonly<Record<string, unknown>>>(
   (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 );
 
-/** JSON writes a number that is not finite as null, and earlier builds lack some fields. */
-const figure = v.nullish(number);
+/** JSON writes a number that is not finite as null. */
+const figure = v.nullable(number);
 const text = v.string();
 const names = v.array(name);
 
@@ -55,10 +55,11 @@ const node = v.object({
   ...figures('respPort', 'raftPort', 'httpPort', 'startedAtMs'),
   report,
 });
-const linkFigures = figures('drop', 'delayMs', 'jitterMs');
-const links = v.array(v.object({ from: name, to: name, ...linkFigures }));
+const links = v.array(
+  v.object({ from: name, to: name, ...figures('drop', 'delayMs', 'jitterMs') }),
+);
 const faults = v.object({
-  disks: v.array(v.object({ node: name, type: text, delayMs: figure })),
+  disks: v.array(v.object({ node: name, type: text, delayMs: v.optional(figure) })),
   recording: v.nullable(v.object({ file: text, startedAtMs: figure })),
 });
 const reason = v.pipe(
@@ -75,8 +76,7 @@ const event = v.object({
   reason: v.optional(reason),
   ...v.entriesFromList(['leader', 'candidate'], v.nullish(name)),
   ...v.entriesFromList(['from', 'to'], v.nullish(v.union([number, name]))),
-  ...figures('term', 'index'),
-  ...linkFigures,
+  ...v.entriesFromList(['term', 'index', 'drop', 'delayMs', 'jitterMs'], v.optional(figure)),
 });
 const note = v.object({ from: name, to: name, type: text, term: figure, details: text });
 const held = v.array(

@@ -67,6 +67,7 @@ for (const release of ['7d4de23', 'eeee35a']) {
           assertInertReport(recording);
           const view = recording.viewAt(recording.durationMs);
           JSON.stringify(toStatus(view, recording.clockMsAt(recording.durationMs)));
+          // Drawing is slow, and a missing field is what breaks it.
           if (wrong === undefined) await screenOf(view);
         } catch (error) {
           failures.push(`${place} = ${JSON.stringify(wrong)}: ${String(error).slice(0, 200)}`);
