@@ -235,8 +235,8 @@ test('a long link opens, and an earlier moment of it can be shown', options, asy
 async function assertShownAsText(page: Page): Promise<void> {
   await page.getByText('\\x1b]0;MARK').filter({ visible: true }).first().waitFor();
   const html = await page.locator('#page').innerHTML();
-  // Nobody reads the name of a class.
-  assertNoControls(html.replace(/ class="[^"]*"/g, ''));
+  // These attributes only select styles.
+  assertNoControls(html.replace(/ (?:class|data-\w+)="[^"]*"/g, ''));
   assert.equal(await page.locator('img, a[href^="javascript"]').count(), 0);
 }
 
