@@ -88,14 +88,14 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
 }
 
 /**
- * A recording contains text of the lesson. A lesson that could choose any path could create a file that another program
+ * A recording contains text of the lesson. A lesson that could choose any name could create a file that another program
  * runs, such as the profile of a shell.
  */
 function checkFile(intent: Intent): void {
   if (intent.type !== 'record' || intent.file === undefined) return;
-  if (/^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*\.jsonl$/u.test(intent.file)) return;
+  if (/^[\p{L}\p{N}_ .:~/\\-]+\.jsonl$/u.test(intent.file)) return;
   throw badOption(
-    'a lesson records only to a .jsonl file in the current folder, as in: record run.jsonl',
+    'a lesson records only to a .jsonl file with a plain name, as in: record run.jsonl',
   );
 }
 

@@ -35,15 +35,15 @@ test('an action is limited in what it sends, and in the files and words that it 
     '50001 x leader> incr a; incr b': /at most 100000 commands/,
     'leader> mset a <1 bytes> b <99999999999 bytes>': /at most 10000000 bytes/,
     '27 x leader> set a <10000000 bytes>': /at most 268435456 bytes/,
-    'record .zshenv': /only to a .jsonl file in the current folder/,
-    'record ../run.jsonl': /only to a .jsonl file in the current folder/,
+    'record .zshenv': /only to a .jsonl file/,
+    'record a&b.jsonl': /only to a .jsonl file with a plain name/,
     'lose 1&calc': /lose needs the number of a message/,
   };
   for (const [action, message] of Object.entries(refusals)) {
     assertRefused(`${head + step}- do: ${action}`, message);
   }
   parseLesson(
-    `${head + step}- do: record run.jsonl\n- do: record --stop\n- do: run n1`,
+    `${head + step}- do: record ../out/run.jsonl\n- do: record --stop\n- do: run n1`,
     'l.md',
     'l',
   );
