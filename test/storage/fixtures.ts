@@ -131,7 +131,8 @@ export function crashImage(folder: string, image: string): string {
     const names = namesIn(folder);
     let failure: unknown = null;
     try {
-      cpSync(folder, image, { recursive: true });
+      // Windows does not let anyone read the LOCK of an open database, and it holds no data.
+      cpSync(folder, image, { recursive: true, filter: (path) => !path.endsWith('LOCK') });
     } catch (error) {
       failure = error;
     }
