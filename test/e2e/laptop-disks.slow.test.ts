@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { ReadyFile } from '../../src/cli/cluster/up/ready-file.js';
+import { checkHomeVersion } from '../../src/cluster/socket/home.js';
 import type { Status } from '../../src/control/index.js';
 import { renamePath } from '../../src/platform/index.js';
 import { failCalls } from '../helpers/failing-files.js';
@@ -162,4 +163,12 @@ test('a rename that is refused for good fails with the error of the system', asy
   const failing = failCalls(t, { call: 'rename', code: 'EPERM', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EPERM' });
   assert.equal(failing.count, 11);
+});
+
+test('the record of a cluster that cannot be read does not count as damaged', async (t) => {
+  failCalls(t, { call: 'readFile', code: 'EBUSY', path: /home\.json$/ });
+  await assert.rejects(checkHomeVersion('held'), {
+    code: 'LETO_DATA_UNWRITABLE',
+    message: /EBUSY/,
+  });
 });

@@ -200,7 +200,7 @@ for (const [what, words, damage] of damages) {
     for (let start = 1; start <= 2; start += 1) {
       await assert.rejects(DiskStore.open(location), {
         code: 'LETO_DATA_DAMAGED',
-        message: new RegExp(`^${location} is damaged: .*${words.source}`),
+        message: new RegExp(`^${location.replaceAll('\\', '\\\\')} is damaged: .*${words.source}`),
       });
     }
   });

@@ -7,14 +7,16 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { checkFormatVersion, LetoError } from '../../base/index.js';
+import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
 import {
+  checkPathNames,
   createFolder,
   deleteFolder,
   deleteFolderIfEmpty,
   fitsSocket,
   homeOfUser,
   isClutter,
+  isMissing,
   reasonOf,
   renamePath,
   userPath,
@@ -76,8 +78,13 @@ const recordName = 'home.json';
 /** A record without a version has version 1. */
 const formatVersion = 1;
 
-/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+/** @throws {LetoError} LETO_DATA_UNWRITABLE, or LETO_BAD_OPTION for a name that no folder may have */
 export async function makeClusterHome(name: string): Promise<void> {
+  try {
+    checkPathNames(name);
+  } catch (error) {
+    throw badOption(`${reasonOf(error)}; choose another --name`);
+  }
   try {
     await createFolder(clusterHome(name));
   } catch (error) {
@@ -109,13 +116,13 @@ export async function writeHomeRecord(name: string, record: HomeRecord): Promise
 
 /** Returns null when there is no record, or none that can be read. */
 export async function readHomeRecord(name: string): Promise<HomeRecord | null> {
-  const { formatVersion: _, ...record } = await readFields(name);
+  const { formatVersion: _, ...record } = await readFields(name).catch((): Fields => ({}));
   return typeof record.dataDir === 'string' ? (record as HomeRecord) : null;
 }
 
 /**
  * Must be called before a record is replaced.
- * @throws {LetoError} LETO_DATA_FOREIGN when a newer build wrote it
+ * @throws {LetoError} LETO_DATA_FOREIGN when a newer build wrote it, LETO_DATA_UNWRITABLE when it cannot be read
  */
 export async function checkHomeVersion(name: string): Promise<void> {
   const file = join(clusterHome(name), recordName);
@@ -123,12 +130,16 @@ export async function checkHomeVersion(name: string): Promise<void> {
   checkFormatVersion(file, (await readFields(name)).formatVersion, formatVersion, advice);
 }
 
-async function readFields(name: string): Promise<Partial<HomeRecord & { formatVersion: number }>> {
+type Fields = Partial<HomeRecord & { formatVersion: number }>;
+
+/** A record that is missing or damaged has no fields. One that cannot be read may still lead to data. */
+async function readFields(name: string): Promise<Fields> {
   const file = join(clusterHome(name), recordName);
   try {
     return { ...JSON.parse(await readFile(file, 'utf8')) };
-  } catch {
-    return {};
+  } catch (error) {
+    if (isMissing(error) || error instanceof SyntaxError) return {};
+    throw unusableError(file, 'read', error);
   }
 }
 
