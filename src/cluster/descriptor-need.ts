@@ -11,10 +11,8 @@ const nodeDescriptors = 19;
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 
-type Needs = Pick<ClusterPlan, 'transport'>;
-
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
-export function checkDescriptors(nodes: number, { transport }: Needs): void {
+export function checkDescriptors(nodes: number, transport: ClusterPlan['transport']): void {
   // Each node dials every other one, and both ends are in this process.
   const links = transport === 'tcp' ? 2 * nodes * (nodes - 1) : 0;
   if (processDescriptors + nodes * nodeDescriptors + links >= shareMax * readDescriptorsMax())

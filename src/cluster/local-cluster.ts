@@ -77,7 +77,7 @@ export class LocalCluster extends ClusterVerbs {
     });
     let cluster: LocalCluster | null = null;
     try {
-      checkDescriptors(folder.ids.length, plan);
+      checkDescriptors(folder.ids.length, plan.transport);
       cluster = new LocalCluster(plan, folder, { ...defaultThreads, ...threads });
       await Promise.all([cluster.#supervisor.start(), deleteAbandonedFolders()]);
       return cluster;

@@ -132,6 +132,15 @@ test('a limit under which no client could be served is named in one line', async
   }
 });
 
+test('leto names a limit that is too low, too', async (t) => {
+  const words = ['sh', '-c', 'ulimit -n 40 && exec "$0" "$@"', process.execPath, letoFile];
+  const port = await reservePorts(2);
+  const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
+  const { status, stderr } = run(Program.create(t), [...words, ...node]);
+  assert.equal(status, 1);
+  assert.match(stderr, /^leto: cannot start 1 node: .*ulimit -n 4096.*\n$/);
+});
+
 test('a pipe as ready file is written, and neither renamed nor deleted', async (t) => {
   const folder = temporaryFolder(t);
   const pipe = join(folder, 'pipe');

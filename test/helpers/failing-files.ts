@@ -14,7 +14,7 @@ interface Failure {
   readonly times?: number;
 }
 
-export interface Injected {
+interface Injected {
   /** How many calls have failed. */
   readonly count: number;
   end(): void;

@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import { LetoError } from '../../base/index.js';
-import { DiskHandle } from '../../cluster/index.js';
+import { checkDescriptors, DiskHandle } from '../../cluster/index.js';
 import {
   type Address,
   ClusterClock,
@@ -121,6 +121,7 @@ export class LetoNode implements Closable {
   }
 
   async #begin(): Promise<void> {
+    checkDescriptors(1, 'tcp');
     const clusterId = await this.#findClusterId();
     await untilConversionIsSafe(toLetoNodeSettings(this.#plan, clusterId), {
       signal: this.#signal,
