@@ -50,6 +50,7 @@ jobs:
       - run: npm run check:style
       - run: npm run test:native
       - run: npm run test:fast
+      - run: npm test -- platform library/options library/mocked-time cluster/node-options cluster/secret-pipe
 
   fresh-seeds:
     if: github.event_name == 'schedule'

@@ -8,14 +8,14 @@ import { unreachable, withVisibleControls } from '../base/index.js';
 /** A string is shown exactly as it is. `prose` was written as Markdown, and keeps its code spans and emphasis. */
 export type Inline = string | { readonly prose: string };
 
-export type Block =
+export type MarkdownBlock =
   | { readonly type: 'title' | 'heading' | 'paragraph' | 'item'; readonly parts: readonly Inline[] }
   | { readonly type: 'code'; readonly text: string };
 
 const blockMarks = { title: '# ', heading: '## ', paragraph: '', item: '- ' } as const;
 const codeIndent = '    ';
 
-export function toMarkdown(blocks: readonly Block[]): string {
+export function toMarkdown(blocks: readonly MarkdownBlock[]): string {
   const texts = blocks.map((block, at) => {
     // Directly below a paragraph, an indented line would continue it instead of being code.
     const isJoined = ['code', 'item'].includes(block.type) && blocks[at - 1]?.type === block.type;
@@ -24,7 +24,7 @@ export function toMarkdown(blocks: readonly Block[]): string {
   return texts.join('');
 }
 
-function blockText(block: Block): string {
+function blockText(block: MarkdownBlock): string {
   switch (block.type) {
     case 'code':
       return withVisibleControls(block.text, '\n\t').replace(/^/gm, codeIndent);

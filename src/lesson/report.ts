@@ -2,14 +2,14 @@
 
 import { unreachable } from '../base/index.js';
 import type { LessonEvent, LessonOutcome, TimedLessonEvent } from './lesson-events.js';
-import { type Block, type Inline, toMarkdown } from './markdown.js';
+import { type Inline, type MarkdownBlock, toMarkdown } from './markdown.js';
 
 /** Renders each step, what was done in it, and the evidence for it. */
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
   return toMarkdown(events.flatMap(blocksOf));
 }
 
-function blocksOf(event: TimedLessonEvent): readonly Block[] {
+function blocksOf(event: TimedLessonEvent): readonly MarkdownBlock[] {
   switch (event.type) {
     case 'lesson':
       return opening(event, event.at);
@@ -45,7 +45,10 @@ function blocksOf(event: TimedLessonEvent): readonly Block[] {
   }
 }
 
-function opening(event: Extract<LessonEvent, { type: 'lesson' }>, at: string): readonly Block[] {
+function opening(
+  event: Extract<LessonEvent, { type: 'lesson' }>,
+  at: string,
+): readonly MarkdownBlock[] {
   const nodes = event.nodes.map(({ id, port }) => `${id} at 127.0.0.1:${port}`).join(', ');
   const source = event.section === '' ? '' : ` (Ongaro's dissertation, ${event.section})`;
   return [
@@ -58,25 +61,25 @@ function opening(event: Extract<LessonEvent, { type: 'lesson' }>, at: string): r
   ];
 }
 
-function ending(outcome: LessonOutcome, at: string): readonly Block[] {
+function ending(outcome: LessonOutcome, at: string): readonly MarkdownBlock[] {
   if (outcome.type !== 'done') {
     return [heading('Not finished'), paragraph(`The lesson ended at ${at}: ${outcome.why}.`)];
   }
   return [
     heading('What held throughout'),
-    ...outcome.promises.map((promise): Block => ({ type: 'item', parts: [promise] })),
+    ...outcome.promises.map((promise): MarkdownBlock => ({ type: 'item', parts: [promise] })),
     paragraph(`The last step was completed at ${at}.`),
   ];
 }
 
-function heading(...parts: readonly Inline[]): Block {
+function heading(...parts: readonly Inline[]): MarkdownBlock {
   return { type: 'heading', parts };
 }
 
-function paragraph(...parts: readonly Inline[]): Block {
+function paragraph(...parts: readonly Inline[]): MarkdownBlock {
   return { type: 'paragraph', parts };
 }
 
-function code(text: string): Block {
+function code(text: string): MarkdownBlock {
   return { type: 'code', text };
 }

@@ -23,7 +23,7 @@ export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
-export { isDescriptorShortage, isMissing, pathExists, reasonOf } from './system-errors.js';
+export { codeOrMessageOf, isDescriptorShortage, isMissing, pathExists } from './system-errors.js';
 export {
   encodeAs,
   type FileKind,
@@ -32,7 +32,7 @@ export {
   readTextFile,
   readToEnd,
   readUserFile,
-  toText,
+  textOfFile,
   typedFileBytesMax,
   unreadableError,
 } from './text-file.js';

@@ -33,7 +33,7 @@ export function isDescriptorShortage(error: unknown): boolean {
 }
 
 /** Returns the code of a failed system call, such as EACCES, and the message of any other error. */
-export function reasonOf(error: unknown): string {
+export function codeOrMessageOf(error: unknown): string {
   const isFromSystem = (error as NodeJS.ErrnoException | null)?.syscall !== undefined;
   return isFromSystem ? codeOf(error) : thrownMessage(error);
 }

@@ -31,11 +31,11 @@ const chunkBytes = 64 * 1024;
  * @throws {LetoError} when the file cannot be read, is too large, or is not plain text
  */
 export function readTextFile(path: string, kind: FileKind): string {
-  return toText(readUserFile(path, kind).bytes, path, kind);
+  return textOfFile(readUserFile(path, kind).bytes, path, kind);
 }
 
 /** @throws {LetoError} when the bytes are not plain text */
-export function toText(bytes: Uint8Array, path: string, kind: FileKind): string {
+export function textOfFile(bytes: Uint8Array, path: string, kind: FileKind): string {
   const { problem } = textFormOf(bytes);
   if (problem !== null) throw fileError(path, kind, problem);
   return decodeText(bytes);

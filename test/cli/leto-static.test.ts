@@ -29,7 +29,7 @@ test("goraft's flags plan a member of a static cluster, with its own folder and 
       httpHost: '127.0.0.1',
     },
     join: null,
-    protection: { password: null, secret: null, tls: null },
+    protection: { password: null, passwordAlias: null, secret: null, secretAlias: null, tls: null },
     follower: 'error',
     level: 'quiet',
     warnings: [],

@@ -17,7 +17,7 @@ function resolve(guide: string, path: string): string | undefined {
 
 function declares(file: string, name: string): boolean {
   const topLevel = `(export )?(async )?(function\\*?|class|interface|type|const) ${name}\\b`;
-  const member = `  (static |readonly |async |get )*#?${name}[(:?]`;
+  const member = `  (static |readonly |async |get )*\\*?#?${name}[(:?]`;
   return new RegExp(`^(${topLevel}|${member})`, 'm').test(readDocument(file));
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { LetoNodes, LetoProcess, until } from '../helpers/leto.js';
-import { openClient } from '../helpers/load.js';
+import { connectTo } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { savedForms } from '../helpers/saved-forms.js';
@@ -110,9 +110,9 @@ test('up expands ~ in its paths, and takes both readings of its password file', 
     const { status, stderr } = shell(folder, `leto-cluster up -d ${flags}`);
     assert.equal(status, 0, stderr);
     for (const each of [password, `\ufeff${password}`]) {
-      const client = openClient(port, { password: each });
+      const client = connectTo(t, port, { password: each });
       await client.connect();
-      assert.equal(await client.ping().finally(() => client.disconnect()), 'PONG');
+      assert.equal(await client.ping(), 'PONG');
     }
   } finally {
     shell(folder, 'leto-cluster down');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { shownLimits } from '../../src/base/index.js';
 import { parseLesson } from '../../src/lesson/index.js';
 import { lessonLimits } from '../../src/lesson/lesson-limits.js';
-import { type Block, toMarkdown } from '../../src/lesson/markdown.js';
+import { type MarkdownBlock, toMarkdown } from '../../src/lesson/markdown.js';
 import { assertInertMarkdown, hostile } from '../helpers/hostile-text.js';
 
 const head = '# Title\n\nTeaches.\n\n';
@@ -73,7 +73,7 @@ test('a list of long mistakes ends with the number of the others', () => {
 
 test('no text of a block becomes HTML, a link or another block', () => {
   const texts = [hostile, `a\n\n${hostile}`, '``<b>`', '\\`<b>`', '`a`<b>`', '[a]: b'];
-  const blocks = texts.flatMap((text): Block[] => [
+  const blocks = texts.flatMap((text): MarkdownBlock[] => [
     { type: 'heading', parts: [{ prose: text }, text] },
     { type: 'paragraph', parts: [text, ' ', { prose: text }] },
     { type: 'code', text },

@@ -11,7 +11,12 @@
 
 import { closest } from 'fastest-levenshtein';
 import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
-import { type PathCare, readUserFile, toText, typedFileBytesMax } from '../../platform/index.js';
+import {
+  type PathCare,
+  readUserFile,
+  textOfFile,
+  typedFileBytesMax,
+} from '../../platform/index.js';
 import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.js';
 import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.js';
 import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.js';
@@ -43,7 +48,7 @@ export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValu
   const file = given.get('config');
   if (file === undefined) return given;
   const { bytes } = readUserFile(file, configKind);
-  const lines = settingLines(file, toText(bytes, file, configKind));
+  const lines = settingLines(file, textOfFile(bytes, file, configKind));
   for (const { name, value } of lines) {
     if (name === 'version' && versionForm.test(value))
       checkFormatVersion(file, Number(value), configVersion);

@@ -8,9 +8,9 @@ import { appendFile, realpath, writeFile } from 'node:fs/promises';
 import { LetoError } from '../../base/index.js';
 import {
   checkPathNames,
+  codeOrMessageOf,
   deleteFile,
   isDevice,
-  reasonOf,
   renamePath,
   writeToDevice,
 } from '../../platform/index.js';
@@ -53,7 +53,7 @@ export class OutputFile {
     try {
       await written;
     } catch (error) {
-      const message = `can't write to ${this.#path} (${reasonOf(error)}); choose another ${this.#flag}`;
+      const message = `can't write to ${this.#path} (${codeOrMessageOf(error)}); choose another ${this.#flag}`;
       throw new LetoError('LETO_DATA_UNWRITABLE', message);
     }
   }

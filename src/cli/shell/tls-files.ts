@@ -6,7 +6,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { LetoError } from '../../base/index.js';
 import type { TlsSettings } from '../../control/index.js';
-import { isOpenToOthers, readUserFile, toText } from '../../platform/index.js';
+import { isOpenToOthers, readUserFile, textOfFile } from '../../platform/index.js';
 
 /** A bundle of all public CAs has about 200 KiB. */
 export const pemBytesMax = 4 * 1024 ** 2;
@@ -73,7 +73,7 @@ function readPem(file: string, label: string): { text: string; isReadableByOther
     throw tlsFileError(
       `${label} ${file} is binary (DER or PKCS #12); convert it to PEM form with openssl`,
     );
-  const lines = toText(bytes, file, kind).split('\n');
+  const lines = textOfFile(bytes, file, kind).split('\n');
   const text = lines.map((line) => line.trim()).join('\n');
   return { text, isReadableByOthers: isOpenToOthers(stats) };
 }

@@ -11,6 +11,7 @@ import { LetoError } from '../../base/index.js';
 import { type ClusterPlan, type NodeId, nodeId } from '../../control/index.js';
 import {
   claimFolder,
+  codeOrMessageOf,
   createFolder,
   deleteFile,
   deleteFolder,
@@ -19,7 +20,6 @@ import {
   listContent,
   ownProcess,
   pathExists,
-  reasonOf,
   stateOfProcess,
   userPath,
 } from '../../platform/index.js';
@@ -255,7 +255,7 @@ function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): 
 }
 
 function unwritableError(path: string, error: unknown): LetoError {
-  const message = `can't write to ${path} (${reasonOf(error)}); choose another --data-dir`;
+  const message = `can't write to ${path} (${codeOrMessageOf(error)}); choose another --data-dir`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
@@ -278,7 +278,7 @@ export async function deleteClusterData(
     if (error instanceof LetoError) throw error;
     const advice =
       'close the programs that have its files open, check its permissions, and try again';
-    const message = `can't delete the data in ${path} (${reasonOf(error)}); ${advice}`;
+    const message = `can't delete the data in ${path} (${codeOrMessageOf(error)}); ${advice}`;
     throw new LetoError('LETO_DATA_UNWRITABLE', message);
   }
 }

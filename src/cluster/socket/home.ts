@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
 import {
   checkPathNames,
+  codeOrMessageOf,
   createFolder,
   deleteFolder,
   deleteFolderIfEmpty,
@@ -17,7 +18,6 @@ import {
   homeOfUser,
   isClutter,
   isMissing,
-  reasonOf,
   renamePath,
   userPath,
 } from '../../platform/index.js';
@@ -83,7 +83,7 @@ export async function makeClusterHome(name: string): Promise<void> {
   try {
     checkPathNames(name);
   } catch (error) {
-    throw badOption(`${reasonOf(error)}; choose another --name`);
+    throw badOption(`${codeOrMessageOf(error)}; choose another --name`);
   }
   try {
     await createFolder(clusterHome(name));
@@ -98,7 +98,7 @@ function isNoFolder(error: unknown): boolean {
 }
 
 function unusableError(path: string, what: string, error: unknown): LetoError {
-  const message = `can't ${what} ${path} (${reasonOf(error)}); set LETO_CLUSTER_HOME to another folder`;
+  const message = `can't ${what} ${path} (${codeOrMessageOf(error)}); set LETO_CLUSTER_HOME to another folder`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 

@@ -2,7 +2,7 @@
 
 import { type FileHandle, open } from 'node:fs/promises';
 import { LetoError } from '../../base/index.js';
-import { checkPathNames, deleteFile, reasonOf } from '../../platform/index.js';
+import { checkPathNames, codeOrMessageOf, deleteFile } from '../../platform/index.js';
 import type { RecordingSink } from '../../recording/index.js';
 
 /** A newly created file to record into. */
@@ -39,6 +39,6 @@ function unwritableError(path: string, error: NodeJS.ErrnoException): LetoError 
   const why =
     error.code === 'EEXIST'
       ? `${path} already exists, and a recording never replaces a file; choose another name, or move the file away`
-      : `cannot record to ${path} (${reasonOf(error)}); choose a file in a writable folder`;
+      : `cannot record to ${path} (${codeOrMessageOf(error)}); choose a file in a writable folder`;
   return new LetoError('LETO_DATA_UNWRITABLE', why);
 }

@@ -10,11 +10,11 @@ import { dirname, resolve } from 'node:path';
 import { assert, LetoError } from '../../base/index.js';
 import {
   checkPathNames,
+  codeOrMessageOf,
   deleteAtExit,
   deleteFile,
   isDevice,
   keepAtExit,
-  reasonOf,
   renamePath,
   syncFolder,
 } from '../../platform/index.js';
@@ -125,7 +125,7 @@ async function explain<T>(path: string, written: Promise<T>): Promise<T> {
   try {
     return await written;
   } catch (error) {
-    const message = `can't write ${path} (${reasonOf(error)}); choose a file in a folder with free space that you may write to`;
+    const message = `can't write ${path} (${codeOrMessageOf(error)}); choose a file in a folder with free space that you may write to`;
     throw new LetoError('LETO_DATA_UNWRITABLE', message);
   }
 }

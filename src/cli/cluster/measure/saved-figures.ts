@@ -10,7 +10,7 @@ import {
   type TextEncoding,
   textFormOf,
 } from '../../../base/index.js';
-import { encodeAs, readUserFile, toText } from '../../../platform/index.js';
+import { encodeAs, readUserFile, textOfFile } from '../../../platform/index.js';
 import type { BenchReport } from './bench-report.js';
 
 /** A later version names itself in each line. A line of version 1 is just what `bench --json` prints. */
@@ -31,7 +31,7 @@ export class SavedFigures {
 
   private constructor(file: string, handle: FileHandle) {
     const { bytes } = readUserFile(file, kind);
-    const text = toText(bytes, file, kind);
+    const text = textOfFile(bytes, file, kind);
     this.#file = file;
     this.#handle = handle;
     this.#encoding = textFormOf(bytes).encoding;

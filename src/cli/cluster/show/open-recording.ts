@@ -6,7 +6,7 @@ import {
   fileError,
   openUserFile,
   readToEnd,
-  toText,
+  textOfFile,
   unreadableError,
 } from '../../../platform/index.js';
 import {
@@ -32,7 +32,7 @@ export function openRecording(path: string): Recording {
   try {
     const source = stats.isFile()
       ? linesOfFile(path, descriptor, stats.size)
-      : linesOfText(path, toText(readToEnd(descriptor, path, kind), path, kind));
+      : linesOfText(path, textOfFile(readToEnd(descriptor, path, kind), path, kind));
     return new Recording({ ...source, close: () => closeSync(descriptor) });
   } catch (error) {
     closeSync(descriptor);

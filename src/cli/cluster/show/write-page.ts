@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { LetoError } from '../../../base/index.js';
-import { isDevice, reasonOf } from '../../../platform/index.js';
+import { codeOrMessageOf, isDevice } from '../../../platform/index.js';
 import { print, printJson } from '../../shell/output.js';
 import { writeWhole } from '../../shell/output-file.js';
 import type { GlobalOptions } from '../verbs/verb.js';
@@ -36,6 +36,6 @@ export async function writePage(
 }
 
 function unwritableError(out: string, error: unknown): LetoError {
-  const message = `can't write ${out} (${reasonOf(error)}); choose a file in a folder that you may write to`;
+  const message = `can't write ${out} (${codeOrMessageOf(error)}); choose a file in a folder that you may write to`;
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }

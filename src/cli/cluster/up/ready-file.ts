@@ -6,9 +6,9 @@ import { LetoError } from '../../../base/index.js';
 import type { Status } from '../../../control/index.js';
 import {
   checkPathNames,
+  codeOrMessageOf,
   deleteFileSync,
   isDevice,
-  reasonOf,
   renamePath,
   renamePathSync,
   writeToDevice,
@@ -62,7 +62,7 @@ export class ReadyFile {
   }
 
   #unwritable(error: unknown): LetoError {
-    const message = `can't write to ${this.#path} (${reasonOf(error)}); choose another --ready-file`;
+    const message = `can't write to ${this.#path} (${codeOrMessageOf(error)}); choose another --ready-file`;
     return new LetoError('LETO_DATA_UNWRITABLE', message);
   }
 
