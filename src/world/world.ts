@@ -57,9 +57,6 @@ export const advanceMsMax = 3_600_000;
 /** Times in recipes are whole microseconds, so that they stay short. */
 const stepsPerMs = 1000;
 
-/** `World.#rebuilding`, for the functions of this file. It is no part of the class's public type. */
-let rebuilding: (recipe: WorldRecipe, untilMs: number, msMax: number) => WorldReplay;
-
 /**
  * A cluster in which time advances only when you advance it. All times are simulated milliseconds since it began.
  * Nothing in it depends on the machine, on the real time, or on whether it is observed.
@@ -240,17 +237,8 @@ export class World {
     return finished(forkInSteps(this, atMs));
   }
 
-  /** @deprecated Use `replayWorld`, which checks the recipe. */
-  static again(recipe: WorldRecipe, untilMs: number): World {
-    return finished(rebuilding(recipe, untilMs, Number.POSITIVE_INFINITY));
-  }
-
-  static {
-    rebuilding = World.#rebuilding;
-  }
-
   /** Rebuilds a world from its recipe, as it was at a moment. Steps can pass that moment, but not `msMax`. */
-  static *#rebuilding(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
+  static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
     for (const [at, act] of recipe.acts.entries()) {
       if (act.atMs > untilMs) break;
@@ -324,13 +312,13 @@ export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldR
   const msMax = replayMsMaxOf(recipe, bounds.msMax);
   checkMoment(atMs, recipe.nowMs);
   checkReplayTime(atMs, msMax);
-  return rebuilding(recipe, atMs, msMax);
+  return World.again(recipe, atMs, msMax);
 }
 
 /** Does what `world.fork` does, in steps. */
 export function forkInSteps(world: World, atMs: number): WorldReplay {
   checkMoment(atMs, world.nowMs);
-  return rebuilding(world.recipe, atMs, Number.POSITIVE_INFINITY);
+  return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
 }
 
 function checkMoment(atMs: number, nowMs: number): void {

@@ -9,13 +9,7 @@ import {
   linkToShare,
   replayOfLink,
 } from '../../src/web/page/sources/world-link.js';
-import {
-  actsMax,
-  createWorld,
-  replayWorld,
-  World,
-  type WorldRecipe,
-} from '../../src/world/index.js';
+import { actsMax, createWorld, replayWorld, type WorldRecipe } from '../../src/world/index.js';
 import { mapValues } from '../helpers/hostile-text.js';
 
 const hourMs = 3_600_000;
@@ -32,12 +26,6 @@ test('a replay covers a day, or less with a faster heartbeat', () => {
   assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
   assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
   assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
-});
-
-test('World.again rebuilds a world as replayWorld does', () => {
-  const world = createWorld({ seed: 3 });
-  world.advance(2000);
-  assert.deepEqual(World.again(world.recipe, 1500).view, replayWorld(world.recipe, 1500).view);
 });
 
 test('steps cannot take a replay beyond its limit', () => {
