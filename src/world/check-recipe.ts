@@ -3,7 +3,6 @@
 import {
   badOption,
   checkFormatVersion,
-  commandBytesMax,
   excessIn,
   isWithin,
   type ShapeLimits,
@@ -18,11 +17,11 @@ const hourMs = 3_600_000;
 
 /**
  * Returns the latest moment that may be replayed. Heartbeats are most of the work, so the limit, which is given for the
- * default heartbeat, shrinks with a faster one.
+ * default heartbeat, is proportional to their interval.
  */
 export function replayMsMaxOf({ options }: WorldRecipe, usualMsMax: number): number {
   const share = planWorld(options).heartbeatIntervalMs / planWorld({}).heartbeatIntervalMs;
-  return Math.round(usualMsMax * Math.min(1, share));
+  return Math.round(usualMsMax * share);
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION when a replay would go beyond `msMax` */
@@ -65,9 +64,6 @@ function flawOf(act: WorldAct): string | null {
   const { words, ...rest } = act;
   if (typeof rest.node !== 'string' || !Array.isArray(words) || !words.every(isBytes)) {
     return 'no valid command';
-  }
-  if (words.reduce((sum, { length }) => sum + length, 0) > commandBytesMax) {
-    return `a command of more than ${commandBytesMax} bytes`;
   }
   return excessIn(rest, recipeShape);
 }

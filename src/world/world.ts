@@ -288,7 +288,7 @@ export function createWorld(options: WorldOptions = {}): World {
 /**
  * Rebuilds a world from its recipe, as it was at a moment: by default at its end.
  * @throws {LetoError} LETO_BAD_OPTION when the recipe is invalid or ends before that moment, or when the moment is
- * beyond 24 simulated hours (less with a faster heartbeat); LETO_DATA_FOREIGN when a newer build made it
+ * beyond 24 simulated hours (at the default heartbeat, and in proportion to another); LETO_DATA_FOREIGN when a newer build made it
  * @example const again = replayWorld(JSON.parse(JSON.stringify(world.recipe)));
  */
 export function replayWorld(recipe: WorldRecipe, atMs?: number): World {

@@ -9,7 +9,13 @@ import {
   linkToShare,
   replayOfLink,
 } from '../../src/web/page/sources/world-link.js';
-import { actsMax, createWorld, replayWorld, type WorldRecipe } from '../../src/world/index.js';
+import {
+  actsMax,
+  createWorld,
+  replayInSteps,
+  replayWorld,
+  type WorldRecipe,
+} from '../../src/world/index.js';
 import { mapValues } from '../helpers/hostile-text.js';
 
 const hourMs = 3_600_000;
@@ -22,16 +28,26 @@ function assertRefused(change: object, message: RegExp): void {
   assert.throws(() => replayWorld(recipeWith(change)), { code: 'LETO_BAD_OPTION', message });
 }
 
-test('a replay covers a day, or less with a faster heartbeat', () => {
+test('a replay covers a day, in proportion to the heartbeat interval', () => {
   assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
   assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
   assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
+  const options = { nodes: 1, heartbeatMs: 29_000, electionTimeoutMs: [59_000, 60_000] };
+  const slow = recipeWith({ nowMs: 25 * hourMs, options });
+  assert.equal(replayWorld(slow).nowMs, 25 * hourMs);
 });
 
 test('steps cannot take a replay beyond its limit', () => {
   const options = { nodes: 1, speed: 0, heartbeatMs: 20_000, electionTimeoutMs: [50_000, 60_000] };
   const acts = [{ atMs: 0, intent: { type: 'step', count: 10_000 } }];
-  assertRefused({ options, acts }, /a replay covers at most/);
+  const replay = replayInSteps(recipeWith({ options, acts }), { msMax: 1000 });
+  assert.throws(() => [...replay], /a replay covers at most 400000 ms/);
+});
+
+test('a recipe may hold a command that is too large for a real node, as a world may', () => {
+  const words = ['del', ...Array(65).fill('k'.repeat(1024 ** 2))];
+  const recipe = recipeWith({ nowMs: 1, acts: [{ atMs: 1, node: 'n1', words }] });
+  assert.equal(replayWorld(recipe, 0).nowMs, 0);
 });
 
 test('too many acts, deep nesting and long lists are refused', () => {

@@ -309,12 +309,12 @@ const foreign: readonly Row[] = [
   ['Different nodes in a recording', count(recordingLimits.nodeIdsMax), recordingRefused],
   [
     'Simulated time that `replayWorld()` replays',
-    `${time(limits.replayMsMax)}, proportionally less with a faster heartbeat than the default`,
+    `${time(limits.replayMsMax)} at the default heartbeat interval, and in proportion to another`,
     '`LETO_BAD_OPTION`',
   ],
   [
     'Simulated time of a world link',
-    `${days(linkLimits.replayMsMax)}, reduced in the same way`,
+    `${days(linkLimits.replayMsMax)}, scaled in the same way`,
     'The page neither makes nor opens the link.',
   ],
   [
@@ -327,11 +327,7 @@ const foreign: readonly Row[] = [
     `${count(linkLimits.openedLengthMax)} characters`,
     'The page says why, and starts a new world.',
   ],
-  [
-    'Actions in a link or recipe',
-    `${count(limits.actsMax)}, each command within the size of a real one`,
-    recipeRefused,
-  ],
+  ['Actions in a link or recipe', count(limits.actsMax), recipeRefused],
   ['JSON of its options, and of each action', shape(recipeShape), recipeRefused],
   [
     'Error message',
