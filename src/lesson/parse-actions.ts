@@ -74,8 +74,7 @@ export function expandWord(word: string): string {
 }
 
 function parseVerb(line: string, checkNode: (name: string) => void): ActionLine {
-  const written = parseVerbLine(line);
-  checkFile(written);
+  const written = withSafeFile(parseVerbLine(line));
   checkHeldName(written);
   const names = nodeNamesOf(written);
   for (const name of names) checkNode(name);
@@ -89,14 +88,12 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
 
 /**
  * A recording contains text of the lesson. A lesson that could choose any name could create a file that another program
- * runs, such as the profile of a shell.
+ * runs, such as the profile of a shell. The name is changed instead of refused, because older lessons have any name.
  */
-function checkFile(intent: Intent): void {
-  if (intent.type !== 'record' || intent.file === undefined) return;
-  if (/^[\p{L}\p{N}_ .:~/\\-]+\.jsonl$/u.test(intent.file)) return;
-  throw badOption(
-    'a lesson records only to a .jsonl file with a plain name, as in: record run.jsonl',
-  );
+function withSafeFile(intent: Intent): Intent {
+  if (intent.type !== 'record' || intent.file === undefined) return intent;
+  const file = intent.file.replace(/[^\p{L}\p{M}\p{N}_ .:~/\\+-]/gu, '_');
+  return { ...intent, file: /\.(jsonl|ndjson|log|rec)$/i.test(file) ? file : `${file}.jsonl` };
 }
 
 /** The lesson shows each verb for copying into a shell, and shells do not agree on how to quote other words. */

@@ -3,9 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shownLimits } from '../../src/base/index.js';
+import { parseVerbLine } from '../../src/control/index.js';
 import { parseLesson } from '../../src/lesson/index.js';
 import { lessonLimits } from '../../src/lesson/lesson-limits.js';
+import type { LessonScene } from '../../src/lesson/lesson-scene.js';
 import { type MarkdownBlock, toMarkdown } from '../../src/lesson/markdown.js';
+import { createWorld } from '../../src/world/index.js';
 import { assertInertMarkdown, hostile } from '../helpers/hostile-text.js';
 
 const head = '# Title\n\nTeaches.\n\n';
@@ -29,24 +32,35 @@ test('a lesson beyond a limit is refused with the line and the limit', () => {
   assertRefused(`${head + step}- remember: ${'a'.repeat(65)} = leader`, /at most 64 characters/);
 });
 
-test('an action is limited in what it sends, and in the files and words that it names', () => {
+test('an action is limited in what it sends, and in the words that it names', () => {
   const refusals = {
     '99999999999 x leader> incr a': /at most 100000 commands/,
     '50001 x leader> incr a; incr b': /at most 100000 commands/,
     'leader> mset a <1 bytes> b <99999999999 bytes>': /at most 10000000 bytes/,
     '27 x leader> set a <10000000 bytes>': /at most 268435456 bytes/,
-    'record .zshenv': /only to a .jsonl file/,
-    'record a&b.jsonl': /only to a .jsonl file with a plain name/,
     'lose 1&calc': /lose needs the number of a message/,
   };
   for (const [action, message] of Object.entries(refusals)) {
     assertRefused(`${head + step}- do: ${action}`, message);
   }
-  parseLesson(
-    `${head + step}- do: record ../out/run.jsonl\n- do: record --stop\n- do: run n1`,
-    'l.md',
-    'l',
-  );
+  parseLesson(`${head + step}- do: record --stop\n- do: run n1`, 'l.md', 'l');
+});
+
+test('a lesson records under any name, but never to a file that a program would run', () => {
+  const files = {
+    '../out/run.jsonl': '../out/run.jsonl',
+    'run.log': 'run.log',
+    demo: 'demo.jsonl',
+    '.zshenv': '.zshenv.jsonl',
+    "bob's&.jsonl": 'bob_s_.jsonl',
+  };
+  for (const [written, file] of Object.entries(files)) {
+    const { steps } = parseLesson(`${head + step}- do: record ${written}`, 'l.md', 'l');
+    const scene = { view: createWorld().view } as LessonScene;
+    assert.deepEqual(steps[0]?.actions(scene), [
+      { type: 'intent', intent: { ...parseVerbLine('record'), file } },
+    ]);
+  }
 });
 
 test('text that would take hours to parse in quadratic time is refused', () => {
