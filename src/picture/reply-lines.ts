@@ -15,9 +15,9 @@ type ShownReply =
 export function replyLines(reply: ShownReply): string[] {
   switch (reply.type) {
     case 'simple':
-      return [reply.text];
+      return [fromUtf8(reply.text) ?? reply.text];
     case 'error':
-      return [`(error) ${reply.text}`];
+      return [`(error) ${fromUtf8(reply.text) ?? reply.text}`];
     case 'integer':
       return [`(integer) ${reply.value}`];
     case 'bulk':

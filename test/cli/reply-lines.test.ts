@@ -12,6 +12,8 @@ const array = (...items: readonly RespReply[]): RespReply => ({ type: 'array', i
 const shown: readonly (readonly [RespReply, readonly string[]])[] = [
   [{ type: 'simple', text: 'OK' }, ['OK']],
   [{ type: 'error', text: 'ERR no' }, ['(error) ERR no']],
+  [{ type: 'error', text: 'ERR no \xc3\xa0' }, ['(error) ERR no à']],
+  [{ type: 'simple', text: '\xc3\xa0' }, ['à']],
   [integer(7), ['(integer) 7']],
   [{ type: 'null' }, ['(nil)']],
   [bulk('a "b"\n\\'), ['"a \\"b\\"\\n\\\\"']],
