@@ -3,13 +3,13 @@
  * quotes, a written line means the same to sh, PowerShell and cmd, and none of them runs any part of it.
  */
 
-import { badOption } from '../base/index.js';
+import { type ByteString, badOption, splitWords, toUtf8 } from '../base/index.js';
 import { expandWord, isFiller } from './parse-actions.js';
 
 type Commands = readonly (readonly string[])[];
 
 const unsafeCharacter = /[^\p{L}\p{N}_+=:,./*?@#~(){}[\]-]/gu;
-const token = /<\d+ bytes>|'[^']*'|"[^"]*"|[^\s;]+|;/g;
+const token = /<\d+ bytes>|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^\s;]+|;/g;
 
 export function writeSendLine(commands: Commands): string {
   const write = (word: string) => (isFiller(word) ? word : word.replace(unsafeCharacter, escaped));
@@ -21,9 +21,12 @@ function escaped(character: string): string {
   return units.map((hex) => `\\u${hex.padStart(4, '0')}`).join('');
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION */
-export function readSendLine(line: string): Commands {
-  const commands: string[][] = [[]];
+/**
+ * Returns the words as they are sent. Quoted ones have the escapes of redis-cli.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function readSendLine(line: string): readonly (readonly ByteString[])[] {
+  const commands: ByteString[][] = [[]];
   for (const word of line.match(token) ?? []) {
     if (word === ';') commands.push([]);
     else commands.at(-1)?.push(readToken(word));
@@ -33,12 +36,15 @@ export function readSendLine(line: string): Commands {
   return given;
 }
 
-function readToken(word: string): string {
+function readToken(word: string): ByteString {
   if (/^['"]/.test(word)) {
-    if (word.length > 1 && word.at(-1) === word[0]) return word.slice(1, -1);
+    const [bytes] = splitWords(toUtf8(word)) ?? [];
+    if (bytes !== undefined) return bytes;
     throw badOption(`a quote is not closed; add ${word[0]} at its end`);
   }
-  return expandWord(word).replace(/\\u([\da-f]{4})/gi, (_, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
+  return toUtf8(
+    expandWord(word).replace(/\\u([\da-f]{4})/gi, (_, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    ),
   );
 }

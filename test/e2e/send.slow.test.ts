@@ -26,6 +26,13 @@ test('send prints replies as redis-cli does, and fails when one is an error', as
     1,
     '{"lines":["(error) ERR value is not an integer or out of range"],"isError":true}',
   ]);
+  assert.deepEqual(await send('leader', 'zadd', 's', '-inf', 'm', '--repeat', '2'), [
+    0,
+    '(integer) 1\n(integer) 0',
+  ]);
+  assert.deepEqual(await send('leader', '--', 'echo', '--json'), [0, '"--json"']);
+  assert.equal((await send('leader', 'rpush', 'l', 'a', '--repat', '2'))[0], 2);
+  assert.equal((await send('leader', 'rpush', 'l', '-a', '--', 'b'))[0], 2);
   assert.equal((await send('n7', 'ping'))[0], 3);
   assert.match((await program.run('send', 'n1', 'get', 'a')).stdout, /^\(error\) NOAUTH/);
 });

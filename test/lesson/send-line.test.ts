@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { toUtf8 } from '../../src/base/index.js';
 import { readSendLine, writeSendLine } from '../../src/lesson/send-line.js';
 import { fc } from '../helpers/fast-check.js';
 
@@ -14,6 +15,13 @@ test('a line has commands, quoted words and values of a size', () => {
   assert.throws(() => readSendLine('set a <99999999 bytes>'), /at most 10000000 bytes/);
 });
 
+test('quoted words have the escapes of redis-cli', () => {
+  assert.deepEqual(readSendLine(String.raw`mset "a \"b\"; c" "\n\xffé" 'it\'s' '\n'`), [
+    ['mset', 'a "b"; c', '\n\xff\xc3\xa9', "it's", '\\n'],
+  ]);
+  assert.throws(() => readSendLine(String.raw`set a "b\"`), /a quote is not closed/);
+});
+
 test('a written line reads back, and has nothing that a shell expands between double quotes', () => {
   const unit = fc.oneof(fc.constantFrom(...'$`"\'\\%!;&|<>^u0“'), fc.string({ unit: 'binary' }));
   const word = fc.string({ unit, minLength: 1 }).filter((text) => text !== '');
@@ -22,7 +30,10 @@ test('a written line reads back, and has nothing that a shell expands between do
     fc.property(commands, (given) => {
       const line = writeSendLine(given);
       assert.doesNotMatch(line, /[$`"%!&|<>^“”„\p{Cc}]|\\(?!u)/u);
-      assert.deepEqual(readSendLine(line), given);
+      assert.deepEqual(
+        readSendLine(line),
+        given.map((words) => words.map(toUtf8)),
+      );
     }),
     { numRuns: 30 },
   );

@@ -14,9 +14,9 @@ export function codeBlock(language: string, code: string): string {
   return `${fence}${language}\n${code.trimEnd()}\n${fence}`;
 }
 
-/** Plain text in Markdown, which would take `<id>` for HTML. */
+/** Plain text in Markdown, which would take `<id>` for HTML. Code spans show entities literally, so they stay. */
 export function plain(text: string): string {
-  return text.replaceAll('<', '&lt;');
+  return text.replace(/`[^`]*`|</g, (part) => (part === '<' ? '&lt;' : part));
 }
 
 /** Makes a sentence of plain words that begin small and have no full stop, as in a help. */

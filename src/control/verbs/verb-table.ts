@@ -76,7 +76,7 @@ const table = [
     group: 'run',
     summary: 'sends Redis commands to a node, as redis-cli does',
     details:
-      'A single argument is a line. In it, `;` separates commands that share a connection, `<1000 bytes>` is a value of that size, and `\\u0024` is the character with that code. The exit code is 1 if a reply is an error.',
+      'Give the words of one command, or a whole line as one argument. In a line, quotes work as in redis-cli, `;` separates commands that share a connection, `<1000 bytes>` is a value of that size, and `\\u0024` is the character with that code. It prints one reply for each command, so it cannot follow SUBSCRIBE or MONITOR. The exit code is 1 if a reply is an error.',
     examples: [
       'send leader set greeting hello',
       'send n2 "raft reads local; get greeting"',

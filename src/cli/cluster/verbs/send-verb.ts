@@ -1,7 +1,7 @@
 /** The verb `send`, a Redis client for machines that have none. */
 
 import type { Command } from 'commander';
-import { LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
+import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
 import { ClientConnection, type RespReply } from '../../../check/index.js';
 import { readSendLine } from '../../../lesson/index.js';
 import { isFailure, replyLines } from '../../../picture/index.js';
@@ -20,15 +20,31 @@ const repeatsMax = 1_000_000;
 /** A write may wait for as long as a presenter keeps the majority away. */
 const replyTimeoutMs = 3_600_000;
 
-export function defineSend(verb: Command): void {
+export function defineSend(verb: Command, argv: readonly string[]): void {
   verb
+    // Words of Redis can begin with a dash, as `-inf` does.
+    .allowUnknownOption()
     .argument('<node>', 'a node, or `leader`')
     .argument('<command...>', 'the words of one command, or one argument with a line of commands')
     .option('--repeat <count>', 'how often to send the commands', readWhole(1, repeatsMax), 1);
   addAccessOptions(verb).action(
-    (node: string, words: string[], flags: SendFlags, command: Command) =>
-      send(node, words, flags, globalOptionsOf(command)),
+    (node: string, words: string[], flags: SendFlags, command: Command) => {
+      checkOptionWords([node, ...words], argv);
+      return send(node, words, flags, globalOptionsOf(command));
+    },
   );
+}
+
+/** A mistyped option must not become part of a value. @throws {LetoError} LETO_BAD_OPTION */
+function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
+  const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+  // After a word such as `-inf`, commander leaves `--` among the words.
+  const isLateEnd = words.includes('--') && argv.indexOf('--') === argv.lastIndexOf('--');
+  const unknown = isLateEnd
+    ? '--'
+    : words.find((word) => /^--\w/.test(word) && beforeEnd.includes(word));
+  if (unknown === undefined) return;
+  throw badOption(`unknown option '${unknown}'; to send it, put -- before the command`);
 }
 
 async function send(
@@ -37,9 +53,8 @@ async function send(
   flags: SendFlags,
   { name, json }: GlobalOptions,
 ): Promise<void> {
-  const commands = given.length === 1 ? readSendLine(given.join()) : [given];
+  const round = given.length === 1 ? readSendLine(given.join()) : [given.map(toUtf8)];
   const endpoint = await findNodeAccess(name, node, flags);
-  const round = commands.map((words) => words.map(toUtf8));
   const unanswered = (error: unknown) => {
     throw new LetoError('LETO_NODE_STATE', `${node} does not answer: ${thrownMessage(error)}`);
   };
