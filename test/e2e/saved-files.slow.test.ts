@@ -38,6 +38,27 @@ test('nodes whose files were saved differently join, forward and take the typed 
   for (const { log } of [first, second, third]) assert.doesNotMatch(log, /sesame|secret differs/);
 });
 
+test('a password that ACL removes is gone in both readings', async (t) => {
+  const raw = `\ufeff${password}`;
+  for (const [rules, accepted] of [
+    [['>new', `<${password}`], ['new']],
+    [[`<${raw}`, '>new'], ['new']],
+    [[`>${password}`, `<${raw}`], [password]],
+  ] as const) {
+    const flags = filesIn(t, 'UTF-8 with a mark');
+    const nodes = await LetoNodes.create(t, { flags, client: { password } });
+    nodes.run(1);
+    await nodes.leader(1);
+    const client = connectTo(t, nodes.respPort(1), { password });
+    await client.connect();
+    await client.call('acl', 'setuser', 'default', ...rules);
+    const working: string[] = [];
+    for (const each of [password, raw, 'new'])
+      if ((await client.call('auth', each).catch(String)) === 'OK') working.push(each);
+    assert.deepEqual(working, accepted);
+  }
+});
+
 test('a node joins an earlier release that reads the same UTF-16 secret', async (t) => {
   const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
   const nodes = await LetoNodes.create(t, { flags, client: { password: `\ufeff${password}` } });

@@ -92,10 +92,31 @@ export class AccessControl {
 
   /** The rules for the password with which the default user begins. */
   get firstPassword(): string {
+    return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
+  }
+
+  /** The password of this node in each of its readings; empty when there is none. */
+  get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
-    if (password === null) return 'nopass';
-    const readings = passwordAlias ? [password, passwordAlias] : [password];
-    return readings.map((text) => `#${sha256(toByteString(text))}`).join(' ');
+    if (password === null) return [];
+    return (passwordAlias ? [password, passwordAlias] : [password]).map(toByteString);
+  }
+
+  /**
+   * Extends rules that remove one reading of the default user's first password, so that the other one goes too. Rules
+   * that name both are meant as they are.
+   */
+  withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
+    const readings = this.#readings;
+    const isNamed = (reading: ByteString) =>
+      rules.some(
+        (rule) => /^[<>#!]/.test(rule) && [reading, sha256(reading)].includes(rule.slice(1)),
+      );
+    const other = readings.find((reading) => !isNamed(reading));
+    if (name !== defaultUserName || other === undefined) return rules;
+    const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
+    // It is added first, because removing a password that the user lacks is an error.
+    return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
   }
 
   get users(): Users {

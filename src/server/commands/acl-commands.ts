@@ -119,9 +119,10 @@ function setUser(
       `ERR Error in ACL SETUSER modifier '${unknown}': Unknown command or category name in ACL`,
     );
   }
-  const rules = joined.map(hashed);
+  const plain = access.withBothReadings(name, joined);
+  const rules = plain.map(hashed);
   const refusal = refusalIn(() => access.users.preview(name, rules, access.firstPassword));
-  if (refusal) return withPlainRule(refusal, joined, rules);
+  if (refusal) return withPlainRule(refusal, plain, rules);
   const secret = randomBytes(secretBytes).toString('hex');
   return change(context, 'user_set', [secret, access.firstPassword, name, ...rules]);
 }
