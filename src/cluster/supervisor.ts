@@ -187,7 +187,8 @@ export class Supervisor {
   }
 
   /**
-   * Starts all nodes, and the recording if the user wants one. A node with damaged or foreign data stays dead and shows why; the others run.
+   * Starts all nodes, and the recording if the user wants one. A node with damaged, foreign or unreadable data stays
+   * dead and shows why; the others run.
    * @throws {LetoError} for any other error that keeps a node from serving
    */
   async start(): Promise<void> {
@@ -208,7 +209,7 @@ export class Supervisor {
       await node.diskOpened;
       return true;
     } catch (error) {
-      if (!isAboutOneNode(error)) throw error;
+      if (!(error instanceof LetoError && (await this.#isAboutOneNode(error)))) throw error;
       this.board.change(node.id, { state: 'dead', error: error.message });
       this.board.record(node.id, {
         type: 'crashed',
@@ -216,6 +217,14 @@ export class Supervisor {
       });
       return false;
     }
+  }
+
+  /** An unknown error, such as EIO, concerns one node if that node has run before and another one can open its data. */
+  async #isAboutOneNode({ code }: LetoError): Promise<boolean> {
+    if (code === 'LETO_DATA_DAMAGED' || code === 'LETO_DATA_FOREIGN') return true;
+    if (code !== 'LETO_UNEXPECTED' || !this.#folder.isComplete) return false;
+    const disks = await Promise.allSettled([...this.#nodes.values()].map((n) => n.diskOpened));
+    return disks.some(({ status }) => status === 'fulfilled');
   }
 
   /**
@@ -411,9 +420,4 @@ export class Supervisor {
 async function allDone<T>(works: readonly Promise<T>[]): Promise<T[]> {
   await Promise.allSettled(works);
   return Promise.all(works);
-}
-
-function isAboutOneNode(error: unknown): error is LetoError {
-  if (!(error instanceof LetoError)) return false;
-  return error.code === 'LETO_DATA_DAMAGED' || error.code === 'LETO_DATA_FOREIGN';
 }

@@ -215,6 +215,26 @@ for (const { what, path } of losses) {
   });
 }
 
+test('a node whose data cannot be read stays dead, and fails the start only if no other can run', async (t) => {
+  const dataDir = join(folder, 'unreadable');
+  await (await endWithTest(t, LocalCluster.start({ port: 0, dataDir }))).close();
+  const spoil = async (id: string) => {
+    await rm(join(dataDir, id, 'node.json'));
+    await mkdir(join(dataDir, id, 'node.json'));
+  };
+  await spoil('n2');
+  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, dataDir }));
+  const { nodes } = cluster.view();
+  assert.deepEqual(
+    nodes.map(({ state }) => state),
+    ['running', 'dead', 'running'],
+  );
+  assert.match(nodes[1]?.error ?? '', /^cannot use .*node\.json \(EISDIR/);
+  await cluster.close();
+  await Promise.all(['n1', 'n3'].map(spoil));
+  await assert.rejects(LocalCluster.start({ port: 0, dataDir }), { code: 'LETO_UNEXPECTED' });
+});
+
 test('a restart of all nodes goes on to its end, also when one of them cannot start', async (t) => {
   const dataDir = join(folder, 'damaged');
   await (await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))).close();
