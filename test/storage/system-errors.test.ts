@@ -1,7 +1,7 @@
 /** An error of the system is never damage, and never makes data look unused. Clutter is neither. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
@@ -82,6 +82,13 @@ test('data whose lock cannot be tested does not count as unused', async (t) => {
     await assert.rejects(verifyFolder(folder), refusal);
     for (const each of failing) each.end();
   }
+});
+
+test('damage is reported even if the lock cannot be tested', async (t) => {
+  const folder = await usedFolder(t);
+  truncateSync(join(folder, 'raft-log', 'segments', '00000001.segment'), 10);
+  failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /leto-lock-/ });
+  await assert.rejects(entriesIn(folder), { code: 'LETO_DATA_DAMAGED' });
 });
 
 test('data is created while a virus scanner holds each new file', async (t) => {

@@ -30,7 +30,7 @@ export async function inspectStore(location: string, expected: Expected): Promis
 
 /**
  * Inspects a store without holding LevelDB's lock. The files of a node that runs change meanwhile, so damage counts
- * only when it is found again under that lock.
+ * only when it is found again under that lock. Where that lock cannot be tested, the caller's claim must suffice.
  * @throws {LetoError} as `inspectStore` does, and LETO_DATA_LOCKED
  */
 export async function inspectUnlocked(
@@ -41,7 +41,9 @@ export async function inspectUnlocked(
     return await inspectStore(location, expected);
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_DAMAGED') throw error;
+    const lock = await lockDatabase(location).catch((refusal: LetoError) => {
+      throw refusal.code === 'LETO_DATA_LOCKED' ? refusal : error;
+    });
+    return inspectStore(location, expected).finally(() => lock.release());
   }
-  const lock = await lockDatabase(location);
-  return inspectStore(location, expected).finally(() => lock.release());
 }
