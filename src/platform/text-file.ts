@@ -11,6 +11,7 @@ import {
   type TextEncoding,
   textFormOf,
 } from '../base/index.js';
+import { codeOf } from './system.js';
 
 /** What a file is for. */
 export interface FileKind {
@@ -105,7 +106,7 @@ export function unreadableError(path: string, kind: FileKind, error: unknown): L
   return fileError(path, kind, `can't be read (${code})${adviceFor(path, code)}`);
 }
 
-function adviceFor(path: string, code: string | undefined): string {
+function adviceFor(path: string, code: string): string {
   if (code === 'EISDIR') return ': it is a folder; give a file';
   if (code !== 'ENOENT') return '';
   // Notepad and TextEdit add these endings, and Explorer and Finder hide them.
@@ -116,8 +117,4 @@ function adviceFor(path: string, code: string | undefined): string {
 function tooLargeError(path: string, kind: FileKind): LetoError {
   const problem = `is larger than ${kind.bytesMax / 1024 ** 2} MiB; check that it is the right file`;
   return fileError(path, kind, problem);
-}
-
-function codeOf(error: unknown): string | undefined {
-  return (error as NodeJS.ErrnoException).code;
 }
