@@ -1,13 +1,13 @@
 /** An error of the system is never damage, and never makes data look unused. Clutter is neither. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import type { LetoError } from '../../src/base/index.js';
 import { toDataError } from '../../src/storage/data-errors.js';
-import { verifyFolder, whileUnused } from '../../src/storage/index.js';
+import { deleteUnusedData, verifyFolder, whileUnused } from '../../src/storage/index.js';
 import { failCalls } from '../helpers/failing-files.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { dataOptions, entries, hardState, imageOf, logWrite, withData } from './fixtures.js';
@@ -82,6 +82,13 @@ test('data whose lock cannot be tested does not count as unused', async (t) => {
     await assert.rejects(verifyFolder(folder), refusal);
     for (const each of failing) each.end();
   }
+});
+
+test('data is deleted without a temporary folder', async (t) => {
+  const folder = await usedFolder(t);
+  failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /(?<!raft-log.)leto-lock-/ });
+  await deleteUnusedData(folder);
+  assert.equal(existsSync(folder), false);
 });
 
 test('damage is reported even if the lock cannot be tested', async (t) => {

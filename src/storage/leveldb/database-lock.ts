@@ -7,6 +7,7 @@
 import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { LetoError } from '../../base/index.js';
 import {
   claimFolder,
   deleteAtExit,
@@ -45,11 +46,11 @@ export async function claimData(folder: string): Promise<Lock> {
  * Takes LevelDB's lock without opening the database. The folder must be claimed.
  * @throws {LetoError} LETO_DATA_LOCKED; LETO_DATA_UNWRITABLE or LETO_LEVELDB_MISSING when it cannot be tested
  */
-export async function lockDatabase(location: string): Promise<Lock> {
+export async function lockDatabase(location: string, scratchParent = tmpdir()): Promise<Lock> {
   const path = join(location, lockName);
   if (!exists(path)) return noLock;
   try {
-    return await (locksByOpening ? keepOpen(path) : lockThroughLink(path));
+    return await (locksByOpening ? keepOpen(path) : lockThroughLink(path, scratchParent));
   } catch (error) {
     const isBusy = (error as NodeJS.ErrnoException).code === 'EBUSY';
     throw isBusy ? dataLocked(location) : lockUnknown(location, error);
@@ -63,8 +64,8 @@ async function keepOpen(path: string): Promise<Lock> {
 }
 
 /** Node cannot take a POSIX lock, so an empty database in a temporary folder takes it, through a link. */
-async function lockThroughLink(path: string): Promise<Lock> {
-  const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-lock-'));
+async function lockThroughLink(path: string, scratchParent: string): Promise<Lock> {
+  const scratchFolder = await mkdtemp(join(scratchParent, 'leto-lock-'));
   deleteAtExit(scratchFolder);
   const remove = async () => {
     await deleteFolder(scratchFolder);
@@ -80,6 +81,14 @@ async function lockThroughLink(path: string): Promise<Lock> {
   }
 }
 
+/** Data that is about to be deleted may stand in for a temporary folder that is full or read-only. */
+function lockForDeletion(location: string): Promise<Lock> {
+  return lockDatabase(location).catch((error: LetoError) => {
+    if (error.code !== 'LETO_DATA_UNWRITABLE') throw error;
+    return lockDatabase(location, location);
+  });
+}
+
 /**
  * Runs `task` while no node can start in any of the folders. They may hold no data, or damaged data.
  * @throws {LetoError} LETO_DATA_LOCKED when one of them is in use; as `lockDatabase` does when that is unknown
@@ -93,7 +102,7 @@ export async function whileUnused(
     for (const folder of folders) {
       if (!exists(folder)) continue;
       locks.unshift(await claimData(folder));
-      const lock = await lockDatabase(join(folder, databaseName));
+      const lock = await lockForDeletion(join(folder, databaseName));
       // Windows cannot rename a folder with an open file in it.
       if (locksByOpening) await lock.release();
       else locks.unshift(lock);
