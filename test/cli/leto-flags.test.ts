@@ -186,3 +186,7 @@ test('-h asks for the usage, which names every flag with its default', () => {
     assert.ok(usage().includes(`(default "${initial}")`), initial);
   }
 });
+
+test('adding -p to a command line with -id keeps its data directory', () => {
+  assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
+});

@@ -112,7 +112,7 @@ export const flags = [
     name: 'raftdir',
     argument: 'folder',
     defaultValue: './',
-    help: 'data directory, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p',
+    help: 'data directory, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p and no -id',
   },
   {
     name: 'restore',

@@ -34,7 +34,8 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   const invented = `${name}-${port}`.slice(-idLengthMax);
   return new Map([
     ['id', storedId ?? invented],
-    ['raftdir', invented],
+    // Adding -p to a command line with -id must not move the node away from its data.
+    ...(flags.has('id') ? [] : [['raftdir', invented] as const]),
     ['http', at(0)],
     ['listen', at(raftdPorts.listenOffset)],
     ['raftbind', at(raftdPorts.raftOffset)],
