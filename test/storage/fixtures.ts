@@ -5,6 +5,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { join } from 'node:path';
 import type { ByteString } from '../../src/base/bytes.js';
 import { crc32c, crc32cOfString } from '../../src/base/crc.js';
+import { isWindows } from '../../src/platform/system.js';
 import {
   type Entry,
   type HardState,
@@ -132,7 +133,8 @@ export function crashImage(folder: string, image: string): string {
     let failure: unknown = null;
     try {
       // Windows does not let anyone read the LOCK of an open database, and it holds no data.
-      cpSync(folder, image, { recursive: true, filter: (path) => !path.endsWith('LOCK') });
+      const filter = (path: string) => !(isWindows && path.endsWith('LOCK'));
+      cpSync(folder, image, { recursive: true, filter });
     } catch (error) {
       failure = error;
     }

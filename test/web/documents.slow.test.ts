@@ -146,8 +146,8 @@ test(
     await heading.waitFor();
     const dropping = page.getByRole('listitem').filter({ hasText: `${leader} dropped entry 2` });
     await dropping.getByRole('button').click();
+    await heading.waitFor({ state: 'detached' });
     await page.getByRole('cell', { name: 'SET lost yes' }).waitFor();
-    assert.equal(await heading.count(), 0);
   },
 );
 
