@@ -7,7 +7,7 @@ import { rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes, LetoProcess, patiently } from '../helpers/leto.js';
+import { LetoNodes, LetoProcess, patiently, until } from '../helpers/leto.js';
 import { connectTo, missingOn, WriteLoad } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
@@ -97,8 +97,7 @@ test('a backup that a signal ends leaves no file', async (t) => {
   const folder = temporaryFolder(t);
   const args = ['-backup', join(folder, 'monday.leto'), '-join', `:${port}`];
   const backup = new LetoProcess(t, args);
-  await once(silentMember, 'connection');
-  assert.equal(readdirSync(folder).length, 1);
+  await until(() => readdirSync(folder).length === 1);
   assert.equal(await backup.end('SIGINT'), 130);
   assert.deepEqual(readdirSync(folder), []);
 });

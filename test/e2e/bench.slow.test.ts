@@ -64,5 +64,5 @@ test('bench refuses a file for its figures before it measures', async (t) => {
 test('bench --seconds out of range is wrong usage', async () => {
   const { code, stderr } = await program.run('bench', '--seconds', '0');
   assert.equal(code, 2);
-  assert.match(stderr, /^leto-cluster: .*a number from 0\.1 to 60\.\n$/);
+  assert.match(stderr, /^leto-cluster: .*a number from 0\.1 to 60, in seconds\.\n$/);
 });

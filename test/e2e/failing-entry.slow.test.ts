@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { LetoProcess, patiently, until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
@@ -29,9 +30,10 @@ test('an entry that stops every node is named, and the state before it is restor
   process.env.NODE_OPTIONS = `${options} ${process.env.LETO_THREAD_OPTIONS}`;
   t.after(() => Object.assign(process.env, { NODE_OPTIONS: options, LETO_THREAD_OPTIONS: '' }));
   const port = await reservePorts(4);
-  const up = (folder: string) => program.run('up', '-d', '-p', `${port}`, '--data-dir', folder);
-  assert.equal((await up(data)).code, 0);
-  const client = connectTo(t, port);
+  const up = (folder: string, ...flags: string[]) =>
+    program.run('up', '-d', '-p', `${port}`, '--data-dir', folder, ...flags);
+  const { leader } = JSON.parse((await up(data, '--json', ...lastingLeaderFlags)).stdout);
+  const client = connectTo(t, port + Number(leader.slice(1)) - 1);
   await client.connect();
   await patiently(() => client.set('kept', 'yes'));
   await patiently(() =>
