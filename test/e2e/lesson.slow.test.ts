@@ -57,8 +57,8 @@ describe('lessons', { concurrency: 2 }, () => {
       assert.equal(evidence.length, steps.length);
       const end = notes.at(-1);
       assert.ok(end?.type === 'end' && end.outcome.type === 'done');
-      const report = await readFile(file, 'utf8');
-      for (const text of evidence) assert.ok(report.includes(`**Evidence:** ${text}.`));
+      const report = (await readFile(file, 'utf8')).replace(/\\(.)/g, '$1').replaceAll('&lt;', '<');
+      for (const text of evidence) assert.ok(report.includes(`**Evidence:** ${text}.`), text);
       checkWorkshop(lesson, notes);
     });
   }

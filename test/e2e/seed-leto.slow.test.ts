@@ -222,5 +222,8 @@ test('Leto: SIGTERM and SIGINT stop a node gracefully, and nothing is lost', asy
 test('Leto: a missing -id is one clear error line, and no panic', async (t) => {
   const node = new LetoProcess(t, []);
   assert.equal(await node.ended(), 2);
-  assert.match(node.log, /^leto: -id is needed: 1 to 64 letters, .*as in -id id1\n$/);
+  assert.match(
+    node.log,
+    /^leto: -id is needed: 1 to 64 letters, .*as in -id id1, unless you give -p\n$/,
+  );
 });
