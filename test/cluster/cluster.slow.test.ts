@@ -232,7 +232,9 @@ test('a node whose data cannot be read stays dead, and fails the start only if n
   assert.match(nodes[1]?.error ?? '', /^cannot use .*node\.json \(EISDIR/);
   await cluster.close();
   await Promise.all(['n1', 'n3'].map(spoil));
-  await assert.rejects(LocalCluster.start({ port: 0, dataDir }), { code: 'LETO_UNEXPECTED' });
+  await assert.rejects(endWithTest(t, LocalCluster.start({ port: 0, dataDir })), {
+    code: 'LETO_UNEXPECTED',
+  });
 });
 
 test('a restart of all nodes goes on to its end, also when one of them cannot start', async (t) => {
