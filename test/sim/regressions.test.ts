@@ -11,6 +11,7 @@ interface Regression {
 }
 
 const regressions: readonly Regression[] = [
+  { seed: 100040945, reason: 'the checker did not count a wiped disk as lost entries' },
   {
     seed: 31337383,
     reason: 'the simulator forced an election timer that a waiting heartbeat had just reset',

@@ -22,7 +22,7 @@ export class ProgressChecker {
       const { matchIndex } = progress;
       const before = this.#matchIndexes.get(progress) ?? 0;
       const peer = this.#nodes.get(id);
-      const losses = peer?.lostTails.count ?? 0;
+      const losses = lossesOf(peer);
       if (matchIndex < before && losses === this.#knownLosses.get(progress))
         violate('match-index', `matchIndex of ${id} falls at ${node.id}`);
       if (matchIndex < before || !this.#knownLosses.has(progress))
@@ -34,6 +34,11 @@ export class ProgressChecker {
       }
     }
   }
+}
+
+/** A wipe counts too, because a stale leader may still track a server that was removed and wiped. */
+function lossesOf(peer: SimNode | undefined): number {
+  return peer ? peer.lostTails.count + peer.diskNumber : 0;
 }
 
 /** Returns whether the peer's disk holds the entry. A peer in a later term may have removed it. */
