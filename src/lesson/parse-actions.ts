@@ -92,7 +92,9 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
  */
 function withSafeFile(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
-  const file = intent.file.replace(/[^\p{L}\p{M}\p{N}_ .:~/\\+-]/gu, '_');
+  // On Windows, two leading separators name another host.
+  const local = intent.file.replace(/^[/\\]{2,}/, '/');
+  const file = local.replace(/[^\p{L}\p{M}\p{N}_ .:~/\\+-]/gu, '_');
   return { ...intent, file: /\.(jsonl|ndjson|log|rec)$/i.test(file) ? file : `${file}.jsonl` };
 }
 

@@ -46,13 +46,15 @@ test('an action is limited in what it sends, and in the words that it names', ()
   parseLesson(`${head + step}- do: record --stop\n- do: run n1`, 'l.md', 'l');
 });
 
-test('a lesson records under any name, but never to a file that a program would run', () => {
+test('a lesson records under any name, but never to another host or to a file that a program would run', () => {
   const files = {
     '../out/run.jsonl': '../out/run.jsonl',
     'run.log': 'run.log',
     demo: 'demo.jsonl',
     '.zshenv': '.zshenv.jsonl',
     "bob's&.jsonl": 'bob_s_.jsonl',
+    '//host/share/run.jsonl': '/host/share/run.jsonl',
+    '\\\\host\\share\\run.jsonl': '/host\\share\\run.jsonl',
   };
   for (const [written, file] of Object.entries(files)) {
     const { steps } = parseLesson(`${head + step}- do: record ${written}`, 'l.md', 'l');

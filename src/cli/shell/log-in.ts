@@ -1,6 +1,6 @@
 /** Logs in at a member with the contents of a password file, which may have two readings (secret-files.ts). */
 
-import type { ByteString } from '../../base/index.js';
+import { type ByteString, toUtf8 } from '../../base/index.js';
 import type { RespReply } from '../../check/index.js';
 import type { NodeSettings } from '../../control/index.js';
 
@@ -12,7 +12,7 @@ export async function logIn(
   ask: (words: readonly ByteString[]) => Promise<RespReply>,
 ): Promise<RespReply | null> {
   if (password === null) return null;
-  const auth = (text: string) => ask(['auth', Buffer.from(text).toString('latin1')]);
+  const auth = (text: string) => ask(['auth', toUtf8(text)]);
   const reply = await auth(password);
   const isWrong = reply.type === 'error' && reply.text.startsWith('WRONGPASS');
   return isWrong && passwordAlias ? auth(passwordAlias) : reply;
