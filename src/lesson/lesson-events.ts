@@ -4,6 +4,7 @@
  */
 
 import type { NodeId } from '../control/index.js';
+import type { Look } from './lesson.js';
 
 export type LessonEvent =
   | {
@@ -21,6 +22,10 @@ export type LessonEvent =
       readonly title: string;
       readonly words: string;
       readonly question: string;
+      readonly choices: readonly string[];
+      readonly look: Look | null;
+      /** Such a step has no commands, and its evidence is empty. Without an answer, it has no evidence event. */
+      readonly isDiscussion: boolean;
       readonly commands: readonly string[];
       /** True when the step must be done here: done in another terminal it would leave no trace. */
       readonly isDoneHere: boolean;
@@ -29,6 +34,8 @@ export type LessonEvent =
     }
   /** The commands of the step have changed, as when another node leads. */
   | { readonly type: 'commands'; readonly commands: readonly string[] }
+  /** The lesson lets time run, until the step is complete. */
+  | { readonly type: 'playing' }
   /** Someone performs a command. */
   | { readonly type: 'did'; readonly command: string; readonly by: DoneBy }
   | { readonly type: 'reply'; readonly command: string; readonly text: string }
@@ -43,6 +50,8 @@ export type LessonEvent =
       readonly by: DoneBy;
       readonly text: string;
       readonly answer: string;
+      /** The position of the right one among the choices of the step, or null. */
+      readonly correct: number | null;
       /** The title of the next step. Null after the last one. */
       readonly next: string | null;
     }

@@ -9,6 +9,13 @@ import type { LessonScene } from './lesson-scene.js';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<ClusterOptions, 'nodes' | 'preVote' | 'checkQuorum'>;
 
+export const tracks = ['core', 'advanced'] as const;
+type Track = (typeof tracks)[number];
+
+/** The parts of the picture that a step can be about. */
+export const looks = ['logs', 'messages', 'events', 'keys'] as const;
+export type Look = (typeof looks)[number];
+
 export interface Lesson {
   readonly name: string;
   readonly title: string;
@@ -16,6 +23,8 @@ export interface Lesson {
   readonly teaches: string;
   /** The section of Ongaro's dissertation. Empty when the lesson names none. */
   readonly section: string;
+  /** The core lessons are a course, and the advanced ones can be taken in any order. Null when it names none. */
+  readonly track: Track | null;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
 }
@@ -26,6 +35,14 @@ export interface Step {
   readonly instructions: string;
   /** What the student is asked before the step is done. Empty when nothing is asked. */
   readonly question: string;
+  /** The answers among which the student predicts. Empty when the step offers none. */
+  readonly choices: readonly string[];
+  /** The position of the right choice, from 0 on. Null without choices, and where opinions may differ. */
+  readonly correct: number | null;
+  /** What a small screen must show during the step. Null when the lesson does not say. */
+  readonly look: Look | null;
+  /** True when the step does nothing and waits for nothing: it is read or discussed. */
+  readonly isDiscussion: boolean;
   /** What the student reads once the step is done. */
   readonly answer: string;
   /** What helps a student who is stuck. Empty when the commands of the step say it all. */

@@ -14,7 +14,15 @@ import {
 } from '../base/index.js';
 import { checkDashes, matchName, nodesMax } from '../control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
-import type { Action, Condition, Lesson, LessonSettings, Step } from './lesson.js';
+import {
+  type Action,
+  type Condition,
+  type Lesson,
+  type LessonSettings,
+  looks,
+  type Step,
+  tracks,
+} from './lesson.js';
 import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.js';
 import { firstExcess, lessonLimits } from './lesson-limits.js';
 import type { LessonScene } from './lesson-scene.js';
@@ -25,9 +33,12 @@ import { expectedReply, replyCondition } from './replies.js';
 /** The version of the language. A file without the item `version` has version 1. */
 const lessonVersion = 1;
 
-const headKeys = ['section', 'nodes', 'cluster', 'version'] as const;
+const headKeys = ['section', 'nodes', 'cluster', 'version', 'track'] as const;
 const stepKeys = [
   'question',
+  'choice',
+  'right choice',
+  'look',
   'do',
   'repeat',
   'reply',
@@ -43,7 +54,15 @@ const stepKeys = [
 type Key = (typeof headKeys)[number] | (typeof stepKeys)[number];
 
 /** The keys that a section may have more than once. */
-const repeatableKeys: readonly string[] = ['do', 'repeat', 'when', 'until', 'show', 'remember'];
+const repeatableKeys: readonly string[] = [
+  'choice',
+  'do',
+  'repeat',
+  'when',
+  'until',
+  'show',
+  'remember',
+];
 
 const nodesDefault = 3;
 /** The number of mistakes that one message tells. */
@@ -110,7 +129,7 @@ class LessonParser {
     if (title === '') {
       this.mistakes.splice(0);
       this.#complain(1, 'the file begins with a title, as in: # My lesson');
-      return { name, title, teaches: '', section: '', settings: {}, steps: [] };
+      return { name, title, teaches: '', section: '', track: null, settings: {}, steps: [] };
     }
     const items = this.#itemsOf(this.#head, headKeys);
     const settings = this.#settingsOf(items);
@@ -120,7 +139,8 @@ class LessonParser {
     if (this.#sections.length === 0) this.#complain(line, 'the lesson needs a step: ## What to do');
     const section = textOf(items, 'section');
     const steps = this.#sections.map((one) => this.#stepOf(one, settings));
-    return { name, title, teaches: text, section, settings, steps };
+    const track = this.#oneOf(items, 'track', tracks);
+    return { name, title, teaches: text, section, track, settings, steps };
   }
 
   #stepOf(section: Section, settings: LessonSettings): Step {
@@ -142,6 +162,9 @@ class LessonParser {
       title: section.title,
       instructions: section.text,
       question: textOf(items, 'question'),
+      ...choicesIn(items),
+      look: this.#oneOf(items, 'look', looks),
+      isDiscussion: false,
       answer: textOf(items, 'answer'),
       hint: textOf(items, 'hint'),
       when: conditions('when'),
@@ -155,6 +178,14 @@ class LessonParser {
     };
     this.#checkQuestion(items);
     return step;
+  }
+
+  #oneOf<T extends string>(items: readonly Item[], key: Key, words: readonly T[]): T | null {
+    const [item] = itemsWith(items, key);
+    const word = words.find((one) => one === item?.value.toLowerCase());
+    if (item && !word)
+      this.#complain(item.line, `${key} can't be ${item.value}; use ${words.join(', ')}`);
+    return word ?? null;
   }
 
   #checkQuestion(items: readonly Item[]): void {
@@ -263,6 +294,12 @@ const clusterFlags: Readonly<Record<string, LessonSettings>> = {
 
 function itemsWith(items: readonly Item[], key: Key): readonly Item[] {
   return items.filter((item) => item.key === key);
+}
+
+function choicesIn(items: readonly Item[]): Pick<Step, 'choices' | 'correct'> {
+  const choices = items.filter(({ key }) => key === 'choice' || key === 'right choice');
+  const at = choices.findIndex(({ key }) => key === 'right choice');
+  return { choices: choices.map(({ value }) => value), correct: at < 0 ? null : at };
 }
 
 function textOf(items: readonly Item[], key: Key): string {

@@ -36,6 +36,7 @@ function blocksOf(event: TimedLessonEvent): readonly MarkdownBlock[] {
     case 'hint':
       return [code(`(hint: ${event.text})`)];
     case 'commands':
+    case 'playing':
     case 'notYet':
       return [];
     case 'end':

@@ -93,7 +93,8 @@ export class StepRun {
         // What was asked for before the step is shown does not concern it.
         this.#ui.takeRequest();
         const shown = { title, words, question, commands: commands ?? [], isDoneHere, isComplete };
-        this.#ui.emit({ type: 'step', number, ...shown });
+        const { choices, look, isDiscussion } = this.#step;
+        this.#ui.emit({ type: 'step', number, ...shown, choices, look, isDiscussion });
         return;
       }
       await this.#reader.cluster.untilChange(true);
@@ -235,7 +236,7 @@ export class StepRun {
 
   /** Shows the evidence and the answer, and remembers what later steps need. */
   #conclude(scene: LessonScene): void {
-    const { until, show, remember, answer } = this.#step;
+    const { until, show, remember, answer, correct } = this.#step;
     const texts = [...until, ...show].map((condition) => condition(scene).text);
     const names = Object.entries(remember).flatMap(([name, noun]) => {
       const [id] = idsCalled(scene, noun);
@@ -245,6 +246,6 @@ export class StepRun {
     this.#reader.before = scene.view;
     const by: DoneBy = this.#isPerformed ? 'program' : 'student';
     const text = [...new Set(texts)].join('; ');
-    this.#ui.emit({ type: 'evidence', by, text, answer, ...this.#place });
+    this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
   }
 }

@@ -113,6 +113,8 @@ function toLine(event: LessonEvent): string {
       return event.name;
     case 'step':
       return `step ${event.number}: ${event.commands.join('; ')}`;
+    case 'playing':
+      return 'playing';
     case 'commands':
       return `commands: ${event.commands.join('; ')}`;
     case 'did':

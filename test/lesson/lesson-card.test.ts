@@ -28,6 +28,9 @@ const begin: readonly LessonEvent[] = [
     words: 'Write a key.',
     question: 'Who has it?',
     commands: ['redis-cli -p 5379 set a 1', 'leto-cluster kill leader', 'printf x | redis-cli'],
+    choices: [],
+    look: null,
+    isDiscussion: false,
     isDoneHere: false,
     isComplete: false,
   },
@@ -71,7 +74,13 @@ test('a student who has left the path reads why, and the commands that fit now',
 
 test('a step that is done shows the answer, the evidence and what comes next', () => {
   const place = { number: 1, by: 'student', next: 'Kill' } as const;
-  const done: LessonEvent = { type: 'evidence', ...place, text: 'n1 has it', answer: 'Two.' };
+  const done: LessonEvent = {
+    type: 'evidence',
+    correct: null,
+    ...place,
+    text: 'n1 has it',
+    answer: 'Two.',
+  };
   assert.deepEqual(texts(done), ['Two.', '= n1 has it']);
   assert.equal(keysOf(lessonCard([...begin, done], clusterView(), 'space'))[0], 'space next: Kill');
   assert.equal(lessonCard([...begin, done], clusterView(), 'space')?.question, 'Who has it?');

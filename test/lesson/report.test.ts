@@ -30,6 +30,9 @@ const firstEvents: readonly LessonEvent[] = [
     words: 'Write. See it.',
     question: 'Who has it?',
     commands: ['x'],
+    choices: [],
+    look: null,
+    isDiscussion: false,
     isDoneHere: false,
     isComplete: false,
   },
@@ -40,6 +43,7 @@ const firstEvents: readonly LessonEvent[] = [
   { type: 'trouble', message: 'there is no leader now' },
   {
     type: 'evidence',
+    correct: null,
     number: 1,
     by: 'program',
     text: 'n1 and n2 hold it',

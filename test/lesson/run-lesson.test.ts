@@ -28,6 +28,10 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
   return {
     title: `Set ${key}`,
     instructions: 'Set it. See it.',
+    choices: [],
+    correct: null,
+    look: null,
+    isDiscussion: false,
     question: '',
     answer: '',
     hint: '',
@@ -50,7 +54,7 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
 
 function lessonOf(...steps: Step[]): Lesson {
   const about = { name: 'fake', title: 'A fake', teaches: 'Nothing.', section: '3.5' };
-  return { ...about, settings: {}, steps };
+  return { ...about, track: null, settings: {}, steps };
 }
 
 /** A cluster that executes SET commands. */

@@ -30,6 +30,8 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
     }
     case 'commands':
       return event.commands.map((command) => `  $ ${command}`).join('\n');
+    case 'playing':
+      return '    time runs ...';
     case 'notYet':
       return wrapped(`not yet: ${event.why}`, '    ').join('\n');
     case 'hint':
