@@ -8,6 +8,7 @@ import type { ClusterView } from '../control/index.js';
 import { keyOf } from '../control/index.js';
 import type { LessonRequest } from './lesson-environment.js';
 import type { LessonEvent, LessonOutcome } from './lesson-events.js';
+import { typedHere } from './typed-command.js';
 
 export interface LessonCard {
   readonly title: string;
@@ -129,21 +130,6 @@ function newsIn(since: readonly LessonEvent[]): Paragraphs {
     ...(reply && !why?.includes(reply.text) ? [{ text: `the reply was: ${reply.text}` }] : []),
     ...(why === undefined ? [] : [{ text: `not yet: ${why}`, tone: 'alert' } as const]),
   ];
-}
-
-/**
- * Returns how to type a shell command beside the lesson, where a line after `:` takes verbs and Redis
- * commands.
- */
-function typedHere(command: string, { cluster, nodes }: ClusterView): string {
-  const verb = new RegExp(`^leto-cluster (?:--name ${cluster} )?(?!send )(.+)$`).exec(command)?.[1];
-  if (verb !== undefined) return `:${verb}`;
-  const [, port, words] = /^redis-cli -p (\d+) ([^-].*)$/.exec(command) ?? [];
-  const node = nodes.find(({ respPort }) => respPort === Number(port));
-  if (node && words !== undefined) return `:${words}   (at ${node.id})`;
-  const [, simulated, line] = /^(n\d)> ([^;]+)$/.exec(command) ?? [];
-  if (simulated !== undefined) return `:${line}   (at ${simulated})`;
-  return /^(?:\d+ x )?n\d> /.test(command) ? command : `$ ${command}`;
 }
 
 function evidenceParagraphs({ text, answer }: EventOf<'evidence'>): Paragraphs {
