@@ -9,10 +9,12 @@ import { type LessonCard, lessonCard } from './lesson-card.js';
 import type { LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
 import type { LessonPace } from './lesson-pace.js';
+import { Predictions } from './predictions.js';
 
 export class LessonBoard implements LessonUi {
   readonly pausesAfterSteps = true;
   readonly events: TimedLessonEvent[] = [];
+  readonly predictions = new Predictions();
   readonly #view: () => ClusterView;
   readonly #pace: LessonPace | null;
   readonly #goKey: string;

@@ -6,6 +6,7 @@
 import { unreachable } from '../base/index.js';
 import type { ClusterView } from '../control/index.js';
 import { keyOf } from '../control/index.js';
+import type { Look } from './lesson.js';
 import type { LessonRequest } from './lesson-environment.js';
 import type { LessonEvent, LessonOutcome } from './lesson-events.js';
 import { typedHere } from './typed-command.js';
@@ -14,6 +15,8 @@ export interface LessonCard {
   readonly title: string;
   /** The step with its number, as in `2/5 Kill the leader`. Empty before the first one. */
   readonly step: string;
+  /** What a small screen must show. Null when the step does not say. */
+  readonly look: Look | null;
   /** What the paragraphs answer. Empty while they ask. */
   readonly question: string;
   readonly paragraphs: readonly CardParagraph[];
@@ -64,6 +67,7 @@ export function lessonCard(
   const heading = {
     title: lesson?.title ?? '',
     step: lesson ? stepText(lesson, events) : '',
+    look: events.findLast((event) => event.type === 'step')?.look ?? null,
     question: '',
   };
   const go = (text: string): LessonChoice => ({ key: goKey, text, request: 'go' });

@@ -10,15 +10,20 @@ import { type LessonCard, wayOut } from './lesson-card.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
 import type { LessonPace } from './lesson-pace.js';
+import type { PredictionsByStep } from './predictions.js';
 import { type PresenterNote, presenterNotes } from './presenter-notes.js';
 import { runLesson } from './run-lesson.js';
 
 /** What a page shows of its lessons. */
 export interface DeskState {
   /** The lessons that can be chosen. */
-  readonly lessons: readonly Pick<Lesson, 'name' | 'title'>[];
+  readonly lessons: readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
   /** The name of the lesson that is given. Null when there is none. */
   readonly current: string | null;
+  /** The number of the step that is shown, or that the lesson will begin with. 0 when there is no lesson. */
+  readonly step: number;
+  /** The student's predictions that count. */
+  readonly predictions: PredictionsByStep;
   /** True once that lesson has ended: it looks at its cluster no more. */
   readonly isOver: boolean;
   /** Null while no lesson is given, and while its cluster starts. */
@@ -29,7 +34,13 @@ export interface DeskState {
 
 /** What a student wants of the desk. */
 export type LessonWish =
-  | { readonly type: 'begin'; readonly name: string }
+  /** `step` and `predictions` resume an earlier visit. */
+  | {
+      readonly type: 'begin';
+      readonly name: string;
+      readonly step?: number | undefined;
+      readonly predictions?: PredictionsByStep | undefined;
+    }
   | { readonly type: 'ask'; readonly request: LessonRequest }
   | { readonly type: 'leave' };
 
@@ -46,6 +57,7 @@ interface Visit {
   readonly lesson: Lesson;
   readonly board: LessonBoard;
   readonly ending: AbortController;
+  readonly firstStep: number;
 }
 
 /** How long a step may take to complete after the program has run its command. */
@@ -77,7 +89,7 @@ export class LessonDesk {
   take(wish: LessonWish): void {
     switch (wish.type) {
       case 'begin':
-        this.#begin(this.#find(wish.name));
+        this.#begin(this.#find(wish.name), wish.step, wish.predictions);
         break;
       case 'ask':
         if (this.#visit && isOver(this.#visit)) this.#goOn();
@@ -104,8 +116,9 @@ export class LessonDesk {
     return this.#work;
   }
 
-  #begin(lesson: Lesson): void {
-    const visit = this.#enter(lesson);
+  #begin(lesson: Lesson, step = 1, predictions: PredictionsByStep = {}): void {
+    // A link may be older than its lesson.
+    const visit = this.#enter(lesson, lesson.steps[step - 1] ? step : 1, predictions);
     const { signal } = visit.ending;
     const { cluster } = this.#options;
     this.#work = this.#work.then(async () => {
@@ -121,16 +134,17 @@ export class LessonDesk {
     });
   }
 
-  #enter(lesson: Lesson): Visit {
+  #enter(lesson: Lesson, firstStep = 1, predictions: PredictionsByStep = {}): Visit {
     this.#leave();
     const { cluster, pace, onEvent } = this.#options;
     const board = new LessonBoard(() => cluster.view(), pace);
+    board.predictions.restore(lesson, predictions, firstStep);
     board.subscribe(() => {
       const event = board.events.at(-1);
       if (event) onEvent?.(event);
       if (board === this.#visit?.board) this.#changed();
     });
-    this.#visit = { lesson, board, ending: new AbortController() };
+    this.#visit = { lesson, board, ending: new AbortController(), firstStep };
     this.#changed();
     return this.#visit;
   }
@@ -141,9 +155,10 @@ export class LessonDesk {
     this.#changed();
   }
 
-  #run({ lesson, board, ending: { signal } }: Visit): Promise<LessonOutcome> {
+  #run({ lesson, board, ending: { signal }, firstStep }: Visit): Promise<LessonOutcome> {
     const { cluster, pace } = this.#options;
-    return runLesson(lesson, cluster, board, { isAuto: pace !== null, stepTimeoutMs, signal });
+    const options = { isAuto: pace !== null, stepTimeoutMs, signal, firstStep };
+    return runLesson(lesson, cluster, board, options);
   }
 
   /** From the end of a lesson to the next one. */
@@ -171,15 +186,33 @@ export class LessonDesk {
   }
 
   #current(): DeskState {
-    const lessons = this.#options.lessons.map(({ name, title }) => ({ name, title }));
+    const lessons = this.#options.lessons.map(({ name, title, track }) => ({ name, title, track }));
     const visit = this.#visit;
-    if (!visit) return { lessons, current: null, isOver: false, card: null, notes: [] };
+    if (!visit)
+      return {
+        lessons,
+        current: null,
+        step: 0,
+        predictions: {},
+        isOver: false,
+        card: null,
+        notes: [],
+      };
     const { lesson, board } = visit;
     const card = isOver(visit) ? this.#withNextLesson(board.card) : board.card;
-    const { number = 0 } = board.events.findLast((event) => event.type === 'step') ?? {};
+    const { number = visit.firstStep } =
+      board.events.findLast((event) => event.type === 'step') ?? {};
     const step = isOver(visit) ? undefined : lesson.steps[number - 1];
     const notes = step ? presenterNotes(step) : [];
-    return { lessons, current: lesson.name, isOver: isOver(visit), card, notes };
+    return {
+      lessons,
+      current: lesson.name,
+      step: number,
+      predictions: board.predictions.counted,
+      isOver: isOver(visit),
+      card,
+      notes,
+    };
   }
 
   #withNextLesson(card: LessonCard | null): LessonCard | null {

@@ -44,6 +44,19 @@ export type LessonEvent =
   /** What keeps the step from being complete, as soon as it changes. */
   | { readonly type: 'notYet'; readonly why: string }
   | { readonly type: 'hint'; readonly text: string }
+  /** The student's prediction that counts, just before the first evidence of its step. */
+  | {
+      readonly type: 'predicted';
+      readonly number: number;
+      readonly question: string;
+      /** The position among the choices of the step, from 0 on. */
+      readonly choice: number;
+      readonly text: string;
+      /** Null in a poll. */
+      readonly isRight: boolean | null;
+    }
+  /** How many viewers voted for each choice, just before the evidence. */
+  | { readonly type: 'voted'; readonly number: number; readonly votes: readonly number[] }
   | {
       readonly type: 'evidence';
       readonly number: number;
@@ -58,6 +71,8 @@ export type LessonEvent =
   /** A new cluster starts for a step. `isReplayed` when earlier steps are done again on it. */
   | { readonly type: 'newCluster'; readonly number: number; readonly isReplayed: boolean }
   | { readonly type: 'end'; readonly outcome: LessonOutcome };
+
+export type LessonEventOf<T extends LessonEvent['type']> = Extract<LessonEvent, { type: T }>;
 
 export type DoneBy = 'student' | 'program';
 

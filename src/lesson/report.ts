@@ -35,6 +35,8 @@ function blocksOf(event: TimedLessonEvent): readonly MarkdownBlock[] {
       return [paragraph(`Step ${event.number} begins on a new cluster.`)];
     case 'hint':
       return [code(`(hint: ${event.text})`)];
+    case 'predicted':
+    case 'voted':
     case 'commands':
     case 'playing':
     case 'notYet':

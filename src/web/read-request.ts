@@ -25,7 +25,12 @@ const question = v.variant('type', [
 
 const wish = v.variant('type', [
   v.object({ type: v.literal('leave') }),
-  v.object({ type: v.literal('begin'), name: v.string() }),
+  v.object({
+    type: v.literal('begin'),
+    name: v.string(),
+    step: v.optional(whole),
+    predictions: v.optional(v.record(v.string(), whole)),
+  }),
   v.object({ type: v.literal('ask'), request: v.picklist(['go', 'hint', 'repeat', 'back']) }),
 ]);
 

@@ -115,6 +115,9 @@ function toLine(event: LessonEvent): string {
       return `step ${event.number}: ${event.commands.join('; ')}`;
     case 'playing':
       return 'playing';
+    case 'predicted':
+    case 'voted':
+      return event.type;
     case 'commands':
       return `commands: ${event.commands.join('; ')}`;
     case 'did':

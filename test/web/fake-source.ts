@@ -7,7 +7,9 @@ import type { WebSource } from '../../src/web/index.js';
 import { healthy } from '../tui/fixtures.js';
 
 const lessonState: DeskState = {
-  lessons: [{ name: 'election', title: 'Who leads?' }],
+  lessons: [{ name: 'election', title: 'Who leads?', track: 'core' }],
+  step: 1,
+  predictions: {},
   current: 'election',
   isOver: false,
   card: null,

@@ -10,8 +10,13 @@ import { wrapped } from '../wrapped.js';
 
 /** Returns a table with one line for each lesson, in teaching order. */
 export function lessonTable(lessons: readonly Lesson[]): string {
-  const cells = lessons.map(({ name, section, title }) => [name, section, title]);
-  return alignColumns([['LESSON', 'SECTION', 'TITLE'], ...cells]).join('\n');
+  const cells = lessons.map(({ name, track, section, title }) => [
+    name,
+    track ?? '',
+    section,
+    title,
+  ]);
+  return alignColumns([['LESSON', 'TRACK', 'SECTION', 'TITLE'], ...cells]).join('\n');
 }
 
 /** Returns what the student reads when the event happens. */
@@ -30,6 +35,9 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
     }
     case 'commands':
       return event.commands.map((command) => `  $ ${command}`).join('\n');
+    case 'predicted':
+    case 'voted':
+      return '';
     case 'playing':
       return '    time runs ...';
     case 'notYet':

@@ -1,0 +1,110 @@
+/**
+ * Keeps the predictions of the student of one lesson. A choice can be changed until its step is played, and only
+ * the first time that a step is played counts.
+ */
+
+import type { Lesson } from './lesson.js';
+import type { LessonEvent, LessonEventOf } from './lesson-events.js';
+
+/** The position of the chosen answer, from 0 on, by the number of its step. */
+export type PredictionsByStep = Readonly<Record<number, number>>;
+
+export class Predictions {
+  readonly #counted = new Map<number, number>();
+  /** The steps whose answer the student has seen. */
+  readonly #revealed = new Set<number>();
+  #step: LessonEventOf<'step'> | null = null;
+  #chosen: number | null = null;
+  #isOpen = false;
+
+  /** True while the student can choose. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** The choice in the step that is shown, whether it counts or not. */
+  get chosen(): number | null {
+    return this.#chosen;
+  }
+
+  get counted(): PredictionsByStep {
+    return Object.fromEntries(this.#counted);
+  }
+
+  /** Returns false when the step has no such choice, or has been played. */
+  choose(choice: number): boolean {
+    if (!this.#isOpen || this.#step?.choices[choice] === undefined) return false;
+    this.#chosen = choice;
+    return true;
+  }
+
+  /** The step is played. Returns true when that has ended the choosing. */
+  commit(): boolean {
+    if (!this.#isOpen || !this.#step) return false;
+    this.#isOpen = false;
+    const { number } = this.#step;
+    const isFirst = !this.#counted.has(number) && !this.#revealed.has(number);
+    if (isFirst && this.#chosen !== null) this.#counted.set(number, this.#chosen);
+    return true;
+  }
+
+  /** Follows the lesson, and returns the events that go before this one. */
+  follow(event: LessonEvent): readonly LessonEvent[] {
+    if (event.type === 'step') {
+      this.#step = event;
+      this.#chosen = null;
+      this.#isOpen = event.choices.length > 0;
+    } else if (event.type === 'newCluster' || event.type === 'end') this.#isOpen = false;
+    else if (isPlayed(event)) this.commit();
+    if (event.type !== 'evidence' || !this.#step) return [];
+    return this.#reveal(event.number, { ...this.#step, correct: event.correct });
+  }
+
+  /**
+   * Takes over the predictions of an earlier visit, and returns the events of those before `firstStep`. Choices
+   * that the lesson does not have are dropped: they come from a link, and the lesson may have changed.
+   */
+  restore({ steps }: Lesson, earlier: PredictionsByStep, firstStep: number): LessonEvent[] {
+    return steps.flatMap((step, at) => {
+      const choice = earlier[at + 1];
+      if (choice === undefined || step.choices[choice] === undefined) return [];
+      this.#counted.set(at + 1, choice);
+      return at + 1 < firstStep ? this.#reveal(at + 1, step) : [];
+    });
+  }
+
+  #reveal(number: number, { question, choices, correct }: AskedStep): LessonEvent[] {
+    const choice = this.#counted.get(number);
+    const isFirst = !this.#revealed.has(number);
+    this.#revealed.add(number);
+    if (choice === undefined || !isFirst) return [];
+    const isRight = correct === null ? null : choice === correct;
+    return [{ type: 'predicted', number, question, choice, text: choices[choice] ?? '', isRight }];
+  }
+}
+
+type AskedStep = Pick<Lesson['steps'][number], 'question' | 'choices' | 'correct'>;
+
+function isPlayed(event: LessonEvent): boolean {
+  if (event.type === 'did') return event.by === 'program';
+  return event.type === 'playing' || event.type === 'evidence';
+}
+
+export interface Score {
+  readonly right: number;
+  /** The predictions that could be right or wrong: a poll is not among them. */
+  readonly made: number;
+}
+
+export function scoreOf(events: readonly LessonEvent[]): Score {
+  const marks = events.flatMap((event) =>
+    event.type === 'predicted' ? (event.isRight ?? []) : [],
+  );
+  return { right: marks.filter(Boolean).length, made: marks.length };
+}
+
+/** Null when nothing was predicted. */
+export function scoreText({ right, made }: Score): string | null {
+  if (made === 0) return null;
+  return `${right} of ${made} ${made === 1 ? 'prediction' : 'predictions'} right`;
+}
