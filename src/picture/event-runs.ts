@@ -4,6 +4,7 @@
  */
 
 import { type ClusterEvent, describeLink, isRepeatOf } from '../control/index.js';
+import { newsAmong } from './event-news.js';
 import { pluralize } from './pluralize.js';
 
 /** Repetitions of one event of a node, or the same change of several links, as one item. */
@@ -15,13 +16,18 @@ export interface EventRun {
   readonly failures: readonly ClusterEvent[];
 }
 
+/** Returns what a list of events shows: the news, or with a filter all events that match it. */
+export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
+  return groupEvents(filter === '' ? newsAmong(events) : events, filter);
+}
+
 /**
  * Groups the events that match the filter, in order of first occurrence. An event that repeats the
  * previous one of its node is only counted. Otherwise an isolated node, which starts a PreVote
  * twice a second, would push everything else off the screen. Links that change alike are one event, and
  * so are the candidates that split the votes of a term.
  */
-export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
+export function groupEvents(events: readonly ClusterEvent[], filter = ''): EventRun[] {
   const runs: (EventRun & { readonly failures: ClusterEvent[] })[] = [];
   const latest = new Map<string, { readonly at: number; readonly event: ClusterEvent }>();
   const isMatch = textFilter(filter);

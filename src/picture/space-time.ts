@@ -5,7 +5,8 @@
  */
 
 import type { ClusterEvent } from '../control/index.js';
-import { eventRuns } from './event-runs.js';
+import { withoutChatter } from './event-news.js';
+import { groupEvents } from './event-runs.js';
 import type { Drawing, SvgPart } from './svg-part.js';
 import { timeOfDay } from './time-of-day.js';
 
@@ -44,7 +45,7 @@ export function spaceTimeDrawing(
   events: readonly ClusterEvent[],
   columnsMax: number,
 ): Drawing {
-  const shown = eventRuns(events, '')
+  const shown = groupEvents(withoutChatter(events))
     .filter(({ last }) => !leftOut.has(last.event))
     .sort((a, b) => a.last.order - b.last.order);
   const diagram = new Diagram(ids);

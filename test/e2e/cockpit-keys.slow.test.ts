@@ -294,9 +294,9 @@ test('the scroll keys reach the oldest entries, and the newest again', options, 
   await cockpit.isSeen(/events, 1 back/, '5', 'k');
   await cockpit.isSeen(/events, 11 back/, 'PageUp');
   await cockpit.isSeen(/events, 1 back/, 'PageDown');
-  await cockpit.isSeen(/n1 started/, 'g');
+  await cockpit.isSeen(/won the election of term 1:/, 'g');
   await cockpit.isSeen(/▶5 events ─/, 'G');
-  await cockpit.isSeen(/n1 started/, 'Home');
+  await cockpit.isSeen(/won the election of term 1:/, 'Home');
   await cockpit.isSeen(/▶5 events ─/, 'End');
   await cockpit.isSeen(/log, entry \d+/, '2', 'Left');
   await cockpit.isSeen(/▶2 log ─/, 'Escape');

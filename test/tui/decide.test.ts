@@ -221,7 +221,7 @@ test('digits jump to panels, and Tab cycles through them', () => {
 
 test('arrows select a node in the nodes panel and scroll in others, within bounds', () => {
   assert.equal(uiAfter(['j']).selected, n2);
-  const { length } = healthy().events;
+  const { length } = healthy().events.filter(({ event }) => event !== 'started');
   const scrollAfter = (...keys: readonly string[]) => uiAfter(['5', ...keys]).scroll.events;
   assert.equal(scrollAfter('k', '↑', 'j'), 1);
   assert.equal(scrollAfter('j'), 0);

@@ -69,10 +69,10 @@ test('candidates of a term that another node won stay apart', () => {
 });
 
 test('scrolling reaches the oldest event, even if long ones follow it', () => {
-  const ready = makeEvent(2, null, 'ready');
-  const events = [makeEvent(1, 'n1', 'started'), ready, makeEvent(3, 'n2', 'killed')];
+  const long = makeEvent(2, 'n3', 'paused');
+  const events = [makeEvent(1, 'n1', 'resumed'), long, makeEvent(3, 'n2', 'killed')];
   const scene = sceneOf({ ...healthy(), events }, { scroll: { events: 99 } });
-  assert.match(textOf(eventLines(scene, 60, 4)), /\n03:04:01 n1 started\n03:04:02 cluster ready/);
+  assert.match(textOf(eventLines(scene, 60, 4)), /\n03:04:01 n1 resumed\n03:04:02 n3 is paused/);
 });
 
 test('only events that match the filter are counted', () => {
@@ -98,4 +98,24 @@ test('commits are one event, which stands at the time of the last and says that 
   assert.match(killed, /^03:04:03 n2 was killed/);
   assert.match(line, /^03:04:04 n1 committed entry 4 of term 1, after earlier ones/);
   assert.deepEqual(others, []);
+});
+
+const typesIn = (events: readonly ClusterEvent[], filter = '') =>
+  eventRuns(events, filter).map(({ first }) => first.event);
+const start = [...healthy().events, makeEvent(3, null, 'ready')];
+const stop = makeEvent(1, null, 'speedChanged', { speed: 0 });
+
+test('of a usual start only the winner is listed, and changes of the speed are not', () => {
+  const events = [...start, stop, makeEvent(9, 'n4', 'started')];
+  assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
+});
+
+test('a first election is listed while it lasts, and stays if somebody slowed it', () => {
+  const election = ['becamePreCandidate', 'becameCandidate', 'votedFor', 'becameLeader'];
+  assert.deepEqual(typesIn(start.slice(0, -1)), [...election, 'becameFollower']);
+  assert.deepEqual(typesIn([stop, ...start]), [...election, 'becameFollower']);
+});
+
+test('a filter also finds what is otherwise left out', () => {
+  assert.deepEqual(typesIn([...start, stop], 'stopped'), ['speedChanged']);
 });

@@ -103,7 +103,6 @@ const start: readonly ClusterEvent[] = [
   makeEvent(2, 'n2', 'votedFor', { term: 2, candidate: nodeId('n1') }),
   makeEvent(2, 'n1', 'becameLeader', { term: 2 }),
   makeEvent(2, 'n2', 'becameFollower', { term: 2, leader: nodeId('n1') }),
-  makeEvent(3, null, 'ready'),
 ];
 
 /** n1 leads in term 2, and all nodes have applied what it has committed. */

@@ -27,26 +27,26 @@ const sceneWith = (...events: Scene['view']['events']) => sceneOf({ ...healthy()
 const textOf = (lines: readonly Line[]) => lines.map(paintPlain);
 
 test('the newest events are shown, with the oldest of them on top', () => {
-  const events = [1, 2, 3, 4, 5].map((second) => makeEvent(second, `n${second}`, 'started'));
+  const events = [1, 2, 3, 4, 5].map((second) => makeEvent(second, `n${second}`, 'resumed'));
   const lines = textOf(eventLines(sceneWith(...events), 40, 4)).slice(1);
-  assert.deepEqual(lines, ['03:04:03 n3 started', '03:04:04 n4 started', '03:04:05 n5 started']);
+  assert.deepEqual(lines, ['03:04:03 n3 resumed', '03:04:04 n4 resumed', '03:04:05 n5 resumed']);
 });
 
 test('an event is shown in full or not at all, except the newest', () => {
-  const long = makeEvent(1, null, 'ready');
-  const short = makeEvent(2, 'n1', 'started');
+  const long = makeEvent(1, 'n3', 'paused');
+  const short = makeEvent(2, 'n1', 'resumed');
   assert.deepEqual(textOf(eventLines(sceneWith(long, short), 50, 3)).slice(1), [
-    '03:04:02 n1 started',
+    '03:04:02 n1 resumed',
   ]);
-  const longer = makeEvent(3, null, 'ready');
+  const longer = makeEvent(3, 'n3', 'paused');
   assert.deepEqual(textOf(eventLines(sceneWith(short, longer), 50, 2)).slice(1), [
-    '03:04:03 cluster ready: every node has applied th…',
+    '03:04:03 n3 is paused: it runs no timers, handles…',
   ]);
 });
 
 test('one row shows only the newest event, and nothing before the first', () => {
-  const events = [makeEvent(1, 'n1', 'started'), makeEvent(2, 'n2', 'started')];
-  assert.deepEqual(textOf(eventLines(sceneWith(...events), 40, 1)), ['03:04:02 n2 started']);
+  const events = [makeEvent(1, 'n1', 'resumed'), makeEvent(2, 'n2', 'resumed')];
+  assert.deepEqual(textOf(eventLines(sceneWith(...events), 40, 1)), ['03:04:02 n2 resumed']);
   assert.deepEqual(eventLines(sceneWith(), 40, 1), []);
 });
 

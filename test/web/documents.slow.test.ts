@@ -80,7 +80,7 @@ test('a recording that is dropped onto a simulated world plays in its place', op
 
 test('a simulated moment can be changed, and a link takes it to another tab', options, async () => {
   const page = await openPage(pageDocument(), '#world');
-  await page.getByText('time runs at 0.1x').waitFor();
+  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await page.getByLabel(/ dead$/).waitFor();
   await page.getByLabel('Go to a time').press('Home');
@@ -173,35 +173,36 @@ test(
   },
 );
 
-test(
-  'time stops before each turning point, and the page says what is about to happen',
-  options,
-  async () => {
-    const page = await openPage(pageDocument(), '#world');
+test('each press of "What next?" goes on to the next turning point', options, async () => {
+  const page = await openPage(pageDocument(), '#world');
+  const forecast = page.locator('.foretold');
+  const next = async () => {
     await page.getByRole('button', { name: 'What next?' }).click();
-    await page.keyboard.press('L');
-    // Who campaigns, and how often, depends on the moment of the kill.
-    let victory: RegExpExecArray | null = null;
-    while (!victory) {
-      const resume = page.getByRole('button', { name: 'Resume time' });
-      await resume.waitFor();
-      const told = (await page.locator('.foretold').allTextContents()).join(' ');
-      assert.match(told, /^Next: n\d will [^:]+: ./);
-      victory = /(n\d) will win (the election of term \d+)/.exec(told);
-      await resume.click();
-    }
-    const [, winner, election] = victory;
-    await page.getByText(`${winner} won ${election}`).waitFor();
-  },
-);
+    await forecast.first().waitFor();
+    return (await forecast.allTextContents()).join(' ');
+  };
+  assert.match(await next(), /^Nothing changes by itself/);
+  await page.keyboard.press('L');
+  // Who campaigns, and how often, depends on the moment of the kill.
+  let victory: RegExpExecArray | null = null;
+  while (!victory) {
+    const told = await next();
+    assert.match(told, /^Next: n\d will [^:]+: ./);
+    victory = /(n\d) will win (the election of term \d+)/.exec(told);
+  }
+  const [, winner, election] = victory;
+  await next();
+  await page.getByText(`${winner} won ${election}`).waitFor();
+});
 
 test(
   'what was foretold is not claimed of another moment, nor after something was done',
   options,
   async () => {
     const page = await openPage(pageDocument(), '#world');
-    await page.getByRole('button', { name: 'What next?' }).click();
+    await page.getByRole('button', { name: 'Stop time' }).click();
     await page.keyboard.press('L');
+    await page.getByRole('button', { name: 'What next?' }).click();
     const told = page.locator('.foretold').first();
     await told.waitFor();
     await page.getByLabel('Go to a time').press('Home');
@@ -219,7 +220,7 @@ test('a link of several days shows its progress, and can be abandoned', options,
   const page = await openPage(pageDocument(), link);
   await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
   await page.getByRole('button', { name: 'Start a new world instead' }).click();
-  await page.getByText('time runs at 0.1x').waitFor();
+  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
 });
 
 test('a long link opens, and an earlier moment of it can be shown', options, async () => {

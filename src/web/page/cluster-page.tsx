@@ -118,7 +118,7 @@ function Story({ view, world, entry, onClose, onGoBack }: StoryProps): ReactNode
       events={view.events}
       timeText={world.timeText}
       foretold={world.state().foretold}
-      onForetell={world.foretell}
+      onForetell={world.state().mayAct ? world.foretell : undefined}
       onGoBack={onGoBack}
     />
   );

@@ -10,7 +10,7 @@ const runsShownMax = 120;
 
 interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly timeText: ShownWorld['timeText'];
-  /** What is about to happen. Null when time does not stop at turning points. */
+  /** What is about to happen. Null unless time was stopped before a turning point. */
   readonly foretold: readonly string[] | null;
   readonly onForetell: ShownWorld['foretell'];
   /** Shows an earlier moment, which is given as a date in milliseconds. */
@@ -25,9 +25,7 @@ export const Narration = memo(function Narration({
   onForetell,
   onGoBack,
 }: NarrationProps): ReactNode {
-  // Time stops and goes on at each turning point, which is no news.
-  const told = foretold ? events.filter(({ event }) => event !== 'speedChanged') : events;
-  const runs = eventRuns(told, '')
+  const runs = eventRuns(events, '')
     .sort((a, b) => a.last.order - b.last.order)
     .slice(-runsShownMax);
   return (
@@ -37,9 +35,8 @@ export const Narration = memo(function Narration({
         {onForetell && (
           <button
             type="button"
-            aria-pressed={foretold !== null}
-            title="stops before each turning point, and says what is about to happen and why"
-            onClick={() => onForetell(foretold === null)}
+            title="runs until just before the next turning point, and says what is about to happen and why"
+            onClick={onForetell}
           >
             What next?
           </button>
@@ -53,6 +50,11 @@ export const Narration = memo(function Narration({
         </ol>
       </div>
       <div role="status">
+        {foretold?.length === 0 && (
+          <p className="foretold">
+            <b>Nothing changes by itself.</b> Kill a node or write a key, then ask again.
+          </p>
+        )}
         {foretold?.map((text) => (
           <p key={text} className="foretold">
             <b>Next: </b>

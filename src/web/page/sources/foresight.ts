@@ -1,94 +1,127 @@
 /**
- * Looks ahead in a copy of a simulated world, so that its time can stop before each turning point. A real
+ * Looks ahead in a copy of a simulated world, and lets the world run until just before its next turning point. A real
  * cluster cannot do this: what its nodes will do is not decided.
  */
 
 import { foretellEvent } from '../../../control/index.js';
-import { forkInSteps, type World } from '../../../world/index.js';
+import { actsMax, forkInSteps, type World } from '../../../world/index.js';
 import { SlicedReplay } from './sliced-replay.js';
 
-/** What was told of a world, which is true until something is done to it or time goes on. */
-interface Forecast {
-  readonly world: World;
-  /** How much had been done to the world. */
-  readonly acts: number;
+/** How far to look, in election timeouts and at least. A cluster that is calm for so long stays calm. */
+const horizon = { timeouts: 4, msMin: 3000 };
+/** How far the copy advances at a time. */
+const lookStepMs = 50;
+/** The longest time that a viewer waits for the turning point, however slowly time runs. */
+const wayMsMax = 1200;
+/** Events are dated in whole milliseconds, and a world stops this long before one begins. */
+const marginMs = 0.001;
+
+/** The events of one simulated millisecond. */
+interface TurningPoint {
+  readonly atMs: number;
+  /** Empty when nothing is going to happen. */
   readonly texts: readonly string[];
 }
 
-/** One object, since the page draws anew what has changed. */
-const nothing: readonly string[] = [];
+/** A world in one state, which ends when something is done to it. */
+interface Standpoint {
+  readonly world: World;
+  readonly acts: number;
+}
 
-interface TurningPoint {
-  /** The whole simulated millisecond in which it happens. */
-  readonly atMs: number;
-  readonly text: string;
+interface Way extends Standpoint {
+  /** The time before which all was foretold already. */
+  readonly fromMs: number;
+  readonly copying: SlicedReplay;
+  /** Null while the copy is made. The world then advances by `msPerMs` for each millisecond of the viewer. */
+  goal: (TurningPoint & { readonly msPerMs: number }) | null;
 }
 
 export class Foresight {
-  /** Runs in front of the world. Null before the first look, and while it is made. */
-  #ahead: World | null = null;
-  #copying: SlicedReplay | null = null;
-  /** How much was done to the world when it was copied. */
-  #deeds: number | null = null;
-  /** What the copy has met, and the world has not. */
-  #points: TurningPoint[] = [];
-  #toldMs = 0;
-  #forecast: Forecast | null = null;
+  #way: Way | null = null;
+  #forecast: (Standpoint & TurningPoint) | null = null;
 
-  /** Returns what is about to happen in a world that was stopped before it. */
-  forecastFor(world: World): readonly string[] {
-    const { world: told, acts, texts } = this.#forecast ?? {};
-    return world === told && world.recipe.acts.length === acts && texts ? texts : nothing;
+  /** Returns what is about to happen in a world that was stopped before it, and null for any other. */
+  forecastFor(world: World): readonly string[] | null {
+    return this.#forecastOf(world)?.texts ?? null;
   }
 
-  /** Lets time pass in the world as `World.advance` does, but stops it before the next turning point. */
-  advance(world: World, ms: number): void {
-    const untilMs = world.nowMs + ms * world.view.speed;
-    const ahead = this.#copyOf(world);
+  /** Lets what was foretold happen, and sets out for the turning point after it. */
+  setOut(world: World): void {
+    // Time must be started and stopped again.
+    if (this.isUnderWayIn(world) || world.recipe.acts.length + 2 > actsMax) return;
+    const told = this.#forecastOf(world);
+    if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
+    this.#way = wayFrom(world, told?.texts.length ? told.atMs + 1 : 0);
+    this.#forecast = null;
+  }
+
+  /** Stopping time gives up the way. */
+  isUnderWayIn(world: World): boolean {
+    if (this.#way?.world === world && world.view.speed === 0) this.#way = null;
+    return this.#way?.world === world;
+  }
+
+  /** Takes the place of `World.advance` while under way. */
+  advance(ms: number): void {
+    if (!this.#way) return;
+    const { world, fromMs } = this.#way;
+    // What was done meanwhile may have changed what comes next.
+    if (!isCurrent(this.#way)) this.#way = wayFrom(world, fromMs);
+    this.#way.goal ??= goalOf(this.#way);
+    const { goal } = this.#way;
     // The world waits for its copy, or it could pass a turning point.
-    if (!ahead) return;
-    this.#look(world, ahead, untilMs);
-    const next = this.#points.find(({ atMs }) => atMs > this.#toldMs);
-    if (!next || next.atMs > untilMs) {
-      world.advance(ms);
-      return;
-    }
-    world.advance(Math.max(0, next.atMs - world.nowMs) / world.view.speed);
-    world.act({ type: 'speed', factor: 0 });
-    this.#toldMs = next.atMs;
-    const texts = this.#points.filter(({ atMs }) => atMs === next.atMs).map(({ text }) => text);
-    this.#forecast = { world, acts: world.recipe.acts.length, texts };
+    if (!goal) return;
+    const leftMs = Math.max(0, goal.atMs - marginMs - world.nowMs);
+    const stepMs = Math.min(leftMs, ms * goal.msPerMs);
+    world.advance(stepMs / world.view.speed);
+    if (stepMs < leftMs) return;
+    this.#way = null;
+    if (world.recipe.acts.length < actsMax) world.act({ type: 'speed', factor: 0 });
+    this.#forecast = { ...goal, world, acts: world.recipe.acts.length };
   }
 
-  /** Returns null while the copy is not complete. */
-  #copyOf(world: World): World | null {
-    const deeds = deedsIn(world);
-    if (deeds !== this.#deeds) {
-      this.#deeds = deeds;
-      this.#copying = new SlicedReplay(forkInSteps(world, world.nowMs), world.nowMs);
-      this.#ahead = null;
-      this.#points = [];
-    }
-    if (this.#ahead) return this.#ahead;
-    this.#ahead = this.#copying?.proceed() ?? null;
-    this.#ahead?.act({ type: 'speed', factor: 1 });
-    this.#ahead?.takeChanges();
-    return this.#ahead;
-  }
-
-  #look(world: World, ahead: World, untilMs: number): void {
-    ahead.advance(Math.max(0, untilMs - ahead.nowMs));
-    for (const change of ahead.takeChanges()) {
-      const text = change.type === 'event' ? foretellEvent(change.event) : null;
-      if (change.type === 'event' && text !== null) {
-        this.#points.push({ atMs: Date.parse(change.event.at), text });
-      }
-    }
-    this.#points = this.#points.filter(({ atMs }) => atMs >= Math.floor(world.nowMs));
+  #forecastOf(world: World): TurningPoint | null {
+    return this.#forecast?.world === world && isCurrent(this.#forecast) ? this.#forecast : null;
   }
 }
 
-/** Changes of the speed do not count, since they change nothing of what happens. */
-function deedsIn({ recipe }: World): number {
-  return recipe.acts.filter((act) => !('intent' in act && act.intent.type === 'speed')).length;
+function isCurrent({ world, acts }: Standpoint): boolean {
+  return world.recipe.acts.length === acts;
+}
+
+function latestSpeed({ view }: World): number {
+  return view.events.findLast(({ speed = 0 }) => speed > 0)?.speed ?? 1;
+}
+
+function wayFrom(world: World, fromMs: number): Way {
+  const copying = new SlicedReplay(forkInSteps(world, world.nowMs), world.nowMs);
+  return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
+}
+
+/** Returns null while the copy is not complete. */
+function goalOf({ world, fromMs, copying }: Way): Way['goal'] {
+  const copy = copying.proceed();
+  if (!copy) return null;
+  const point = nextTurningPoint(copy, fromMs) ?? { atMs: fromMs, texts: [] };
+  return { ...point, msPerMs: Math.max(world.view.speed, (point.atMs - world.nowMs) / wayMsMax) };
+}
+
+/** Advances the world until it has met one, or has reached the horizon. */
+function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
+  const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
+  const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
+  const met: { readonly atMs: number; readonly text: string }[] = [];
+  // The millisecond of the first event must be over, since others may share it.
+  while (world.nowMs < (met[0] ? met[0].atMs + 1 : endMs)) {
+    world.advance(lookStepMs / world.view.speed);
+    for (const change of world.takeChanges()) {
+      if (change.type !== 'event') continue;
+      const [atMs, text] = [Date.parse(change.event.at), foretellEvent(change.event)];
+      if (text !== null && atMs >= fromMs) met.push({ atMs, text });
+    }
+  }
+  const atMs = met[0]?.atMs;
+  if (atMs === undefined) return null;
+  return { atMs, texts: met.filter((one) => one.atMs === atMs).map(({ text }) => text) };
 }

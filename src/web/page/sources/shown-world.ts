@@ -20,7 +20,7 @@ export interface ShownState {
   readonly playback: PlaybackState | null;
   /** Null where no lessons can be given. */
   readonly lessons: DeskState | null;
-  /** What is about to happen, where time stops before each turning point. Null where that is not wanted. */
+  /** What is about to happen, after `foretell` has stopped time: empty when nothing is. Null at any other moment. */
   readonly foretold: readonly string[] | null;
 }
 
@@ -54,8 +54,8 @@ export interface ShownWorld {
   /** Resolves with the nodes that the intent met. A rejection says what to do. */
   act(intent: Intent): Promise<readonly string[]>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
-  /** Begins or ends to stop before each turning point. Absent where nobody can look ahead. */
-  readonly foretell?: (isWanted: boolean) => void;
+  /** Lets time run until just before the next turning point. Absent where nobody can look ahead. */
+  readonly foretell?: () => void;
   /** Sends a Redis command, as typed, to a node. */
   send(node: string, line: string): Promise<CommandReply>;
 }

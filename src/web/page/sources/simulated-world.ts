@@ -53,8 +53,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   /** The earlier moment that is being rebuilt, to be shown next. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
-  /** Null while time does not stop at turning points. */
-  #foresight: Foresight | null = null;
+  readonly #foresight = new Foresight();
   readonly #desk: LessonDesk | null;
   #deeds: Deed[] = [];
   #state: ShownState;
@@ -118,8 +117,9 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     return lessons?.current != null && !lessons.isOver;
   }
 
-  readonly foretell = (isWanted: boolean) => {
-    this.#foresight = isWanted ? new Foresight() : null;
+  readonly foretell = () => {
+    this.goOn();
+    this.#foresight.setOut(this.#branch.world);
     this.#changed();
   };
 
@@ -150,7 +150,6 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     this.#branch = { world: this.#past, fromMs: this.#past.nowMs };
     this.#branches = [...this.#branches, this.#branch];
     this.#past = null;
-    this.#foresight &&= new Foresight();
     // Another branch may have another entry with the same index and term.
     this.commands.clear();
     this.#changed();
@@ -158,10 +157,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 
   /** Shows the end of a branch. */
   show(branch: Branch): void {
-    if (branch !== this.#branch) {
-      this.commands.clear();
-      this.#foresight &&= new Foresight();
-    }
+    if (branch !== this.#branch) this.commands.clear();
     this.#branch = branch;
     this.#past = null;
     this.#sought = null;
@@ -226,9 +222,8 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 
   #advance(ms: number): void {
     const { world } = this.#branch;
-    if (world.view.speed === 0) return;
-    if (this.#foresight) this.#foresight.advance(world, ms);
-    else world.advance(ms);
+    if (this.#foresight.isUnderWayIn(world)) this.#foresight.advance(ms);
+    else if (world.view.speed > 0) world.advance(ms);
   }
 
   get #shown(): World {
@@ -253,7 +248,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     const lessons = this.#desk?.state() ?? null;
     // What is changed in the past begins another branch, where the lesson would not be.
     const mayAct = !this.#past || !this.isTaught;
-    const foretold = this.#foresight?.forecastFor(this.#shown) ?? null;
+    const foretold = this.#foresight.forecastFor(this.#shown);
     return {
       view: this.#shown.view,
       mayAct,
