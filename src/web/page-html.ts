@@ -44,7 +44,7 @@ export function pageDocument(lessons: Readonly<Record<string, string>> = {}): Pa
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>leto-cluster</title>
+<title>Raft</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
 </head>

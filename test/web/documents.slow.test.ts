@@ -164,6 +164,7 @@ test(
     await page.keyboard.press('Enter');
     await lesson.getByRole('button', { name: 'Next: Kill the leader' }).click();
     await lesson.getByText(':kill leader').waitFor();
+    await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('button', { name: 'Kill', exact: true }).click();
     await lesson.getByText(/^= n\d leads term [2-9], after/).waitFor();
     await page.getByRole('combobox', { name: 'Lesson' }).selectOption('lost-entry');

@@ -109,8 +109,11 @@ const keyTable = {
   lesson: [
     { keys: ['Enter'], action: 'go', help: 'do the step, or continue', detail: 'have the step done for you, or continue with the next one' },
     { keys: ['N'], action: 'go', only: 'terminal', help: 'the same, in any panel', detail: 'the same as Enter, also while the log has the focus' },
+    { keys: ['PageDown'], action: 'go', only: 'terminal', help: 'the same, from a remote', detail: "the same as Enter, for a presenter's remote" },
+    { keys: ['PageDown', '→'], action: 'go', only: 'page', help: 'the same, from a remote', detail: "the same as Enter, for a presenter's remote" },
     { keys: ['H'], action: 'hint', help: 'show a hint' },
-    { keys: ['B'], action: 'back', help: 'go back one step' },
+    { keys: ['B', 'PageUp'], action: 'back', help: 'go back one step', detail: 'go back one step, on a new cluster' },
+    { keys: ['←'], action: 'back', only: 'page', help: 'the same, from a remote', detail: "the same as B, for a presenter's remote" },
     { keys: ['O'], action: 'repeat', help: 'repeat this step' },
     { keys: ['N'], action: 'notes', only: 'page', help: "presenter's notes", detail: "show or hide the presenter's notes" },
     { keys: ['q'], action: 'leave', help: 'leave the lesson' },

@@ -3,13 +3,14 @@
 import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../control/index.js';
 import { asReplayed } from '../../picture/index.js';
-import { useControls } from './input/use-controls.js';
+import { type Controls, useControls } from './input/use-controls.js';
 import { BiographyPanel } from './panels/biography-panel.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
 import { History } from './panels/history.js';
 import { Narration } from './panels/narration.js';
 import { NodePanel } from './panels/node-panel.js';
+import { Toolbar } from './panels/toolbar.js';
 import type { ShownWorld } from './sources/shown-world.js';
 import { NodeStage } from './stage/node-stage.js';
 
@@ -25,26 +26,21 @@ interface ClusterProps {
 }
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { world, view, mayAct, timeline, onGoBack, lesson } = props;
-  const { chosen, set, act, actOn, actOnNode, press } = useControls(world, view, mayAct);
-  const { node, entry, isHelpOpen, isWriting, note } = chosen;
+  const { world, view, mayAct, timeline, lesson } = props;
+  const controls = useControls(world, view, mayAct);
+  const { chosen, set, side, act, press } = controls;
+  const { node, isHelpOpen, note } = chosen;
   const isRecorded = world.state().playback !== null;
+  const openEntry = (index: number) => side.open({ type: 'entry', index });
   return (
-    <main className="cluster">
+    <main className="cluster" data-side={side.content?.type ?? 'none'}>
       <Header
         view={isRecorded ? asReplayed(view) : view}
         nowMs={world.nowMs()}
         press={press}
         mayAct={mayAct}
       >
-        {mayAct && <WriteButton isWriting={isWriting} onChange={set.isWriting} />}
-        <button
-          type="button"
-          title={keyTip('help', 'cluster')}
-          onClick={() => set.isHelpOpen(true)}
-        >
-          ?
-        </button>
+        <ViewButtons controls={controls} />
       </Header>
       {lesson}
       <NodeStage
@@ -55,11 +51,62 @@ export function ClusterPage(props: ClusterProps): ReactNode {
         act={act}
         timersRun={world.state().timersRun}
       />
-      <aside>
-        {node && (
+      {mayAct && <Toolbar view={view} controls={controls} />}
+      <History view={view} world={world} onOpen={openEntry} mayAct={mayAct} act={act}>
+        <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
+          {note?.text ??
+            (mayAct ? 'Drag a line between nodes to partition them.' : 'Click a node.')}
+        </p>
+      </History>
+      <SideColumn {...props} controls={controls} />
+      {timeline}
+      {isHelpOpen && <Help isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />}
+    </main>
+  );
+}
+
+function ViewButtons({ controls: { side, set } }: { controls: Controls }): ReactNode {
+  const toggling = (type: 'details' | 'legend') => ({
+    'aria-expanded': side.content?.type === type,
+    onClick: () => (side.content?.type === type ? side.close() : side.open({ type })),
+  });
+  return (
+    <>
+      <button
+        type="button"
+        className="unfold"
+        title="the selected node, what happened, and the buttons that break and repair"
+        {...toggling('details')}
+      >
+        Details
+      </button>
+      <button
+        type="button"
+        className="keys"
+        title={keyTip('help', 'cluster')}
+        onClick={() => set.isHelpOpen(true)}
+      >
+        ?
+      </button>
+    </>
+  );
+}
+
+function SideColumn(props: ClusterProps & { readonly controls: Controls }): ReactNode {
+  const { world, view, mayAct, onGoBack, controls } = props;
+  const { chosen, side, actOn, actOnNode, press } = controls;
+  const { content } = side;
+  return (
+    <aside ref={side.ref}>
+      {content?.type === 'entry' && (
+        <BiographyPanel world={world} index={content.index} onClose={side.close} />
+      )}
+      {/* Hidden rather than removed, so that the command line keeps its replies. */}
+      <div className="details" hidden={content !== null && content.type !== 'details'}>
+        {chosen.node && (
           <NodePanel
             view={view}
-            node={node}
+            node={chosen.node}
             world={world}
             mayAct={mayAct}
             act={actOnNode}
@@ -67,59 +114,14 @@ export function ClusterPage(props: ClusterProps): ReactNode {
             actOn={actOn}
           />
         )}
-        <Story
-          view={view}
-          world={world}
-          entry={entry}
-          onClose={() => set.entry(null)}
+        <Narration
+          events={view.events}
+          timeText={world.timeText}
+          foretold={world.state().foretold}
+          onForetell={mayAct ? world.foretell : undefined}
           onGoBack={onGoBack}
         />
-      </aside>
-      <History view={view} world={world} onOpen={set.entry} mayAct={mayAct} act={act}>
-        <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
-          {note?.text ??
-            (mayAct ? 'Drag a line between nodes to partition them.' : 'Click a node.')}
-        </p>
-      </History>
-      {timeline}
-      {isHelpOpen && <Help isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />}
-    </main>
-  );
-}
-
-interface WriteButtonProps {
-  readonly isWriting: boolean;
-  readonly onChange: (isWriting: boolean) => void;
-}
-
-function WriteButton({ isWriting, onChange }: WriteButtonProps): ReactNode {
-  return (
-    <button
-      type="button"
-      aria-pressed={isWriting}
-      title={keyTip('backgroundWrites', 'cluster')}
-      onClick={() => onChange(!isWriting)}
-    >
-      Write
-    </button>
-  );
-}
-
-interface StoryProps extends Pick<ClusterProps, 'view' | 'world' | 'onGoBack'> {
-  /** The index of the entry whose biography is told. Null for the story of the cluster. */
-  readonly entry: number | null;
-  readonly onClose: () => void;
-}
-
-function Story({ view, world, entry, onClose, onGoBack }: StoryProps): ReactNode {
-  if (entry !== null) return <BiographyPanel world={world} index={entry} onClose={onClose} />;
-  return (
-    <Narration
-      events={view.events}
-      timeText={world.timeText}
-      foretold={world.state().foretold}
-      onForetell={world.state().mayAct ? world.foretell : undefined}
-      onGoBack={onGoBack}
-    />
+      </div>
+    </aside>
   );
 }

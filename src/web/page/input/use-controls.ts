@@ -13,19 +13,18 @@ import type { ShownWorld } from '../sources/shown-world.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
 import { type Deeds, useDeeds } from './use-deeds.js';
 import { useKeys } from './use-keys.js';
+import { type Side, useSide } from './use-side.js';
 import { useWrites } from './use-writes.js';
 
-interface Controls extends Pick<Deeds, 'act' | 'actOn'> {
+export interface Controls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
+  readonly side: Side;
   readonly chosen: Pick<Deeds, 'note'> & {
     readonly node: NodeView | null;
-    /** The index of the entry whose history is shown. */
-    readonly entry: number | null;
     readonly isHelpOpen: boolean;
     readonly isWriting: boolean;
   };
   readonly set: {
     readonly node: (id: string) => void;
-    readonly entry: (index: number | null) => void;
     readonly isHelpOpen: (isOpen: boolean) => void;
     readonly isWriting: (isOn: boolean) => void;
   };
@@ -37,7 +36,11 @@ interface Controls extends Pick<Deeds, 'act' | 'actOn'> {
 
 export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): Controls {
   const [chosen, setChosen] = useState<string | null>(null);
-  const [entry, setEntry] = useState<number | null>(null);
+  const side = useSide(world.state().lessons?.current ?? null);
+  const select = (id: string) => {
+    setChosen(id);
+    side.unfold();
+  };
   const [isHelpOpen, setHelpOpen] = useState(false);
   const [isWriting, setWriting] = useState(false);
   useWrites(world, isWriting && mayAct);
@@ -52,6 +55,7 @@ export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolea
   const speedBefore = useRef(1);
   if (view.speed > 0) speedBefore.current = view.speed;
   const context = { view, node, speedBefore: speedBefore.current };
+  const closeTopmost = isHelpOpen ? () => setHelpOpen(false) : side.close;
   const perform = (decision: KeyDecision | null): boolean => {
     if (decision?.type === 'act') {
       setChosen(decision.selects ?? chosen);
@@ -60,18 +64,17 @@ export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolea
     else if (decision?.type === 'select') setChosen(decision.node);
     else if (decision?.type === 'help') setHelpOpen(!isHelpOpen);
     else if (decision?.type === 'backgroundWrites') setWriting(!isWriting);
-    else if (decision?.type === 'back') {
-      setHelpOpen(false);
-      setEntry(null);
-    }
+    else if (decision?.type === 'back') closeTopmost();
     return decision !== null;
   };
   const press = (action: DirectAction) => void perform(keyOutcomeOf(action, context));
   useKeys((key) => perform(decideKey(key, context, mayAct)));
 
   return {
-    chosen: { node, entry, isHelpOpen, isWriting, note },
-    set: { node: setChosen, entry: setEntry, isHelpOpen: setHelpOpen, isWriting: setWriting },
+    chosen: { node, isHelpOpen, isWriting, note },
+    set: { node: select, isHelpOpen: setHelpOpen, isWriting: setWriting },
+    side,
+    refuse,
     act,
     actOn,
     actOnNode,

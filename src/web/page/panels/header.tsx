@@ -5,6 +5,7 @@ import {
   armedFaultTexts,
   type ClusterView,
   type DirectAction,
+  defaultClusterName,
   describeLeader,
   serviceOf,
   toStatus,
@@ -23,28 +24,30 @@ interface HeaderProps {
 export function Header(props: HeaderProps): ReactNode {
   const { view, nowMs, press, mayAct, children } = props;
   const status = toStatus(view, nowMs);
-  const { isServing, text } = serviceOf(status);
+  // Stopped time is no fault, and the controls of time already show it.
+  const { isServing, text } = serviceOf({ ...status, speed: 1 });
   const [leader = '', ...others] = describeLeader(status).split('; ');
   return (
     <header>
-      <h1>{view.cluster}</h1>
-      <p className="leader" data-term={termColour(status.term)} role="status">
-        <strong>{leader}</strong>
-        <span className={isServing ? 'service' : 'service alert'}>{text}</span>
-      </p>
-      {others.map((other) => (
-        <p key={other} className="fault">
-          {other}
+      <h1>Raft {view.cluster !== defaultClusterName && <small>{view.cluster}</small>}</h1>
+      <div className="state">
+        <p className="leader" data-term={termColour(status.term)} role="status">
+          <strong>{leader}</strong>
+          <span className={isServing ? 'service' : 'service alert'}>{text}</span>
         </p>
-      ))}
-      {armedFaultTexts(view, nowMs).map((fault) => (
-        <p key={fault} className="fault">
-          {fault}
-        </p>
-      ))}
-      <span className="space" />
+        {others.map((other) => (
+          <p key={other} className="claim">
+            {other}
+          </p>
+        ))}
+        {armedFaultTexts(view, nowMs).map((fault) => (
+          <p key={fault} className="fault">
+            {fault}
+          </p>
+        ))}
+      </div>
       <TimeControls speed={view.speed} press={press} mayAct={mayAct} />
-      {children}
+      <div className="views">{children}</div>
     </header>
   );
 }

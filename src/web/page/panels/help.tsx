@@ -67,8 +67,8 @@ function Keys({ title, bindings }: KeysProps): ReactNode {
     <section>
       <h3>{title}</h3>
       <dl>
-        {bindings.map(({ keys, action, help, detail = help }) => (
-          <div key={action}>
+        {bindings.map(({ keys, help, detail = help }) => (
+          <div key={keys[0]}>
             <dt>
               {keys.map((key) => (
                 <kbd key={key}>{key}</kbd>

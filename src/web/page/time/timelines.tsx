@@ -50,7 +50,7 @@ export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
     const action = actionOf(key, 'replay', 'page');
     if (action) controlReplay(player, action);
     return action !== null;
-  });
+  }, 'first');
   return (
     <Timeline
       positionMs={positionMs}

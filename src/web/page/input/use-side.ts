@@ -1,0 +1,45 @@
+/** What the column beside the stage shows. A lesson folds it away until somebody asks for it. */
+
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { actionOf } from '../../../control/index.js';
+import { useKeys } from './use-keys.js';
+
+export type SideContent =
+  /** The selected node, and what happened. */
+  | { readonly type: 'details' }
+  | { readonly type: 'legend' }
+  /** The history of the entry at an index. */
+  | { readonly type: 'entry'; readonly index: number };
+
+export interface Side {
+  readonly ref: RefObject<HTMLElement | null>;
+  /** Null when nothing was asked for: then the details are shown where there is no lesson. */
+  readonly content: SideContent | null;
+  /** Shows it, also on a phone, where the column is further down. */
+  readonly open: (content: SideContent) => void;
+  /** Shows the details, and leaves a phone where it is. */
+  readonly unfold: () => void;
+  readonly close: () => void;
+}
+
+/** `lesson` is the name of the lesson that is given, or null. */
+export function useSide(lesson: string | null): Side {
+  const ref = useRef<HTMLElement>(null);
+  const [content, setContent] = useState<SideContent | null>(null);
+  useEffect(() => {
+    if (lesson !== null) setContent(null);
+  }, [lesson]);
+  const unfold = () => setContent({ type: 'details' });
+  // The command line can take the focus only once it is visible.
+  useKeys((key) => {
+    const action = actionOf(key, 'cluster', 'page');
+    if (action === 'command' || action === 'nodeCommand') flushSync(unfold);
+    return false;
+  }, 'first');
+  const open = (wanted: SideContent) => {
+    flushSync(() => setContent(wanted));
+    ref.current?.scrollIntoView({ block: 'nearest' });
+  };
+  return { ref, content, open, unfold, close: () => setContent(null) };
+}
