@@ -37,6 +37,8 @@ async function openPage(
   const { address } = await endWithTest(end, started);
   page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
   await page.goto(address);
+  // These tests go past the welcome, which layout.slow.test.ts covers.
+  if (fragment === '#world') await page.getByRole('button', { name: 'Details' }).click();
   return page;
 }
 

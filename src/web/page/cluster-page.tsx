@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../control/index.js';
 import { asReplayed } from '../../picture/index.js';
 import { type Controls, useControls } from './input/use-controls.js';
+import { useStageInView } from './input/use-stage-in-view.js';
 import { BiographyPanel } from './panels/biography-panel.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
@@ -11,7 +12,8 @@ import { History } from './panels/history.js';
 import { Narration } from './panels/narration.js';
 import { NodePanel } from './panels/node-panel.js';
 import { Toolbar } from './panels/toolbar.js';
-import type { ShownWorld } from './sources/shown-world.js';
+import { Welcome } from './panels/welcome.js';
+import type { ShownWorld, TeachingWorld } from './sources/shown-world.js';
 import { NodeStage } from './stage/node-stage.js';
 
 interface ClusterProps {
@@ -23,11 +25,14 @@ interface ClusterProps {
   readonly onGoBack: (dateMs: number) => void;
   /** The lesson beside the stage. */
   readonly lesson?: ReactNode;
+  /** Given while the world is new and nothing was done to it: then the page welcomes its visitor. */
+  readonly newWorld?: TeachingWorld | undefined;
 }
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { world, view, mayAct, timeline, lesson } = props;
+  const { world, view, mayAct, timeline, lesson, newWorld } = props;
   const controls = useControls(world, view, mayAct);
+  useStageInView();
   const { chosen, set, side, act, press } = controls;
   const { node, isHelpOpen, note } = chosen;
   const isRecorded = world.state().playback !== null;
@@ -42,6 +47,9 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       >
         <ViewButtons controls={controls} />
       </Header>
+      {newWorld && !side.wasWanted && (
+        <Welcome world={newWorld} onKillLeader={() => press('killLeader')} />
+      )}
       {lesson}
       <NodeStage
         view={view}

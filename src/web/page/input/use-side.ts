@@ -1,4 +1,4 @@
-/** What the column beside the stage shows. A lesson folds it away until somebody asks for it. */
+/** What the column beside the stage shows. A lesson and the welcome fold it away until somebody asks for it. */
 
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -16,6 +16,8 @@ export interface Side {
   readonly ref: RefObject<HTMLElement | null>;
   /** Null when nothing was asked for: then the details are shown where there is no lesson. */
   readonly content: SideContent | null;
+  /** True once the details or an entry were asked for. */
+  readonly wasWanted: boolean;
   /** Shows it, also on a phone, where the column is further down. */
   readonly open: (content: SideContent) => void;
   /** Shows the details, and leaves a phone where it is. */
@@ -27,6 +29,8 @@ export interface Side {
 export function useSide(lesson: string | null): Side {
   const ref = useRef<HTMLElement>(null);
   const [content, setContent] = useState<SideContent | null>(null);
+  const [wasWanted, setWanted] = useState(false);
+  if (!wasWanted && content !== null && content.type !== 'legend') setWanted(true);
   useEffect(() => {
     if (lesson !== null) setContent(null);
   }, [lesson]);
@@ -41,5 +45,5 @@ export function useSide(lesson: string | null): Side {
     flushSync(() => setContent(wanted));
     ref.current?.scrollIntoView({ block: 'nearest' });
   };
-  return { ref, content, open, unfold, close: () => setContent(null) };
+  return { ref, content, wasWanted, open, unfold, close: () => setContent(null) };
 }

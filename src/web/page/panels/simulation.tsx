@@ -93,6 +93,7 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
       timeline={timeline}
       onGoBack={world.seek}
       lesson={<LessonPanel world={world} />}
+      newWorld={world.isUntouched && !isPast ? world : undefined}
     />
   );
 }

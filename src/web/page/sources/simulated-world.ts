@@ -5,6 +5,7 @@
 
 import {
   type AnswerTo,
+  type ClusterView,
   commandLineOf,
   type Intent,
   type Question,
@@ -56,6 +57,8 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   readonly #foresight = new Foresight();
   readonly #desk: LessonDesk | null;
   #deeds: Deed[] = [];
+  /** The act with which a new world begins. Null for the world of a link. */
+  readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
   /** `shared` is the world of a link, or null for a new one. `lessons` are those that can be given. */
@@ -63,6 +66,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     this.#desk = lessons.length === 0 ? null : this.#newDesk(lessons);
     this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
     this.#branches = [this.#branch];
+    this.#firstAct = shared ? null : this.#branch.world.view.lastAct;
     this.#state = this.#current();
   }
 
@@ -95,6 +99,12 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 
   get branch(): Branch {
     return this.#branch;
+  }
+
+  /** True for a new world, until something is done to it or a lesson is chosen. */
+  get isUntouched(): boolean {
+    const isAsNew = this.#firstAct !== null && this.#branch.world.view.lastAct === this.#firstAct;
+    return isAsNew && this.#branches.length === 1 && this.#desk?.state().current == null;
   }
 
   get isPast(): boolean {

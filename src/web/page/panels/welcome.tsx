@@ -1,0 +1,34 @@
+/** The way into a new simulated cluster: what Raft is, and two things to try. */
+
+import type { ReactNode } from 'react';
+import type { TeachingWorld } from '../sources/shown-world.js';
+
+interface WelcomeProps {
+  readonly world: TeachingWorld;
+  readonly onKillLeader: () => void;
+}
+
+export function Welcome({ world, onKillLeader }: WelcomeProps): ReactNode {
+  const first = world.state().lessons?.lessons[0];
+  return (
+    <section className="welcome" aria-label="Welcome">
+      <h1>Raft</h1>
+      <p>These servers elect a leader and agree on one log, even when some of them fail.</p>
+      <div>
+        {first && (
+          <button
+            type="button"
+            className="primary"
+            title={first.title}
+            onClick={() => world.teach({ type: 'begin', name: first.name })}
+          >
+            Start the first lesson
+          </button>
+        )}
+        <button type="button" onClick={onKillLeader}>
+          Kill the leader
+        </button>
+      </div>
+    </section>
+  );
+}
