@@ -32,6 +32,22 @@ export class ConnectionClosed extends Error {
 
 const foreignBytesKept = 16;
 
+/** The sockets that each signal closes. One listener serves them all, however many are open. */
+const socketsBySignal = new WeakMap<AbortSignal, Set<Socket>>();
+
+/** Node's own option `signal` leaves its listener behind when the socket closes. */
+function closeOnAbort(socket: Socket, signal: AbortSignal): void {
+  const sockets = socketsBySignal.get(signal) ?? new Set();
+  if (!socketsBySignal.has(signal)) {
+    socketsBySignal.set(signal, sockets);
+    signal.addEventListener('abort', () => {
+      for (const open of sockets) open.destroy(new Error('the operation was aborted'));
+    });
+  }
+  sockets.add(socket);
+  socket.once('close', () => sockets.delete(socket));
+}
+
 export class ClientConnection {
   readonly #socket: Socket;
   readonly #encode: typeof Resp.encodeRequest;
@@ -59,8 +75,10 @@ export class ClientConnection {
   ): Promise<ClientConnection> {
     // Loaded on demand: it brings the whole state machine along, which most verbs do not need.
     const resp = await import('../resp/index.js');
-    const options = { host, port, noDelay: true, ...(signal ? { signal } : {}) };
+    signal?.throwIfAborted();
+    const options = { host, port, noDelay: true };
     const socket = tls ? connectTls({ ...tls, ...options }) : connect(options);
+    if (signal) closeOnAbort(socket, signal);
     socket.setTimeout(replyTimeoutMs, () =>
       socket.destroy(new Error(`no reply within ${replyTimeoutMs / 1000} s`)),
     );
@@ -88,6 +106,11 @@ export class ClientConnection {
       this.#pipeline = { length: commands.length, replies: [], resolve, reject };
       this.#socket.write(commands.map(this.#encode).join(''), 'latin1');
     });
+  }
+
+  /** Lets the process end while this connection is open. */
+  unref(): void {
+    this.#socket.unref();
   }
 
   close(): void {

@@ -141,7 +141,20 @@ export {
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
 export { isOption, type VerbField } from './verbs/fields.js';
-export { isVerbLine, parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
+export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
+export {
+  checkAmounts,
+  expandWord,
+  readSendLine,
+  writeSendLine,
+} from './verbs/send-line.js';
+export {
+  type ClientLine,
+  clientLineText,
+  namesNode,
+  readClientLine,
+  typedVerb,
+} from './verbs/typed-line.js';
 export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';
 export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.js';
 export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/verb-table.js';

@@ -4,10 +4,10 @@
  */
 
 import { LetoError, toErrorData } from '../base/index.js';
+import { expandWord } from '../control/index.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, CommandAction, IntentAction } from './lesson.js';
 import type { LessonCluster, LessonUi } from './lesson-environment.js';
-import { expandWord } from './parse-actions.js';
 
 /** Replies to conditions that pass by themselves: the step is performed again. */
 const transientReply = /^\(error\) (not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)/;

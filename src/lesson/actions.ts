@@ -1,8 +1,13 @@
 /** The shell commands that do the same as the actions of a lesson. action-runner.ts performs them. */
 
-import { type ClusterView, commandLineFor, commandLineOf } from '../control/index.js';
+import {
+  type ClusterView,
+  clientLineText,
+  commandLineFor,
+  commandLineOf,
+  writeSendLine,
+} from '../control/index.js';
 import type { Action, CommandAction } from './lesson.js';
-import { writeSendLine } from './send-line.js';
 
 /** Returns the shell command with which a user performs the same action. */
 export function shellCommandOf(action: Action, view: ClusterView): string {
@@ -11,10 +16,12 @@ export function shellCommandOf(action: Action, view: ClusterView): string {
   return port === null ? lessonLine(action) : clientCommand(action, port, view.cluster);
 }
 
-/** No shell reaches a simulated node, so what it is sent is written as in the file of a lesson. */
+/** What a typed line would read as a quote, an escape or the end of a command. */
+const specialCharacter = /^['"]|[;\\]/g;
+
+/** No shell reaches a simulated node, so what it is sent is written as it is typed on the page. */
 function lessonLine({ node, commands, times }: CommandAction): string {
-  const line = `${node}> ${commands.map((words) => words.join(' ')).join('; ')}`;
-  return times === 1 ? line : `${times} x ${line}`;
+  return clientLineText(node, writeSendLine(commands, specialCharacter), times);
 }
 
 /** No shell reads anything special into such a word. */

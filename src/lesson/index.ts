@@ -17,4 +17,3 @@ export { parseLesson } from './parse-lesson.js';
 export { presenterNotes } from './presenter-notes.js';
 export { renderLessonReport } from './report.js';
 export { runLesson } from './run-lesson.js';
-export { readSendLine } from './send-line.js';

@@ -11,11 +11,6 @@ export const lessonLimits = {
   /** The items `remember` of a lesson, and the name in one. */
   namesMax: 200,
   nameLengthMax: 64,
-  /** The size of one `<1000 bytes>`. */
-  fillerBytesMax: 10_000_000,
-  /** What one action sends, with all its repetitions. */
-  commandsMax: 100_000,
-  sentBytesMax: 256 * 1024 ** 2,
 } as const;
 
 /** Returns the first place at which the sections of a file exceed a limit, or null. */

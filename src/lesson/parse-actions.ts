@@ -1,9 +1,14 @@
 /** Reads what a step does: a verb of leto-cluster, or a command that a client sends to a node. */
 
 import { badOption } from '../base/index.js';
-import { type Intent, nodeNamesOf, parseVerbLine, withNodesReplaced } from '../control/index.js';
+import {
+  checkAmounts,
+  type Intent,
+  nodeNamesOf,
+  parseVerbLine,
+  withNodesReplaced,
+} from '../control/index.js';
 import type { Action, CommandAction } from './lesson.js';
-import { lessonLimits } from './lesson-limits.js';
 import { type LessonScene, leaderIn } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 
@@ -37,40 +42,8 @@ export function parseActionLine(
   };
 }
 
-/** A word such as `<1000 bytes>` stands for that many zeros. */
-const filler = /<(\d+) bytes>/;
-
 function splitCommand(command: string): readonly string[] {
   return command.match(/<\d+ bytes>|\S+/g) ?? [];
-}
-
-export function isFiller(word: string): boolean {
-  return filler.test(word);
-}
-
-/** @throws {LetoError} LETO_BAD_OPTION when the value would be too large */
-function fillerBytesOf(word: string): number {
-  const { fillerBytesMax } = lessonLimits;
-  const bytes = Number(filler.exec(word)?.[1] ?? 0);
-  if (bytes <= fillerBytesMax) return bytes;
-  throw badOption(`a value has at most ${fillerBytesMax} bytes`);
-}
-
-/** @throws {LetoError} LETO_BAD_OPTION when an action sends more than `lessonLimits` allow */
-function checkAmounts(commands: readonly (readonly string[])[], times: number): void {
-  const { commandsMax, sentBytesMax } = lessonLimits;
-  const sizes = commands.flat().map((word) => (isFiller(word) ? fillerBytesOf(word) : word.length));
-  if (times * commands.length > commandsMax) {
-    throw badOption(`an action sends at most ${commandsMax} commands; repeat it less often`);
-  }
-  if (Math.max(1, times) * sizes.reduce((sum, bytes) => sum + bytes, 0) > sentBytesMax) {
-    throw badOption(`an action sends at most ${sentBytesMax} bytes; use fewer or smaller values`);
-  }
-}
-
-/** Returns the word as it is sent. */
-export function expandWord(word: string): string {
-  return isFiller(word) ? '0'.repeat(fillerBytesOf(word)) : word;
 }
 
 function parseVerb(line: string, checkNode: (name: string) => void): ActionLine {

@@ -7,7 +7,13 @@ export { droppedShownMs, type LogCell, type LogGrid, type LogRow, logGrid } from
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { pluralize } from './pluralize.js';
 export { asReplayed, controlReplay, type ReplayControls } from './replay.js';
-export { isFailure, replyLines } from './reply-lines.js';
+export {
+  isFailure,
+  type LineReply,
+  lastReplyText,
+  lineReplyOf,
+  replyLines,
+} from './reply-lines.js';
 export { spaceTimeDrawing } from './space-time.js';
 export { type Drawing, type SvgPart, termColour } from './svg-part.js';
 export { termStyle } from './term-style.js';

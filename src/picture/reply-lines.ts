@@ -37,6 +37,30 @@ export function isFailure({ type }: ShownReply): boolean {
   return type === 'error';
 }
 
+/** What a client is shown for a line of commands. */
+export interface LineReply {
+  /** The replies as redis-cli shows them. Of equal ones in a row, only the first and their number. */
+  readonly lines: readonly string[];
+  /** True when any reply is an error. */
+  readonly isFailure: boolean;
+}
+
+export function lineReplyOf(replies: readonly ShownReply[]): LineReply {
+  const runs: { readonly text: string; count: number }[] = [];
+  for (const text of replies.map((reply) => replyLines(reply).join('\n'))) {
+    const last = runs.at(-1);
+    if (last?.text === text) last.count += 1;
+    else runs.push({ text, count: 1 });
+  }
+  const texts = runs.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`));
+  return { lines: texts.flatMap((text) => text.split('\n')), isFailure: replies.some(isFailure) };
+}
+
+/** Returns the reply by which a lesson judges a line of commands. */
+export function lastReplyText(replies: readonly ShownReply[]): string {
+  return replies.slice(-1).flatMap(replyLines).join('\n');
+}
+
 /** Numbers the items as `1) "a"`, and indents the further lines of a nested array. */
 function numbered(items: readonly ShownReply[]): string[] {
   const width = String(items.length).length;

@@ -72,6 +72,8 @@ export interface UiState {
   readonly story: Story | null;
   /** The latest `exchangesKeptMax` commands and replies, oldest first. */
   readonly transcript: readonly ClientExchange[];
+  /** The latest lines that were entered after `:`, oldest first. */
+  readonly history: readonly string[];
   /** Null until the selected node has answered. */
   readonly inspection: Inspection | null;
   readonly backgroundWrites: BackgroundWrites;
@@ -130,8 +132,7 @@ export interface TextPrompt {
 }
 
 export interface ClientExchange {
-  readonly node: NodeId;
-  /** The command as typed. */
+  /** The line with its node in front, as in `n2> set a 1`. */
   readonly command: string;
   /** The lines of the reply, as redis-cli shows them. Empty until it arrives. */
   readonly reply: readonly string[];
@@ -139,6 +140,7 @@ export interface ClientExchange {
 }
 
 export const exchangesKeptMax = 100;
+export const historyLinesMax = 100;
 
 /** What a node has answered about itself beyond the view. */
 export interface Inspection {
@@ -174,6 +176,7 @@ export const initialUi: UiState = {
   entry: null,
   story: null,
   transcript: [],
+  history: [],
   inspection: null,
   backgroundWrites: { isOn: false, acknowledged: 0, failed: 0 },
   speedBefore: 1,

@@ -1,8 +1,7 @@
 /** What the terminal UI needs from its caller. */
 
-import type { ByteString } from '../base/index.js';
-import type { AnswerTo, ClusterView, Intent, NodeView, Question } from '../control/index.js';
-import type { ReplayControls } from '../picture/index.js';
+import type { AnswerTo, ClientLine, ClusterView, Intent, Question } from '../control/index.js';
+import type { LineReply, ReplayControls } from '../picture/index.js';
 import type { Guide } from './panels/guide.js';
 import type { QuitMode } from './scene.js';
 import type { Theme } from './terminal/theme.js';
@@ -20,12 +19,6 @@ export interface TuiSource {
   nowMs(): number;
 }
 
-export interface ClientReply {
-  /** The reply as redis-cli shows it. */
-  readonly lines: readonly string[];
-  readonly isFailure: boolean;
-}
-
 /** Controls of a recording, which is played in place of a live cluster. */
 export interface Playback extends ReplayControls {
   /** The position for the title line, for example `REPLAY 0:34 / 2:10`. */
@@ -40,11 +33,8 @@ export interface TuiOptions {
   readonly dispatch: (intent: Intent) => Promise<unknown>;
   /** Asks a node. After a rejection the inspector shows that there is no answer. */
   readonly ask: <Q extends Question>(question: Q) => Promise<AnswerTo<Q>>;
-  /** Sends a command to a node's RESP port. A rejection is shown as the reply. */
-  readonly sendCommand: (
-    node: NodeView['id'],
-    words: readonly ByteString[],
-  ) => Promise<ClientReply>;
+  /** Sends a line to its node's RESP port. A rejection is shown as the reply. */
+  readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
   readonly quitMode: QuitMode;
   readonly stdin: NodeJS.ReadStream;
   /**

@@ -2,6 +2,7 @@
 
 import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../base/index.js';
+import { readClientLine } from '../control/index.js';
 import { encode } from './broadcast.js';
 import {
   badTokenCode,
@@ -10,7 +11,7 @@ import {
   pageProtocolVersion,
   type ServerMessage,
 } from './protocol.js';
-import { readGreeting, readIntent, readRequest, readWords } from './read-request.js';
+import { readGreeting, readIntent, readRequest } from './read-request.js';
 import { showLessons } from './show-lessons.js';
 import type { WebSource } from './web-source.js';
 import type { WebTokens } from './web-tokens.js';
@@ -95,7 +96,7 @@ export class PageConnection {
       case 'act':
         return source.dispatch(readIntent(request.line));
       case 'command':
-        return source.sendCommand(request.node, readWords(request.line));
+        return source.sendCommand(readClientLine(request.line, request.node, source.view()));
       case 'lesson':
         source.lessons?.take(request.wish);
         return [];

@@ -1,7 +1,7 @@
 /** Checks what a page sends before anything acts on it: it may come from anybody. */
 
 import * as v from 'valibot';
-import { type ByteString, badOption, splitWords } from '../base/index.js';
+import { badOption } from '../base/index.js';
 import { type Intent, parseVerbLine } from '../control/index.js';
 import type { Greeting, PageRequest } from './protocol.js';
 
@@ -66,11 +66,4 @@ export function readIntent(line: string): Intent {
   const intent = parseVerbLine(line);
   if (intent.type !== 'record' || intent.file === undefined) return intent;
   throw badOption('the page cannot choose a file; write `record`, and the file gets a name');
-}
-
-/** @throws {LetoError} LETO_BAD_OPTION */
-export function readWords(line: string): ByteString[] {
-  const words = splitWords(Buffer.from(line).toString('latin1'));
-  if (words && words.length > 0) return words;
-  throw badOption(words ? 'write a command, such as set a 1' : 'a quote is not closed');
 }

@@ -1,7 +1,15 @@
 /** What the page needs from the program that shows it: a cluster in this process or behind a socket. */
 
-import type { AnswerTo, ClusterView, Intent, Question, Telemetry } from '../control/index.js';
+import type {
+  AnswerTo,
+  ClientLine,
+  ClusterView,
+  Intent,
+  Question,
+  Telemetry,
+} from '../control/index.js';
 import type { LessonDesk } from '../lesson/index.js';
+import type { CommandReply } from './protocol.js';
 
 export interface WebSource {
   view(): ClusterView;
@@ -16,11 +24,8 @@ export interface WebSource {
   /** Resolves with the nodes that the intent met. A rejection is shown to the user. */
   dispatch(intent: Intent): Promise<readonly string[]>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
-  /** Sends a command to a node's RESP port. `lines` are the reply as redis-cli shows it. */
-  sendCommand(
-    node: string,
-    words: readonly string[],
-  ): Promise<{ readonly lines: readonly string[]; readonly isFailure: boolean }>;
+  /** Sends a line to its node's RESP port. */
+  sendCommand(line: ClientLine): Promise<CommandReply>;
   /** The lessons that are given on this cluster, if any. */
   readonly lessons?: Pick<LessonDesk, 'state' | 'subscribe' | 'take'>;
 }

@@ -49,7 +49,7 @@ test('a step shows what to do, the question, and how to type the commands here',
   assert.deepEqual(texts(), [
     'Write a key.',
     '? Who has it?',
-    ':set a 1   (at n1)',
+    ':n1> set a 1',
     ':kill leader',
     '$ printf x | redis-cli',
   ]);

@@ -269,14 +269,14 @@ test('a typed command is sent to the selected node and its reply shown', async (
   shown.cluster.reply = async () => ({ lines: ['"b c"'], isFailure: false });
   await after(shown, 'j:set a "b', 'n2> set a "b');
   await after(shown, ' c"\r', '"b c"\n');
-  assert.match(shown.screen(), /▶7 client/);
+  assert.match(shown.screen(), / 7 client/);
   assert.deepEqual(shown.cluster.commands, [['n2', ['set', 'a', 'b c']]]);
   shown.close();
 });
 
 test('a command that fails or cannot be sent shows why', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, ':get "a\r', '✗ unbalanced quotes');
+  await after(shown, ':get "a\r', 'a quote is not closed');
   shown.cluster.reply = () => Promise.reject(new LetoError('LETO_NODE_STATE', 'n1 is silent'));
   await after(shown, ':get a\r', '✗ n1 is silent');
   shown.close();

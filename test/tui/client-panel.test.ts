@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId } from '../../src/raft/index.js';
 import { clientLines } from '../../src/tui/panels/client-panel.js';
 import type { ClientExchange } from '../../src/tui/scene.js';
 import { healthy } from './fixtures.js';
@@ -12,7 +11,7 @@ function exchange(
   reply: readonly string[],
   isFailure = false,
 ): ClientExchange {
-  return { node: nodeId(node), command, reply, isFailure };
+  return { command: `${node}> ${command}`, reply, isFailure };
 }
 
 const transcript = [

@@ -137,11 +137,12 @@ test('R ends a recording', () => {
 test('a line that is no verb goes to the node, and > sends it the word of a verb too', () => {
   const commandOf = (...keys: readonly string[]) => {
     const decision = press([...keys, 'Enter'], { selected: n2 });
-    return decision.type === 'sendCommand' && [decision.node, decision.command];
+    return decision.type === 'sendCommand' && decision.line.text;
   };
-  assert.deepEqual(commandOf(':', ...'set a 1'), ['n2', 'set a 1']);
-  assert.deepEqual(commandOf(':', ...'> snapshot'), ['n2', 'snapshot']);
-  assert.deepEqual(commandOf('>', ...'snapshot'), ['n2', 'snapshot']);
+  assert.deepEqual(commandOf(':', ...'set a 1'), 'n2> set a 1');
+  assert.deepEqual(commandOf(':', ...'> snapshot'), 'n2> snapshot');
+  assert.deepEqual(commandOf('>', ...'snapshot'), 'n2> snapshot');
+  assert.deepEqual(commandOf(':', ...':2 x N3> incr a; get a'), '2 x n3> incr a; get a');
 });
 
 test(':help opens the help, and :q asks what q asks', () => {
@@ -296,12 +297,11 @@ test('in the inspector the filter is a key prefix', () => {
   assert.equal(uiAfter(['Enter', 'Esc'], typed).prefix, '');
 });
 
-test('a command goes to the selected node, and the client panel gets the focus', () => {
+test('a command goes to the selected node, and its reply comes into view', () => {
   const decision = press([':', ' ', 'g', 'e', 't', ' ', 'x', 'Enter'], { selected: n2 });
   assert.ok(decision.type === 'sendCommand');
-  assert.equal(decision.node, 'n2');
-  assert.equal(decision.command, 'get x');
-  assert.equal(decision.ui.focus, 'client');
+  assert.equal(decision.line.text, 'n2> get x');
+  assert.equal(decision.ui.lower, 'client');
   assert.equal(decision.ui.prompt, null);
 });
 
@@ -312,14 +312,12 @@ test('an empty command, and Backspace in an empty prompt, send nothing', () => {
 });
 
 test('arrows recall earlier commands and the typed draft', () => {
-  const sent = ['a', 'b', 'b'].map((command) => ({
-    node: nodeId('n1'),
-    command,
-    reply: [],
-    isFailure: false,
-  }));
+  const history = ['a', 'b', 'b'].reduce((before: readonly string[], line) => {
+    const decision = press([':', line, 'Enter'], { history: before });
+    return 'ui' in decision ? decision.ui.history : [];
+  }, []);
   const textAfter = (...keys: readonly string[]) => {
-    const { prompt } = uiAfter([':', 'x', ...keys], { transcript: sent });
+    const { prompt } = uiAfter([':', 'x', ...keys], { history });
     return prompt && 'text' in prompt ? prompt.text : null;
   };
   assert.equal(textAfter('↑'), 'b');

@@ -222,9 +222,9 @@ export class FakeCluster implements TuiSource {
   /** Answers the next commands. */
   reply: TuiOptions['sendCommand'] = async () => ({ lines: ['OK'], isFailure: false });
 
-  readonly sendCommand: TuiOptions['sendCommand'] = (node, words) => {
-    this.commands.push([node, words]);
-    return this.reply(node, words);
+  readonly sendCommand: TuiOptions['sendCommand'] = (line) => {
+    for (const words of line.commands) this.commands.push([line.node, words]);
+    return this.reply(line);
   };
 
   readonly ask: TuiOptions['ask'] = async (question) => {

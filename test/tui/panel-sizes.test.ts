@@ -120,7 +120,6 @@ const someUi = fc.record({
   scroll: fc.dictionary(fc.constantFrom(...panelNames), fc.nat(1000)),
   transcript: fc.array(
     fc.record({
-      node: someId,
       command: text,
       reply: fc.array(text, { maxLength: 5 }),
       isFailure: fc.boolean(),

@@ -22,6 +22,7 @@ export {
 } from '../../src/control/index.js';
 export { faultsKeptMax } from '../../src/control/intents/fault-history.js';
 export { ledgerEntriesMin } from '../../src/control/shared/mark-ring.js';
+export { sendLimits } from '../../src/control/verbs/send-line.js';
 export { watchedBytesMax } from '../../src/kv/commands/fingerprint.js';
 export { keysComparedMax } from '../../src/kv/commands/keys/database-commands.js';
 export { nameBytesMax as groupNameBytesMax } from '../../src/kv/commands/streams/group-commands.js';

@@ -297,10 +297,14 @@ const foreign: readonly Row[] = [
     `${count(lessonLimits.namesMax)}, of ${count(lessonLimits.nameLengthMax)} characters each`,
     lessonRefused,
   ],
-  ['One `<n bytes>` in a lesson', `${count(lessonLimits.fillerBytesMax)} bytes`, lessonRefused],
+  [
+    'One `<n bytes>` in a lesson',
+    `${count(limits.sendLimits.fillerBytesMax)} bytes`,
+    lessonRefused,
+  ],
   [
     'One action of a lesson, with its repetitions',
-    `${count(lessonLimits.commandsMax)} commands, ${bytes(lessonLimits.sentBytesMax)}`,
+    `${count(limits.sendLimits.commandsMax)} commands, ${bytes(limits.sendLimits.sentBytesMax)}`,
     lessonRefused,
   ],
   ['Line of a recording', bytes(recordingLimits.lineLengthMax), recordingRefused],

@@ -23,6 +23,7 @@ import {
   controlVersion,
   fromResponseError,
   methods,
+  type SentLine,
   toMessageConnection,
 } from './control-protocol.js';
 import { socketPath } from './home.js';
@@ -123,6 +124,11 @@ export class ControlClient {
     view.apply(early);
     handleChanges = (changes) => view.apply(changes);
     return view;
+  }
+
+  /** Reports what `send` does. Never rejects: an older cluster does not know this, and may have ended. */
+  async reportSent(line: SentLine): Promise<void> {
+    await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
   }
 
   /** Resolves when the connection has closed. */

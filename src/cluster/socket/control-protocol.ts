@@ -30,6 +30,12 @@ export interface DatedView {
   readonly nowMs: number;
 }
 
+/** A line of commands, as in `n2> set a 1`, and its last reply. That is null while it has only been sent. */
+export interface SentLine {
+  readonly command: string;
+  readonly reply: string | null;
+}
+
 function defineMethods() {
   const { NotificationType, RequestType, RequestType0 } = loadJsonRpc();
   return {
@@ -50,6 +56,8 @@ function defineMethods() {
     lines: new RequestType<string, LinesAnswer, ErrorData>('lines'),
     /** Stops the cluster. Answers at once; the socket is closed when the nodes have stopped. */
     down: new RequestType0<null, ErrorData>('down'),
+    /** Tells a lesson what `send` does. The commands themselves go to the node's RESP port. */
+    sent: new RequestType<SentLine, null, ErrorData>('sent'),
     event: new NotificationType<ClusterEvent>('event'),
     changed: new NotificationType<readonly Telemetry[]>('changed'),
     newLines: new NotificationType<readonly string[]>('lines'),

@@ -16,6 +16,7 @@ import { ControlFeed } from './control-feed.js';
 import {
   controlVersion,
   methods,
+  type SentLine,
   toMessageConnection,
   toResponseError,
 } from './control-protocol.js';
@@ -46,6 +47,7 @@ export class ControlServer {
   #stoppedDataDir: string | null = null;
   #resolveCluster: (cluster: LocalCluster) => void = () => {};
   #stopListening: () => void = () => {};
+  #onSent: ((line: SentLine) => void) | null = null;
 
   private constructor(name: string, onDown: () => void) {
     this.#name = name;
@@ -76,6 +78,11 @@ export class ControlServer {
     }
     server.#stoppedDataDir = stoppedDataDirOf(await readHomeRecord(name));
     return server;
+  }
+
+  /** Calls the listener with what `send` reports. */
+  onSent(listener: (line: SentLine) => void): void {
+    this.#onSent = listener;
   }
 
   /** Starts to answer requests. */
@@ -161,6 +168,12 @@ export class ControlServer {
       this.#respond((cluster) => {
         feed.streamChanges(cluster);
         return { view: cluster.view(), nowMs: cluster.nowMs() };
+      }),
+    );
+    connection.onRequest(methods().sent, ({ command, reply }) =>
+      this.#respond(() => {
+        this.#onSent?.({ command: String(command), reply: reply === null ? null : String(reply) });
+        return null;
       }),
     );
     connection.onRequest(methods().down, () =>

@@ -4,8 +4,13 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { splitWords, toErrorData } from '../../base/index.js';
-import { commandLineOf, type Intent } from '../../control/index.js';
+import { toErrorData } from '../../base/index.js';
+import {
+  type ClientLine,
+  commandLineOf,
+  type Intent,
+  readClientLine,
+} from '../../control/index.js';
 import { BackgroundWriter } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Band } from '../layout/arrange.js';
@@ -65,7 +70,8 @@ export class Controls implements ExternalStore<UiState> {
     this.#terminal = terminal;
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
-      send: cluster.sendCommand,
+      send: (node, words) =>
+        cluster.sendCommand(readClientLine(words.join(' '), node, this.#view())),
       onWritten: (outcome) => this.#countBackgroundWrite(outcome),
     });
     this.#storyTeller = new StoryTeller(cluster.ask, (biography) => {
@@ -135,9 +141,8 @@ export class Controls implements ExternalStore<UiState> {
   #perform(decision: UiDecision): void {
     if ('ui' in decision) this.#show(decision.ui);
     if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
-    else if (decision.type === 'sendCommand') {
-      void this.#sendCommand(decision.node, decision.command);
-    } else if (decision.type !== 'update') this.#terminal[decision.type]();
+    else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
+    else if (decision.type !== 'update') this.#terminal[decision.type]();
     this.#backgroundWriter.setRunning(this.#ui.backgroundWrites.isOn);
     this.#storyTeller.tell(this.#ui.story && this.#ui.entry);
   }
@@ -153,22 +158,20 @@ export class Controls implements ExternalStore<UiState> {
     }
   }
 
-  async #sendCommand(node: ClientExchange['node'], command: string): Promise<void> {
-    const exchange: ClientExchange = { node, command, reply: [], isFailure: false };
+  async #sendCommand(line: ClientLine): Promise<void> {
+    const exchange: ClientExchange = { command: line.text, reply: [], isFailure: false };
     const { transcript } = this.#ui;
     this.#show({ ...this.#ui, transcript: [...transcript.slice(1 - exchangesKeptMax), exchange] });
-    const { lines: reply, isFailure } = await this.#replyTo(node, command);
+    const { lines: reply, isFailure } = await this.#replyTo(line);
     const answered = this.#ui.transcript.map((one) =>
       one === exchange ? { ...one, reply, isFailure } : one,
     );
     this.#show({ ...this.#ui, transcript: answered });
   }
 
-  async #replyTo(node: ClientExchange['node'], command: string) {
-    const words = splitWords(Buffer.from(command).toString('latin1'));
-    if (words === null) return { lines: ['unbalanced quotes'], isFailure: true };
+  async #replyTo(line: ClientLine) {
     try {
-      return await this.#cluster.sendCommand(node, words);
+      return await this.#cluster.sendCommand(line);
     } catch (error) {
       return { lines: [toErrorData(error).message], isFailure: true };
     }

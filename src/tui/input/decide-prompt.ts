@@ -181,8 +181,7 @@ export function groupsOf(text: string): string[][] {
 /** Moves through the commands sent earlier. Step 1 goes back, -1 forward. */
 function recallHistory(ui: UiState, prompt: TextPrompt, step: 1 | -1): UiDecision {
   if (prompt.type !== 'command') return updateUi(ui, {});
-  const sent = ui.transcript.map(({ command }) => command);
-  const history = sent.filter((command, at) => command !== sent[at - 1]);
+  const { history } = ui;
   const historyOffset = Math.max(0, Math.min(prompt.historyOffset + step, history.length));
   const recalled = history[history.length - historyOffset] ?? '';
   const text = historyOffset === 0 ? prompt.draft : recalled;

@@ -1,18 +1,13 @@
 /** The decisions that decide.ts and its companions return. Controls carries them out. */
 
-import type { Intent } from '../../control/index.js';
-import type { ClientExchange, UiState } from '../scene.js';
+import type { ClientLine, Intent } from '../../control/index.js';
+import type { UiState } from '../scene.js';
 
 /** The decision for a key. Variants with `ui` also set the UI state. */
 export type UiDecision =
   | { readonly type: 'update'; readonly ui: UiState }
   | { readonly type: 'dispatch'; readonly intent: Intent; readonly ui: UiState }
-  | {
-      readonly type: 'sendCommand';
-      readonly node: ClientExchange['node'];
-      readonly command: string;
-      readonly ui: UiState;
-    }
+  | { readonly type: 'sendCommand'; readonly line: ClientLine; readonly ui: UiState }
   | { readonly type: 'redraw' }
   | { readonly type: 'suspend' }
   | { readonly type: 'quit' };

@@ -93,7 +93,7 @@ const eventRowsMin = 3;
  */
 function lowerPanel({ view, ui }: Scene): PanelName {
   const { focus, lower } = ui;
-  return view.speed === 0 && focus !== lower ? 'messages' : lower;
+  return view.speed === 0 && focus !== lower && lower !== 'client' ? 'messages' : lower;
 }
 
 /** The panels of a small terminal: nodes, the log if there is room, and the lower panel. */
@@ -182,7 +182,7 @@ const columnRowsMax = 8;
 const stoppedTimeRowsMax = 3;
 
 /**
- * A column of which one panel takes the rows that the others leave: the one with the focus, or else
+ * A column of which one panel takes the rows that the others leave: the one chosen last, or else
  * events (left) or messages (right).
  */
 function column(
@@ -191,16 +191,16 @@ function column(
   columns: number,
   rows: number,
 ): PanelStack {
-  const { focus } = scene.ui;
+  const { lower } = scene.ui;
   const isTimeStopped = names === right && scene.view.speed === 0;
   const usual = names === left ? 'events' : 'messages';
-  const growingPanel = names.includes(focus) && focus !== 'links' ? focus : usual;
+  const growingPanel = names.includes(lower) && lower !== 'links' ? lower : usual;
   const demands = names.map((name): PanelDemand => {
     const panel = panels[name];
-    const max = isTimeStopped && name !== focus ? stoppedTimeRowsMax : columnRowsMax;
+    const max = isTimeStopped && name !== lower ? stoppedTimeRowsMax : columnRowsMax;
     const best = Math.min(max, Math.max(1, ...panel.heights(scene, columns)));
     const heights = [Math.min(3, best), best, name === growingPanel ? all : best];
-    return { panel, priority: name === focus ? 2 : 1, heights };
+    return { panel, priority: name === lower ? 2 : 1, heights };
   });
   return stackOf(demands, columns, rows);
 }

@@ -10,6 +10,13 @@ export function focusOn(ui: UiState, focus: PanelName): UiState {
   return { ...ui, focus, lower, story };
 }
 
+/** Brings a panel into view without giving it the keys. They go back to the nodes if it hides the focused one. */
+export function showBelow(ui: UiState, lower: PanelName): UiState {
+  const isKept = ui.focus === 'log' || ui.focus === lower;
+  const isZoomed = ui.isZoomed && ui.focus === lower;
+  return { ...ui, lower, focus: isKept ? ui.focus : 'nodes', isZoomed, story: null };
+}
+
 /** Focuses the next or previous panel, wrapping around. */
 export function focusOnNext(ui: UiState, step: 1 | -1): UiState {
   const count = panelNames.length;

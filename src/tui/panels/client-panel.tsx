@@ -36,16 +36,14 @@ export function clientLines({ view, ui }: Scene, columns: number, rows: number):
 /** The maximum number of lines per reply. The rest is only counted. */
 const replyLinesMax = 200;
 
-function exchangeLines(
-  { node, command, reply, isFailure }: ClientExchange,
-  columns: number,
-): Line[] {
-  const prompt = `${node}> `;
+function exchangeLines({ command, reply, isFailure }: ClientExchange, columns: number): Line[] {
+  const prompt = command.slice(0, command.indexOf('> ') + 2);
+  const words = oneLine(command.slice(prompt.length));
   const shown = reply.slice(0, replyLinesMax);
   const missing = reply.length - shown.length;
   const more: Line[] = missing > 0 ? [[{ text: `and ${missing} more lines`, tone: 'quiet' }]] : [];
   return [
-    [{ text: prompt, tone: 'strong' }, { text: cut(oneLine(command), columns - prompt.length) }],
+    [{ text: prompt, tone: 'strong' }, { text: cut(words, columns - prompt.length) }],
     ...shown
       .flatMap((line, at) => replyLines(line, isFailure && at === 0, columns))
       .map((text): Line => [isFailure ? { text, tone: 'alert' } : { text }]),

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { unreachable } from '../../base/index.js';
-import type { ClusterView } from '../../control/index.js';
+import { type ClusterView, namesNode, typedVerb } from '../../control/index.js';
 import { pluralize } from '../../picture/index.js';
 import { completionsOf } from '../input/complete.js';
 import { isForNode } from '../input/decide-command.js';
@@ -79,10 +79,11 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
 
 /** The label says who gets the line, and the words that may follow stand behind the cursor. */
 function commandLine(view: ClusterView, ui: UiState, text: string, columns: number): Line {
+  if (namesNode(text)) return typedLine(':', text.replace(/^:/, ''), columns);
   if (isForNode(text)) {
     return typedLine(`${selectedNode(view, ui)?.id ?? ''}> `, text.replace(/^>/, ''), columns);
   }
-  const typed = typedLine('leto-cluster ', text, columns);
+  const typed = typedLine('leto-cluster ', typedVerb(text) ?? text, columns);
   return [...typed, { text: ` ${completionsOf(text, view).join(' ')}`, tone: 'quiet' }];
 }
 

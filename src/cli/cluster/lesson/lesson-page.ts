@@ -45,7 +45,7 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
     watch: (listener, onRenewed) => stage.watch(listener, onRenewed),
     dispatch: (intent) => stage.cluster.dispatch(intent),
     ask: (question) => stage.cluster.ask(question),
-    sendCommand: (node, words) => stage.sendCommand(node, words),
+    sendCommand: (line) => stage.sendCommand(line),
     lessons: desk,
   });
   try {

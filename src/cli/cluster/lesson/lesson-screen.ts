@@ -21,7 +21,7 @@ export async function showLesson(
     },
     dispatch: (intent) => stage.cluster.dispatch(intent),
     ask: (question) => stage.cluster.ask(question),
-    sendCommand: (node, words) => stage.sendCommand(node, words),
+    sendCommand: (line) => stage.sendCommand(line),
     quitMode: 'stop',
     ...screenOptions({ mouse: true }, { color: colour }),
     guide,

@@ -5,11 +5,17 @@
 
 import { LetoError, toErrorData } from '../../../base/index.js';
 import { ControlServer, type LocalCluster } from '../../../cluster/index.js';
-import { commandLineOf, type Intent, type Telemetry } from '../../../control/index.js';
+import {
+  type ClientLine,
+  commandLineOf,
+  type Intent,
+  type Telemetry,
+} from '../../../control/index.js';
 import type { Deed, LessonSettings } from '../../../lesson/index.js';
+import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.js';
 import type { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { startLocalCluster } from '../start-local-cluster.js';
-import { sendCommandToNode } from '../verbs/send-command-to-node.js';
+import { repliesToLine } from '../verbs/send-command-to-node.js';
 
 /** The ports that a student can rely on, as those of `up`. */
 const fixedPort = 5379;
@@ -18,7 +24,9 @@ const deedsMax = 1000;
 
 interface StageOptions {
   readonly name: string;
-  /** True for the ports that `up` uses, unless they are taken; otherwise any free ones. */
+  /** The port of n1 that the user has chosen. */
+  readonly port?: number | undefined;
+  /** Without `port`: true for the ports that `up` uses, unless they are taken; otherwise any free ones. */
   readonly usesFixedPorts: boolean;
   /** True when the messages between the nodes are shown, which nodes then report. */
   readonly isWatched: boolean;
@@ -72,6 +80,7 @@ export class LessonStage {
     else cluster.onChange(() => this.#notify());
     cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
+    this.#control.onSent((deed) => this.#addDeed(deed));
     await this.#control.serve(cluster);
     await Promise.race([cluster.waitForReady(), this.#shutdown.untilRequested()]);
   }
@@ -118,14 +127,17 @@ export class LessonStage {
     };
   }
 
-  /** Sends a command of the student to a node. */
-  async sendCommand(node: string, words: readonly string[]) {
-    const view = this.cluster.view();
-    const reply = await sendCommandToNode(view, node, words, {});
-    const port = view.nodes.find(({ id }) => id === node)?.respPort;
-    const command = `redis-cli -p ${port} ${words.join(' ')}`;
-    this.#addDeed({ command, reply: reply.lines.join('\n') });
-    return reply;
+  /** Sends a line of the student, which is a deed when it is sent and again when it is answered. */
+  async sendCommand(line: ClientLine): Promise<LineReply> {
+    const { cluster } = this;
+    const add = (reply: string | null) => {
+      // What an earlier cluster still answers says nothing about the step that began again.
+      if (cluster === this.#cluster) this.#addDeed({ command: line.text, reply });
+    };
+    add(null);
+    const replies = await repliesToLine(cluster, line, {});
+    add(lastReplyText(replies));
+    return lineReplyOf(replies);
   }
 
   /** Closes the cluster, also one that is just starting. */
@@ -137,11 +149,12 @@ export class LessonStage {
   }
 
   async #start({ nodes, preVote, checkQuorum }: LessonSettings): Promise<LocalCluster> {
-    const { name, usesFixedPorts } = this.#options;
+    const { name, port, usesFixedPorts } = this.#options;
     const given = { nodes, preVote, checkQuorum };
     const known = Object.fromEntries(
       Object.entries(given).filter(([, value]) => value !== undefined),
     );
+    if (port !== undefined) return startLocalCluster({ name, port, ...known });
     try {
       return await startLocalCluster({ name, port: usesFixedPorts ? fixedPort : 0, ...known });
     } catch (error) {

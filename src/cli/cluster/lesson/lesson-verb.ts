@@ -1,7 +1,7 @@
 /** The options of `lesson`; lesson.ts carries it out. */
 
 import type { Command } from 'commander';
-import { readTime } from '../option-values.js';
+import { readNumber, readTime } from '../option-values.js';
 import { addWebOptions } from '../show/web-page.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { giveLesson, type LessonFlags, listLessons } from './lesson.js';
@@ -17,6 +17,11 @@ export function defineLesson(verb: Command): void {
       '--pace <time>',
       'with --auto: how long to wait before each step and each answer (default: 20s in the terminal UI, 0 in plain text)',
       readTime,
+    )
+    .option(
+      '-p, --port <port>',
+      'RESP port of n1; n2 gets the next port, and 0 takes free ports (default: those of `up` if they are free)',
+      readNumber,
     )
     .option('--plain', 'print plain text instead of showing the terminal UI')
     .option('--report <file>', 'write the steps and their evidence to this file, as Markdown');

@@ -37,6 +37,8 @@ export interface LessonFlags extends WebFlags {
   /** In milliseconds. */
   readonly pace?: number;
   readonly plain: boolean;
+  /** The RESP port of n1. */
+  readonly port?: number;
   readonly report?: string;
 }
 
@@ -73,7 +75,12 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
   const isOnScreen = hasTerminal && !flags.plain && !flags.json && !isOnPage;
   await confirmOverwriting(flags);
   const shutdown = new ProcessShutdown();
-  const stageOptions = { name: flags.name, usesFixedPorts: hasTerminal, isWatched: isOnScreen };
+  const stageOptions = {
+    name: flags.name,
+    port: flags.port,
+    usesFixedPorts: hasTerminal,
+    isWatched: isOnScreen,
+  };
   const stage = new LessonStage(stageOptions, shutdown);
   let report: OutputFile | null = null;
   try {

@@ -63,7 +63,7 @@ async function showTui(
     source: view,
     dispatch: (intent) => client.dispatch(intent),
     ask: (question) => client.ask(question),
-    sendCommand: (node, words) => sendCommandToNode(view.view(), node, words, {}),
+    sendCommand: (line) => sendCommandToNode(view, line, {}),
     quitMode: 'detach',
     isWatcher: flags.watch ?? false,
     ...screenOptions(flags, globals),
@@ -81,7 +81,7 @@ async function serveCluster(flags: AttachFlags, globals: GlobalOptions): Promise
       watch: (listener) => view.subscribe((changes) => changes.forEach(listener)),
       dispatch: (intent) => client.dispatch(intent),
       ask: (question) => client.ask(question),
-      sendCommand: (node, words) => sendCommandToNode(view.view(), node, words, {}),
+      sendCommand: (line) => sendCommandToNode(view, line, {}),
     });
     const shutdown = new ProcessShutdown();
     try {

@@ -55,7 +55,7 @@ export function webSourceOf(cluster: LocalCluster, access: ClientAccess): WebSou
     watch: (listener) => cluster.watch(listener),
     dispatch: (intent) => cluster.dispatch(intent),
     ask: (question) => cluster.ask(question),
-    sendCommand: (node, words) => sendCommandToNode(cluster.view(), node, words, access),
+    sendCommand: (line) => sendCommandToNode(cluster, line, access),
   };
 }
 

@@ -1,55 +1,74 @@
-/** The client behind the `:` line of the terminal UI: one command on one connection. */
+/** The client behind the `:` line of the terminal UI and the command line of the page. */
 
-import { type ByteString, LetoError, thrownMessage } from '../../../base/index.js';
+import { LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
 import { ClientConnection, type RespReply } from '../../../check/index.js';
-import type { ClientAccess, ClusterView } from '../../../control/index.js';
-import { isFailure, replyLines } from '../../../picture/index.js';
+import type { ClientAccess, ClientLine, ClusterView } from '../../../control/index.js';
+import { type LineReply, lineReplyOf } from '../../../picture/index.js';
 
-/**
- * How long to wait for a reply: as long as a write may wait for a new leader. While time is stopped
- * no leader is elected.
- */
+/** How long to wait for the replies, in the time of the cluster: as long as a write may wait for a new leader. */
 const replyTimeoutMs = 15_000;
+const tickMs = 500;
+/** In real time, which also passes while the cluster's is stopped. */
+const silenceMsMax = 24 * 3_600_000;
+
+type Viewed = { view(): ClusterView };
+
+/** Sends a line as `repliesToLine` does, and returns what is shown for it. */
+export async function sendCommandToNode(
+  cluster: Viewed,
+  line: ClientLine,
+  access: ClientAccess,
+): Promise<LineReply> {
+  return lineReplyOf(await repliesToLine(cluster, line, access));
+}
 
 /**
- * Sends one command to a node's RESP port, after AUTH when there is a password.
- * @throws {LetoError} LETO_NODE_STATE when the node does not answer; the command may still happen
+ * Sends a line to its node's RESP port, after AUTH when there is a password.
+ * @throws {LetoError} LETO_NODE_STATE when the node does not answer; the commands may still happen
  */
-export async function sendCommandToNode(
-  view: ClusterView,
-  name: string,
-  words: readonly ByteString[],
+export async function repliesToLine(
+  cluster: Viewed,
+  { node: name, commands }: ClientLine,
   { password, tls }: ClientAccess,
-): Promise<{ lines: readonly string[]; isFailure: boolean }> {
-  const node = view.nodes.find(({ id }) => id === name);
+): Promise<readonly RespReply[]> {
+  const node = cluster.view().nodes.find(({ id }) => id === name);
   if (!node || node.respPort === null) throw nodeUnreachableError(name, 'it has no RESP port yet');
   if (node.tls && !tls) throw nodeUnreachableError(name, 'it speaks TLS; use redis-cli --tls');
-  const auth = password === undefined ? [] : [['AUTH', Buffer.from(password).toString('latin1')]];
+  const auth = password === undefined ? [] : [['AUTH', toUtf8(password)]];
   try {
     const endpoint = {
       host: node.host,
       port: node.respPort,
       tls: tls ? (await import('../../../node/index.js')).toTlsDialOptions(tls) : null,
     };
-    const replies = await askOnce(endpoint, [...auth, words]);
-    const reply = replies.at(-1);
-    if (!reply) throw nodeUnreachableError(name, 'no reply');
-    return { lines: replyLines(reply), isFailure: isFailure(reply) };
+    const connection = await ClientConnection.open(endpoint, silenceMsMax);
+    const replies = await inClusterTime(cluster, connection, [...auth, ...commands]);
+    return replies.slice(auth.length);
   } catch (error) {
     throw nodeUnreachableError(name, thrownMessage(error));
   }
 }
 
-async function askOnce(
-  address: Parameters<typeof ClientConnection.open>[0],
-  commands: readonly (readonly ByteString[])[],
+/** Asks and closes. The wait lasts longer while time is slow, and does not keep a program that was quit alive. */
+function inClusterTime(
+  cluster: Viewed,
+  connection: ClientConnection,
+  commands: ClientLine['commands'],
 ): Promise<readonly RespReply[]> {
-  const connection = await ClientConnection.open(address, replyTimeoutMs);
-  try {
-    return await connection.askAll(commands);
-  } finally {
+  let timer: NodeJS.Timeout;
+  const late = new Promise<never>((_, reject) => {
+    let waitedMs = 0;
+    timer = setInterval(() => {
+      waitedMs += tickMs * Math.min(1, cluster.view().speed);
+      if (waitedMs >= replyTimeoutMs)
+        reject(new Error(`no reply within ${replyTimeoutMs / 1000} s`));
+    }, tickMs).unref();
+  });
+  connection.unref();
+  return Promise.race([connection.askAll(commands), late]).finally(() => {
+    clearInterval(timer);
     connection.close();
-  }
+  });
 }
 
 function nodeUnreachableError(name: string, why: string): LetoError {

@@ -3,22 +3,24 @@
 import type { Command } from 'commander';
 import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
 import { ClientConnection, type RespReply } from '../../../check/index.js';
-import { readSendLine } from '../../../lesson/index.js';
-import { isFailure, replyLines } from '../../../picture/index.js';
+import { clientLineText, readSendLine } from '../../../control/index.js';
+import { isFailure, lastReplyText, replyLines } from '../../../picture/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { logIn } from '../../shell/log-in.js';
 import { print, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
-import { type GlobalOptions, globalOptionsOf } from './verb.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
 
 interface SendFlags extends AccessFlags {
   readonly repeat: number;
 }
 
 const repeatsMax = 1_000_000;
+/** How much of a line and of its reply a lesson is told. */
+const toldCharsMax = 4096;
 /** A write may wait for as long as a presenter keeps the majority away. */
-const replyTimeoutMs = 3_600_000;
+const replyTimeoutMs = 24 * 3_600_000;
 
 export function defineSend(verb: Command, argv: readonly string[]): void {
   verb
@@ -62,12 +64,24 @@ async function send(
   try {
     const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
     if (login && isFailure(login)) return show(login, json);
+    const command = clientLineText(node, given.join(' '), flags.repeat);
+    await tellLesson(name, command, null);
+    let replies: readonly RespReply[] = [];
     for (let sent = 0; sent < flags.repeat; sent += 1) {
-      for (const reply of await connection.askAll(round).catch(unanswered)) show(reply, json);
+      replies = await connection.askAll(round).catch(unanswered);
+      for (const reply of replies) show(reply, json);
     }
+    await tellLesson(name, command, lastReplyText(replies));
   } finally {
     connection.close();
   }
+}
+
+/** A lesson that has stopped time lets it run for a command, and may wait for the reply. */
+async function tellLesson(name: string, command: string, reply: string | null): Promise<void> {
+  const cut = (text: string) => text.slice(0, toldCharsMax);
+  const line = { command: cut(command), reply: reply && cut(reply) };
+  await withCluster(name, (client) => client.reportSent(line)).catch(() => {});
 }
 
 function show(reply: RespReply, json: boolean): void {

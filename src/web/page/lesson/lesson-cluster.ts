@@ -1,5 +1,6 @@
 /** Gives a lesson access to a simulated cluster, as cli/cluster/lesson/lesson-cluster.ts does to a real one. */
 
+import { toUtf8 } from '../../../base/index.js';
 import {
   type ClusterView,
   type Intent,
@@ -8,12 +9,8 @@ import {
 } from '../../../control/index.js';
 import type { Deed, LessonCluster, LessonSettings, NodeContents } from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
-import {
-  createWorld,
-  type RequestOptions,
-  type World,
-  type WorldRequest,
-} from '../../../world/index.js';
+import { createWorld, type World } from '../../../world/index.js';
+import { requestAll } from '../sources/world-client.js';
 
 /** Where the world of a lesson is shown. */
 interface LessonPlace {
@@ -55,26 +52,17 @@ export class SimulatedLessonCluster implements LessonCluster {
     return { entries, values: Object.fromEntries(pairs.map(({ key, value }) => [key, value])) };
   }
 
-  /** Two commands of RAFT concern the connection, and are options in a world. */
   async sendCommands(
     node: NodeId,
     commands: readonly (readonly string[])[],
   ): Promise<readonly string[]> {
-    let options: RequestOptions = {};
-    const requests: (WorldRequest | null)[] = [];
-    for (const words of commands) {
-      const [raft, part, first = '', serial] = words;
-      if (raft !== 'raft') requests.push(this.#place.world().request(node, words, options));
-      else {
-        const reads = first as NonNullable<RequestOptions['reads']>;
-        options = part === 'reads' ? { reads } : { session: { id: first, serial: Number(serial) } };
-        requests.push(null);
-      }
+    const sent = commands.map((words) => words.map(toUtf8));
+    const arrived = requestAll(this.#place.world(), node, sent);
+    for (;;) {
+      const replies = arrived();
+      if (replies) return replies.map((reply) => replyLines(reply).join('\n'));
+      await this.untilChange(true);
     }
-    while (requests.some((request) => request?.state === 'pending')) await this.untilChange(true);
-    return requests.map((request) =>
-      request?.reply ? replyLines(request.reply).join('\n') : 'OK',
-    );
   }
 
   untilChange(isExpected: boolean): Promise<void> {

@@ -1,14 +1,20 @@
 /** A line that speaks Redis to one node, as a client would, and takes verbs such as `kill leader`. */
 
 import { type FormEvent, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
-import { actionOf, completeWith, isVerbLine, verbCompletions } from '../../../control/index.js';
+import {
+  actionOf,
+  completeWith,
+  namesNode,
+  typedVerb,
+  verbCompletions,
+} from '../../../control/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 
 interface Exchange {
   readonly number: number;
-  readonly node: string;
+  /** The line with its node in front. */
   readonly command: string;
   /** Null while the node has not answered. */
   readonly lines: readonly string[] | null;
@@ -47,16 +53,18 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
   };
   const send = (event: FormEvent) => {
     event.preventDefault();
-    const command = line.trim();
+    const command = line.replace(/^\s*:/, '').trim();
     if (command === '') return;
     if (isForOneLine.current) field.current?.blur();
-    if (isVerbLine(command)) {
+    const verb = typedVerb(command);
+    if (verb !== null) {
       setLine('');
-      actOn(command);
+      actOn(verb);
       return;
     }
     const number = (exchanges.at(-1)?.number ?? 0) + 1;
-    const asked = { number, node, command, lines: null, isFailure: false };
+    const shown = namesNode(command) ? command : `${node}> ${command}`;
+    const asked = { number, command: shown, lines: null, isFailure: false };
     setExchanges([...exchanges, asked].slice(-exchangesShownMax));
     setLine('');
     world.send(node, command).then(
@@ -70,16 +78,14 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
         <div>
           {exchanges.map((one) => (
             <p key={one.number}>
-              <b>
-                {one.node}&gt; {one.command}
-              </b>
+              <b>{one.command}</b>
               <ReplyText exchange={one} />
             </p>
           ))}
         </div>
       </div>
       <label>
-        <span>{node}&gt;</span>
+        <span>{namesNode(line) || typedVerb(line) !== null ? ':' : `${node}>`}</span>
         <input
           ref={field}
           value={line}
@@ -111,7 +117,7 @@ function afterTab(event: KeyboardEvent, line: string, world: ShownWorld): string
 /** An answer that nobody can be sure of is neither a success nor a failure. */
 function ReplyText({ exchange: { lines, isFailure } }: { exchange: Exchange }): ReactNode {
   if (!lines) return <span className="pending">waiting for an answer …</span>;
-  const isUncertain = lines[0]?.startsWith('(error) UNCERTAIN') ?? false;
+  const isUncertain = lines.some((text) => text.startsWith('(error) UNCERTAIN'));
   const kind = isUncertain ? 'uncertain' : isFailure ? 'failure' : 'success';
   return <span className={kind}>{lines.join('\n')}</span>;
 }

@@ -56,6 +56,6 @@ export interface ShownWorld {
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   /** Lets time run until just before the next turning point. Absent where nobody can look ahead. */
   readonly foretell?: () => void;
-  /** Sends a Redis command, as typed, to a node. */
+  /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
   send(node: string, line: string): Promise<CommandReply>;
 }

@@ -9,9 +9,10 @@ import {
   commandLineOf,
   type Intent,
   type Question,
+  readClientLine,
 } from '../../../control/index.js';
 import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
-import { replyLines } from '../../../picture/index.js';
+import { lastReplyText, lineReplyOf } from '../../../picture/index.js';
 import {
   actsMax,
   createWorld,
@@ -24,6 +25,7 @@ import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import { Foresight } from './foresight.js';
 import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
 import { SlicedReplay } from './sliced-replay.js';
+import { requestAll } from './world-client.js';
 
 /** How often the page moves on, and the longest step: a hidden tab does not catch up. */
 const frameMs = 40;
@@ -189,13 +191,22 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
 
   /** Resolves once simulated time has brought the reply. */
   async send(node: string, line: string): Promise<CommandReply> {
-    const request = this.#shown.request(node, line);
+    const world = this.#shown;
+    const { node: to, text, commands } = readClientLine(line, node, world.view);
+    const arrived = requestAll(world, to, commands);
     this.goOn();
-    while (request.reply === null) await this.#nextChange();
-    const { reply, state } = request;
-    const lines = replyLines(reply);
-    this.#addDeed(`${node}> ${line}`, lines.join('\n'));
-    return { lines, isFailure: state !== 'done' || reply.type === 'error' };
+    this.#addDeed(text, null);
+    for (;;) {
+      const replies = arrived();
+      if (replies) {
+        this.#addDeed(text, lastReplyText(replies));
+        return lineReplyOf(replies);
+      }
+      if (!this.#branches.some((branch) => branch.world === world)) {
+        return { lines: ['a new cluster has taken the place of this one'], isFailure: true };
+      }
+      await this.#nextChange();
+    }
   }
 
   #newDesk(lessons: readonly Lesson[]): LessonDesk {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toUtf8 } from '../../src/base/index.js';
-import { readSendLine, writeSendLine } from '../../src/lesson/send-line.js';
+import { readSendLine, writeSendLine } from '../../src/control/verbs/send-line.js';
 import { fc } from '../helpers/fast-check.js';
 
 test('a line has commands, quoted words and values of a size', () => {
