@@ -153,3 +153,13 @@ export function thrownMessage(error: unknown): string {
 export function fromErrorData(data: ErrorData): LetoError {
   return new LetoError(data.code, data.message);
 }
+
+/** Several mistakes in one file, which are shown one per line. */
+export class MistakeList extends LetoError {
+  readonly lines: readonly string[];
+
+  constructor(lines: readonly string[]) {
+    super('LETO_BAD_OPTION', lines.join('\n'));
+    this.lines = lines;
+  }
+}

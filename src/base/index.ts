@@ -10,6 +10,7 @@ export {
   type ErrorData,
   fromErrorData,
   LetoError,
+  MistakeList,
   thrownMessage,
   toErrorData,
 } from './errors.js';

@@ -126,6 +126,11 @@ export class LocalCluster extends ClusterVerbs {
     return sharedNowMs();
   }
 
+  /** @internal For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  passTime(ms: number): Promise<void> {
+    return this.#supervisor.passTime(ms);
+  }
+
   /** Returns the RESP address of each node that has ever served clients. */
   addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
     return this.view().nodes.flatMap(({ id, host, respPort }) =>

@@ -252,6 +252,13 @@ export class Supervisor {
     await this.#afterChange();
   }
 
+  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  async passTime(ms: number): Promise<void> {
+    await this.#time.pass(ms);
+    await this.board.eventsComplete();
+    this.board.refreshRows();
+  }
+
   async #afterChange(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.faultsInForce()));
     await this.#time.refresh();

@@ -9,6 +9,7 @@ export type {
   LessonCluster,
   LessonRequest,
   LessonUi,
+  SentCommands,
 } from './lesson-environment.js';
 export type { LessonEvent, LessonOutcome, TimedLessonEvent } from './lesson-events.js';
 export { LessonPace } from './lesson-pace.js';

@@ -41,9 +41,9 @@ const heading = /^(#+)\s*(.*)$/s;
 const item = /^[-*]\s+(?:([A-Za-z][A-Za-z ]*):(?:\s+(.*))?|.*)$/s;
 const continuation = /^\s+(\S.*)$/s;
 
-/** Splits a file into its sections. Never throws: what does not fit is a mistake. */
-export function readLessonDocument(text: string): LessonDocument {
-  const reader = new DocumentReader();
+/** Splits a file into its sections. `keys` are those of items. Never throws: what does not fit is a mistake. */
+export function readLessonDocument(text: string, keys: readonly string[]): LessonDocument {
+  const reader = new DocumentReader(keys);
   for (const [at, line] of withoutComments(text).split(/\r?\n/).entries()) {
     // Text that is copied from a page has no-break spaces, and some editors keep tabs.
     reader.read(line.replace(/[\t\u00a0\u202f]/g, ' ').trimEnd(), at + 1);
@@ -62,9 +62,18 @@ function withoutComments(text: string): string {
 class DocumentReader {
   readonly #sections: OpenSection[] = [];
   readonly #mistakes: Mistake[] = [];
+  readonly #keys: readonly string[];
+
+  constructor(keys: readonly string[]) {
+    this.#keys = keys;
+  }
 
   read(text: string, line: number): void {
-    if (text === '') return;
+    if (text === '') {
+      const section = this.#sections.at(-1);
+      (section?.items.at(-1)?.lines ?? section?.text)?.push('');
+      return;
+    }
     const [, marks, title = ''] = heading.exec(text) ?? [];
     if (marks !== undefined) this.#open(marks.length, title.trim(), line);
     else this.#add(text, line);
@@ -96,7 +105,7 @@ class DocumentReader {
     const [, more] = continuation.exec(text) ?? [];
     // Without a title the parser of lessons complains, once for the whole file.
     if (!section) return;
-    if (words) {
+    if (words && (last || words[1] !== undefined || this.#beginsWithKey(text))) {
       const [, key, value = ''] = words;
       if (key === undefined) this.#complain(line, 'write an item as: - key: value');
       else section.items.push({ key: key.trim().toLowerCase(), lines: [value.trim()], line });
@@ -106,12 +115,42 @@ class DocumentReader {
     } else section.text.push(text.trim());
   }
 
+  /** Such a line is an item without its colon, not a part of a list. */
+  #beginsWithKey(text: string): boolean {
+    const words = `${text.replace(/^[-*]\s+/, '')} `;
+    return this.#keys.some((key) => words.startsWith(`${key} `) || words.startsWith(`${key}:`));
+  }
+
   #complain(line: number, message: string): void {
     this.#mistakes.push({ line, message });
   }
 }
 
 function closed({ title, line, text, items }: OpenSection): Section {
-  const joined = items.map(({ lines, ...rest }) => ({ ...rest, value: lines.join(' ').trim() }));
-  return { title, line, text: text.join(' '), items: joined };
+  const joined = items.map(({ lines, ...rest }) => {
+    const value = rest.key === 'answer' ? asProse(lines) : lines.filter(Boolean).join(' ');
+    return { ...rest, value };
+  });
+  return { title, line, text: asProse(text), items: joined };
+}
+
+/** Joins wrapped lines. A blank line stays between paragraphs, and each item of a list gets a line of its own. */
+function asProse(lines: readonly string[]): string {
+  const paragraphs = lines
+    .join('\n')
+    .split(/\n{2,}/)
+    .map((paragraph) => paragraph.trim());
+  return paragraphs.filter(Boolean).map(withWrappedLinesJoined).join('\n\n');
+}
+
+function withWrappedLinesJoined(paragraph: string): string {
+  // As in Markdown, only the number 1 interrupts a paragraph: a wrapped sentence may end in any other.
+  const listAt = paragraph.search(/^\d+\. |(?<=^|\n)(?:[-*]|1\.) /);
+  if (listAt < 0) return paragraph.replaceAll('\n', ' ');
+  const text = paragraph.slice(0, listAt).trim().replaceAll('\n', ' ');
+  const list = paragraph
+    .slice(listAt)
+    .replace(/\n(?![-*] |\d+\. )/g, ' ')
+    .replace(/^\* /gm, '- ');
+  return text === '' ? list : `${text}\n\n${list}`;
 }

@@ -13,15 +13,19 @@ export interface LessonCluster {
   /** Resolves with null when the node does not answer. */
   readContents(node: NodeId): Promise<NodeContents | null>;
   /**
-   * Sends commands on one connection, and resolves with the replies as redis-cli shows them. With
-   * `isDeferred` it waits for as long as a student may take over a step. Rejects when the node does
-   * not answer.
+   * Sends commands on one connection. With `isDeferred` it waits for their replies for as long as a student may take
+   * over a step.
    */
   sendCommands(
     node: NodeId,
     commands: readonly (readonly string[])[],
     isDeferred: boolean,
-  ): Promise<readonly string[]>;
+  ): SentCommands;
+  /**
+   * While time is stopped: moves it on by at most `ms`, and stops short of the next message or timer. Disks finish
+   * their writes meanwhile.
+   */
+  passTime(ms: number): Promise<void>;
   /**
    * Resolves when the view or the contents of a node may have changed: soon while something is
    * expected, later while a student reads.
@@ -33,7 +37,14 @@ export interface LessonCluster {
   takeDeeds(): readonly Deed[];
 }
 
-/** A command of the student, as a shell would run it, and its reply if it went to a node. */
+export interface SentCommands {
+  /** Resolves when the node has the commands, or cannot get them. */
+  readonly arrived: Promise<void>;
+  /** As redis-cli shows them. Rejects when the node does not answer. */
+  readonly replies: Promise<readonly string[]>;
+}
+
+/** A command of the student. One that goes to a node is a deed when it is sent, and again with its reply. */
 export interface Deed {
   readonly command: string;
   readonly reply: string | null;

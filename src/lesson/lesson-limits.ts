@@ -6,6 +6,8 @@ export const lessonLimits = {
   stepsMax: 200,
   /** The items under one heading. */
   itemsMax: 100,
+  choicesMin: 2,
+  choicesMax: 5,
   /** The characters of a heading, of the text under it, or of one item. */
   textLengthMax: 10_000,
   /** The items `remember` of a lesson, and the name in one. */

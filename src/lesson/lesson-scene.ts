@@ -65,7 +65,13 @@ export function newEventsIn({ view, before }: LessonScene): readonly ClusterEven
 
 /** Returns the latest entry with that command in the node's log. */
 export function entryOf(scene: LessonScene, id: string, command: string): LogEntryView | undefined {
-  return scene.contents.get(id)?.entries.findLast((entry) => entry.command === command);
+  return scene.contents.get(id)?.entries.findLast((entry) => isCommand(entry, command));
+}
+
+/** The name of a command may have any letter case. Keys and values may not. */
+export function isCommand(entry: LogEntryView, command: string): boolean {
+  const withCapitals = (text: string) => text.replace(/^\S+/, (name) => name.toUpperCase());
+  return withCapitals(entry.command) === withCapitals(command);
 }
 
 /** Returns the running nodes whose logs hold the command. */

@@ -7,7 +7,10 @@ import type { ClusterOptions, Intent, NodeId } from '../control/index.js';
 import type { LessonScene } from './lesson-scene.js';
 
 /** How the cluster of a lesson is started. */
-export type LessonSettings = Pick<ClusterOptions, 'nodes' | 'preVote' | 'checkQuorum'>;
+export type LessonSettings = Pick<
+  ClusterOptions,
+  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage'
+>;
 
 export const tracks = ['core', 'advanced'] as const;
 type Track = (typeof tracks)[number];
@@ -15,6 +18,10 @@ type Track = (typeof tracks)[number];
 /** The parts of the picture that a step can be about. */
 export const looks = ['logs', 'messages', 'events', 'keys'] as const;
 export type Look = (typeof looks)[number];
+
+/** How a lesson lets time pass in a step: see playback.ts. */
+export const plays = ['slow', 'fast', 'real time', 'hidden'] as const;
+export type Play = (typeof plays)[number];
 
 export interface Lesson {
   readonly name: string;
@@ -25,6 +32,8 @@ export interface Lesson {
   readonly section: string;
   /** The core lessons are a course, and the advanced ones can be taken in any order. Null when it names none. */
   readonly track: Track | null;
+  /** True when time is stopped whenever the lesson waits for people. Otherwise its actions say when. */
+  readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
 }
@@ -43,6 +52,12 @@ export interface Step {
   readonly look: Look | null;
   /** True when the step does nothing and waits for nothing: it is read or discussed. */
   readonly isDiscussion: boolean;
+  /** True when the step is performed as soon as it is shown, and has no answer. */
+  readonly isFrame: boolean;
+  /** Null in a lesson that does not control time. */
+  readonly play: Play | null;
+  /** The hidden steps that are performed before this one is shown. */
+  readonly preparation: readonly Step[];
   /** What the student reads once the step is done. */
   readonly answer: string;
   /** What helps a student who is stuck. Empty when the commands of the step say it all. */
@@ -72,6 +87,8 @@ export interface Finding {
   readonly holds: boolean;
   /** What is so now, whether the condition holds or not; without a full stop at the end. */
   readonly text: string;
+  /** The condition as its author wrote it. */
+  readonly wanted?: string;
 }
 
 export type Action = IntentAction | CommandAction;

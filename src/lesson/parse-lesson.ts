@@ -7,9 +7,9 @@ import {
   badOption,
   checkFormatVersion,
   LetoError,
+  MistakeList,
   shortened,
   shortMessage,
-  shownLimits,
   toErrorData,
 } from '../base/index.js';
 import { checkDashes, matchName, nodesMax } from '../control/index.js';
@@ -20,6 +20,8 @@ import {
   type Lesson,
   type LessonSettings,
   looks,
+  type Play,
+  plays,
   type Step,
   tracks,
 } from './lesson.js';
@@ -31,7 +33,9 @@ import { type ActionLine, type Expectation, parseActionLine } from './parse-acti
 import { expectedReply, replyCondition } from './replies.js';
 
 /** The version of the language. A file without the item `version` has version 1. */
-const lessonVersion = 1;
+const lessonVersion = 2;
+/** From this version on, a lesson controls time. */
+const controlledTimeVersion = 2;
 
 const headKeys = ['section', 'nodes', 'cluster', 'version', 'track'] as const;
 const stepKeys = [
@@ -39,6 +43,8 @@ const stepKeys = [
   'choice',
   'right choice',
   'look',
+  'play',
+  'nodes',
   'do',
   'repeat',
   'reply',
@@ -83,30 +89,27 @@ export function parseLesson(text: string, file: string, name: string): Lesson {
   throw mistakesError(file, parser.mistakes);
 }
 
-/** Lists the first mistakes: as many as fit into a message that is shown whole. */
 function mistakesError(file: string, mistakes: readonly Mistake[]): LetoError {
   const texts = mistakes
     .toSorted((a, b) => a.line - b.line)
     .slice(0, mistakesShownMax)
-    .map(({ line, message }, at) => {
-      return `${at === 0 ? `${file}:` : 'line '}${line}: ${shortened(shortMessage(message), mistakeLengthMax)}`;
-    });
-  const messageOf = () => {
-    const more = mistakes.length - texts.length;
-    return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
-  };
-  while (texts.length > 1 && messageOf().length > shownLimits.messageLengthMax) texts.pop();
-  return badOption(messageOf());
+    .map(
+      ({ line, message }) =>
+        `${file}:${line}: ${shortened(shortMessage(message), mistakeLengthMax)}`,
+    );
+  const more = mistakes.length - texts.length;
+  return new MistakeList([...texts, ...(more > 0 ? [`and ${more} more`] : [])]);
 }
 
 class LessonParser {
   readonly mistakes: Mistake[];
   readonly #head: Section;
   readonly #sections: readonly Section[];
+  #controlsTime = false;
   readonly #names = new Set<string>(Object.keys(nouns));
 
   constructor(text: string) {
-    const { head, steps, mistakes } = readLessonDocument(text);
+    const { head, steps, mistakes } = readLessonDocument(text, [...headKeys, ...stepKeys]);
     this.#head = head;
     this.#sections = steps;
     this.mistakes = [...mistakes];
@@ -115,6 +118,7 @@ class LessonParser {
   checkVersion(file: string): void {
     const [item] = itemsWith(this.#head.items, 'version');
     if (!item?.value) return;
+    this.#controlsTime = Number(item.value) >= controlledTimeVersion;
     if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
     else this.#complain(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
   }
@@ -129,7 +133,16 @@ class LessonParser {
     if (title === '') {
       this.mistakes.splice(0);
       this.#complain(1, 'the file begins with a title, as in: # My lesson');
-      return { name, title, teaches: '', section: '', track: null, settings: {}, steps: [] };
+      return {
+        name,
+        title,
+        teaches: '',
+        section: '',
+        track: null,
+        controlsTime: false,
+        settings: {},
+        steps: [],
+      };
     }
     const items = this.#itemsOf(this.#head, headKeys);
     const settings = this.#settingsOf(items);
@@ -138,9 +151,40 @@ class LessonParser {
       this.#complain(line, 'say in a sentence under the title what the lesson teaches');
     if (this.#sections.length === 0) this.#complain(line, 'the lesson needs a step: ## What to do');
     const section = textOf(items, 'section');
-    const steps = this.#sections.map((one) => this.#stepOf(one, settings));
+    const steps = this.#withPreparation(this.#sections.map((one) => this.#stepOf(one, settings)));
     const track = this.#oneOf(items, 'track', tracks);
-    return { name, title, teaches: text, section, track, settings, steps };
+    return {
+      name,
+      title,
+      teaches: text.replace(/\n+/g, ' '),
+      section,
+      track,
+      controlsTime: this.#controlsTime,
+      settings,
+      steps,
+    };
+  }
+
+  /** Makes hidden steps a part of the next step that is shown. */
+  #withPreparation(all: readonly Step[]): readonly Step[] {
+    const steps: Step[] = [];
+    let preparation: Step[] = [];
+    for (const [at, step] of all.entries()) {
+      const line = this.#sections[at]?.line ?? 1;
+      if (step.newCluster && preparation.length > 0) {
+        this.#complain(
+          line,
+          'a new cluster would undo the hidden steps before it; start it in the first of them',
+        );
+      }
+      if (step.play !== 'hidden') {
+        const newCluster = (preparation[0] ?? step).newCluster;
+        steps.push({ ...step, preparation, ...(newCluster ? { newCluster } : {}) });
+        preparation = [];
+      } else if (at < all.length - 1) preparation.push(step);
+      else this.#complain(line, 'a hidden step prepares the next one, so it cannot be the last');
+    }
+    return steps;
   }
 
   #stepOf(section: Section, settings: LessonSettings): Step {
@@ -149,7 +193,9 @@ class LessonParser {
     const conditions = (key: Key) => itemsWith(items, key).flatMap((one) => this.#conditionOf(one));
     const reply = textOf(items, 'reply');
     const until = conditions('until');
-    if (itemsWith(items, 'until').length === 0 && reply === '') {
+    const has = (...keys: readonly Key[]) => keys.some((key) => itemsWith(items, key).length > 0);
+    const isDiscussion = !has('until', 'reply');
+    if (isDiscussion && has('do', 'repeat')) {
       this.#complain(
         section.line,
         'the step needs an item until or reply, which says when it is done',
@@ -157,27 +203,65 @@ class LessonParser {
     }
     const linesOf = (key: Key) => this.#actionLinesOf(items, key, reply);
     const [lines, repeated] = [linesOf('do'), linesOf('repeat')];
-    const newCluster = itemsWith(items, 'cluster').length > 0;
+    const play = this.#playOf(items);
     const step = {
       title: section.title,
       instructions: section.text,
       question: textOf(items, 'question'),
       ...choicesIn(items),
       look: this.#oneOf(items, 'look', looks),
-      isDiscussion: false,
+      isDiscussion,
+      isFrame: play !== null && play !== 'hidden' && !isDiscussion && !has('question', 'answer'),
+      play,
+      preparation: [],
       answer: textOf(items, 'answer'),
       hint: textOf(items, 'hint'),
       when: conditions('when'),
       actions: (scene: LessonScene) => actionsOf(lines, scene),
-      leavesNoTrace: reply !== '',
+      leavesNoTrace: play === null ? has('reply') : has('do') && has('reply', 'late reply'),
       repeated: (scene: LessonScene) => actionsOf(repeated, scene),
       until: reply === '' ? until : [replyCondition(reply), ...until],
       show: conditions('show'),
       remember: this.#rememberedIn(items),
-      ...(newCluster ? { newCluster: { ...settings, ...this.#settingsOf(items) } } : {}),
+      ...(has('cluster', 'nodes')
+        ? { newCluster: { ...settings, ...this.#settingsOf(items) } }
+        : {}),
     };
     this.#checkQuestion(items);
+    this.#checkChoices(items);
     return step;
+  }
+
+  #playOf(items: readonly Item[]): Play | null {
+    const [item] = itemsWith(items, 'play');
+    if (!this.#controlsTime) {
+      if (item)
+        this.#complain(item.line, `play needs this under the title: - version: ${lessonVersion}`);
+      return null;
+    }
+    const actions = [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')];
+    for (const { line } of actions.filter(({ value }) => /^speed\b/i.test(value))) {
+      this.#complain(
+        line,
+        `this lesson controls time; instead of speed, use play: ${plays.join(', ')}`,
+      );
+    }
+    return this.#oneOf(items, 'play', plays) ?? 'slow';
+  }
+
+  #checkChoices(items: readonly Item[]): void {
+    const choices = choiceItems(items);
+    const { choicesMin, choicesMax } = lessonLimits;
+    const [first] = choices;
+    if (!first) return;
+    if (choices.length < choicesMin || choices.length > choicesMax) {
+      this.#complain(
+        (choices[choicesMax] ?? first).line,
+        `a step offers ${choicesMin} to ${choicesMax} choices`,
+      );
+    }
+    if (textOf(items, 'question') === '')
+      this.#complain(first.line, 'choices need an item question');
   }
 
   #oneOf<T extends string>(items: readonly Item[], key: Key, words: readonly T[]): T | null {
@@ -285,19 +369,24 @@ class LessonParser {
   }
 }
 
-/** The options of `up` that a lesson can start its cluster with. `default` resets them. */
+/** The options that a lesson can start its cluster with. `default` resets them. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {
-  default: { preVote: true, checkQuorum: true },
+  default: { preVote: true, checkQuorum: true, oneEntryPerMessage: false },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
+  '--one-entry-per-message': { oneEntryPerMessage: true },
 };
 
 function itemsWith(items: readonly Item[], key: Key): readonly Item[] {
   return items.filter((item) => item.key === key);
 }
 
+function choiceItems(items: readonly Item[]): readonly Item[] {
+  return items.filter(({ key }) => key === 'choice' || key === 'right choice');
+}
+
 function choicesIn(items: readonly Item[]): Pick<Step, 'choices' | 'correct'> {
-  const choices = items.filter(({ key }) => key === 'choice' || key === 'right choice');
+  const choices = choiceItems(items);
   const at = choices.findIndex(({ key }) => key === 'right choice');
   return { choices: choices.map(({ value }) => value), correct: at < 0 ? null : at };
 }

@@ -5,9 +5,10 @@
 
 import { LetoError } from '../base/index.js';
 import { ActionRunner } from './action-runner.js';
-import type { Lesson, Step } from './lesson.js';
+import type { Lesson, LessonSettings, Step } from './lesson.js';
 import type { LessonCluster, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonOutcome } from './lesson-events.js';
+import { beginInStoppedTime } from './lesson-start.js';
 import { abortable, SceneReader } from './scene-reader.js';
 import { type LessonOptions, StepRun } from './step-run.js';
 
@@ -53,6 +54,9 @@ class LessonRun {
     const nodes = this.#cluster.view().nodes.map(({ id, respPort }) => ({ id, port: respPort }));
     this.#ui.emit({ type: 'lesson', name, title, teaches, section, steps: steps.length, nodes });
     try {
+      const first = (this.#options.firstStep ?? 1) - 1;
+      if (first > 0) await this.#goBackTo(first);
+      else await this.#takeControl(this.#lesson.settings);
       while (this.#at < steps.length) await this.#runCurrentStep();
       return { type: 'done', promises: this.#reader.witness.heldGuarantees() };
     } catch (error) {
@@ -69,7 +73,12 @@ class LessonRun {
     else await this.#goBackTo(Math.max(0, request === 'back' ? this.#at - 1 : this.#at));
   }
 
-  #run(step: Step, ui: LessonUi, options: LessonOptions): Promise<LessonRequest> {
+  async #run(step: Step, ui: LessonUi, options: LessonOptions): Promise<LessonRequest> {
+    this.#runner.reportTo(quietUi);
+    for (const hidden of step.preparation) {
+      await this.#run(hidden, quietUi, { ...options, isAuto: true });
+    }
+    this.#runner.reportTo(ui);
     const next = this.#lesson.steps[this.#at + 1]?.title ?? null;
     const place = { number: this.#at + 1, next };
     return new StepRun(step, place, this.#reader, this.#runner, ui, options).untilLeft();
@@ -88,7 +97,6 @@ class LessonRun {
       const step = steps[this.#at];
       if (step) await this.#run(step, quietUi, { ...this.#options, isAuto: true });
     }
-    this.#runner = new ActionRunner(this.#cluster, this.#ui, this.#options.signal);
   }
 
   /** Starts the cluster that the step `at` begins with, on the way to the step `target`. */
@@ -96,10 +104,18 @@ class LessonRun {
     const { signal } = this.#options;
     this.#ui.emit({ type: 'newCluster', number: target + 1, isReplayed: at < target });
     const settings = this.#lesson.steps[at]?.newCluster ?? this.#lesson.settings;
+    // The commands that still wait end with their cluster.
+    this.#runner.reportTo(quietUi);
     await abortable(this.#cluster.renew(settings), signal);
     this.#clusterStart = at;
+    this.#runner = new ActionRunner(this.#cluster, quietUi, signal);
+    await this.#takeControl(settings);
+  }
+
+  async #takeControl(settings: LessonSettings): Promise<void> {
+    const { signal } = this.#options;
+    if (this.#lesson.controlsTime) await beginInStoppedTime(this.#cluster, settings, signal);
     this.#reader = new SceneReader(this.#cluster, signal);
-    this.#runner = new ActionRunner(this.#cluster, target === at ? this.#ui : quietUi, signal);
   }
 
   #outcomeOf(error: unknown): LessonOutcome {

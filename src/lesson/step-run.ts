@@ -6,12 +6,14 @@
 import { LetoError, toErrorData } from '../base/index.js';
 import type { ActionRunner } from './action-runner.js';
 import { shellCommandOf } from './actions.js';
-import type { Step } from './lesson.js';
+import type { Action, Finding, Step } from './lesson.js';
 import type { LessonRequest, LessonUi } from './lesson-environment.js';
 import type { DoneBy } from './lesson-events.js';
 import type { LessonScene } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
+import { Playback, settle, stopTime } from './playback.js';
 import { abortable, type SceneReader } from './scene-reader.js';
+import { StudentsPart } from './students-part.js';
 
 export interface LessonOptions {
   /** True when the program performs every step, even one that is already complete. */
@@ -19,9 +21,11 @@ export interface LessonOptions {
   /** How long one step may take, from when the program starts to perform it (milliseconds). */
   readonly stepTimeoutMs: number;
   readonly signal: AbortSignal;
+  /** The number of the step to begin with. The earlier ones are performed without being shown. */
+  readonly firstStep?: number;
 }
 
-/** How long a step waits for its commands to be possible before it is shown without them. */
+/** How long a step waits for its commands to be possible, or for its end, before it says what is missing. */
 const patienceMs = 3000;
 
 export class StepRun {
@@ -31,8 +35,13 @@ export class StepRun {
   readonly #runner: ActionRunner;
   readonly #ui: LessonUi;
   readonly #options: LessonOptions;
-  /** The replies in this step to commands of the student or the program. */
+  readonly #student: StudentsPart;
+  /** The replies in this step to commands of the program. */
   #replies: string[] = [];
+  /** Null while the lesson lets no time pass. */
+  #playback: Playback | null = null;
+  /** The actions with which the step was shown. */
+  #firstActions: readonly Action[] = [];
   /** True once the program has performed the step. */
   #isPerformed = false;
   /** True while the program still has to perform it. */
@@ -42,7 +51,8 @@ export class StepRun {
   #requested: LessonRequest | null = null;
   #shownCommands = '';
   /** What kept the step from being complete when it was last looked at. Null before that. */
-  #obstacle: string | null = null;
+  #obstacle: Finding | null = null;
+  #toldObstacle: string | null = null;
 
   constructor(
     step: Step,
@@ -58,59 +68,87 @@ export class StepRun {
     this.#runner = runner;
     this.#ui = ui;
     this.#options = options;
+    this.#student = new StudentsPart(reader.cluster.view());
   }
 
   /** Resolves with the request that leaves the step: `go`, `repeat` or `back`. */
   async untilLeft(): Promise<LessonRequest> {
+    const { isDiscussion, isFrame, play, answer, choices } = this.#step;
     await this.#announce();
+    const request = isDiscussion ? await this.#untilRequest() : 'go';
+    if (request !== 'go') return request;
     const deferred = this.#runner.deferredReplies();
-    const scene = await this.#untilComplete();
+    if (isFrame) this.#begin(true);
+    const scene = isDiscussion ? await this.#read() : await this.#untilComplete();
     if (scene === null) return this.#requested ?? 'repeat';
+    if (play !== null) await stopTime(this.#reader.cluster);
     // No write is given up while time is stopped, so its reply comes in a later step.
-    if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
-    this.#conclude(scene);
-    if (!this.#ui.pausesAfterSteps) return 'go';
+    else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
+    const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
+    if (!isSilent) this.#showEvidence(scene);
+    this.#remember(scene);
+    const isOver = isFrame ? this.#requested === 'go' : isSilent || !this.#ui.pausesAfterSteps;
+    return isOver ? 'go' : this.#untilRequest();
+  }
+
+  async #untilRequest(): Promise<LessonRequest> {
     for (;;) {
-      await abortable(this.#reader.cluster.untilChange(false), this.#options.signal);
       const request = this.#ui.takeRequest();
       if (request !== null && request !== 'hint') return request;
+      await abortable(this.#reader.cluster.untilChange(false), this.#options.signal);
     }
+  }
+
+  #read(): Promise<LessonScene> {
+    const { lateReply } = this.#runner;
+    const late = lateReply === null ? [] : [lateReply];
+    return this.#reader.read([...late, ...this.#student.replies, ...this.#replies]);
   }
 
   /** Shows the step once it can be done, since its commands depend on the scene. */
   async #announce(): Promise<void> {
-    const { isAuto, stepTimeoutMs } = this.#options;
-    const { title, instructions: words, question, leavesNoTrace: isDoneHere } = this.#step;
-    const beganMs = performance.now();
+    const { title, instructions: words, question, choices, look, isFrame } = this.#step;
+    const scene = await this.#untilPossible();
+    this.#firstActions = this.#actionsIn(scene) ?? [];
+    if (this.#firstActions.some(({ type }) => type === 'command')) this.#runner.lateReply = null;
+    this.#student.follow([], scene.view, false);
+    const commands = this.#commandsIn(scene);
+    this.#shownCommands = String(commands);
+    // What was asked for before the step is shown does not concern it.
+    this.#ui.takeRequest();
+    this.#ui.emit({
+      ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
+      commands,
+      isDiscussion: this.#step.isDiscussion || isFrame,
+      isDoneHere: this.#step.leavesNoTrace,
+      isComplete: !this.#step.isDiscussion && this.#isComplete(await this.#read()),
+    });
+  }
+
+  async #untilPossible(): Promise<LessonScene> {
+    const { isAuto, stepTimeoutMs, signal } = this.#options;
+    const { cluster } = this.#reader;
+    const endMs = performance.now() + (isAuto ? stepTimeoutMs : patienceMs);
+    const playback = this.#step.play && new Playback(cluster, 'fast', signal);
+    if (playback) await stopTime(cluster);
     for (;;) {
-      const scene = await this.#reader.read([]);
-      const commands = this.#commandsIn(scene);
-      const isLate = performance.now() >= beganMs + (isAuto ? stepTimeoutMs : patienceMs);
-      const isComplete = this.#isComplete(scene);
-      if (commands !== null || isLate || isComplete) {
-        const { number } = this.#place;
-        this.#shownCommands = String(commands ?? []);
-        // What was asked for before the step is shown does not concern it.
-        this.#ui.takeRequest();
-        const shown = { title, words, question, commands: commands ?? [], isDoneHere, isComplete };
-        const { choices, look, isDiscussion } = this.#step;
-        this.#ui.emit({ type: 'step', number, ...shown, choices, look, isDiscussion });
-        return;
-      }
-      await this.#reader.cluster.untilChange(true);
+      const scene = await this.#read();
+      const isLate = performance.now() >= endMs || playback?.isExhausted;
+      if (this.#actionsIn(scene) !== null || isLate || this.#isComplete(scene)) return scene;
+      await (playback ? playback.advance() : cluster.untilChange(true));
     }
   }
 
-  #commandsIn(scene: LessonScene): string[] | null {
-    const actions = this.#actionsIn(scene);
-    return actions === null ? null : actions.map((action) => shellCommandOf(action, scene.view));
+  #commandsIn(scene: LessonScene): string[] {
+    const actions = this.#step.isFrame ? null : this.#actionsIn(scene);
+    return (actions ?? []).map((action) => shellCommandOf(action, scene.view));
   }
 
   #actionsIn(scene: LessonScene) {
     const isPossible = this.#step.when.every((condition) => condition(scene).holds);
     if (!isPossible) return null;
     const [first, repeated] = [this.#step.actions(scene), this.#step.repeated(scene)];
-    if (this.#isPerformed && !this.#isDue) return repeated;
+    if ((this.#isPerformed || this.#playback) && !this.#isDue) return repeated;
     return first && repeated && [...first, ...repeated];
   }
 
@@ -121,9 +159,10 @@ export class StepRun {
   /** Resolves with the scene that completes the step, or with null when the student leaves it. */
   async #untilComplete(): Promise<LessonScene | null> {
     for (;;) {
-      const hasActed = this.#takeDeeds();
-      const scene = await this.#reader.read(this.#replies);
-      if (this.#isComplete(scene) && (this.#isPerformed || !this.#options.isAuto)) return scene;
+      const hasActed = await this.#followStudent();
+      const scene = await this.#read();
+      if (this.#isComplete(scene) && this.#mayEnd()) return scene;
+      if (hasActed && this.#isStudentDone()) this.#begin(false);
       this.#showProgress(scene, hasActed);
       this.#takeRequest();
       if (this.#requested === 'back' || this.#requested === 'repeat') return null;
@@ -132,47 +171,96 @@ export class StepRun {
     }
   }
 
+  /** In stopped time a step waits for the student even if nothing is left to do: the question comes first. */
+  #mayEnd(): boolean {
+    if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
+    return this.#step.play === null || this.#student.hasActed;
+  }
+
+  #isStudentDone(): boolean {
+    const isWaiting = this.#step.play !== null && this.#playback === null;
+    return isWaiting && this.#student.isEnoughFor(this.#firstActions);
+  }
+
   /** Shows what the student has done, and returns whether that is anything. */
-  #takeDeeds(): boolean {
-    const deeds = this.#reader.cluster.takeDeeds();
+  async #followStudent(): Promise<boolean> {
+    const { cluster } = this.#reader;
+    const deeds = cluster.takeDeeds();
+    const isControlled = this.#step.play !== null;
     for (const { command, reply } of deeds) {
-      this.#ui.emit({ type: 'did', command, by: 'student' });
-      if (reply === null) continue;
+      if (reply === null) {
+        this.#ui.emit({ type: 'did', command, by: 'student' });
+        continue;
+      }
       this.#ui.emit({ type: 'reply', command, text: reply });
-      this.#replies.push(reply);
+      if (isControlled) this.#runner.lateReply = reply;
     }
-    return deeds.length > 0;
+    if (isControlled && deeds.length > 0) await settle(cluster);
+    return this.#student.follow(deeds, cluster.view(), isControlled && this.#playback === null);
   }
 
   /**
-   * Says what is missing once the student has done something, and shows new commands when the old
-   * ones no longer fit the scene.
+   * Says what is missing once the student has done something or the wait is long, and shows new commands when the
+   * old ones no longer fit the scene.
    */
   #showProgress(scene: LessonScene, hasActed: boolean): void {
     const { when, until } = this.#step;
     // Until the program has performed the step, what makes that impossible is worth more.
     const conditions = this.#isPerformed ? until : [...when, ...until];
     const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
-    const why = missing?.text ?? null;
-    const isNews = hasActed || (this.#obstacle !== null && this.#obstacle !== why);
-    this.#obstacle = why;
-    if (isNews && why !== null && !this.#options.isAuto) this.#ui.emit({ type: 'notYet', why });
+    const before = this.#obstacle;
+    this.#obstacle = missing ?? null;
+    const isNews = hasActed || (before !== null && before.text !== missing?.text);
+    if (missing && this.#playback === null) {
+      if (this.#isWaitLong()) this.#tellObstacle(this.#obstacleText());
+      else if (isNews && !this.#options.isAuto)
+        this.#ui.emit({ type: 'notYet', why: missing.text });
+    }
     if (this.#deadlineMs !== null) return;
-    const commands = this.#commandsIn(scene) ?? [];
+    const commands = this.#commandsIn(scene);
     if (String(commands) === this.#shownCommands) return;
     this.#shownCommands = String(commands);
     this.#ui.emit({ type: 'commands', commands });
   }
 
+  #isWaitLong(): boolean {
+    if (this.#deadlineMs === null) return false;
+    return performance.now() >= this.#deadlineMs - this.#options.stepTimeoutMs + patienceMs;
+  }
+
+  #tellObstacle(why: string): void {
+    if (why !== this.#toldObstacle) this.#ui.emit({ type: 'notYet', why });
+    this.#toldObstacle = why;
+  }
+
+  #obstacleText(): string {
+    const { text, wanted } = this.#obstacle ?? { text: 'the step cannot be done' };
+    return wanted === undefined ? text : `${text}; the step waits for "${wanted}"`;
+  }
+
   #takeRequest(): void {
     const request = this.#ui.takeRequest();
+    if (request === null) return;
     this.#requested = request;
-    // Who asks again gets another attempt; with `--auto` nobody does.
-    if (request === 'go' && !(this.#options.isAuto && this.#deadlineMs !== null)) {
-      this.#isDue = true;
-      this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
-    }
     if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
+    if (request !== 'go') return;
+    // Who asks again gets another attempt; with `--auto` nobody does.
+    if (this.#playback && this.#step.isFrame) this.#playback.hurry();
+    else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
+      this.#begin(true);
+  }
+
+  /** Begins to work towards the end of the step. With `isDue` the program performs its actions first. */
+  #begin(isDue: boolean): void {
+    const { play, isFrame } = this.#step;
+    const { stepTimeoutMs, signal } = this.#options;
+    this.#isDue = isDue;
+    this.#deadlineMs = performance.now() + stepTimeoutMs;
+    if (play === null) return;
+    const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
+    this.#playback = new Playback(this.#reader.cluster, play, signal, onBegin);
+    // Without pauses nobody watches a picture.
+    if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
   }
 
   #hintText(): string {
@@ -191,32 +279,47 @@ export class StepRun {
       const { code, message } = toErrorData(error);
       const isCurable = code === 'LETO_LESSON_FAILED' || code === 'LETO_TIMED_OUT';
       if (this.#options.isAuto || !isCurable) throw error;
+      if (this.#playback) await stopTime(this.#reader.cluster);
       this.#ui.emit({ type: 'trouble', message });
       this.#deadlineMs = null;
+      this.#playback = null;
     }
   }
 
   /** Performs the step if it is due. */
   async #performIfDue(scene: LessonScene): Promise<void> {
     this.#checkDeadline(this.#deadlineMs ?? 0);
-    const actions = this.#actionsIn(scene);
+    const all = this.#actionsIn(scene);
+    const actions = all && this.#playback ? this.#student.takeRest(all, scene.view) : all;
     const isIdle = actions === null || (actions.length === 0 && !this.#isDue);
-    const work = isIdle ? null : this.#runner.perform(actions);
+    const work = isIdle ? null : this.#runner.perform(actions, this.#playback);
     const replies = work && (await abortable(work, this.#options.signal));
     if (replies) {
-      this.#isPerformed = true;
+      const isRepetition = !this.#isDue;
+      this.#isPerformed ||= this.#isDue;
       this.#isDue = false;
       this.#replies.push(...replies);
-    } else await this.#reader.cluster.untilChange(true);
+      if (isRepetition && this.#playback) await this.#wait();
+    } else await this.#wait();
+  }
+
+  async #wait(): Promise<void> {
+    if (!this.#playback) return this.#reader.cluster.untilChange(true);
+    // A playback has its own limit, in the cluster's time, which a slow or sleeping machine does not use up.
+    if (await this.#playback.advance()) {
+      this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
+    }
   }
 
   /** @throws {LetoError} LETO_TIMED_OUT */
   #checkDeadline(deadlineMs: number): void {
-    if (performance.now() < deadlineMs) return;
+    const isExhausted = this.#playback?.isExhausted === true;
+    if (performance.now() < deadlineMs && !isExhausted) return;
     const { lastFailure } = this.#runner;
-    const seconds = this.#options.stepTimeoutMs / 1000;
     const last = lastFailure === null ? '' : `; last failure: ${lastFailure}`;
-    const missing = this.#obstacle === null ? '' : `; not yet: ${this.#obstacle}`;
+    if (isExhausted) throw new LetoError('LETO_TIMED_OUT', `${this.#obstacleText()}${last}`);
+    const seconds = this.#options.stepTimeoutMs / 1000;
+    const missing = this.#obstacle === null ? '' : `; not yet: ${this.#obstacleText()}`;
     throw new LetoError('LETO_TIMED_OUT', `timed out after ${seconds} s${last}${missing}`);
   }
 
@@ -234,18 +337,21 @@ export class StepRun {
     }
   }
 
-  /** Shows the evidence and the answer, and remembers what later steps need. */
-  #conclude(scene: LessonScene): void {
-    const { until, show, remember, answer, correct } = this.#step;
+  #showEvidence(scene: LessonScene): void {
+    const { until, show, answer, correct } = this.#step;
     const texts = [...until, ...show].map((condition) => condition(scene).text);
-    const names = Object.entries(remember).flatMap(([name, noun]) => {
+    const by: DoneBy = this.#isPerformed ? 'program' : 'student';
+    const text = [...new Set(texts)].join('; ');
+    this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
+  }
+
+  /** Keeps what later steps need. */
+  #remember(scene: LessonScene): void {
+    const names = Object.entries(this.#step.remember).flatMap(([name, noun]) => {
       const [id] = idsCalled(scene, noun);
       return id === undefined ? [] : [[name, id] as const];
     });
     this.#reader.memory = { ...this.#reader.memory, ...Object.fromEntries(names) };
     this.#reader.before = scene.view;
-    const by: DoneBy = this.#isPerformed ? 'program' : 'student';
-    const text = [...new Set(texts)].join('; ');
-    this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
   }
 }

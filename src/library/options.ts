@@ -55,7 +55,10 @@ const checks = {
     (value) => value !== null && typeof value === 'object' && 'aborted' in value,
     'an AbortSignal',
   ),
-} satisfies Record<Exclude<keyof StartOptions, 'passwordAlias'>, v.GenericSchema>;
+} satisfies Record<
+  Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage'>,
+  v.GenericSchema
+>;
 
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 

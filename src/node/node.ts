@@ -433,6 +433,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     checkQuorum,
     fastFailover,
     campaignsFirst,
+    ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
     // Only a node without a supervisor advertises its addresses.

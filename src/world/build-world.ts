@@ -25,6 +25,7 @@ export function buildWorld(
     ...defaultReplicaOptions,
     ...{ electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs },
     ...{ preVote, checkQuorum, fastFailover, maxMemoryBytes },
+    ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(

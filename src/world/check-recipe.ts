@@ -8,7 +8,7 @@ import {
   type ShapeLimits,
 } from '../base/index.js';
 import { planWorld } from './options.js';
-import { actsMax, recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+import { actsMax, passedTimeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 
 /** The limits of the options, and of each act apart from its command. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };
@@ -38,7 +38,7 @@ export function checkRecipe(recipe: WorldRecipe): void {
   if (!isObject(recipe)) throw notARecipeError();
   const { version, options, acts, nowMs } = recipe;
   if (version !== undefined && typeof version !== 'number') throw notARecipeError();
-  checkFormatVersion('this world', version, recipeVersion);
+  checkFormatVersion('this world', version, passedTimeVersion);
   if (!isObject(options) || !Array.isArray(acts) || !isTime(nowMs)) throw notARecipeError();
   const excess = excessIn(options, recipeShape);
   if (excess !== null) throw badOption(`the options of the world have ${excess}`);

@@ -6,6 +6,7 @@ export {
   createWorld,
   forkInSteps,
   type MessageOnItsWay,
+  passStoppedTime,
   replayInSteps,
   replayWorld,
   type World,

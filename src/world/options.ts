@@ -28,6 +28,8 @@ export interface WorldOptions
   readonly seed?: number;
   /** How long a message takes on a healthy link, in simulated milliseconds: by default 9 to 12. */
   readonly latencyMs?: readonly [min: number, max: number];
+  /** @internal */
+  readonly oneEntryPerMessage?: boolean;
 }
 
 export interface WorldPlan extends ClusterPlan {
@@ -51,6 +53,7 @@ const optionNames = Object.keys({
   failover: true,
   preVote: true,
   checkQuorum: true,
+  oneEntryPerMessage: true,
   reads: true,
   maxMemoryBytes: true,
   speed: true,

@@ -22,6 +22,12 @@ export type WorldAct =
  */
 export const recipeVersion = 2;
 
+/**
+ * Version 3 is that of a world in which a lesson has let stopped time pass between two acts. Other worlds keep
+ * version 2, so that earlier releases open them.
+ */
+export const passedTimeVersion = 3;
+
 /** The most that may be done to one world, since all of it is kept. */
 export const actsMax = 100_000;
 

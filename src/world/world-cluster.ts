@@ -46,6 +46,9 @@ const diskMs = { min: 0.5, max: 1.5 } as const;
 /** A timer that is still due after a turn gets another one so much later. */
 const overdueMs = 1;
 
+/** The shortest time that `pass` lets pass. */
+const instantMs = 0.001;
+
 type WorldEvent = Scheduled<WorldNode, string>;
 
 /** All times are simulated milliseconds. */
@@ -149,6 +152,25 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
       if (this.#runNext()) taken += 1;
       yield this.nowMs;
     }
+  }
+
+  /** Lets disks and nodes work for at most `ms`, and stops short of the next arrival or timer. */
+  pass(ms: number): void {
+    const endMs = this.nowMs + ms;
+    const limitMs = () => Math.min(endMs, this.#nextHeldAtMs() - instantMs);
+    while (this.nowMs + instantMs <= limitMs()) {
+      this.runUntil(Math.min(limitMs(), Math.max(this.queue.nextAtMs, this.nowMs + instantMs)));
+    }
+  }
+
+  #nextHeldAtMs(): number {
+    const arrivals = [...this.links.flights].filter(
+      ({ isLost, message }) => !isLost && this.nodes.get(message.to)?.state === 'running',
+    );
+    return Math.min(
+      ...arrivals.map(({ dueAtMs }) => dueAtMs),
+      ...this.running.map((node) => this.timerAtMs(node)),
+    );
   }
 
   /** Lets a message arrive now. */

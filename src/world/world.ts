@@ -31,7 +31,13 @@ import { findKeys, readLog, toMessageNote } from '../telemetry/index.js';
 import { buildWorld } from './build-world.js';
 import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.js';
 import { planWorld, type WorldOptions } from './options.js';
-import { actsMax, recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+import {
+  actsMax,
+  passedTimeVersion,
+  recipeVersion,
+  type WorldAct,
+  type WorldRecipe,
+} from './recipe.js';
 import { sendRequest } from './send-request.js';
 import { finished, type Work } from './work.js';
 import type { WorldNode } from './world-node.js';
@@ -71,7 +77,7 @@ const stepsPerMs = 1000;
  */
 export class World {
   readonly #options: WorldOptions;
-  readonly #version: number;
+  #version: number;
   readonly #parts: WorldParts;
   readonly #operator: WorldOperator;
   readonly #acts: WorldAct[] = [];
@@ -272,7 +278,16 @@ export class World {
   }
 
   *#runningUntil(ms: number): Work<void, number> {
-    if (this.#parts.journal.view.speed > 0) yield* this.#parts.cluster.runningUntil(ms);
+    const { journal, cluster } = this.#parts;
+    const hasPassed = this.#version >= passedTimeVersion && ms > cluster.nowMs;
+    if (journal.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
+  }
+
+  /** @internal See `passStoppedTime`. */
+  static pass(world: World, ms: number): void {
+    if (world.#parts.journal.view.speed > 0) return;
+    world.#version = passedTimeVersion;
+    world.#parts.cluster.pass(ms);
   }
 }
 
@@ -319,6 +334,11 @@ export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldR
 export function forkInSteps(world: World, atMs: number): WorldReplay {
   checkMoment(atMs, world.nowMs);
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
+}
+
+/** For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+export function passStoppedTime(world: World, ms: number): void {
+  World.pass(world, ms);
 }
 
 function checkMoment(atMs: number, nowMs: number): void {

@@ -39,7 +39,13 @@ export class FakeCluster implements LessonCluster {
     return { entries: [], values: { ...this.values } };
   }
 
-  async sendCommands(_node: string, commands: readonly (readonly string[])[]): Promise<string[]> {
+  async passTime(): Promise<void> {}
+
+  sendCommands(_node: string, commands: readonly (readonly string[])[]) {
+    return { arrived: Promise.resolve(), replies: this.#repliesTo(commands) };
+  }
+
+  async #repliesTo(commands: readonly (readonly string[])[]): Promise<string[]> {
     const replies: string[] = [];
     for (const words of commands) {
       this.sent.push(words.join(' '));

@@ -116,8 +116,8 @@ test('each kind of mistake names its line', () => {
     lines[line - 1] = text;
     const isFound = (error: { code?: string; message: string }) => {
       assert.equal(error.code, 'LETO_BAD_OPTION');
-      const said = error.message.replace(/^x\.md:/, 'line ').split('; line ');
-      const own = said.map((one) => one.replace(/^line /, '')).filter((one) => message.test(one));
+      const said = error.message.split('\n');
+      const own = said.map((one) => one.replace(/^x\.md:/, '')).filter((one) => message.test(one));
       assert.ok(
         own.some((one) => one.startsWith(`${line}:`)),
         `${line} ${text}: ${error.message}`,
@@ -142,13 +142,13 @@ test('what a file lacks is said where it belongs', () => {
 test('a file with very many mistakes tells the first ten', () => {
   const text = `# Title\n\nTeaches.\n\n## Step\n\nDo it.\n${'\n- until: x'.repeat(30)}`;
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
-    message: /line 18: [^;]*; [^;]*; and 20 more$/,
+    message: /\nx\.md:18: .*\nand 20 more$/,
   });
 });
 
 test('all mistakes of a file are told at once, in the order of their lines', () => {
   const text = '# Title\n\nTeaches.\n\n## Step\n\nDo it.\n\n- until: x\n- do: y\n';
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
-    message: /^x\.md:9: there is no condition "x".*; line 10: unknown command 'y'/,
+    message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,
   });
 });

@@ -28,6 +28,9 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
   return {
     title: `Set ${key}`,
     instructions: 'Set it. See it.',
+    isFrame: false,
+    play: null,
+    preparation: [],
     choices: [],
     correct: null,
     look: null,
@@ -54,7 +57,7 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
 
 function lessonOf(...steps: Step[]): Lesson {
   const about = { name: 'fake', title: 'A fake', teaches: 'Nothing.', section: '3.5' };
-  return { ...about, track: null, settings: {}, steps };
+  return { ...about, track: null, controlsTime: false, settings: {}, steps };
 }
 
 /** A cluster that executes SET commands. */

@@ -1,47 +1,44 @@
 /**
- * Each lesson runs to its end in a simulated world, so what it teaches holds there as on a real cluster.
- * The end-to-end test runs them on real ones.
+ * Each lesson goes as its text says in a simulated world, at a human pace. The end-to-end test runs them on real
+ * clusters.
  */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
+import { Prng } from '../../src/base/index.js';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
-import { type LessonEvent, runLesson } from '../../src/lesson/index.js';
-import { SimulatedLessonCluster } from '../../src/web/page/lesson/lesson-cluster.js';
-import { createWorld } from '../../src/world/index.js';
+import { takeLesson } from './lesson-class.js';
 
-/** How much simulated time passes between two looks of the lesson. */
-const lookMs = 20;
+const talkMsMax = 5 * 60_000;
 
-/** A cluster as the page gives lessons on it, whose time passes as fast as it can. */
-function newCluster(): SimulatedLessonCluster {
-  let world = createWorld();
-  return new SimulatedLessonCluster({
-    world: () => world,
-    replaceWorld: (next) => {
-      world = next;
-    },
-    untilChange: async () => {
-      world.advance(lookMs);
-      await setImmediate();
-    },
-    takeDeeds: () => [],
+for (const lesson of readLessons().filter(({ controlsTime }) => controlsTime)) {
+  test(`${lesson.name} shows the same after pauses of up to five minutes`, async ({ signal }) => {
+    const quick = await takeLesson(lesson, signal);
+    assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
+    const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
+    assert.deepEqual(early, [], 'complete before anything was done');
+    for (const seed of [1, 2]) {
+      const prng = new Prng(seed);
+      const slow = await takeLesson(lesson, signal, { talkMs: () => prng.next() * talkMsMax });
+      assert.deepEqual(slow.evidence, quick.evidence);
+      assert.deepEqual(slow.outcome, quick.outcome);
+    }
+  });
+
+  test(`${lesson.name} can be done by typing its commands`, async ({ signal }) => {
+    const prng = new Prng(4);
+    const habits = { talkMs: () => prng.next() * talkMsMax, types: true };
+    const { outcome, events } = await takeLesson(lesson, signal, habits);
+    assert.equal(outcome.type, 'done', JSON.stringify(events.slice(-3)));
+  });
+
+  test(`${lesson.name} can begin at its last step, as a link does`, async ({ signal }) => {
+    const whole = await takeLesson(lesson, signal);
+    const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
+    assert.deepEqual(last.world.view.nodes.map(logOf), whole.world.view.nodes.map(logOf));
   });
 }
 
-for (const lesson of readLessons()) {
-  test(`the lesson ${lesson.name} runs to its end in a world`, async (t) => {
-    const cluster = newCluster();
-    await cluster.renew(lesson.settings);
-    const events: LessonEvent[] = [];
-    const ui = {
-      pausesAfterSteps: false,
-      emit: (event: LessonEvent) => events.push(event),
-      takeRequest: () => 'go' as const,
-    };
-    const options = { isAuto: true, stepTimeoutMs: 60_000, signal: t.signal };
-    const { type } = await runLesson(lesson, cluster, ui, options);
-    assert.equal(type, 'done', JSON.stringify(events.slice(-3)));
-  });
+function logOf({ report }: { report: { logTerms: unknown; lastLogIndex: number } | null }) {
+  return [report?.logTerms, report?.lastLogIndex];
 }

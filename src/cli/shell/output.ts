@@ -2,6 +2,7 @@
 
 import {
   LetoError,
+  MistakeList,
   shortMessage,
   withEscapedControls,
   withVisibleControls,
@@ -56,9 +57,10 @@ function messageLine(message: string): string {
   return withVisibleControls(line);
 }
 
-/** Writes a LetoError as one line, and any other error with its stack, since it is a bug. */
+/** Writes a LetoError as one line for each mistake, and any other error with its stack, since it is a bug. */
 export function reportError(error: unknown, program: Program = 'leto-cluster'): void {
-  if (error instanceof LetoError) printError(error.message, program);
+  if (error instanceof MistakeList) for (const line of error.lines) printError(line, program);
+  else if (error instanceof LetoError) printError(error.message, program);
   else {
     const stack = String(error instanceof Error ? error.stack : error);
     const [message = '', ...frames] = stack.split('\n    at ');

@@ -38,6 +38,7 @@ export function toNodeSettings(
     preVote: plan.preVote,
     checkQuorum: plan.checkQuorum,
     fastFailover: plan.fastFailover,
+    oneEntryPerMessage: plan.oneEntryPerMessage,
     campaignsFirst: at === 0,
     maxMemoryBytes: plan.maxMemoryBytes,
     password: plan.password,

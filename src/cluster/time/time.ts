@@ -84,6 +84,18 @@ export class ClusterTime {
     }
   }
 
+  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  pass(ms: number): Promise<void> {
+    return this.#enqueue(async () => {
+      if (this.#board.view.speed !== 0) return;
+      const reports = await this.#stepRequests.reportAll();
+      const [next] = heldStepsIn(reports);
+      if (next?.type === 'timer')
+        this.clock.advanceTo(Math.min(this.clock.nowMs + ms, next.atMs - 1));
+      this.#show(reports);
+    });
+  }
+
   /** The vote is not split, whatever happens to the leader. */
   disarm(): void {
     this.#alignment.disarm();

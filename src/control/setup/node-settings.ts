@@ -49,6 +49,7 @@ export interface NodeSettings {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   readonly fastFailover: boolean;
+  readonly oneEntryPerMessage?: boolean;
   /** True for the node of a new cluster that stands for election without waiting. */
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;

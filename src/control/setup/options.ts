@@ -41,6 +41,8 @@ export interface ClusterOptions {
   readonly failover?: 'timeout' | 'fast';
   readonly preVote?: boolean;
   readonly checkQuorum?: boolean;
+  /** @internal For lessons: an AppendEntries carries one entry, so that each can be watched on its way. */
+  readonly oneEntryPerMessage?: boolean;
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
@@ -83,6 +85,8 @@ export interface ClusterPlan {
   readonly fastFailover: boolean;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  /** @internal */
+  readonly oneEntryPerMessage: boolean;
   readonly maxMemoryBytes: number;
   readonly speed: number;
   readonly password: string | null;
@@ -160,6 +164,10 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
     fastFailover: checkOneOf('failover', all.failover, ['timeout', 'fast']) === 'fast',
     preVote: checkOneOf('pre-vote', all.preVote, [true, false]),
     checkQuorum: checkOneOf('check-quorum', all.checkQuorum, [true, false]),
+    oneEntryPerMessage: checkOneOf('one-entry-per-message', options.oneEntryPerMessage ?? false, [
+      true,
+      false,
+    ]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,

@@ -3,15 +3,17 @@
  * sentence with a form; the forms themselves are in the files beside it.
  */
 
-import type { ClusterEvent } from '../../control/index.js';
+import type { ClusterEvent, NodeReport, NodeView } from '../../control/index.js';
 import type { Condition, Finding } from '../lesson.js';
 import { type LessonScene, subjectOf } from '../lesson-scene.js';
+import { messageKinds } from '../message-kinds.js';
+import { nodesCalled } from '../nouns.js';
 
 /** What a form finds in a scene. `words` stand in the places of the form, in order. */
 export type ReadCondition = (scene: LessonScene, ...words: readonly string[]) => Finding;
 
 /**
- * Forms and what they find. The places of a form are `<node>`, `<event>`, `<number>`, `<count>` (as in `no`,
+ * Forms and what they find. The places of a form are `<node>`, `<event>`, `<message>`, `<number>`, `<count>` (as in `no`,
  * `all`, `2` or `at least 2`), words to choose from as in `<dead|paused>`, and any text in backquotes.
  */
 export type ConditionForms = Readonly<Record<string, ReadCondition>>;
@@ -44,6 +46,7 @@ const places: Readonly<Record<string, string>> = {
   number: '(\\d+)',
   count: '(no|all|(?:at least )?\\d+)',
   event: `(${eventNames.join('|')})`,
+  message: `(${messageKinds.join('|')})`,
 };
 
 /** Returns the pattern of a form. It accepts one `node is` where the form says `nodes are`. */
@@ -51,11 +54,30 @@ export function patternOf(form: string): RegExp {
   const source = form
     .replace(/[.?()]/g, '\\$&')
     .replace(/\b(node|voter|learner|disk|follower|preCandidate|candidate|leader|time)s\b/g, '$1s?')
+    .replace(/\ba /g, 'an? ')
     .replace(/\bentries\b/g, 'entr(?:ies|y)')
     .replace(/\b(are|were|have)\b/g, (verb) => `(?:${verb}|is an?|is|was|has)`)
     .replace(/`<[^>]+>`/g, '`([^`]*)`')
     .replace(/<([^>]+)>/g, (_place, name: string) => places[name] ?? `(${name})`);
-  return new RegExp(`^${source}$`);
+  return new RegExp(`^${source}\\.?$`, 'i');
+}
+
+/** Returns what stands in each place of a form, in the letter case that the form has for it. */
+export function wordsIn(form: string, match: RegExpExecArray): readonly string[] {
+  return (form.match(/`?<[^>]+>/g) ?? []).map((place, at) => {
+    const word = match[at + 1] ?? '';
+    if (place.startsWith('`')) return word;
+    const name = place.slice(1, -1);
+    const known = (places[name] ?? name).match(/\w[\w ]*/g) ?? [];
+    const lower = word.toLowerCase();
+    const same = known.find((one) => [lower, `${lower}s`].includes(one.toLowerCase()));
+    // A name that a lesson gave keeps its case.
+    return name === 'node' && !lower.includes(' ')
+      ? word
+      : name === 'count'
+        ? lower
+        : (same ?? lower);
+  });
 }
 
 /** Binds the words of a sentence to its form. */
@@ -63,10 +85,31 @@ export function conditionOf(
   read: ReadCondition,
   words: readonly string[],
   isNegated: boolean,
+  wanted: string,
 ): Condition {
   return (scene) => {
     const { holds, text } = read(scene, ...words);
-    return { holds: holds !== isNegated, text };
+    return { holds: holds !== isNegated, text, wanted };
+  };
+}
+
+/** Holds when `read` holds for every node that the word stands for. */
+export function readEachNode(
+  scene: LessonScene,
+  name: string,
+  read: (node: NodeView & { readonly report: NodeReport }) => Finding,
+): Finding {
+  const nodes = name === 'any' ? scene.view.nodes : nodesCalled(scene, name);
+  const findings = nodes.map(({ report, ...node }) => {
+    return report
+      ? read({ ...node, report })
+      : { holds: false, text: `${node.id} is ${node.state}` };
+  });
+  if (findings.length === 0) return { holds: false, text: `there is no ${name}` };
+  const met = findings.filter(({ holds }) => holds).length;
+  return {
+    holds: met >= (name === 'any' ? 1 : findings.length),
+    text: findings.map(({ text }) => text).join('; '),
   };
 }
 

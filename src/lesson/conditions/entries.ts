@@ -7,6 +7,7 @@ import {
   committedIn,
   entryOf,
   entryText,
+  isCommand,
   type LessonScene,
   leaderIn,
   nodesHolding,
@@ -15,7 +16,7 @@ import {
 } from '../lesson-scene.js';
 import { idsCalled, nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, isCount } from './condition-form.js';
+import { type ConditionForms, isCount, readEachNode } from './condition-form.js';
 
 const holds = ['holds', 'hold'] as const;
 
@@ -31,6 +32,13 @@ export const entryForms: ConditionForms = {
     return missing(`${command} is not committed${why}`);
   },
   '`<command>` is applied on all nodes': readAppliedByAll,
+  '`<command>` is applied on <node>': (scene, command = '', name = '') =>
+    readEachNode(scene, name, ({ id }) => {
+      const entry = entryOf(scene, id, command);
+      return entry?.applied
+        ? found(`${id} has applied ${entryText(entry)}`)
+        : missing(`${id} has not applied ${command}`);
+    }),
   '`<command>` is in the log of <count> nodes': (scene, command = '', count = '') => {
     const holders = nodesHolding(scene, command);
     const only = holders.length === 1 ? 'only ' : '';
@@ -40,6 +48,13 @@ export const entryForms: ConditionForms = {
       text: `${only}${subjectOf(holders, holds)} ${entry}`,
     };
   },
+  '`<command>` is in the log of <node>': (scene, command = '', name = '') =>
+    readEachNode(scene, name, ({ id }) => {
+      const entry = entryOf(scene, id, command);
+      return entry
+        ? found(`${id} holds ${entryText(entry)}`)
+        : missing(`${id} does not hold ${command}`);
+    }),
   '`<command>` is <count> times in the log of <node>': readRepeats,
   'another entry is committed in place of `<command>`': readRival,
   '<number> entries were committed': (scene, count) => {
@@ -106,7 +121,7 @@ function readRepeats(scene: LessonScene, command = '', count = '', name = ''): F
   const [node] = nodesCalled(scene, name);
   if (!node) return missing(`there is no ${name}`);
   const entries = scene.contents.get(node.id)?.entries ?? [];
-  const same = entries.filter((entry) => entry.command === command && entry.applied);
+  const same = entries.filter((entry) => isCommand(entry, command) && entry.applied);
   const indexes = joinNames(same.map(({ index }) => String(index)));
   const place = same.length === 0 ? '' : ` at index ${indexes}`;
   const text = `${node.id}'s log has "${command}" ${same.length === 1 ? 'once' : `${same.length} times`}${place}`;

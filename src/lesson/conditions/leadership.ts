@@ -6,7 +6,7 @@ import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, countNodes } from './condition-form.js';
+import { type ConditionForms, countNodes, readEachNode } from './condition-form.js';
 
 export const leadershipForms: ConditionForms = {
   'there is a leader': (scene) => {
@@ -25,6 +25,14 @@ export const leadershipForms: ConditionForms = {
     const text = isUp ? `${role} in term ${node.report.term}` : node.state;
     return { holds, text: `${node.id} is ${text}` };
   },
+  '<node> is a <follower|candidate|learner>': (scene, name = '', role = '') =>
+    readRole(scene, name, role),
+  '<node> believes that it leads': (scene, name = '') => readRole(scene, name, 'leader'),
+  '<node> is in term <number>': (scene, name = '', term = '') =>
+    readEachNode(scene, name, ({ id, report }) => ({
+      holds: report.term === Number(term),
+      text: `${id} is in term ${report.term}`,
+    })),
   'all nodes follow the leader': (scene) => {
     const why = whyNotUnited(scene);
     const leader = leaderIn(scene);
@@ -63,6 +71,17 @@ function readNewLeader(scene: LessonScene): Finding {
   const after = old ? `, after ${old.id} led term ${old.report.term}` : '';
   const how = votes.length > 0 ? `; ${joinNames(votes)}` : '';
   return { holds: true, text: `${leader.id} leads term ${term}${after}${how}` };
+}
+
+/** By the node's own account, whatever the others know. */
+function readRole(scene: LessonScene, name: string, role: string): Finding {
+  return readEachNode(scene, name, ({ id, state, report }) => {
+    if (state !== 'running') return { holds: false, text: `${id} is ${state}` };
+    return {
+      holds: report.role === role,
+      text: `${id} is a ${report.role} in term ${report.term}`,
+    };
+  });
 }
 
 function readRoles(scene: LessonScene, count = '', plural = ''): Finding {

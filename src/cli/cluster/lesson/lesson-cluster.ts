@@ -5,7 +5,7 @@ import { toUtf8 } from '../../../base/index.js';
 import { ClientConnection } from '../../../check/index.js';
 import type { LocalCluster } from '../../../cluster/index.js';
 import { keysAskedMax, type NodeId } from '../../../control/index.js';
-import type { LessonCluster, NodeContents } from '../../../lesson/index.js';
+import type { LessonCluster, NodeContents, SentCommands } from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
 import type { LessonStage } from './lesson-stage.js';
 
@@ -16,6 +16,10 @@ const deferredReplyTimeoutMs = 24 * 3_600_000;
 /** How often to look at the nodes while something happens, and while a student reads. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
 
+/** A node accepts the connection, reads the commands, and appends them. */
+const readingTurns = 3;
+const readingTurnMs = 10;
+
 /** Adapts the stage; `signal` aborts the commands that wait for a reply. */
 export function toLessonCluster(stage: LessonStage, signal: AbortSignal): LessonCluster {
   return {
@@ -24,11 +28,13 @@ export function toLessonCluster(stage: LessonStage, signal: AbortSignal): Lesson
     readContents: (node) => readContents(stage.cluster, node),
     sendCommands: (node, commands, isDeferred) =>
       sendCommands(
-        addressOf(stage.cluster, node),
+        stage.cluster,
+        node,
         commands,
         isDeferred ? deferredReplyTimeoutMs : replyTimeoutMs,
         signal,
       ),
+    passTime: (ms) => stage.cluster.passTime(ms),
     untilChange: (isExpected) => pause(isExpected ? lookIntervalMs.busy : lookIntervalMs.quiet),
     renew: (settings) => stage.renew(settings),
     takeDeeds: () => stage.takeDeeds(),
@@ -54,17 +60,33 @@ function addressOf(cluster: LocalCluster, node: NodeId) {
   throw new Error(`${node} serves no clients`);
 }
 
-async function sendCommands(
-  address: ReturnType<typeof addressOf>,
+function sendCommands(
+  cluster: LocalCluster,
+  node: NodeId,
   commands: readonly (readonly string[])[],
   waitMs: number,
   signal: AbortSignal,
-): Promise<readonly string[]> {
-  const connection = await ClientConnection.open(address, waitMs, signal);
-  try {
-    const replies = await connection.askAll(commands.map((words) => words.map(toUtf8)));
-    return replies.map((reply) => replyLines(reply).join('\n'));
-  } finally {
-    connection.close();
+): SentCommands {
+  const open = async () => ClientConnection.open(addressOf(cluster, node), waitMs, signal);
+  const opened = open();
+  const replies = opened.then(async (connection) => {
+    try {
+      const all = await connection.askAll(commands.map((words) => words.map(toUtf8)));
+      return all.map((reply) => replyLines(reply).join('\n'));
+    } finally {
+      connection.close();
+    }
+  });
+  const arrived = Promise.race([replies, opened.then(() => untilRead(cluster, node))]);
+  return { replies, arrived: arrived.then(ignore, ignore) };
+}
+
+/** A node confirms no command that it cannot answer yet. But each question takes a turn of its event loop. */
+async function untilRead(cluster: LocalCluster, node: NodeId): Promise<void> {
+  for (let turn = 0; turn < readingTurns; turn += 1) {
+    await pause(readingTurnMs);
+    await cluster.ask({ type: 'keys', node, prefix: '', max: 1 });
   }
 }
+
+function ignore(): void {}

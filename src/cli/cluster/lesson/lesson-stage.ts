@@ -148,18 +148,14 @@ export class LessonStage {
     await this.#control?.release(false);
   }
 
-  async #start({ nodes, preVote, checkQuorum }: LessonSettings): Promise<LocalCluster> {
+  async #start(settings: LessonSettings): Promise<LocalCluster> {
     const { name, port, usesFixedPorts } = this.#options;
-    const given = { nodes, preVote, checkQuorum };
-    const known = Object.fromEntries(
-      Object.entries(given).filter(([, value]) => value !== undefined),
-    );
-    if (port !== undefined) return startLocalCluster({ name, port, ...known });
+    if (port !== undefined) return startLocalCluster({ name, port, ...settings });
     try {
-      return await startLocalCluster({ name, port: usesFixedPorts ? fixedPort : 0, ...known });
+      return await startLocalCluster({ name, port: usesFixedPorts ? fixedPort : 0, ...settings });
     } catch (error) {
       if (!usesFixedPorts || toErrorData(error).code !== 'LETO_PORT_TAKEN') throw error;
-      return startLocalCluster({ name, port: 0, ...known });
+      return startLocalCluster({ name, port: 0, ...settings });
     }
   }
 

@@ -198,7 +198,10 @@ export const flagsByOption = {
   hideValues: 'hideValues',
   record: 'record',
 } as const satisfies Record<
-  Exclude<keyof ClusterOptions, 'name' | 'password' | 'passwordAlias' | 'tls'>,
+  Exclude<
+    keyof ClusterOptions,
+    'name' | 'password' | 'passwordAlias' | 'oneEntryPerMessage' | 'tls'
+  >,
   keyof UpFlags
 >;
 

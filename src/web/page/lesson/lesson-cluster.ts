@@ -7,9 +7,15 @@ import {
   keysAskedMax,
   type NodeId,
 } from '../../../control/index.js';
-import type { Deed, LessonCluster, LessonSettings, NodeContents } from '../../../lesson/index.js';
+import type {
+  Deed,
+  LessonCluster,
+  LessonSettings,
+  NodeContents,
+  SentCommands,
+} from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
-import { createWorld, type World } from '../../../world/index.js';
+import { createWorld, passStoppedTime, type World } from '../../../world/index.js';
 import { requestAll } from '../sources/world-client.js';
 
 /** Where the world of a lesson is shown. */
@@ -26,10 +32,15 @@ interface LessonPlace {
 /** Everybody sees the same, and with this seed each lesson goes as its text says. */
 const seed = 2;
 /** By then a leader is elected. */
-const electionMs = 2000;
+const electionMs = 1000;
 
 export class SimulatedLessonCluster implements LessonCluster {
   readonly #place: LessonPlace;
+  /** The commands that wait for their replies. */
+  readonly #waiting = new Map<
+    ReturnType<typeof requestAll>,
+    (replies: readonly string[]) => void
+  >();
 
   constructor(place: LessonPlace) {
     this.#place = place;
@@ -40,7 +51,14 @@ export class SimulatedLessonCluster implements LessonCluster {
   }
 
   async dispatch(intent: Intent): Promise<unknown> {
-    return this.#place.world().act(intent);
+    const nodes = this.#place.world().act(intent);
+    this.#deliverReplies();
+    return nodes;
+  }
+
+  async passTime(ms: number): Promise<void> {
+    passStoppedTime(this.#place.world(), ms);
+    this.#deliverReplies();
   }
 
   async readContents(node: NodeId): Promise<NodeContents | null> {
@@ -52,25 +70,35 @@ export class SimulatedLessonCluster implements LessonCluster {
     return { entries, values: Object.fromEntries(pairs.map(({ key, value }) => [key, value])) };
   }
 
-  async sendCommands(
-    node: NodeId,
-    commands: readonly (readonly string[])[],
-  ): Promise<readonly string[]> {
+  sendCommands(node: NodeId, commands: readonly (readonly string[])[]): SentCommands {
     const sent = commands.map((words) => words.map(toUtf8));
-    const arrived = requestAll(this.#place.world(), node, sent);
-    for (;;) {
+    const replies = new Promise<readonly string[]>((resolve) => {
+      this.#waiting.set(requestAll(this.#place.world(), node, sent), resolve);
+    });
+    this.#deliverReplies();
+    return { arrived: Promise.resolve(), replies };
+  }
+
+  /** Called whenever time may have passed, so that a reply arrives at the same event at any pace. */
+  #deliverReplies(): void {
+    for (const [arrived, resolve] of this.#waiting) {
       const replies = arrived();
-      if (replies) return replies.map((reply) => replyLines(reply).join('\n'));
-      await this.untilChange(true);
+      if (!replies) continue;
+      this.#waiting.delete(arrived);
+      resolve(replies.map((reply) => replyLines(reply).join('\n')));
     }
   }
 
-  untilChange(isExpected: boolean): Promise<void> {
-    return this.#place.untilChange(isExpected);
+  async untilChange(isExpected: boolean): Promise<void> {
+    await this.#place.untilChange(isExpected);
+    this.#deliverReplies();
   }
 
-  async renew({ nodes = 3, preVote = true, checkQuorum = true }: LessonSettings): Promise<void> {
-    const world = createWorld({ nodes, preVote, checkQuorum, seed });
+  async renew(settings: LessonSettings): Promise<void> {
+    const world = createWorld({ ...settings, seed });
+    this.#waiting.clear();
+    // As in a real cluster, n1 is the first to campaign.
+    if (world.view.nodes.length > 1) world.act({ type: 'timeout', target: 'n1' });
     world.advance(electionMs);
     this.#place.replaceWorld(world);
   }
