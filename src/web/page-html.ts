@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { termStyle } from '../picture/index.js';
-import { lessonsId } from './lessons-id.js';
+import { baseUrlName, lessonsId } from './lessons-id.js';
 
 const builtFolder = new URL('../../app/web/', import.meta.url);
 
@@ -31,20 +31,25 @@ export function pageParts(): PageParts {
 
 /**
  * Returns the page for a running cluster or a simulated one. `lessons` are the files of the lessons that a
- * simulated cluster can give, by their names.
+ * simulated cluster can give, by their names. Links point to `baseUrl` while the page has only a local address.
  */
-export function pageDocument(lessons: Readonly<Record<string, string>> = {}): PageDocument {
+export function pageDocument(
+  lessons: Readonly<Record<string, string>> = {},
+  baseUrl: string | null = null,
+): PageDocument {
   const { script, style } = pageParts();
   const policy = policyOf(script, hashOf(style));
   // No text of a lesson can end the element.
   const json = JSON.stringify(lessons).replaceAll('<', '\\u003c');
+  const quotedUrl = baseUrl?.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
+  const base = quotedUrl ? `<meta name="${baseUrlName}" content="${quotedUrl}">\n` : '';
   const html = `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Raft</title>
+${base}<title>Raft</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
 </head>

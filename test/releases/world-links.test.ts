@@ -5,7 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fromWorldLink, toWorldLink } from '../../src/web/page/sources/world-link.js';
+import { fromLessonLink } from '../../src/web/page/sources/lesson-link.js';
+import { fromWorldLink, linkToShare, toWorldLink } from '../../src/web/page/sources/world-link.js';
 import { createWorld, replayWorld, type World, type WorldRecipe } from '../../src/world/index.js';
 import { fixtureText, newerError } from './format-fixtures.js';
 import { momentOf } from './world-moment.js';
@@ -21,28 +22,33 @@ function linksOf(commit: string, file: string): typeof links {
   return Object.fromEntries(named.map(([name, link]) => [`${name} (${commit})`, link]));
 }
 
-function open(link: string): World {
-  const recipe = fromWorldLink(link);
-  assert.ok(recipe);
-  return replayWorld(recipe);
+async function open(link: string): Promise<World> {
+  const linked = await fromWorldLink(link);
+  assert.ok(linked);
+  return replayWorld(linked.recipe, linked.atMs ?? undefined);
 }
 
 for (const [name, { link, moment }] of Object.entries(links)) {
-  test(`a link reaches its moment: ${name}`, () => {
-    assert.deepEqual(momentOf(open(link)), moment);
+  test(`a link reaches its moment: ${name}`, async () => {
+    assert.deepEqual(momentOf(await open(link)), moment);
   });
 }
 
-test('an old link reaches its moment when it is shared again', () => {
+test('an old link reaches its moment when it is shared again', async () => {
   const [first] = Object.values(links);
   assert.ok(first);
-  assert.deepEqual(momentOf(open(toWorldLink(open(first.link).recipe))), first.moment);
+  const { recipe } = await open(first.link);
+  assert.deepEqual(momentOf(await open(await linkToShare(recipe))), first.moment);
 });
 
-test('a new link has a version', () => {
-  assert.equal(typeof fromWorldLink(toWorldLink(createWorld().recipe))?.version, 'number');
+test('a new link has a version, and so has its recipe', async () => {
+  const link = await linkToShare(createWorld().recipe);
+  assert.match(link, /^#world=2\./);
+  assert.equal(typeof (await fromWorldLink(link))?.recipe.version, 'number');
 });
 
-test('a newer link is called newer, whatever it holds', () => {
-  assert.throws(() => open(toWorldLink({ version: 99 } as WorldRecipe)), newerError);
+test('a newer link is called newer, whatever it holds', async () => {
+  await assert.rejects(open(toWorldLink({ version: 99 } as WorldRecipe)), newerError);
+  await assert.rejects(open('#world=99.x'), newerError);
+  assert.throws(() => fromLessonLink('#lesson=x&v=99', []), newerError);
 });

@@ -1,14 +1,11 @@
 /** A recipe or a link may come from anybody: it is checked first, and replayed in small steps. */
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { LetoError } from '../../src/base/index.js';
-import {
-  fromWorldLink,
-  linkLimits,
-  linkToShare,
-  replayOfLink,
-} from '../../src/web/page/sources/world-link.js';
+import { linkLimits } from '../../src/web/page/sources/link-fields.js';
+import { fromWorldLink, linkToShare, replayOfLink } from '../../src/web/page/sources/world-link.js';
 import {
   actsMax,
   createWorld,
@@ -91,16 +88,18 @@ test('the replay of a link pauses after each event, also within one act', () => 
   assert.ok([...replayOfLink(recipeWith({ options: { speed: 0 }, acts }))].length > 100);
 });
 
-test('the page makes no link that it would refuse, or that a browser would', () => {
+test('the page makes no link that it would refuse, or that a browser would', async () => {
   const late = recipeWith({ nowMs: linkLimits.replayMsMax + 1 });
   assert.throws(() => replayOfLink(late), /168 h/);
-  assert.throws(() => linkToShare(late), /168 h/);
-  const words = ['set', 'a', 'x'.repeat(linkLimits.madeLengthMax)];
-  assert.throws(
+  await assert.rejects(() => linkToShare(late), /168 h/);
+  // The output of a hash cannot be compressed.
+  const noise = createHash('shake256', { outputLength: linkLimits.madeLengthMax }).digest('base64');
+  const words = ['set', 'a', noise];
+  await assert.rejects(
     () => linkToShare(recipeWith({ acts: [{ atMs: 0, node: 'n1', words }] })),
     /the limit is 2000000/,
   );
-  assert.throws(
+  await assert.rejects(
     () => fromWorldLink(`#world=${'A'.repeat(linkLimits.openedLengthMax)}`),
     /the limit is/,
   );

@@ -7,6 +7,7 @@ export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/base/inde
 export { operationsMax } from '../../src/check/history-recorder.js';
 export { configurationsMax, judgeMsMax } from '../../src/cli/cluster/measure/check.js';
 export { figuresBytesMax } from '../../src/cli/cluster/measure/saved-figures.js';
+export { ownLessonsMax } from '../../src/cli/cluster/show/world-lessons.js';
 export { logBytesMax as backgroundLogBytesMax } from '../../src/cli/cluster/up/background-log.js';
 export { configLineCharsMax } from '../../src/cli/leto/config-file.js';
 export { joinMsMax } from '../../src/cli/leto/leto-node.js';
@@ -72,7 +73,7 @@ export {
   pendingHandshakesMax,
 } from '../../src/transport/tcp-pending-handshakes.js';
 export { recordingBytesMax } from '../../src/web/index.js';
-export { linkLimits } from '../../src/web/page/sources/world-link.js';
+export { linkLimits } from '../../src/web/page/sources/link-fields.js';
 export {
   connectionsMax as pageConnectionsMax,
   messageBytesMax as pageMessageBytesMax,

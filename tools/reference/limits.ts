@@ -324,13 +324,19 @@ const foreign: readonly Row[] = [
   [
     'Link that the page makes',
     `${count(linkLimits.madeLengthMax)} characters`,
-    '*Copy link* says that it is too long.',
+    '*Copy link* says that it is too long, and the address no longer follows the world.',
+  ],
+  [
+    'Link that is safe to mail',
+    `${count(linkLimits.mailedLengthMax)} characters`,
+    '*Copy link* copies it, with a warning.',
   ],
   [
     'Link that the page opens',
-    `${count(linkLimits.openedLengthMax)} characters`,
+    `${count(linkLimits.openedLengthMax)} characters, and as many bytes when unpacked`,
     'The page says why, and starts a new world.',
   ],
+  ['Lessons that `world --lesson` adds', count(limits.ownLessonsMax), '`LETO_BAD_OPTION`'],
   ['Actions in a link or recipe', count(limits.actsMax), recipeRefused],
   ['JSON of its options, and of each action', shape(recipeShape), recipeRefused],
   [

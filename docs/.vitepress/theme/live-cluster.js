@@ -27,13 +27,21 @@ export const LiveCluster = defineComponent({
       isMounted.value = true;
     });
     watch(isDark, paint);
+    const address = () => withBase('/world.html') + props.fragment;
     const cluster = () =>
       h('iframe', {
         ref: frame,
         title: 'A simulated cluster',
-        src: withBase('/world.html') + props.fragment,
+        src: address(),
         loading: 'lazy',
       });
-    return () => h('div', { class: 'live-cluster' }, isMounted.value ? [cluster()] : []);
+    // A frame is small on a phone, and has no address to keep. With a target, VitePress leaves the link alone.
+    return () => [
+      h('div', { class: 'live-cluster' }, isMounted.value ? [cluster()] : []),
+      h(
+        'p',
+        h('a', { href: address(), target: '_self' }, 'Open this cluster on a page of its own'),
+      ),
+    ];
   },
 });

@@ -3,8 +3,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { thrownMessage } from '../../base/index.js';
 import type { Lesson } from '../../lesson/index.js';
-import { lessonInLink } from './lesson/lesson-texts.js';
 import { SimulatedPage } from './panels/simulation.js';
+import { fromLessonLink } from './sources/lesson-link.js';
+import { damagedLinkError, fieldsOfLink } from './sources/link-fields.js';
 import { SimulatedWorld } from './sources/simulated-world.js';
 import { SlicedReplay } from './sources/sliced-replay.js';
 import { fromWorldLink, replayOfLink } from './sources/world-link.js';
@@ -14,18 +15,30 @@ interface LinkedPageProps {
   readonly lessons: readonly Lesson[];
 }
 
-type Opening =
-  | { readonly world: SimulatedWorld; readonly problem: string | null }
-  | { readonly replay: SlicedReplay };
+interface Replaying {
+  readonly replay: SlicedReplay;
+  /** The moment to show once the whole run is there. */
+  readonly atMs: number | null;
+}
+
+type Opening = { readonly world: SimulatedWorld; readonly problem: string | null } | Replaying;
 
 export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
-  const [opening, setOpening] = useState(() => orNewWorld(lessons, () => open(fragment, lessons)));
+  const [opening, setOpening] = useState<Opening | null>(null);
   useEffect(() => {
-    if (!('replay' in opening)) return undefined;
-    const next = () => setOpening(orNewWorld(lessons, () => proceed(opening.replay, lessons)));
-    const timer = setTimeout(next);
-    return () => clearTimeout(timer);
-  }, [opening, lessons]);
+    if (opening && 'world' in opening) return undefined;
+    let isWanted = true;
+    const next = async () => (opening ? proceed(opening, lessons) : open(fragment, lessons));
+    const timer = setTimeout(async () => {
+      const reached = await next().catch((error) => newWorldAfter(error, lessons));
+      if (isWanted) setOpening(reached);
+    });
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [opening, fragment, lessons]);
+  if (!opening) return null;
   if ('world' in opening) return <SimulatedPage {...opening} />;
   const { reachedMs, untilMs } = opening.replay;
   const cancel = () => setOpening({ world: new SimulatedWorld(null, lessons), problem: null });
@@ -40,27 +53,29 @@ export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
   );
 }
 
-function open(fragment: string, lessons: readonly Lesson[]): Opening {
-  const recipe = fromWorldLink(fragment);
-  if (recipe !== null) {
-    return proceed(new SlicedReplay(replayOfLink(recipe), recipe.nowMs), lessons);
+async function open(fragment: string, lessons: readonly Lesson[]): Promise<Opening> {
+  const linked = await fromWorldLink(fragment);
+  if (linked) {
+    const { recipe, atMs } = linked;
+    return proceed({ replay: new SlicedReplay(replayOfLink(recipe), recipe.nowMs), atMs }, lessons);
   }
+  const lesson = fromLessonLink(fragment, lessons);
+  const fields = fieldsOfLink(fragment);
+  if (!lesson && fields.size > 0 && !fields.has('world')) throw damagedLinkError();
   const world = new SimulatedWorld(null, lessons);
-  const name = lessonInLink(fragment);
-  if (name !== null) world.teach({ type: 'begin', name });
+  if (lesson) world.teach({ type: 'begin', ...lesson.bookmark });
+  return { world, problem: lesson?.problem ?? null };
+}
+
+function proceed({ replay, atMs }: Replaying, lessons: readonly Lesson[]): Opening {
+  const replayed = replay.proceed();
+  if (!replayed) return { replay, atMs };
+  const world = new SimulatedWorld(replayed, lessons);
+  if (atMs !== null) world.seek(atMs);
   return { world, problem: null };
 }
 
-function proceed(replay: SlicedReplay, lessons: readonly Lesson[]): Opening {
-  const world = replay.proceed();
-  return world ? { world: new SimulatedWorld(world, lessons), problem: null } : { replay };
-}
-
-function orNewWorld(lessons: readonly Lesson[], attempt: () => Opening): Opening {
-  try {
-    return attempt();
-  } catch (error) {
-    const problem = `This link does not work: ${thrownMessage(error)}. Here is a new world instead.`;
-    return { world: new SimulatedWorld(null, lessons), problem };
-  }
+function newWorldAfter(error: unknown, lessons: readonly Lesson[]): Opening {
+  const problem = `This link does not work: ${thrownMessage(error)}. Here is a new world instead.`;
+  return { world: new SimulatedWorld(null, lessons), problem };
 }

@@ -3,12 +3,11 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { freeKeysAfterClicks } from './input/use-keys.js';
-import { lessonInLink, lessonsInDocument } from './lesson/lesson-texts.js';
+import { lessonsInDocument } from './lesson/lesson-texts.js';
 import { LinkedPage } from './linked-page.js';
 import { PageRoot } from './page-root.js';
 import { RecordedPage, recordingId } from './recorded-page.js';
 import { LiveWorld } from './sources/live-world.js';
-import { isWorldLink } from './sources/world-link.js';
 import { showControlsIn } from './visible-controls.js';
 
 function contents(): ReactNode {
@@ -17,10 +16,11 @@ function contents(): ReactNode {
   // A browser does not load the page again for an address that differs in its fragment alone.
   addEventListener('hashchange', () => location.reload());
   const { hash } = location;
-  // A page that was opened from a file has no cluster behind it.
-  const isSimulated = isWorldLink(hash) || lessonInLink(hash) !== null;
+  const lessons = lessonsInDocument();
+  // Neither a document that gives lessons by itself nor a file has a cluster behind it.
+  const isSimulated = lessons.length > 0 || /^#(?:world|lesson)\b/.test(hash);
   if (isSimulated || location.protocol === 'file:') {
-    return <LinkedPage fragment={hash} lessons={lessonsInDocument()} />;
+    return <LinkedPage fragment={hash} lessons={lessons} />;
   }
   // The fragment is the token, which browsers send to no server.
   return <PageRoot live={new LiveWorld(hash.slice(1))} />;

@@ -1,15 +1,15 @@
 /** The page on a simulated cluster: its timeline goes back to any moment, and a link takes it elsewhere. */
 
-import { type ReactNode, useState, useSyncExternalStore } from 'react';
-import { thrownMessage } from '../../../base/index.js';
+import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
 import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
+import { keepAddress } from '../sources/address-keeper.js';
 import type { SimulatedWorld } from '../sources/simulated-world.js';
 import { useRecording } from '../sources/use-recording.js';
-import { linkToShare } from '../sources/world-link.js';
 import { Playing } from '../time/playing.js';
 import { Timeline } from '../time/timeline.js';
+import { CopyLink } from './copy-link.js';
 import { Problem } from './problem.js';
 
 interface SimulatedPageProps {
@@ -40,6 +40,7 @@ interface SimulationProps {
 
 function Simulation({ world, onProblem }: SimulationProps): ReactNode {
   const { view, mayAct } = useSyncExternalStore(world.subscribe, world.state);
+  useEffect(() => keepAddress(world, onProblem), [world, onProblem]);
   if (!view) return null;
   const { branch, branches, isPast, isTaught, sought } = world;
   const timeline = (
@@ -100,29 +101,4 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
 
 function secondsText(ms: number): string {
   return `${(ms / 1000).toFixed(2)} s`;
-}
-
-/** How long to say that the link was copied. Then another moment can be. */
-const copiedMs = 2000;
-
-function CopyLink({ world, onProblem }: SimulationProps): ReactNode {
-  const [isCopied, setCopied] = useState(false);
-  const copy = () => {
-    try {
-      // The address itself changes too, for browsers that give no access to the clipboard.
-      history.replaceState(null, '', linkToShare(world.recipe));
-    } catch (error) {
-      onProblem(`No link was copied: ${thrownMessage(error)}. Go back to an earlier moment.`);
-      return;
-    }
-    void navigator.clipboard?.writeText(location.href).then(() => {
-      setCopied(true);
-      setTimeout(() => setCopied(false), copiedMs);
-    });
-  };
-  return (
-    <button type="button" title="A link to this moment" onClick={copy}>
-      {isCopied ? 'Copied' : 'Copy link'}
-    </button>
-  );
 }

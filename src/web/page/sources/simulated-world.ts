@@ -13,16 +13,11 @@ import {
 } from '../../../control/index.js';
 import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
 import { lastReplyText, lineReplyOf } from '../../../picture/index.js';
-import {
-  actsMax,
-  createWorld,
-  forkInSteps,
-  type World,
-  type WorldRecipe,
-} from '../../../world/index.js';
+import { actsMax, createWorld, forkInSteps, type World } from '../../../world/index.js';
 import type { CommandReply } from '../../protocol.js';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import { Foresight } from './foresight.js';
+import type { LessonBookmark } from './lesson-link.js';
 import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
@@ -118,9 +113,11 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     return this.#sought;
   }
 
-  /** How the shown moment came about, to make it again elsewhere. */
-  get recipe(): WorldRecipe {
-    return this.#shown.recipe;
+  /** Where the student is in a lesson, until it is left. Null without a lesson. */
+  get bookmark(): LessonBookmark | null {
+    const lessons = this.#desk?.state();
+    if (lessons?.current == null) return null;
+    return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
   }
 
   /** True while a lesson is given: it goes on at the end of its branch, whatever is shown. */
