@@ -22,7 +22,7 @@ export { foretellEvent } from './events/foretell-event.js';
 export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
 export { describeLink, type FaultyLink, type LinkFault } from './events/link-fault.js';
 export type { LogEntryView } from './events/log-entry-view.js';
-export type { LinkRate, MessageNote, TrafficReport } from './events/message-note.js';
+export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
 export { adminError, adminLateError, adminMsMax } from './intents/admin-error.js';
 export { type Fault, FaultHistory, type Undo } from './intents/fault-history.js';
 export {
@@ -162,6 +162,7 @@ export { commandLineFor, commandLineOf, usageOfVerb, verbLineOf } from './verbs/
 export { AlignmentTrigger, canReachPeers } from './view/alignment-trigger.js';
 export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
 export { biographyInView } from './view/biography-in-view.js';
+export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
 export { armedFaultTexts, nodeFaultTexts } from './view/fault-texts.js';

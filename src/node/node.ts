@@ -58,6 +58,7 @@ import { HeldMessages } from './held-messages.js';
 import { openPeerNetwork, type PeerNetwork } from './peer-network.js';
 import { eventNowMs } from './real-time.js';
 import { type Recovered, recover } from './recover.js';
+import { ClientWatch } from './telemetry/client-watch.js';
 import { NodeTelemetry } from './telemetry/node-telemetry.js';
 
 interface NodeOptions {
@@ -131,7 +132,14 @@ export class Node {
       this.#clock.nowMs,
       recovered.machine,
     );
-    this.#telemetry = new NodeTelemetry(post, () => this.#report(), observer, counters);
+    const clientWatch = new ClientWatch(post, this.#replica, settings.hideValues);
+    this.#telemetry = new NodeTelemetry(
+      post,
+      () => this.#report(),
+      observer,
+      counters,
+      clientWatch,
+    );
     const { raftState } = this.#replica;
     const describe = (entry: Entry) => describeEntry(entry, settings.hideValues);
     this.#ledgerWriter = ledger ? new LedgerWriter(ledger, raftState, eventNowMs, describe) : null;
@@ -177,6 +185,7 @@ export class Node {
 
   #submit(request: NodeRequest): void {
     this.#metrics?.requestSubmitted(request);
+    this.#telemetry.clientWatch.requestSubmitted(request);
     this.#driver.request(request);
   }
 
@@ -196,6 +205,7 @@ export class Node {
       answer: (answers) => {
         this.#metrics?.requestsAnswered(answers);
         answerRequests(answers);
+        this.#telemetry.clientWatch.requestsAnswered(answers);
       },
       answerAdmin: (answers) => settleAdminRequests(answers),
       readChunk: ({ snapshotIndex, number }, onRead) => {

@@ -46,6 +46,10 @@ const report = v.nullish(
     electionTimer: v.nullish(v.object(figures('leftMs', 'timeoutMs'))),
   }),
 );
+const request = v.object({
+  ...v.entriesFromList(['number', 'order'], number),
+  ...v.entriesFromList(['command', 'subject', 'state', 'reply'], text),
+});
 const node = v.object({
   id: name,
   state: v.picklist(['starting', 'running', 'paused', 'dead']),
@@ -54,6 +58,10 @@ const node = v.object({
   dataDir: text,
   ...figures('respPort', 'raftPort', 'httpPort', 'startedAtMs'),
   report,
+  requests: v.nullish(v.object({ notes: v.array(request), waitingCount: number })),
+  store: v.nullish(
+    v.object({ pairs: v.array(v.object({ key: text, value: text })), count: number }),
+  ),
 });
 const links = v.array(
   v.object({ from: name, to: name, ...figures('drop', 'delayMs', 'jitterMs') }),
@@ -78,7 +86,18 @@ const event = v.object({
   ...v.entriesFromList(['from', 'to'], v.nullish(v.union([number, name]))),
   ...v.entriesFromList(['term', 'index', 'drop', 'delayMs', 'jitterMs'], v.optional(figure)),
 });
-const note = v.object({ from: name, to: name, type: text, term: figure, details: text });
+const fields = v.objectWithRest(
+  { entryTerms: v.optional(v.array(number)) },
+  v.union([number, v.boolean()]),
+);
+const note = v.object({
+  from: name,
+  to: name,
+  type: text,
+  term: figure,
+  details: text,
+  fields: v.optional(fields),
+});
 const held = v.array(
   v.variant('type', [
     v.object({ type: v.literal('message'), node: name, number, message: note }),

@@ -8,8 +8,7 @@ import type { Store } from '../kv/index.js';
 const keysPerSlice = 256;
 
 /** How many bytes of a key and of its value are shown. */
-const keyCharsMax = 256;
-const valueCharsMax = 64;
+const foundCharsMax = { key: 256, value: 64 } as const;
 
 /**
  * Finds the first `max` keys with the prefix, in order, and the number of all keys with it. It yields
@@ -28,18 +27,23 @@ export function* findKeys(
     scanned += 1;
     if (scanned % keysPerSlice === 0) yield;
   }
-  return { pairs: lowest.take().flatMap((key) => pairOf(store, key)), count: lowest.count };
+  const pairs = lowest.take().flatMap((key) => pairOf(store, key, foundCharsMax));
+  return { pairs, count: lowest.count };
 }
 
 /** Returns the key with its present value; nothing when the key has been deleted meanwhile. */
-function pairOf(store: Store, key: ByteString): KeysAnswer['pairs'] {
+export function pairOf(
+  store: Store,
+  key: ByteString,
+  charsMax: { readonly key: number; readonly value: number },
+): KeysAnswer['pairs'] {
   const value = store.value(key);
   if (value === undefined) return [];
   const shown =
     typeof value === 'string'
-      ? printable(value, valueCharsMax)
+      ? printable(value, charsMax.value)
       : `(${value.type} of ${value.size})`;
-  return [{ key: printable(key, keyCharsMax), value: shown }];
+  return [{ key: printable(key, charsMax.key), value: shown }];
 }
 
 /** Collects the lowest `max` of many keys, and holds at most twice as many at a time. */

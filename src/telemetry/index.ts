@@ -4,6 +4,7 @@
  * in world for a simulated one.
  */
 
+export { ClientNews } from './client-news.js';
 export { findKeys } from './find-keys.js';
 export { LedgerWriter } from './ledger-writer.js';
 export { describeEntry, entriesBetween, hiddenText } from './log-lines.js';

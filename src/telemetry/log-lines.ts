@@ -5,6 +5,8 @@
 
 import { type ByteString, printable } from '../base/index.js';
 import {
+  type Command,
+  type CommandSpec,
   type CommandStart,
   decodePart,
   decodeStart,
@@ -51,6 +53,45 @@ export function describeEntry({ kind, data }: Entry, hideValues: boolean): strin
     : `time ${timeMs} ms`;
 }
 
+/**
+ * Describes the request of a client as its entry would be. Of a command that the server has made up, such as the
+ * one for ACL SETUSER, only the name that the client knows is shown.
+ */
+export function describeRequest(
+  { spec, args, database = 0 }: Command,
+  hideValues: boolean,
+): string {
+  const shown = args.slice(0, argumentsShownMax);
+  if (spec.internalTo && transactionWords(spec.name, shown) === null) return spec.internalTo;
+  return describeCommand(
+    { spec, args: shown, argCount: args.length, database, session: null },
+    hideValues,
+  );
+}
+
+/** Returns the first keys of database 0 that the command of an entry names. */
+export function keysOfEntry({ kind, data }: Entry): ByteString[] {
+  if (kind !== 'command' || decodePart(data) || decodeTime(data) !== null) return [];
+  const { spec, args, argCount, database = 0 } = decodeStart(data, argumentsShownMax);
+  return database === 0 ? keysAmong(spec, args, argCount) : [];
+}
+
+/** Returns the keys among the first arguments of a command that has `argCount` of them. */
+export function keysAmong(
+  spec: CommandSpec,
+  args: readonly ByteString[],
+  argCount: number,
+): ByteString[] {
+  return args.filter((_, at) => isKeyAt(spec, at + 1, argCount));
+}
+
+function isKeyAt(spec: CommandSpec | undefined, at: number, argCount: number): boolean {
+  if (!spec?.keys) return false;
+  const { first, last, step } = spec.keys;
+  const end = last < 0 ? argCount + 1 + last : last;
+  return at >= first && at <= end && (at - first) % step === 0;
+}
+
 function describeConfiguration({ voters, learners, addresses }: Configuration): string {
   const list = (ids: readonly NodeId[]) =>
     ids.map((id) => (addresses?.[id] ? `${id} at ${addresses[id]}` : id)).join(', ');
@@ -59,7 +100,13 @@ function describeConfiguration({ voters, learners, addresses }: Configuration): 
 }
 
 function describeCommand(
-  { spec, args, argCount, session, database = 0 }: CommandStart,
+  {
+    spec,
+    args,
+    argCount,
+    session,
+    database = 0,
+  }: Pick<CommandStart, 'spec' | 'args' | 'argCount' | 'session' | 'database'>,
   hideValues: boolean,
 ): string {
   const sessionText = session && `session ${argumentText(session.id)} #${session.serial}: `;
@@ -83,10 +130,10 @@ function wordsText([name = '', ...args]: readonly ByteString[]): string {
 
 /** Returns the name and the keys. Whatever stands between the keys or after them is one word. */
 function keysText([name = '', ...args]: readonly ByteString[], argCount: number): string {
-  const { first, last, step } = findCommand(name)?.keys ?? { first: 1, last: 0, step: 1 };
-  const end = last < 0 ? argCount + 1 + last : last;
-  const isKey = (at: number) => at >= first && at <= end && (at - first) % step === 0;
-  const words = args.map((arg, at) => (isKey(at + 1) ? argumentText(arg) : hiddenText));
+  const spec = findCommand(name);
+  const words = args.map((arg, at) =>
+    isKeyAt(spec, at + 1, argCount) ? argumentText(arg) : hiddenText,
+  );
   const shown = words.filter((word, at) => word !== hiddenText || words[at - 1] !== hiddenText);
   return [name.toUpperCase(), ...shown].join(' ');
 }

@@ -4,12 +4,51 @@
  */
 
 import { unreachable } from '../base/index.js';
-import type { MessageNote } from '../control/index.js';
+import type { MessageFields, MessageNote } from '../control/index.js';
 import type { AppendEntriesReply, Message, Rejection } from '../raft/index.js';
+
+/** Of how many entries of a message the terms are listed. */
+const entryTermsMax = 8;
 
 export function toMessageNote(message: Message, isLost: boolean): MessageNote {
   const { from, to, type, term } = message;
-  return { from, to, type, term, details: detailsOf(message), isLost };
+  return { from, to, type, term, details: detailsOf(message), fields: fieldsOf(message), isLost };
+}
+
+function fieldsOf(message: Message): MessageFields {
+  switch (message.type) {
+    case 'PreVote':
+    case 'RequestVote':
+      return { lastLogIndex: message.lastLogIndex, lastLogTerm: message.lastLogTerm };
+    case 'PreVoteReply':
+    case 'RequestVoteReply':
+      return { voteGranted: message.voteGranted };
+    case 'AppendEntries': {
+      const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+      const entryTerms = entries.slice(0, entryTermsMax).map(({ term }) => term);
+      return { prevLogIndex, prevLogTerm, entryCount: entries.length, entryTerms, leaderCommit };
+    }
+    case 'AppendEntriesReply': {
+      const { rejection, round, matchIndex } = message;
+      return rejection || round === 0 ? { success: false } : { success: true, matchIndex };
+    }
+    case 'InstallSnapshot': {
+      const { snapshot, chunk } = message;
+      return {
+        lastIncludedIndex: snapshot.index,
+        lastIncludedTerm: snapshot.term,
+        done: chunk.isLast,
+      };
+    }
+    case 'InstallSnapshotReply':
+    case 'ReadIndex':
+    case 'ReadIndexReply':
+    case 'TimeoutNow':
+    case 'LongTurn':
+      return {};
+    default:
+      return unreachable(message);
+  }
 }
 
 function detailsOf(message: Message): string {

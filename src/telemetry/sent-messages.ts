@@ -39,6 +39,10 @@ export class SentMessages {
     byPeer?.set(message.to, (byPeer.get(message.to) ?? 0) + 1);
   }
 
+  get hasUnreported(): boolean {
+    return this.#latest.length > 0;
+  }
+
   /** Returns one empty report when the node stops sending, and null after it. */
   takeReport(nowMs: number): TrafficReport | null {
     const [first] = this.#counts;

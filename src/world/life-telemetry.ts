@@ -10,6 +10,7 @@ import type {
 import type { Message } from '../raft/index.js';
 import type { Effects, Replica } from '../replica/index.js';
 import {
+  ClientNews,
   describeEntry,
   LedgerWriter,
   NodeNews,
@@ -20,6 +21,7 @@ import {
 } from '../telemetry/index.js';
 
 export class LifeTelemetry {
+  readonly clientNews: ClientNews;
   readonly #replica: Replica;
   readonly #nowMs: () => number;
   readonly #ledgerWriter: LedgerWriter;
@@ -29,14 +31,16 @@ export class LifeTelemetry {
   readonly #syncTimes = new SyncTimes();
   #lastReport = '';
 
-  /** `nowMs` reads the simulated time, and `watchedMs` is that of who watches. */
+  /** `nowMs` reads the simulated time, and `watchedMs` is that of who watches. `takeOrder` counts across all nodes. */
   constructor(
     ledger: Ledger,
     replica: Replica,
     rows: ClusterRows,
     nowMs: () => number,
     watchedMs: number,
+    takeOrder: () => number,
   ) {
+    this.clientNews = new ClientNews(replica, takeOrder, false);
     this.#replica = replica;
     this.#nowMs = nowMs;
     const describe = (entry: Parameters<typeof describeEntry>[0]) => describeEntry(entry, false);
@@ -49,6 +53,8 @@ export class LifeTelemetry {
   /** Must be called before anything of a turn leaves the node. Returns the events of the turn. */
   turnTaken(effects: Effects): readonly NodeEvent[] {
     this.#ledgerWriter.turnTaken(this.#replica, effects);
+    for (const { request, outcome } of effects.answers)
+      this.clientNews.requests.end(request, outcome);
     return this.#news.take(this.#replica.raftState, effects);
   }
 
@@ -62,6 +68,10 @@ export class LifeTelemetry {
 
   writeRow(): void {
     this.#rowWriter.write(this.#replica.raftState);
+  }
+
+  get hasUnreportedMessages(): boolean {
+    return this.#sent.hasUnreported;
   }
 
   takeTraffic(watchedMs: number): TrafficReport | null {

@@ -49,6 +49,7 @@ export function sendRequest(
     nowMs,
   );
   node.openRequests.add(request);
+  node.telemetry?.clientNews.requests.add(request);
   cluster.deliver(node, { type: 'request', request });
   return request;
 }

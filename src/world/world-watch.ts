@@ -43,6 +43,7 @@ export class WorldWatch {
   /** How long somebody has watched: simulated time divided by the speed. */
   #watchedMs = 0;
   #trafficAtMs = 0;
+  #lastRequestOrder = 0;
   #wasReady = false;
   #heldText = '[]';
 
@@ -59,7 +60,18 @@ export class WorldWatch {
     const { nowMs } = this.#cluster;
     const replica = this.#cluster.begin(node);
     const clock = () => this.#cluster.nowMs;
-    node.telemetry = new LifeTelemetry(node.ledger, replica, this.#rows, clock, this.#watchedMs);
+    const takeOrder = () => {
+      this.#lastRequestOrder += 1;
+      return this.#lastRequestOrder;
+    };
+    node.telemetry = new LifeTelemetry(
+      node.ledger,
+      replica,
+      this.#rows,
+      clock,
+      this.#watchedMs,
+      takeOrder,
+    );
     const life = { state: 'running', error: null, startedAtMs: nowMs } as const;
     this.#journal.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
     this.#journal.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
@@ -129,8 +141,11 @@ export class WorldWatch {
     for (const { id, telemetry, openRequests } of alive) {
       const report = telemetry?.takeReport(openRequests.size);
       if (report) this.#journal.change(id, { report });
+      const clientSide = telemetry?.clientNews.take();
+      if (clientSide) this.#journal.change(id, clientSide);
     }
     if (this.#watchedMs >= this.#trafficAtMs + trafficMsMin) this.#refreshTraffic(alive);
+    else if (this.#journal.view.speed === 0) this.#refreshSteppedTraffic(alive);
     this.#refreshHeld();
   }
 
@@ -140,6 +155,13 @@ export class WorldWatch {
       const report = telemetry?.takeTraffic(this.#watchedMs);
       if (report) this.#journal.publish({ type: 'traffic', from: id, report });
     }
+  }
+
+  /** Steps take no time of who watches, and yet the messages that they lose must be shown. */
+  #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
+    if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
+    this.#watchedMs += trafficMsMin;
+    this.#refreshTraffic(alive);
   }
 
   #refreshHeld(): void {

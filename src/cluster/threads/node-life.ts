@@ -259,6 +259,7 @@ export class NodeLife {
       case 'events':
       case 'stepReport':
       case 'traffic':
+      case 'clientSide':
       case 'lines':
       case 'heldChanged':
         // Only the supervisor needs these.

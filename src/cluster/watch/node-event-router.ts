@@ -88,6 +88,9 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
       case 'traffic':
         watchers.handleTraffic(id, message.report);
         break;
+      case 'clientSide':
+        board.change(id, message.change);
+        break;
       case 'lines':
         lines.add(id, message.lines);
         break;

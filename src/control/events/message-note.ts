@@ -13,8 +13,29 @@ export interface MessageNote {
   readonly term: Term;
   /** The fields of its type, in words: `prev 12 (term 2), 3 entries, commit 11`. May be empty. */
   readonly details: string;
+  /** Absent in older recordings. */
+  readonly fields?: MessageFields;
   /** True when a fault of the link dropped it. */
   readonly isLost: boolean;
+}
+
+/** The fields of a message under their names in the Raft paper (Figures 2 and 13). Its type decides which it has. */
+export interface MessageFields {
+  readonly lastLogIndex?: number;
+  readonly lastLogTerm?: number;
+  readonly voteGranted?: boolean;
+  readonly prevLogIndex?: number;
+  readonly prevLogTerm?: number;
+  readonly entryCount?: number;
+  /** The terms of the first few entries, which follow `prevLogIndex`. */
+  readonly entryTerms?: readonly number[];
+  readonly leaderCommit?: number;
+  readonly success?: boolean;
+  /** With `success`: the follower's log equals the leader's up to here. */
+  readonly matchIndex?: number;
+  readonly lastIncludedIndex?: number;
+  readonly lastIncludedTerm?: number;
+  readonly done?: boolean;
 }
 
 /** The messages that a node sent since its last traffic report. */

@@ -9,6 +9,7 @@ import type { NodeEvent } from '../events/events.js';
 import type { FaultyLink } from '../events/link-fault.js';
 import type { TrafficReport } from '../events/message-note.js';
 import type { Address } from '../setup/node-settings.js';
+import type { ClientSide } from '../view/client-side.js';
 import type { NodeReport } from '../view/node-report.js';
 import type { NodeAnswer, NodeQuestion } from './questions.js';
 import type { ForcedEvent, StepReport } from './step-report.js';
@@ -95,6 +96,8 @@ export type FromNode =
   | { readonly type: 'questionAnswered'; readonly number: number; readonly answer: NodeAnswer }
   /** Sent only while the node is watched. */
   | { readonly type: 'traffic'; readonly report: TrafficReport }
+  /** Sent only while the node is watched, and once when that ends. */
+  | { readonly type: 'clientSide'; readonly change: ClientSide }
   /** New lines of the node's log, oldest first. */
   | { readonly type: 'lines'; readonly lines: readonly string[] }
   /** The last message of a life that is not killed. `error` is null after `stop`. */

@@ -18,6 +18,7 @@ import {
 import { decodeRow, type NumberedRow } from '../shared/node-row.js';
 import type { Biography } from '../why/biography.js';
 import type { ArmedFaults } from './armed-faults.js';
+import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type NodeReport, withRow } from './node-report.js';
 
 export type NodeState = 'starting' | 'running' | 'paused' | 'dead';
@@ -58,7 +59,7 @@ export interface Act {
   readonly atMs: number;
 }
 
-export interface NodeView {
+export interface NodeView extends ClientSide {
   readonly id: NodeId;
   readonly state: NodeState;
   /** Why the node crashed. Null when it is alive, or was killed or stopped on purpose. */
@@ -149,7 +150,7 @@ export function foldTelemetry(view: ClusterView, telemetry: Telemetry): ClusterV
       return { ...view, nodes: view.nodes.filter(({ id }) => id !== telemetry.id) };
     case 'node': {
       const { id, change } = telemetry;
-      const nodes = view.nodes.map((node) => (node.id === id ? { ...node, ...change } : node));
+      const nodes = view.nodes.map((node) => (node.id === id ? changed(node, change) : node));
       return { ...view, nodes };
     }
     default:
@@ -157,12 +158,24 @@ export function foldTelemetry(view: ClusterView, telemetry: Telemetry): ClusterV
   }
 }
 
+/** A node that dies reports nothing more, so what it leaves behind is settled here. */
+function changed(node: NodeView, change: Partial<Omit<NodeView, 'id'>>): NodeView {
+  const after = { ...node, ...change };
+  if (change.state !== 'dead') return after;
+  const { requests, store } = after;
+  return {
+    ...after,
+    ...(requests && { requests: withConnectionsLost(requests) }),
+    ...(store && { store: null }),
+  };
+}
+
 /** A node whose life has not reported yet stays without a report. */
 function foldRows(view: ClusterView, rows: readonly NumberedRow[]): ClusterView {
   const nodes = view.nodes.map((node) => {
-    const changed = rows.find(({ id }) => id === node.id);
-    if (!changed || !node.report) return node;
-    return { ...node, report: withRow(node.report, decodeRow(changed.numbers)) };
+    const row = rows.find(({ id }) => id === node.id);
+    if (!row || !node.report) return node;
+    return { ...node, report: withRow(node.report, decodeRow(row.numbers)) };
   });
   return { ...view, nodes };
 }

@@ -11,6 +11,7 @@ import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/inde
 import { NodeNews, SyncTimes } from '../../telemetry/index.js';
 import type { Transport } from '../../transport/index.js';
 import { eventNowMs } from '../real-time.js';
+import type { ClientWatch } from './client-watch.js';
 import { HeldNotice } from './held-notice.js';
 import { LinkCounts } from './link-counts.js';
 import { RaftChanges } from './raft-changes.js';
@@ -24,6 +25,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #raftChanges = new RaftChanges();
   /** Notices what is held while time is stopped. */
   readonly heldNotice: HeldNotice;
+  readonly clientWatch: ClientWatch;
   readonly #linkCounts = new LinkCounts();
   readonly #news = new NodeNews(() => performance.now());
   readonly #syncTimes = new SyncTimes();
@@ -34,7 +36,9 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     takeReport: () => NodeReport,
     observer: NodeObserver | undefined,
     counters: ClusterCounters,
+    clientWatch: ClientWatch,
   ) {
+    this.clientWatch = clientWatch;
     this.#reporter = new Reporter(post, takeReport, eventNowMs, counters);
     this.#traffic = new Traffic((report) => post({ type: 'traffic', report }));
     this.heldNotice = new HeldNotice(post);
@@ -75,11 +79,13 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#reporter.stop();
     this.heldNotice.stop();
     this.#traffic.watch(false);
+    this.clientWatch.stop();
   }
 
-  /** Turns the reporting of messages and election timers on or off. */
+  /** Turns the reporting of messages, requests, keys and election timers on or off. */
   watch(isWatched: boolean): void {
     this.#traffic.watch(isWatched);
+    this.clientWatch.watch(isWatched);
     this.#reporter.watch(isWatched);
   }
 

@@ -1,62 +1,112 @@
 /**
- * The messages that are under way on the stage. A message is too fast to be seen, so each is shown for a
- * moment after it was sent. flight-canvas.tsx draws them.
+ * The messages that travel on the stage while time runs. A message is too fast to be seen, so it is shown
+ * for a moment after it was sent. What is sent meanwhile on the same way is left out, so that twenty
+ * heartbeats a second become one pulse.
  */
 
 import type { MessageNote } from '../../../control/index.js';
+import type { Spot } from './message-spots.js';
+import { messageWords } from './message-words.js';
 
-export interface ShownFlight {
+export interface Flight {
   readonly note: MessageNote;
-  readonly kind: FlightKind;
   readonly startMs: number;
   readonly endMs: number;
+  /** Where the message has waited, and its number. Absent when it comes straight from its sender. */
+  readonly waited?: { readonly spot: Spot; readonly number: number };
 }
 
-export type FlightKind = 'heartbeat' | 'entries' | 'reply' | 'vote' | 'other';
+/** How many messages travel at once. */
+export const flightsMax = 48;
+const flightMs = { real: 550, slowest: 900 } as const;
+/** The rest between two pulses of heartbeats in real time. */
+const restMs = 550;
+/** What a node sends within this time counts as one round. */
+const roundMs = 120;
+/** Above this speed, the acknowledgements of heartbeats are left out. */
+const detailedSpeedMax = 0.25;
 
-/** How many messages are shown at once; more are only counted. */
-const flightsMax = 240;
-/** The nodes report their messages at this interval, and the page spreads them over it. */
-const reportIntervalMs = 100;
-const flightMs = { real: 520, slowest: 1100 };
-
-/** Returns the notes that were added to a list that only grows at its end and loses its oldest. */
+/** Returns the notes that were added to a list that grows at its end. Null when it is another list. */
 export function newNotes(
   before: readonly MessageNote[],
   after: readonly MessageNote[],
-): readonly MessageNote[] {
+): readonly MessageNote[] | null {
   const last = before.at(-1);
-  return last ? after.slice(after.lastIndexOf(last) + 1) : after;
+  const at = last ? after.lastIndexOf(last) : -1;
+  return last && at < 0 ? null : after.slice(at + 1);
 }
 
-/** Returns the flights after new messages. Those that have arrived are left out. */
-export function addFlights(
-  flights: readonly ShownFlight[],
+export function isDetailed(speed: number): boolean {
+  return speed <= detailedSpeedMax;
+}
+
+/** Returns the flights to begin for new messages. `recent` are the latest that were begun. */
+export function flightsFor(
+  recent: readonly Flight[],
   notes: readonly MessageNote[],
   nowMs: number,
   speed: number,
-): ShownFlight[] {
-  const lasting = flightMs.real + (flightMs.slowest - flightMs.real) * (1 - speed);
-  const added = notes.map((note, at): ShownFlight => {
-    const startMs = nowMs + (reportIntervalMs * at) / notes.length;
-    return { note, kind: kindOf(note), startMs, endMs: startMs + lasting };
-  });
-  return [...flights.filter(({ endMs }) => endMs > nowMs), ...added].slice(-flightsMax);
+): Flight[] {
+  const lastingMs = flightMs.real + (flightMs.slowest - flightMs.real) * (1 - Math.min(1, speed));
+  const begun: Flight[] = [];
+  // A reply follows its request, and a heartbeat gives way to entries.
+  const rank = (note: MessageNote) => (isReply(note) ? 2 : Number(kindOf(note) === 'heartbeat'));
+  for (const note of [...notes].sort((a, b) => rank(a) - rank(b))) {
+    const startOf = isReply(note) ? replyStartMs : requestStartMs;
+    const startMs = startOf([...recent, ...begun], note, nowMs, speed);
+    if (startMs !== null) begun.push({ note, startMs, endMs: startMs + lastingMs });
+  }
+  return begun;
 }
 
-export function kindOf({ type, details }: Pick<MessageNote, 'type' | 'details'>): FlightKind {
-  switch (type) {
-    case 'AppendEntries':
-      return details.startsWith('heartbeat') ? 'heartbeat' : 'entries';
-    case 'AppendEntriesReply':
-      return 'reply';
-    case 'PreVote':
-    case 'PreVoteReply':
-    case 'RequestVote':
-    case 'RequestVoteReply':
-    case 'TimeoutNow':
-      return 'vote';
-    default:
-      return 'other';
-  }
+/** A node begins a round when its last one of that kind has arrived. Returns null for a message that is left out. */
+function requestStartMs(
+  flights: readonly Flight[],
+  note: MessageNote,
+  nowMs: number,
+  speed: number,
+): number | null {
+  const isHeartbeat = kindOf(note) === 'heartbeat';
+  const sinceMs = nowMs - (isHeartbeat && !isDetailed(speed) ? restMs : 0);
+  const isBusy = flights.some(({ note: other, startMs, endMs }) => {
+    if (other.from !== note.from || other.type !== note.type || other.term !== note.term)
+      return false;
+    if (endMs <= sinceMs || (!isHeartbeat && kindOf(other) === 'heartbeat')) return false;
+    return other.to === note.to || startMs < nowMs - roundMs;
+  });
+  return isBusy ? null : nowMs;
+}
+
+/** A reply leaves when the request that is shown arrives. Returns null for one that is left out. */
+function replyStartMs(
+  flights: readonly Flight[],
+  note: MessageNote,
+  nowMs: number,
+  speed: number,
+): number | null {
+  const { from, to, type } = note;
+  const request = flights.findLast(
+    ({ note: other, endMs }) =>
+      other.from === to && other.to === from && `${other.type}Reply` === type && endMs > nowMs,
+  );
+  const isRoutine = type === 'AppendEntriesReply' && kindOf(note) === 'yes';
+  if (isRoutine && (!request || (kindOf(request.note) === 'heartbeat' && !isDetailed(speed))))
+    return null;
+  const startMs = request?.endMs ?? nowMs;
+  const isBusy = flights.some(
+    ({ note: other, endMs }) =>
+      other.from === from &&
+      other.to === to &&
+      kindOf(other) === kindOf(note) &&
+      endMs > startMs + roundMs,
+  );
+  return isBusy ? null : startMs;
+}
+
+function isReply({ type }: MessageNote): boolean {
+  return type.endsWith('Reply');
+}
+
+function kindOf(note: MessageNote) {
+  return messageWords(note).kind;
 }

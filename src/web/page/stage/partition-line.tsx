@@ -1,7 +1,8 @@
 /** A line that is drawn through the ring cuts the links that it crosses: a partition. */
 
 import { type PointerEvent, type ReactNode, useState } from 'react';
-import type { Point, StageLayout } from './stage-layout.js';
+import type { Line, Point } from './geometry.js';
+import type { StageLayout } from './stage-layout.js';
 
 interface PartitionLineProps {
   readonly layout: StageLayout;
@@ -10,11 +11,6 @@ interface PartitionLineProps {
 
 /** A shorter line was a click. */
 const lengthMin = 60;
-
-interface Line {
-  readonly from: Point;
-  readonly to: Point;
-}
 
 export function PartitionLine({ layout, onPartition }: PartitionLineProps): ReactNode {
   const [line, setLine] = useState<Line | null>(null);

@@ -1,9 +1,21 @@
-/** Where the nodes stand on the stage, and the links between them. Lengths are in CSS pixels. */
+/**
+ * Where everything stands on the stage. The nodes form a ring, and messages travel inside it. Each node's
+ * label, with its role and keys, is outside, where nothing crosses it. The client is below.
+ */
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import {
+  type Box,
+  boxesMeet,
+  distance,
+  distanceToBox,
+  grown,
+  isInside,
+  type Line,
+  type Point,
+  sharesIn,
+  shifted,
+  towards,
+} from './geometry.js';
 
 export interface PixelSize {
   readonly width: number;
@@ -12,105 +24,230 @@ export interface PixelSize {
 
 export interface StageLayout {
   readonly size: PixelSize;
+  /** The size of the stage's text in pixels. It follows the stage, so that all parts keep their proportions. */
+  readonly em: number;
   readonly radius: number;
+  /** The radius with the election timer. */
+  readonly reach: number;
+  readonly middle: Point;
   readonly places: ReadonlyMap<string, Point>;
+  readonly labels: ReadonlyMap<string, Box>;
+  /** How many lines a label has below the role. */
+  readonly labelLines: number;
+  /** Whether the labels are too narrow for words. */
+  readonly isCramped: boolean;
+  readonly client: Box;
+  readonly clientLines: number;
 }
 
-const radiusMax = 56;
-const radiusMin = 18;
-/** How far apart neighbours are at least, in radii: their words need room too. */
-const spacing = 3.4;
-/** A ring of more nodes takes the whole width. */
-const crowdMin = 5;
-/** The room around a node for its timer and its words. */
-const marginX = 34;
-/** Half the room that the longest word below a node takes. */
-const wordWidthHalf = 76;
-const marginTop = 22;
-const marginBottom = 46;
+const emRange = { min: 12, max: 19 } as const;
+/** The least stage for text of a size, in em. */
+const stageEms = { width: 40, height: 23 } as const;
+const radiusEms = { min: 1.15, max: 2.5 } as const;
+/** How far apart neighbours are if there is room, in radii. */
+const spacing = 5;
 /** How much wider than high the ring may be. */
-const stretchMax = 1.5;
-/** How far apart the two directions of a link run. */
-const laneGap = 7;
+const stretchMax = 2.2;
+const edge = 6;
+/** With more nodes than this, everything is drawn smaller. */
+const crowdMin = 5;
+const crowdScale = 0.85;
 
-/** Places the nodes in a ring that fills the stage, the first one at the top. */
-export function layoutStage(ids: readonly string[], size: PixelSize): StageLayout {
-  const large = ringOf(ids.length, size, radiusMax);
-  const radius = Math.max(radiusMin, Math.min(radiusMax, nearestNeighbours(large) / spacing));
-  const ring = radius < radiusMax ? ringOf(ids.length, size, radius) : large;
-  const places = ids.map((id, at): [string, Point] => [id, ring[at] ?? { x: 0, y: 0 }]);
-  return { size, radius, places: new Map(places) };
+/**
+ * The sizes of labels, best first, in em. A smaller one is taken before neighbours come closer than `apart`,
+ * because messages wait between them.
+ */
+const labelSizes = [
+  { lines: 4, width: 8, apart: 12.5 },
+  { lines: 3, width: 8, apart: 10.5 },
+  { lines: 2, width: 8, apart: 7.5 },
+  { lines: 1, width: 8, apart: 5 },
+  { lines: 1, width: 5, apart: 3.8 },
+  { lines: 0, width: 1.5, apart: 0 },
+] as const;
+/** These agree with stage.css. */
+const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
+/** How far the ring may give way to labels, in shares of a label. */
+const insets = [0, 0.25, 0.5, 0.75, 1] as const;
+/** The directions in which a label is tried, in degrees from straight outwards. */
+const turns = [0, 15, 30, 45, 60, 75, 90, 105].flatMap((turn) => (turn ? [turn, -turn] : [0]));
+
+interface Ring {
+  readonly points: readonly Point[];
+  readonly middle: Point;
+  readonly radius: number;
+  readonly reach: number;
+  /** The distance of the nearest neighbours. */
+  readonly apart: number;
 }
 
-function ringOf(count: number, { width, height }: PixelSize, radius: number): Point[] {
-  const ring = Array.from({ length: count }, (_, at) => {
-    const angle = (2 * Math.PI * at) / count - Math.PI / 2;
-    return { x: Math.cos(angle), y: Math.sin(angle) };
-  });
-  const left = Math.max(radius + marginX, wordWidthHalf);
-  const toX = fit(
-    ring.map(({ x }) => x),
-    left,
-    width - left,
-    height * (count > crowdMin ? Number.POSITIVE_INFINITY : stretchMax),
+/** `seats` go clockwise from the top. Null keeps the place of a node that has left. */
+export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
+  const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
+  const wanted = seats.length > crowdMin ? fitting * crowdScale : fitting;
+  const em = Math.max(emRange.min, Math.min(emRange.max, wanted));
+  const clientLines = size.height / em > 29 ? 3 : 2;
+  const height = (clientLines * lineEms.client + 0.5) * em;
+  const width = Math.min(size.width - 2 * edge, 32 * em);
+  const client = { x: size.width / 2, y: size.height - edge - height / 2, width, height };
+  const roomHeight = size.height - height - 2 * edge - 0.4 * em;
+  const room = {
+    x: client.x,
+    y: edge + roomHeight / 2,
+    width: size.width - 2 * edge,
+    height: roomHeight,
+  };
+  const { ring, boxes, label } = arrange(seats.length, room, em);
+  const bySeat = <T>(all: readonly T[]) =>
+    new Map(all.flatMap((one, at) => (seats[at] ? [[seats[at], one] as const] : [])));
+  const { radius, reach, middle, points } = ring;
+  return {
+    ...{ size, em, radius, reach, middle, client, clientLines },
+    places: bySeat(points),
+    labels: bySeat(boxes),
+    labelLines: label.lines,
+    isCramped: label.width < labelSizes[0].width,
+  };
+}
+
+/** Returns the largest labels that fit, and the largest ring that leaves them room. */
+function arrange(count: number, room: Box, em: number) {
+  for (const label of labelSizes) {
+    const size = {
+      width: label.width * em,
+      height: (lineEms.role + label.lines * lineEms.key + 0.3) * em,
+    };
+    const rings = roomsWithin(room, size)
+      .map((inner) => ringIn(count, inner, em))
+      .filter(({ apart }) => apart >= label.apart * em)
+      .sort((a, b) => b.apart - a.apart || 0);
+    for (const ring of rings) {
+      const boxes = labelsAround(ring, size, room, em);
+      if (boxes) return { ring, boxes, label };
+    }
+  }
+  return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
+}
+
+/** Returns what may be left for the ring when it gives way to labels of this size. */
+function roomsWithin(room: Box, label: PixelSize): Box[] {
+  const heights = insets.flatMap((top) =>
+    [0, 0.5, 1].map((bottom) => ({
+      y: room.y + ((top - bottom) * label.height) / 2,
+      height: room.height - (top + bottom) * label.height,
+    })),
   );
-  const toY = fit(
-    ring.map(({ y }) => y),
-    radius + marginTop,
-    height - radius - marginBottom,
+  return insets.flatMap((side) =>
+    heights.map((part) => ({ ...part, x: room.x, width: room.width - 2 * side * label.width })),
+  );
+}
+
+function ringIn(count: number, room: Box, em: number): Ring {
+  const radiusMax = radiusEms.max * em;
+  const reachOf = (radius: number) => radius + Math.max(6, radius / 4);
+  const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)));
+  const fit = (radius: number) =>
+    Math.min(radiusMax, nearestNeighbours(pointsFor(radius)) / spacing);
+  // Smaller nodes make a wider ring, which has room for larger ones: two rounds come close enough.
+  const radius = Math.max(radiusEms.min * em, Math.min(fit(fit(radiusMax)), room.height / 3));
+  const points = pointsFor(radius);
+  const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
+  const middle = { x: mean(points.map(({ x }) => x)), y: mean(points.map(({ y }) => y)) };
+  return { points, middle, radius, reach: reachOf(radius), apart: nearestNeighbours(points) };
+}
+
+/** The ring always has a gap at the bottom, through which the client reaches every node. */
+function ringPoints(count: number, box: Box): Point[] {
+  const height = Math.max(1, Math.min(box.height, box.width * 1.1));
+  const width = Math.max(1, Math.min(box.width, height * stretchMax));
+  const first = count % 2 === 0 ? -0.5 : 0;
+  // On a wide ellipse equal angles would crowd the nodes at its sides. This term evens out the arcs.
+  const evening = count > 4 ? (width ** 2 - height ** 2) / (width ** 2 + height ** 2) / 4 : 0;
+  const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * (first + at)) / count).map(
+    (angle) => angle - evening * Math.sin(2 * angle),
+  );
+  const xs = spread(angles.map(Math.sin), box.x, width);
+  const ys = spread(
+    angles.map((angle) => -Math.cos(angle)),
+    box.y,
     height,
   );
-  return ring.map(({ x, y }) => ({ x: toX(x), y: toY(y) }));
+  return xs.map((x, at) => ({ x, y: ys[at] ?? box.y }));
+}
+
+/** Scales the values so that they span `length` around `middle`. */
+function spread(values: readonly number[], middle: number, length: number): number[] {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const scale = high - low < 0.01 ? 0 : length / (high - low);
+  return values.map((value) => middle + (value - (low + high) / 2) * scale);
 }
 
 /** Returns the distance of the two neighbours that are nearest to each other. */
-function nearestNeighbours(ring: readonly Point[]): number {
-  const distances = ring.map(({ x, y }, at) => {
-    const next = ring[(at + 1) % ring.length];
-    return next && ring.length > 1 ? Math.hypot(next.x - x, next.y - y) : Number.POSITIVE_INFINITY;
+function nearestNeighbours(points: readonly Point[]): number {
+  if (points.length < 2) return Number.POSITIVE_INFINITY;
+  return Math.min(...points.map((point, at) => distance(point, points.at(at - 1) ?? point)));
+}
+
+/** Returns null when a label finds no free place. */
+function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[] | null {
+  const { points, middle, reach } = ring;
+  // What is clear of the ring's outline is clear of all links.
+  const ways = points.map((from, at) => ({ from, to: points.at(at - 1) ?? from }));
+  ways.push({ from: middle, to: { x: middle.x, y: room.y + room.height } });
+  const boxes: Box[] = [];
+  for (const point of points) {
+    const isFree = (box: Box) =>
+      isInside(box, room) &&
+      boxes.every((other) => !boxesMeet(grown(box, 2), other)) &&
+      points.every((other) => other === point || distanceToBox(other, box) > reach + em / 2) &&
+      ways.every((way) => !sharesIn(way, grown(box, 0.6 * em)));
+    const outwards = points.length > 1 ? Math.atan2(point.y - middle.y, point.x - middle.x) : 0;
+    const box = turns
+      .map((turn) => boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size))
+      .map((one) => movedInto(one, room))
+      .find((one) => distanceToBox(point, one) >= reach && isFree(one));
+    if (!box) return null;
+    boxes.push(box);
+  }
+  return boxes;
+}
+
+/** Returns a box in a direction from a point, with a gap between them. */
+function boxBeside(point: Point, gap: number, angle: number, size: PixelSize): Box {
+  const at = (length: number) => ({
+    ...size,
+    x: point.x + length * Math.cos(angle),
+    y: point.y + length * Math.sin(angle),
   });
-  return Math.min(...distances);
+  let [near, far] = [0, gap + size.width + size.height];
+  while (far - near > 0.5) {
+    const length = (near + far) / 2;
+    if (distanceToBox(point, at(length)) < gap) near = length;
+    else far = length;
+  }
+  return at(far);
 }
 
-/** Returns a function that spreads the values between two bounds, but not wider than `lengthMax`. */
-function fit(
-  values: readonly number[],
-  from: number,
-  to: number,
-  lengthMax: number,
-): (value: number) => number {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
-  const length = Math.min(lengthMax, to - from);
-  const scale = high - low < 0.01 ? 0 : length / (high - low);
-  return (value) => (from + to) / 2 + (value - (low + high) / 2) * scale;
+/** Returns the nearest place for a box that is in the room, if it fits at all. */
+function movedInto(box: Box, room: Box): Box {
+  const bound = (value: number, middle: number, play: number) =>
+    Math.max(middle - play / 2 + 0.01, Math.min(middle + play / 2 - 0.01, value));
+  return {
+    ...box,
+    x: bound(box.x, room.x, room.width - box.width),
+    y: bound(box.y, room.y, room.height - box.height),
+  };
 }
 
-/** The path of messages from one node to another, from edge to edge. */
-export interface Lane {
-  readonly from: Point;
-  readonly to: Point;
-}
-
-/** Returns null when a node is not on the stage. */
-export function laneBetween(layout: StageLayout, from: string, to: string): Lane | null {
-  const [a, b] = [layout.places.get(from), layout.places.get(to)];
+/** Returns the line between two nodes, from edge to edge. Null when one is not on the stage. */
+export function linkBetween({ places, reach }: StageLayout, from: string, to: string): Line | null {
+  const [a, b] = [places.get(from), places.get(to)];
   if (!a || !b || from === to) return null;
-  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const ahead = { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
-  const side = { x: -ahead.y * laneGap, y: ahead.x * laneGap };
-  const gap = layout.radius + 12;
-  const at = (distance: number): Point => ({
-    x: a.x + ahead.x * distance + side.x,
-    y: a.y + ahead.y * distance + side.y,
-  });
-  return { from: at(gap), to: at(length - gap) };
+  return { from: towards(a, b, reach + 2), to: towards(b, a, reach + 2) };
 }
 
-/** Returns the point of a lane at a share from 0 to 1. */
-export function pointOn({ from, to }: Lane, share: number): Point {
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-}
-
-export function middleOf(a: Point, b: Point): Point {
-  return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+/** Returns the path of messages from one node to another: they keep to the right of their link. */
+export function laneBetween(layout: StageLayout, from: string, to: string): Line | null {
+  const link = linkBetween(layout, from, to);
+  return link && shifted(link, 0.35 * layout.em);
 }

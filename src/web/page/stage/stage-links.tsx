@@ -1,54 +1,120 @@
-/** The links between the nodes on the stage, and what is wrong with them. Messages are in flight-canvas.tsx. */
+/** The links between the nodes on the stage, what is wrong with them, and the wall of a partition. */
 
 import type { ReactNode } from 'react';
 import type { ClusterView, LinkFault } from '../../../control/index.js';
-import { type Lane, laneBetween, middleOf, type StageLayout } from './stage-layout.js';
+import { endsOf, type Line, pointOn, shifted, towards } from './geometry.js';
+import { pressable } from './pressable.js';
+import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
+import { hasPair, type NodePair } from './walls.js';
 
 interface ShownLink {
-  readonly key: string;
-  readonly lane: Lane;
+  readonly ends: NodePair;
+  readonly line: Line;
   readonly kind: 'healthy' | 'cut' | 'faulty';
+  readonly isOneWay: boolean;
   /** Says what is wrong, where the line alone does not. */
   readonly words: string;
 }
 
-/** A link is one line, unless its directions differ. Then each has its own, as its messages do. */
-export function linksOf(view: ClusterView, layout: StageLayout): readonly ShownLink[] {
-  const ids = [...layout.places.keys()];
-  const pairs = ids.flatMap((from) => ids.map((to) => ({ from, to })));
-  return pairs.flatMap(({ from, to }) => {
-    const lane = laneBetween(layout, from, to);
-    const back = laneBetween(layout, to, from);
-    if (!lane || !back) return [];
-    const state = stateOf(view, from, to);
-    const stateBack = stateOf(view, to, from);
-    const isOneLine = state.kind === stateBack.kind && state.words === stateBack.words;
-    if (isOneLine && from > to) return [];
-    const middle = { from: middleOf(lane.from, back.to), to: middleOf(lane.to, back.from) };
-    return [{ key: `${from} ${to}`, lane: isOneLine ? middle : lane, ...state }];
-  });
+interface StageLinksProps {
+  readonly view: ClusterView;
+  readonly layout: StageLayout;
+  /** The wall stands for the links between these nodes. */
+  readonly separated: readonly NodePair[];
+  readonly wall: readonly Line[];
+  /** Null for one who only looks. */
+  readonly onHeal: ((pairs: readonly NodePair[]) => void) | null;
 }
 
-interface LinksProps {
-  readonly links: readonly ShownLink[];
+export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinksProps): ReactNode {
+  const links = linksOf(view, layout).filter(({ ends }) => !hasPair(separated, ...ends));
+  const healing = (label: string, pairs: readonly NodePair[]) =>
+    onHeal ? pressable(label, () => onHeal(pairs)) : {};
+  const hint = onHeal ? '. Click to heal it.' : '';
+  return (
+    <>
+      {links.map((link) => {
+        const [from, to] = link.ends;
+        const key = `${from} ${to}`;
+        if (link.kind === 'healthy')
+          return <line key={key} className="link" {...endsOf(link.line)} />;
+        const name = link.isOneWay
+          ? `link from ${from} to ${to}`
+          : `link between ${from} and ${to}`;
+        return (
+          <g key={key} className="broken" {...healing(`Heal the ${name}`, [link.ends])}>
+            <title>{`The ${name}: ${link.words || 'cut'}${hint}`}</title>
+            <BrokenLink {...link} />
+          </g>
+        );
+      })}
+      {wall.length > 0 && (
+        <g className="broken" {...healing('Heal the partition', separated)}>
+          <title>{`A partition: no message crosses this wall${hint}`}</title>
+          {wall.map((piece) => (
+            <WallPiece key={Object.values(endsOf(piece)).join()} line={piece} />
+          ))}
+        </g>
+      )}
+    </>
+  );
 }
 
-export function LinkLines({ links }: LinksProps): ReactNode {
-  return links.map(({ key, kind, lane: { from, to } }) => (
-    <line key={key} className={`link ${kind}`} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
-  ));
+/** Two rows of bricks. */
+export function WallPiece({ line }: { readonly line: Line }): ReactNode {
+  return (
+    <>
+      <line className="target" {...endsOf(line)} />
+      <line className="wall" {...endsOf(shifted(line, 2.75))} />
+      <line className="wall" {...endsOf(shifted(line, -2.75))} strokeDashoffset={8} />
+    </>
+  );
 }
 
-export function LinkWords({ links }: LinksProps): ReactNode {
-  return links.map(({ key, words, lane: { from, to } }) => {
-    const { x, y } = middleOf(from, to);
-    return (
-      words !== '' && (
-        <text key={key} className="link-words" x={x} y={y}>
+/** A cut link has a short wall across it. A fault in one direction has an arrow. */
+export function BrokenLink({ line, kind, isOneWay, words }: Omit<ShownLink, 'ends'>): ReactNode {
+  const middle = pointOn(line, 0.5);
+  const across = { from: pointOn(shifted(line, 9), 0.5), to: pointOn(shifted(line, -9), 0.5) };
+  return (
+    <>
+      <line className="target" {...endsOf(line)} />
+      <line className={`link ${kind}`} {...endsOf(line)} />
+      {isOneWay && <ArrowHead line={line} />}
+      {kind === 'cut' && <line className="cut-bar" {...endsOf(across)} />}
+      {words !== '' && (
+        <text className="link-words" x={middle.x} y={middle.y}>
           {words}
         </text>
-      )
-    );
+      )}
+    </>
+  );
+}
+
+/** The head of an arrow at the end of a line. */
+export function ArrowHead({
+  line,
+  size = 9,
+}: {
+  readonly line: Line;
+  readonly size?: number;
+}): ReactNode {
+  const shaft = { from: towards(line.to, line.from, size), to: line.to };
+  const corners = [line.to, shifted(shaft, size / 2).from, shifted(shaft, -size / 2).from];
+  return (
+    <polygon className="arrow-head" points={corners.map(({ x, y }) => `${x},${y}`).join(' ')} />
+  );
+}
+
+/** A link is one line, unless its directions differ. Then each has its own, as its messages do. */
+function linksOf(view: ClusterView, layout: StageLayout): readonly ShownLink[] {
+  const ids = [...layout.places.keys()];
+  const pairs = ids.flatMap((from) => ids.map((to): NodePair => [from, to]));
+  return pairs.flatMap((ends) => {
+    const [from, to] = ends;
+    const [state, back] = [stateOf(view, from, to), stateOf(view, to, from)];
+    const isOneWay = state.kind !== back.kind || state.words !== back.words;
+    const line = (isOneWay ? laneBetween : linkBetween)(layout, from, to);
+    return line && (isOneWay || from < to) ? [{ ends, line, isOneWay, ...state }] : [];
   });
 }
 
@@ -56,7 +122,7 @@ function stateOf(
   { links }: ClusterView,
   from: string,
   to: string,
-): Omit<ShownLink, 'key' | 'lane'> {
+): Pick<ShownLink, 'kind' | 'words'> {
   const fault = links.find((link) => link.from === from && link.to === to);
   if (!fault) return { kind: 'healthy', words: '' };
   return fault.cut ? { kind: 'cut', words: '' } : { kind: 'faulty', words: faultText(fault) };

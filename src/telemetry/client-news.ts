@@ -1,0 +1,27 @@
+/** What observers see of a node's side towards its clients: their requests, and its keys. */
+
+import type { ClientSide } from '../control/index.js';
+import type { Replica } from '../replica/index.js';
+import { ClientRequests } from './client-requests.js';
+import { StoreSampler } from './store-sampler.js';
+
+export class ClientNews {
+  readonly requests: ClientRequests;
+  readonly #replica: Replica;
+  readonly #sampler: StoreSampler;
+
+  /** `takeOrder` returns rising numbers, which can be compared with those of the other nodes. */
+  constructor(replica: Replica, takeOrder: () => number, hideValues: boolean) {
+    this.#replica = replica;
+    this.requests = new ClientRequests(takeOrder, hideValues);
+    this.#sampler = new StoreSampler(hideValues);
+  }
+
+  /** Returns what has changed since the last call, or null. */
+  take(): ClientSide | null {
+    const requests = this.requests.takeSample();
+    const store = this.#sampler.takeSample(this.#replica);
+    if (!requests && !store) return null;
+    return { ...(requests && { requests }), ...(store && { store }) };
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Follows the requests of a node's clients for observers. Under load it only keeps references, and puts
+ * into words the few that a sample shows. AUTH, HELLO and the other commands of a connection never reach
+ * the replica, and so never come here.
+ */
+
+import { printable, unreachable } from '../base/index.js';
+import type { RequestNote, RequestSample } from '../control/index.js';
+import type { Command } from '../kv/index.js';
+import type { Outcome, Request } from '../replica/index.js';
+import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
+
+/** How many waiting requests are followed. Further ones are not shown. */
+const followedMax = 1000;
+/** How many of the latest answers one sample looks at. */
+const answersKeptMax = 16;
+/** How many requests of each kind a sample shows. */
+const notesMax = { waiting: 4, answered: 4 } as const;
+const commandCharsMax = 60;
+const replyCharsMax = 40;
+
+/** What a client is told, or that the leader will tell it. */
+export type RequestEnd = Outcome | { readonly type: 'forwarded' };
+
+interface Answered {
+  readonly command: Command;
+  readonly number: number;
+  readonly order: number;
+  readonly end: RequestEnd;
+}
+
+export class ClientRequests {
+  readonly #takeOrder: () => number;
+  readonly #hideValues: boolean;
+  readonly #waiting = new Map<Request, number>();
+  #answered: Answered[] = [];
+  #answeredNotes: readonly RequestNote[] = [];
+  #hasChanged = false;
+
+  /** `takeOrder` returns rising numbers, which can be compared with those of the other nodes. */
+  constructor(takeOrder: () => number, hideValues: boolean) {
+    this.#takeOrder = takeOrder;
+    this.#hideValues = hideValues;
+  }
+
+  add(request: Request): void {
+    if (this.#waiting.size >= followedMax) return;
+    this.#waiting.set(request, this.#takeOrder());
+    this.#hasChanged = true;
+  }
+
+  end(request: Request, end: RequestEnd): void {
+    const number = this.#waiting.get(request);
+    if (number === undefined) return;
+    this.#waiting.delete(request);
+    this.#answered.push({ command: request.command, number, order: this.#takeOrder(), end });
+    if (this.#answered.length >= 2 * answersKeptMax)
+      this.#answered = this.#answered.slice(-answersKeptMax);
+    this.#hasChanged = true;
+  }
+
+  /** Returns null when nothing has changed since the last sample. */
+  takeSample(): RequestSample | null {
+    if (!this.#hasChanged) return null;
+    this.#hasChanged = false;
+    const fresh = this.#answered.slice(-answersKeptMax).map((one) => this.#answeredNote(one));
+    this.#answered = [];
+    const all = [...this.#answeredNotes, ...fresh];
+    // A stream of writes to one key must not push the reply out that people are talking about.
+    this.#answeredNotes = all
+      .filter((note) => all.findLast(({ subject }) => subject === note.subject) === note)
+      .slice(-notesMax.answered);
+    const waiting = [...this.#waiting]
+      .slice(-notesMax.waiting)
+      .map(([{ command }, number]) => this.#waitingNote(command, number));
+    return { notes: [...this.#answeredNotes, ...waiting], waitingCount: this.#waiting.size };
+  }
+
+  #waitingNote(command: Command, number: number): RequestNote {
+    const { spec, args } = command;
+    const [key = ''] = spec.internalTo ? [] : keysAmong(spec, args.slice(0, 2), args.length);
+    return {
+      number,
+      order: number,
+      command: printable(describeRequest(command, this.#hideValues), commandCharsMax),
+      subject: `${spec.name} ${printable(key, commandCharsMax)}`,
+      isWrite: spec.kind === 'write',
+      state: 'waiting',
+      reply: '',
+    };
+  }
+
+  #answeredNote({ command, number, order, end }: Answered): RequestNote {
+    const isHidden = this.#hideValues || command.spec.internalTo !== undefined;
+    const [state, reply] = describeEnd(end, isHidden);
+    return { ...this.#waitingNote(command, number), order, state, reply };
+  }
+}
+
+function describeEnd(end: RequestEnd, isHidden: boolean): [RequestNote['state'], string] {
+  const shown = (text: string) => (isHidden ? hiddenText : text);
+  switch (end.type) {
+    case 'forwarded':
+      return ['forwarded', 'passed to the leader'];
+    case 'notLeader':
+      return ['refused', end.leader ? `not leader, try ${end.leader}` : 'not leader'];
+    case 'uncertain':
+      return ['uncertain', 'UNCERTAIN'];
+    case 'overloaded':
+      return ['refused', 'BUSY'];
+    case 'outOfMemory':
+      return ['refused', 'out of memory'];
+    case 'error':
+      // The text of an error may quote a value.
+      return ['refused', isHidden ? 'error' : printable(end.text, replyCharsMax)];
+    case 'simple':
+      return ['done', end.text === 'OK' ? 'OK' : shown(printable(end.text, replyCharsMax))];
+    case 'integer':
+      return ['done', shown(String(end.value))];
+    case 'bulk':
+      return ['done', shown(`"${printable(end.bytes, replyCharsMax)}"`)];
+    case 'null':
+      return ['done', '(nil)'];
+    case 'array':
+      return ['done', `(list of ${end.items.length})`];
+    case 'map':
+      return ['done', `(map of ${end.pairs.length})`];
+    default:
+      return unreachable(end);
+  }
+}

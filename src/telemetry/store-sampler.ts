@@ -1,0 +1,41 @@
+/** Picks the few keys of a node that observers see beside it, at a cost that does not grow with the store. */
+
+import type { ByteString } from '../base/index.js';
+import type { StoreSample } from '../control/index.js';
+import type { Replica } from '../replica/index.js';
+import { pairOf } from './find-keys.js';
+import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
+
+const sampledKeysMax = 8;
+/** How many of the latest applied entries are searched for keys. */
+const recentEntriesMax = 16;
+/** A larger store is not scanned: only the keys of those entries are shown. */
+const scannedKeysMax = 256;
+const charsMax = { key: 32, value: 32 } as const;
+
+export class StoreSampler {
+  readonly #hideValues: boolean;
+  #lastState = '';
+
+  constructor(hideValues: boolean) {
+    this.#hideValues = hideValues;
+  }
+
+  /** Returns null when the keys have not changed since the last sample. */
+  takeSample({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
+    const { size: count, digest } = store;
+    const state = `${count} ${digest}`;
+    if (state === this.#lastState) return null;
+    this.#lastState = state;
+    const { lastApplied } = raft;
+    const from = lastApplied - recentEntriesMax + 1;
+    const recent = entriesBetween(raft, from, lastApplied, recentEntriesMax).flatMap(keysOfEntry);
+    const others: ByteString[] = count <= scannedKeysMax ? [...store.keys()].sort() : [];
+    const keys = [...new Set([...recent.reverse(), ...others])].filter((key) => store.has(key));
+    const pairs = keys.slice(0, sampledKeysMax).flatMap((key) => pairOf(store, key, charsMax));
+    return {
+      pairs: this.#hideValues ? pairs.map(({ key }) => ({ key, value: hiddenText })) : pairs,
+      count,
+    };
+  }
+}

@@ -1,0 +1,37 @@
+/** Which requests of clients the stage shows, out of those that the nodes report. */
+
+import type { ClusterView, RequestNote } from '../../../control/index.js';
+
+export interface ClientLine extends RequestNote {
+  readonly node: string;
+  /** Unique on the stage. */
+  readonly name: string;
+  /** True when the node has answered an earlier request with this subject. */
+  readonly isRepeat: boolean;
+}
+
+export function requestsOf({ nodes }: ClusterView): ClientLine[] {
+  return nodes.flatMap(({ id, requests }) => {
+    const notes = requests?.notes ?? [];
+    return notes.map((note) => ({
+      ...note,
+      node: id,
+      name: `${id} ${note.number}`,
+      isRepeat: notes.some(
+        ({ subject, state, number }) =>
+          subject === note.subject && state !== 'waiting' && number < note.number,
+      ),
+    }));
+  });
+}
+
+/**
+ * Returns the latest request or reply, then those that wait, then earlier replies, as far as there is
+ * room. They are in the order in which they were sent, so that a reply moves no line.
+ */
+export function chooseLines(requests: readonly ClientLine[], linesMax: number): ClientLine[] {
+  const byAge = [...requests].sort((a, b) => b.order - a.order);
+  const waiting = byAge.filter(({ state }) => state === 'waiting');
+  const chosen = [...new Set([...byAge.slice(0, 1), ...waiting, ...byAge])].slice(0, linesMax);
+  return chosen.sort((a, b) => a.number - b.number);
+}

@@ -1,0 +1,101 @@
+/** Points, lines and boxes on the stage. Lengths are in CSS pixels. */
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Line {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** `x` and `y` are its middle. */
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(b.x - a.x, b.y - a.y);
+}
+
+/** Returns the point of a line at a share from 0 to 1. */
+export function pointOn({ from, to }: Line, share: number): Point {
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+/** Returns the point that lies `length` from `from` in the direction of `to`. */
+export function towards(from: Point, to: Point, length: number): Point {
+  return pointOn({ from, to }, length / (distance(from, to) || 1));
+}
+
+/** Returns a parallel line, to the right of one who goes along it. */
+export function shifted({ from, to }: Line, by: number): Line {
+  const scale = by / (distance(from, to) || 1);
+  const [x, y] = [(from.y - to.y) * scale, (to.x - from.x) * scale];
+  return { from: { x: from.x + x, y: from.y + y }, to: { x: to.x + x, y: to.y + y } };
+}
+
+export function grown(box: Box, by: number): Box {
+  return { ...box, width: box.width + 2 * by, height: box.height + 2 * by };
+}
+
+export function boxesMeet(a: Box, b: Box): boolean {
+  return (
+    2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height
+  );
+}
+
+export function isInside(inner: Box, outer: Box): boolean {
+  return (
+    2 * Math.abs(inner.x - outer.x) <= outer.width - inner.width &&
+    2 * Math.abs(inner.y - outer.y) <= outer.height - inner.height
+  );
+}
+
+/** Returns 0 for a point in the box. */
+export function distanceToBox(point: Point, box: Box): number {
+  const x = Math.max(0, Math.abs(point.x - box.x) - box.width / 2);
+  const y = Math.max(0, Math.abs(point.y - box.y) - box.height / 2);
+  return Math.hypot(x, y);
+}
+
+/** Returns the shares of a line between which none of the linear functions is positive, or null. */
+export function sharesWhere(
+  { from, to }: Line,
+  excesses: readonly ((point: Point) => number)[],
+): readonly [number, number] | null {
+  let [first, last] = [0, 1];
+  for (const excess of excesses) {
+    const [start, end] = [excess(from), excess(to)];
+    if (start > 0 && end > 0) return null;
+    if (start > 0) first = Math.max(first, start / (start - end));
+    else if (end > 0) last = Math.min(last, start / (start - end));
+  }
+  return first < last ? [first, last] : null;
+}
+
+/** Returns the shares of a line between which it is in a box, or null. */
+export function sharesIn(line: Line, box: Box): readonly [number, number] | null {
+  return sharesWhere(line, [
+    ({ x }) => x - box.x - box.width / 2,
+    ({ x }) => box.x - x - box.width / 2,
+    ({ y }) => y - box.y - box.height / 2,
+    ({ y }) => box.y - y - box.height / 2,
+  ]);
+}
+
+/** Returns the share of `line` at which it crosses `other`, or null. */
+export function crossingShare(line: Line, other: Line): number | null {
+  const side = ({ from, to }: Line, { x, y }: Point) =>
+    (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
+  const [start, end] = [side(other, line.from), side(other, line.to)];
+  const isCrossing = start * end < 0 && side(line, other.from) * side(line, other.to) <= 0;
+  return isCrossing ? start / (start - end) : null;
+}
+
+/** Returns the attributes of an SVG line. */
+export function endsOf({ from, to }: Line): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
+  return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
+}

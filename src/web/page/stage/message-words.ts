@@ -1,0 +1,91 @@
+/** What a message is called on the stage, and its fields under their names in the Raft paper. */
+
+import type { MessageNote } from '../../../control/index.js';
+
+/** Each kind has its own shape. */
+export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
+
+export interface MessageWords {
+  readonly kind: MessageKind;
+  readonly label: string;
+  /** For a crowded stage. May be empty. */
+  readonly short: string;
+}
+
+/** Older recordings have no fields, only `details`. */
+export function messageWords({ type, details, fields }: MessageNote): MessageWords {
+  const isYes = fields?.voteGranted ?? fields?.success ?? /^(granted|match)/.test(details);
+  const answer = isYes ? 'yes' : 'no';
+  switch (type) {
+    case 'AppendEntries': {
+      if (details.startsWith('heartbeat'))
+        return { kind: 'heartbeat', label: 'heartbeat', short: '' };
+      const short = indexesText(fields);
+      return { kind: 'entries', label: `AppendEntries ${short}`.trim(), short };
+    }
+    case 'AppendEntriesReply': {
+      const label = isYes ? 'ok' : 'reject';
+      return { kind: answer, label, short: label };
+    }
+    case 'RequestVote':
+      return { kind: 'vote', label: type, short: 'vote?' };
+    case 'PreVote':
+      return { kind: 'vote', label: type, short: 'pre?' };
+    case 'RequestVoteReply':
+      return { kind: answer, label: `vote ${answer}`, short: answer };
+    case 'PreVoteReply':
+      return { kind: answer, label: `pre-vote ${answer}`, short: answer };
+    case 'InstallSnapshot':
+      return { kind: 'entries', label: type, short: 'snapshot' };
+    default:
+      return { kind: 'other', label: messageTitle(type), short: '' };
+  }
+}
+
+export function messageTitle(type: MessageNote['type']): string {
+  return type.replace(/Reply$/, ' reply');
+}
+
+function indexesText({ prevLogIndex = 0, entryCount = 0 }: MessageNote['fields'] = {}): string {
+  if (entryCount === 0) return '';
+  return `#${prevLogIndex + 1}${entryCount === 1 ? '' : `–${prevLogIndex + entryCount}`}`;
+}
+
+/** Returns the names and values of a message's fields, in the order of the paper. */
+export function fieldRows({
+  type,
+  from,
+  term,
+  fields = {},
+}: MessageNote): (readonly [string, string])[] {
+  const { entryCount, entryTerms: _, leaderCommit, ...others } = fields;
+  const rows = {
+    term,
+    leaderId: type === 'AppendEntries' || type === 'InstallSnapshot' ? from : undefined,
+    candidateId: type === 'RequestVote' || type === 'PreVote' ? from : undefined,
+    ...others,
+    entries: entryCount === undefined ? undefined : entriesText(fields),
+    leaderCommit,
+  };
+  return Object.entries(rows).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)] as const],
+  );
+}
+
+function entriesText({
+  prevLogIndex = 0,
+  entryCount = 0,
+  entryTerms = [],
+}: MessageNote['fields'] = {}): string {
+  if (entryCount === 0) return 'none (a heartbeat)';
+  const runs = [...new Set(entryTerms)].map((term) => {
+    const before = entryTerms.indexOf(term);
+    const run = {
+      prevLogIndex: prevLogIndex + before,
+      entryCount: entryTerms.lastIndexOf(term) + 1 - before,
+    };
+    return `${indexesText(run)} (term ${term})`;
+  });
+  const more = entryCount - entryTerms.length;
+  return [...runs, ...(more > 0 ? [`${more} more`] : [])].join(', ');
+}

@@ -1,0 +1,205 @@
+/** The messages on the stage: those that wait while time is stopped, those that travel, and the one that is open. */
+
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import {
+  actionOf,
+  type ClusterView,
+  type HeldIntent,
+  type MessageNote,
+  verbLineOf,
+} from '../../../control/index.js';
+import { termColour } from '../../../picture/index.js';
+import { useKeys } from '../input/use-keys.js';
+import { type Flight, isDetailed } from './flights.js';
+import { crossingShare, endsOf, type Line, type Point, pointOn } from './geometry.js';
+import { MessageCard } from './message-card.js';
+import { MessageMark } from './message-mark.js';
+import type { Spot } from './message-spots.js';
+import { messageWords } from './message-words.js';
+import { laneBetween, type StageLayout } from './stage-layout.js';
+import { ArrowHead } from './stage-links.js';
+import { messageName, TravellingMessage, translation } from './travelling-message.js';
+import { hopMs, isDead, prefersStillness, useFlights } from './use-flights.js';
+
+/** How long a cross marks where a message was lost. */
+const crossMs = { running: 350, stopped: 2200 } as const;
+
+interface StageMessagesProps {
+  readonly view: ClusterView;
+  readonly layout: StageLayout;
+  readonly wall: readonly Line[];
+  readonly isPresent: boolean;
+  /** Null for one who only looks. */
+  readonly act: ((intent: HeldIntent) => void) | null;
+}
+
+export function StageMessages({
+  view,
+  layout,
+  wall,
+  isPresent,
+  act,
+}: StageMessagesProps): ReactNode {
+  const { waiting, flights, land } = useFlights(view, layout, isPresent);
+  const [open, setOpen] = useState<{ note: MessageNote; number: number | null } | null>(null);
+  useKeys((key) => {
+    if (key === 'Escape') setOpen(null);
+    return false;
+  });
+  const changeOf = (number: number) => (type: HeldIntent['type']) => {
+    act?.({ type, event: String(number) });
+    setOpen(null);
+  };
+  const openWaiting = waiting.find(({ number }) => number === open?.number);
+  const [next] = view.held;
+  return (
+    <>
+      <WaitingLanes layout={layout} notes={waiting.map(({ message }) => message)} />
+      {waiting.map(({ number, message, spot }) => (
+        <WaitingMark
+          key={number}
+          {...{ number, message, spot }}
+          start={laneBetween(layout, message.from, message.to)?.from ?? spot}
+          isNext={next?.type === 'message' && next.number === number}
+          isOpen={number === open?.number}
+          onOpen={() => setOpen({ note: message, number })}
+          onChange={changeOf(number)}
+        />
+      ))}
+      {/* The newest comes first, so that Tab leaves them behind instead of chasing new ones. */}
+      {[...flights].reverse().map((flight) => (
+        <TravellingMessage
+          key={flight.key}
+          flight={flight}
+          {...courseOf(flight, view, layout, wall)}
+          onOpen={() => setOpen({ note: flight.note, number: null })}
+          onLanded={() => land(flight.key)}
+        />
+      ))}
+      {open && (
+        <MessageCard
+          key={open.number}
+          note={open.note}
+          side={sideAwayFrom(layout, open.note)}
+          onChange={act && openWaiting ? changeOf(openWaiting.number) : null}
+          onClose={() => setOpen(null)}
+        />
+      )}
+    </>
+  );
+}
+
+/** Returns how a flight is drawn. A lost message gets as far as the wall, the cut or the dead node. */
+function courseOf(
+  { note, waited }: Flight,
+  view: ClusterView,
+  layout: StageLayout,
+  wall: readonly Line[],
+) {
+  const lane = laneBetween(layout, note.from, note.to) ?? {
+    from: layout.middle,
+    to: layout.middle,
+  };
+  const isDropped =
+    waited && view.lastAct?.verb === verbLineOf({ type: 'lose', event: String(waited.number) });
+  const crossings = wall.flatMap((piece) => crossingShare(lane, piece) ?? []);
+  const cut = pointOn(
+    lane,
+    crossings.length > 0 ? Math.max(0, Math.min(...crossings) - 0.07) : 0.5,
+  );
+  const end = isDropped ? waited.spot : note.isLost ? cut : lane.to;
+  const isLost = isDropped || note.isLost || isDead(view, note.to);
+  return {
+    way: { from: waited?.spot ?? lane.from, to: end },
+    kind: messageWords(note).kind,
+    label: waited?.spot.label ?? flightLabel(note, view.speed),
+    crossMs: isLost ? crossMs[view.speed === 0 ? 'stopped' : 'running'] : null,
+  };
+}
+
+/** Words can be read only in slow motion, and heartbeats are too many for them. */
+function flightLabel(note: MessageNote, speed: number): string {
+  const { kind, short } = messageWords(note);
+  const isRoutine = kind === 'yes' && note.type === 'AppendEntriesReply';
+  return isDetailed(speed) && !isRoutine ? short : '';
+}
+
+function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 'right' {
+  const lane = laneBetween(layout, from, to);
+  return lane && pointOn(lane, 0.5).x < layout.size.width / 2 ? 'right' : 'left';
+}
+
+/** An arrow on each link on which a message waits tells where it is going. */
+function WaitingLanes({
+  layout,
+  notes,
+}: {
+  layout: StageLayout;
+  notes: readonly MessageNote[];
+}): ReactNode {
+  const byLink = new Map(notes.map((note) => [`${note.from} ${note.to}`, note]));
+  return (
+    <svg className="lanes" width={layout.size.width} height={layout.size.height} aria-hidden="true">
+      {[...byLink].map(([key, { from, to, term }]) => {
+        const lane = laneBetween(layout, from, to);
+        return (
+          lane && (
+            <g key={key} data-term={termColour(term)}>
+              <line {...endsOf(lane)} />
+              <ArrowHead line={lane} />
+            </g>
+          )
+        );
+      })}
+    </svg>
+  );
+}
+
+interface WaitingMarkProps {
+  readonly number: number;
+  readonly message: MessageNote;
+  readonly start: Point;
+  readonly spot: Spot;
+  readonly isNext: boolean;
+  readonly isOpen: boolean;
+  readonly onOpen: () => void;
+  readonly onChange: (type: HeldIntent['type']) => void;
+}
+
+function WaitingMark(props: WaitingMarkProps): ReactNode {
+  const { number, message, start, spot, isNext, isOpen, onOpen, onChange } = props;
+  const ref = useRef<HTMLButtonElement>(null);
+  const first = useRef({ translate: translation(start), opacity: 0, offset: 0 });
+  // It leaves its sender when the message that caused it has nearly arrived.
+  useLayoutEffect(() => {
+    if (prefersStillness()) return;
+    const timing = {
+      delay: hopMs / 2,
+      duration: hopMs,
+      easing: 'ease-out',
+      fill: 'backwards',
+    } as const;
+    ref.current?.animate([first.current], timing);
+  }, []);
+  const handleKey = ({ key }: KeyboardEvent) => {
+    const type = key === 'Enter' ? null : actionOf(key, 'held', 'page');
+    if (type) onChange(type);
+  };
+  return (
+    <button
+      ref={ref}
+      type="button"
+      className={isNext ? 'message next' : 'message'}
+      data-held={number}
+      data-term={termColour(message.term)}
+      style={{ translate: translation(spot) }}
+      aria-label={`${messageName(message)}: ${message.details}`}
+      aria-expanded={isOpen}
+      title={`${messageName(message)}. Click to see its fields.`}
+      onClick={({ shiftKey }) => (shiftKey ? onChange('lose') : onOpen())}
+      onKeyDown={handleKey}
+    >
+      <MessageMark kind={messageWords(message).kind} label={spot.label} />
+    </button>
+  );
+}
