@@ -53,6 +53,11 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
   return runs;
 }
 
+/** Returns the event in whose place a run stands. A run of commits names the latest entry, so it is that one. */
+export function placeOfRun({ first, last }: EventRun): ClusterEvent {
+  return last.event === 'entryCommitted' ? last : first;
+}
+
 interface RunWords {
   readonly text: string;
   /** How often this happened. 1 also when the text speaks for all events of the run. */

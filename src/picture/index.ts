@@ -2,7 +2,9 @@
 
 export { BackgroundWriter } from './background-writer.js';
 export { diskChoices } from './disk-choices.js';
-export { type EventRun, eventRuns, runWords } from './event-runs.js';
+export { isFaultOrLoss } from './event-marks.js';
+export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
+export { type Interval, IntervalBuilder } from './intervals.js';
 export { droppedShownMs, type LogCell, type LogGrid, type LogRow, logGrid } from './log-grid.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { pluralize } from './pluralize.js';
@@ -14,7 +16,10 @@ export {
   lineReplyOf,
   replyLines,
 } from './reply-lines.js';
-export { spaceTimeDrawing } from './space-time.js';
-export { type Drawing, type SvgPart, termColour } from './svg-part.js';
+export { type RoleHistory, roleHistoryOf } from './role-history.js';
+export { roleTimeline } from './role-timeline.js';
+export { spaceTimeFigure } from './space-time.js';
+export { isSameStanding, type Standing } from './standing.js';
+export { type Drawing, type Figure, type SvgPart, termColour } from './svg-part.js';
 export { termStyle } from './term-style.js';
 export { timeOfDay } from './time-of-day.js';

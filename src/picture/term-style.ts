@@ -1,6 +1,7 @@
+import { figureStyle } from './figure-style.js';
+
 /**
- * The style sheet of what the page and the report draw alike: the colours of terms, and the space-time
- * diagram. Both sheets name the other colours: `--ink`, `--quiet`, `--alert` and `--panel`.
+ * The style sheet of what the page and the report draw alike: the colours of terms, and the figures.
  *
  * A hue means a term and nothing else, and red means a fault or a loss, so no term is red or orange. Terms that follow
  * each other are far apart in hue. Each has a contrast of 4.5 or more, and of 7 on a projector.
@@ -28,53 +29,4 @@ export const termStyle = `
 [data-term="3"] { --term: var(--term-3); }
 [data-term="4"] { --term: var(--term-4); }
 [data-term="5"] { --term: var(--term-5); }
-.space-time text {
-  fill: var(--quiet);
-  font-size: 11px;
-}
-.space-time .name {
-  fill: var(--ink);
-  font-weight: 600;
-  font-size: 13px;
-}
-.space-time path {
-  fill: none;
-  stroke: var(--term, var(--quiet));
-  stroke-width: 1.25;
-}
-.space-time .line {
-  stroke-width: 2;
-  opacity: 0.55;
-}
-.space-time .leads {
-  stroke-width: 7;
-  opacity: 0.4;
-}
-.space-time .paused { stroke-dasharray: 3 5; }
-.space-time .dead { stroke: none; }
-.space-time .stored {
-  stroke-width: 3;
-  opacity: 0.35;
-}
-.space-time .refusal {
-  stroke: var(--alert);
-  stroke-dasharray: 4 3;
-}
-.space-time .cluster {
-  stroke: var(--alert);
-  stroke-dasharray: 2 4;
-}
-.space-time .mark {
-  fill: var(--panel, Canvas);
-  stroke: var(--term, var(--quiet));
-  stroke-width: 2;
-}
-.space-time .becameLeader,
-.space-time .entryCommitted { fill: var(--term); }
-.space-time .killed,
-.space-time .crashed,
-.space-time .truncated {
-  fill: var(--alert);
-  stroke: var(--alert);
-}
-`;
+${figureStyle}`;

@@ -1,10 +1,19 @@
-/** Writes a drawing as text, for pages that run no script. */
+/** Writes a figure as text, for pages that run no script. */
 
-import { type Drawing, termColour } from '../picture/index.js';
+import { type Drawing, type Figure, termColour } from '../picture/index.js';
 import { type Markup, markup } from './html.js';
 
-/** Returns the drawing as an SVG element. */
-export function drawingSvg({ width, height, parts }: Drawing, label: string): Markup {
+export function figureHtml({ label, names, drawing, legend }: Figure): Markup {
+  const items = legend.map(
+    ({ sample, text }) => markup`<span>${sample ? drawingSvg(sample) : ''}${text}</span>`,
+  );
+  return markup`<figure class="figure">
+<div class="figure-rows" tabindex="0" role="img" aria-label="${label}">${drawingSvg(names)}${drawingSvg(drawing)}</div>
+<figcaption>${items}</figcaption>
+</figure>`;
+}
+
+function drawingSvg({ width, height, parts }: Drawing): Markup {
   const elements = parts.map(({ tag, kind, term, attributes, title, text = '' }) => {
     const colour = termColour(term);
     const all = {
@@ -17,5 +26,5 @@ export function drawingSvg({ width, height, parts }: Drawing, label: string): Ma
     return markup`<${tag}${written}>${titleText}${text}</${tag}>`;
   });
   const size = markup`width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
-  return markup`<svg class="space-time" ${size} role="img" aria-label="${label}">${elements}</svg>`;
+  return markup`<svg class="drawing" ${size} aria-hidden="true">${elements}</svg>`;
 }

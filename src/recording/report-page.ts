@@ -1,17 +1,13 @@
 /**
- * Builds the HTML report of a recorded run: statistics, timeline, legend and events. The timeline
- * is drawn by report-timeline.ts.
+ * Builds the HTML report of a recorded run: statistics, figures and events. src/picture draws the figures.
  */
 
 import { clockText } from '../control/index.js';
-import { spaceTimeDrawing, termStyle } from '../picture/index.js';
-import { drawingSvg } from './drawing-svg.js';
+import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
+import { figureHtml } from './drawing-svg.js';
 import { joined, Markup, markup } from './html.js';
 import { biographiesHtml } from './report-biographies.js';
-import { allMarks } from './report-marks.js';
-import { barSvg, phaseStyles } from './report-phase-styles.js';
 import { reportStyle } from './report-style.js';
-import { timelineSvg } from './report-timeline.js';
 import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
 import type { RunSummary } from './summary.js';
 import { preciseText } from './times.js';
@@ -20,6 +16,8 @@ import { preciseText } from './times.js';
 export const eventsListedMax = 2000;
 /** The maximum number of events in the space-time diagram: the latest ones. */
 const columnsMax = 1000;
+/** The width of the report's text, in pixels. */
+const timelineWidth = 1080;
 
 /** Returns the HTML page. It is self-contained: it loads nothing and runs no script. */
 export function reportPage(summary: RunSummary): string {
@@ -40,15 +38,10 @@ export function reportPage(summary: RunSummary): string {
 ${missedNote(summary)}
 ${statisticsList(runStatisticsOf(summary))}
 <h2>Timeline</h2>
-<figure>
-${timelineSvg(summary)}
-</figure>
-${legendHtml()}
+${timelineHtml(summary)}
 <h2>Space and time</h2>
-<p class="quiet">Each line is a node and each mark an event, in their order. Arrows lead from causes to effects.</p>
-<figure>
-${spaceTimeSvg(summary)}
-</figure>
+<p class="quiet">Each line is a node and each mark an event, in their order. Arrows are the messages that caused them.</p>
+${spaceTimeHtml(summary)}
 ${biographiesHtml(summary.dropped, summary.startedAt)}
 <h2>Events</h2>
 ${eventsTable(summary)}
@@ -58,10 +51,20 @@ ${eventsTable(summary)}
 `.source;
 }
 
-function spaceTimeSvg({ lanes, events }: RunSummary): Markup {
+function timelineHtml(summary: RunSummary): Markup {
+  const axis = { fromMs: 0, toMs: summary.durationMs, width: timelineWidth, timeText: preciseText };
+  return figureHtml(roleTimeline(summary, axis));
+}
+
+function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
   const ids = lanes.map(({ node }) => node);
   const all = events.map(({ event }) => event);
-  return drawingSvg(spaceTimeDrawing(ids, all, columnsMax), 'Events of each node');
+  // A recording of a running cluster begins with what had happened before.
+  const timeText = (at: string) => {
+    const ms = Date.parse(at) - Date.parse(startedAt);
+    return ms < 0 ? 'earlier' : preciseText(ms);
+  };
+  return figureHtml(spaceTimeFigure(ids, all, { columnsMax, timeText }));
 }
 
 function missedNote({ missed: { messages, changes } }: RunSummary): Markup {
@@ -99,15 +102,6 @@ function termsText(terms: readonly number[]): string {
   const [first] = terms;
   if (first === undefined) return '';
   return terms.length === 1 ? `term ${first}` : `${first} to ${terms.at(-1)}`;
-}
-
-function legendHtml(): Markup {
-  const roles = Object.values(phaseStyles).map((style) => {
-    const box = markup`<svg viewBox="0 0 22 14" aria-hidden="true">${barSvg(style, 1, 1, 20, 12)}</svg>`;
-    return markup`<li>${box}${style.letter} ${style.label}</li>`;
-  });
-  const marks = allMarks.map(({ glyph, label }) => markup`<li>${glyph} ${label}</li>`);
-  return markup`<ul class="key">${roles}</ul>\n<ul class="key">${marks}</ul>`;
 }
 
 function eventsTable({ events }: RunSummary): Markup {

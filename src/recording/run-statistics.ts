@@ -1,6 +1,7 @@
 /** The figures at the top of a report, in milliseconds where the name says so. */
 
-import type { Interval, RunSummary } from './summary.js';
+import type { Interval } from '../picture/index.js';
+import type { RunSummary } from './summary.js';
 
 export interface RunStatistics {
   readonly durationMs: number;
@@ -41,7 +42,7 @@ export function runStatisticsOf(summary: RunSummary): RunStatistics {
 /** Times after the last node has died do not count: no node is left that could lead. */
 function leaderlessIntervals(summary: RunSummary, sinceMs: number): readonly Interval<null>[] {
   const lastLives = summary.lanes.map(
-    ({ intervals }) => intervals.findLast(({ value }) => value !== 'dead')?.toMs ?? 0,
+    ({ intervals }) => intervals.findLast(({ value }) => value.phase !== 'dead')?.toMs ?? 0,
   );
   const lastLifeMs = Math.max(0, ...lastLives);
   return summary.leaders

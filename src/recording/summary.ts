@@ -4,37 +4,24 @@
  */
 
 import { type Biography, type ClusterView, leaderOf, termOf } from '../control/index.js';
-import { type NodePhase, phaseOf } from '../picture/index.js';
+import {
+  type Interval,
+  IntervalBuilder,
+  isSameStanding,
+  phaseOf,
+  type RoleHistory,
+  type Standing,
+} from '../picture/index.js';
 import type { Missed } from './format.js';
 import type { Recording, TimedEvent } from './recording.js';
 
-/** A value and how long it lasted, in milliseconds since the recording began. */
-export interface Interval<T> {
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly value: T;
-}
-
-export interface RunSummary {
+/** Its times are milliseconds since the recording began. */
+export interface RunSummary extends RoleHistory {
   readonly cluster: string;
   readonly startedAt: string;
   readonly durationMs: number;
-  /**
-   * The phases of each node, ordered by id. Covers only the time in which the cluster had the node.
-   */
-  readonly lanes: readonly {
-    readonly node: string;
-    readonly intervals: readonly Interval<NodePhase>[];
-  }[];
-  /** The highest term of any node. It is 0 before the first term. */
-  readonly terms: readonly Interval<number>[];
   /** Null while no node led. */
   readonly leaders: readonly Interval<string | null>[];
-  /** The number of faulty links, counting each direction. */
-  readonly faultyLinks: readonly Interval<number>[];
-  /** The highest commitIndex of any node. */
-  readonly commits: readonly Interval<number>[];
-  readonly events: readonly TimedEvent[];
   /** The stories of the indexes at which an entry was dropped, in the order of their last change. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
@@ -43,7 +30,7 @@ export interface RunSummary {
 /** Reads the whole recording and summarises it. */
 export function summarize(recording: Recording): RunSummary {
   const { head, durationMs } = recording;
-  const lanes = new Map<string, IntervalBuilder<NodePhase>>();
+  const lanes = new Map<string, IntervalBuilder<Standing>>();
   const terms = new IntervalBuilder<number>();
   const leaders = new IntervalBuilder<string | null>();
   const faultyLinks = new IntervalBuilder<number>();
@@ -86,44 +73,18 @@ export function summarize(recording: Recording): RunSummary {
 }
 
 function recordNodes(
-  lanes: Map<string, IntervalBuilder<NodePhase>>,
+  lanes: Map<string, IntervalBuilder<Standing>>,
   t: number,
   { nodes }: ClusterView,
 ) {
   for (const [id, lane] of lanes) if (!nodes.some((node) => node.id === id)) lane.end(t);
   for (const node of nodes) {
-    const lane = lanes.get(node.id) ?? new IntervalBuilder<NodePhase>();
+    const lane = lanes.get(node.id) ?? new IntervalBuilder(isSameStanding);
     lanes.set(node.id, lane);
-    lane.record(t, phaseOf(node));
+    lane.record(t, { phase: phaseOf(node), term: node.report?.term ?? lane.latest?.term ?? 0 });
   }
 }
 
 function commitIndexOf({ nodes }: ClusterView): number {
   return Math.max(0, ...nodes.map(({ report }) => report?.commitIndex ?? 0));
-}
-
-/** Builds intervals from values observed at points in time. */
-class IntervalBuilder<T> {
-  readonly #done: Interval<T>[] = [];
-  #open: { readonly fromMs: number; readonly value: T } | null = null;
-
-  get latest(): T | undefined {
-    return this.#open?.value;
-  }
-
-  record(t: number, value: T): void {
-    if (this.#open?.value === value) return;
-    this.end(t);
-    this.#open = { fromMs: t, value };
-  }
-
-  end(t: number): void {
-    if (this.#open && t > this.#open.fromMs) this.#done.push({ ...this.#open, toMs: t });
-    this.#open = null;
-  }
-
-  finishAt(t: number): readonly Interval<T>[] {
-    this.end(t);
-    return this.#done;
-  }
 }

@@ -52,11 +52,15 @@ test('the summary has roles, leaders, terms, link faults and commits', (context)
   const [n1, n2] = summary.lanes;
   const words = (intervals: readonly { fromMs: number; toMs: number; value: unknown }[] = []) =>
     intervals.map(({ fromMs, toMs, value }) => `${fromMs}-${toMs} ${value}`);
-  assert.deepEqual(words(n1?.intervals), ['100-1000 leader', '1000-3000 dead']);
-  assert.deepEqual(words(n2?.intervals), [
-    '100-1300 follower',
-    '1300-1400 candidate',
-    '1400-3000 leader',
+  const roles = (lane: typeof n1) =>
+    words(
+      lane?.intervals.map((one) => ({ ...one, value: `${one.value.phase} ${one.value.term}` })),
+    );
+  assert.deepEqual(roles(n1), ['100-1000 leader 2', '1000-3000 dead 2']);
+  assert.deepEqual(roles(n2), [
+    '100-1300 follower 2',
+    '1300-1400 candidate 3',
+    '1400-3000 leader 3',
   ]);
   assert.deepEqual(words(summary.leaders), ['100-1000 n1', '1000-1400 null', '1400-3000 n2']);
   assert.deepEqual(words(summary.terms), ['100-1300 2', '1300-3000 3']);
@@ -102,14 +106,14 @@ test('the lane of a node covers only its time in the cluster', (context) => {
   const lane = summarize(recordingOf(context, lines)).lanes.at(-1);
   assert.deepEqual(lane, {
     node: 'n4',
-    intervals: [{ fromMs: 4000, toMs: 5000, value: 'follower' }],
+    intervals: [{ fromMs: 4000, toMs: 5000, value: { phase: 'follower', term: 2 } }],
   });
 });
 
 test('the page is self-contained and names roles, terms, marks and events', (context) => {
   const page = reportPage(summarize(recordingOf(context, run)));
   assert.doesNotMatch(page, /<script|<link|<img|https?:|@import|src=/);
-  assert.match(page, /<title>n1: leader, 0\.100 s to 1\.000 s<\/title>/);
+  assert.match(page, /<title>n1: leader in term 2, 0\.100 s to 1\.000 s<\/title>/);
   assert.match(page, /<title>term 3 begins at 1\.300 s<\/title>/);
   assert.match(page, /<title>1\.000 s n1 was killed<\/title>✗/);
   assert.match(page, /<title>1 faulty, counting each direction, 2\.000 s to 2\.500 s<\/title>/);

@@ -205,9 +205,10 @@ test('while time stands still a message is delivered or lost', options, async ()
   await cluster.waitForReady(patienceMs);
   const leader = cluster.status().leader ?? '';
   await press(page, 'Stop time');
-  await page.getByRole('tab', { name: 'Waiting' }).click();
+  await page.getByText('Waiting', { exact: true }).click();
   // When its timer expires, the leader sends a heartbeat to each of the others.
   await page.getByText(`The timer of ${leader} expires`).locator('..').getByRole('button').click();
+  await page.getByText('Waiting', { exact: true }).click();
   const delivered = await waitingFrom(cluster, page, leader);
   await delivered.click();
   await delivered.waitFor({ state: 'detached' });
@@ -305,7 +306,7 @@ test('the keyboard and a screen reader find everything', options, async () => {
   await page.evaluate(axe.source);
   // While a colour fades into another, its contrast is neither that of the one nor of the other.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  for (const tab of ['Logs', 'Space and time']) {
+  for (const tab of ['Roles', 'Space and time', 'Logs']) {
     await page.getByRole('tab', { name: tab }).click();
     const broken = await page.evaluate(async () => {
       // The source above makes it a global of the page.

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../control/index.js';
-import { type EventRun, eventRuns, runWords, timeOfDay } from '../../picture/index.js';
+import { type EventRun, eventRuns, placeOfRun, runWords, timeOfDay } from '../../picture/index.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line, Tone } from '../terminal/paint.js';
 import { oneLine, tintTerms, wrap } from '../text/format.js';
@@ -17,7 +17,6 @@ const tones: Partial<Record<ClusterEvent['event'], Tone>> = {
   becameLeader: 'strong',
   crashed: 'alert',
   killed: 'alert',
-  ready: 'strong',
 };
 
 export const eventsPanel: Panel = {
@@ -40,7 +39,7 @@ export function eventLines({ view, ui }: Scene, columns: number, rows: number): 
   const head = rows > 1 ? [panelHead(ui, 'events', headText(ui), columns)] : [];
   const linesMax = rows - head.length;
   const runs = eventRuns(view.events, ui.filter).sort(
-    (a, b) => placeOf(a).order - placeOf(b).order,
+    (a, b) => placeOfRun(a).order - placeOfRun(b).order,
   );
   const back = ui.scroll.events ?? 0;
   const end =
@@ -72,13 +71,8 @@ function headText({ filter, scroll }: UiState): string {
   return `events${filtered}${back > 0 ? `, ${back} back` : ''}`;
 }
 
-/** A line of commits names the latest entry, so it stands where that one was committed. */
-function placeOf({ first, last }: EventRun): ClusterEvent {
-  return last.event === 'entryCommitted' ? last : first;
-}
-
 function runLines(run: EventRun, columns: number, linesMax: number): Line[] {
-  const time = `${timeOfDay(placeOf(run).at)} `;
+  const time = `${timeOfDay(placeOfRun(run).at)} `;
   const tone = tones[run.first.event];
   const text = wrap(textOf(run), columns - time.length, linesMax);
   return text.map((line, at) => {

@@ -104,15 +104,18 @@ function SideColumn(props: ClusterProps & { readonly controls: Controls }): Reac
   const { world, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;
+  // Replies and histories belong to the course of events in which they were asked for.
+  const { course } = world.state();
   return (
     <aside ref={side.ref}>
       {content?.type === 'entry' && (
-        <BiographyPanel world={world} index={content.index} onClose={side.close} />
+        <BiographyPanel key={course} world={world} index={content.index} onClose={side.close} />
       )}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}
       <div className="details" hidden={content !== null && content.type !== 'details'}>
         {chosen.node && (
           <NodePanel
+            key={course}
             view={view}
             node={chosen.node}
             world={world}

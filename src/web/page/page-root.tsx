@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { ClusterPage } from './cluster-page.js';
+import { LessonAtPresent } from './lesson/lesson-at-present.js';
 import { LessonPanel } from './lesson/lesson-panel.js';
 import { Problem } from './panels/problem.js';
 import type { LiveWorld } from './sources/live-world.js';
@@ -50,7 +51,13 @@ export function PageRoot({ live }: { live: LiveWorld }): ReactNode {
         mayAct={mayAct}
         timeline={timeline}
         onGoBack={goBack}
-        lesson={<LessonPanel world={live} />}
+        lesson={
+          recorded ? (
+            <LessonAtPresent world={live} onReturn={leave} />
+          ) : (
+            <LessonPanel world={live} />
+          )
+        }
       />
     </>
   );

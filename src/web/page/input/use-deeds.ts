@@ -27,7 +27,9 @@ export interface Deeds {
 }
 
 export function useDeeds(world: ShownWorld): Deeds {
-  const [note, setNote] = useState<DeedNote | null>(null);
+  const [latest, setLatest] = useState<{ note: DeedNote; course: string } | null>(null);
+  const setNote = (note: DeedNote) => setLatest({ note, course: world.state().course });
+  const note = latest?.course === world.state().course ? latest.note : null;
   const refuse = (why: string) => setNote({ text: why, isFailure: true });
   const fail = (error: unknown) => refuse(toErrorData(error).message);
   const act = (intent: Intent) => {

@@ -1,13 +1,13 @@
 /**
- * What has come of all that happened: the logs side by side, or the space-time diagram. While time stands still
- * also what comes next.
+ * What has come of all that happened: the logs side by side, the space-time diagram, or the roles over time. While
+ * time stands still also what comes next.
  */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { ClusterView, Intent } from '../../../control/index.js';
 import type { ShownWorld } from '../sources/shown-world.js';
+import { RolesView, SpaceTimeView } from './figure-views.js';
 import { LogView } from './log-view.js';
-import { SpaceTimeView } from './space-time-view.js';
 import { WaitingList } from './waiting-list.js';
 
 interface HistoryProps {
@@ -21,37 +21,40 @@ interface HistoryProps {
   readonly children: ReactNode;
 }
 
-const tabs = ['Logs', 'Space and time', 'Waiting'] as const;
+const tabs = ['Logs', 'Space and time', 'Roles'] as const;
 type Tab = (typeof tabs)[number];
 
 export function History(props: HistoryProps): ReactNode {
   const { view, world, onOpen, mayAct, act, children } = props;
-  const [wanted, setWanted] = useState<Tab>('Logs');
-  const isStopped = view.speed === 0;
-  const chosen = wanted === 'Waiting' && !isStopped ? 'Logs' : wanted;
+  const [chosen, setChosen] = useState<Tab>('Logs');
+  const { lessons } = world.state();
+  const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
+  // A step that says where to look was written for the page as it opens.
+  useEffect(() => {
+    if (lookingStep !== null) setChosen('Logs');
+  }, [lookingStep]);
   return (
     <section className="history" aria-label={chosen}>
       <div className="above">
         <div className="tabs" role="tablist">
-          {tabs
-            .filter((tab) => tab !== 'Waiting' || isStopped)
-            .map((tab) => (
-              <button
-                key={tab}
-                type="button"
-                role="tab"
-                aria-selected={tab === chosen}
-                onClick={() => setWanted(tab)}
-              >
-                {tab}
-              </button>
-            ))}
+          {tabs.map((tab) => (
+            <button
+              key={tab}
+              type="button"
+              role="tab"
+              aria-selected={tab === chosen}
+              onClick={() => setChosen(tab)}
+            >
+              {tab}
+            </button>
+          ))}
         </div>
+        <WaitingList view={view} mayAct={mayAct} act={act} />
         {children}
       </div>
       {chosen === 'Logs' && <LogView view={view} world={world} onOpen={onOpen} />}
-      {chosen === 'Space and time' && <SpaceTimeView view={view} />}
-      {chosen === 'Waiting' && <WaitingList held={view.held} mayAct={mayAct} act={act} />}
+      {chosen === 'Space and time' && <SpaceTimeView view={view} world={world} />}
+      {chosen === 'Roles' && <RolesView view={view} world={world} />}
     </section>
   );
 }

@@ -45,7 +45,13 @@ export const Narration = memo(function Narration({
       <div className="stories" {...scrolledByKeys}>
         <ol aria-live="polite">
           {runs.map((run) => (
-            <EventLine key={run.first.order} run={run} timeText={timeText} onGoBack={onGoBack} />
+            <EventLine
+              key={run.first.order}
+              run={run}
+              isLatest={run === runs.at(-1)}
+              timeText={timeText}
+              onGoBack={onGoBack}
+            />
           ))}
         </ol>
       </div>
@@ -71,13 +77,20 @@ const dateStepMs = 1;
 
 interface EventLineProps extends Pick<NarrationProps, 'timeText' | 'onGoBack'> {
   readonly run: EventRun;
+  readonly isLatest: boolean;
 }
 
-/** A sentence says what happened, and after a colon why. */
-function EventLine({ run, timeText, onGoBack }: EventLineProps): ReactNode {
+/** A sentence says what happened, and after a colon why. Only the latest reason is unfolded. */
+function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): ReactNode {
   const { last } = run;
   const { text, times } = runWords(run);
   const [what = '', ...why] = text.split(': ');
+  const headline = (
+    <>
+      {what}
+      {times > 1 && <b className="count">×{times}</b>}
+    </>
+  );
   return (
     <li data-event={last.event}>
       <button
@@ -94,11 +107,14 @@ function EventLine({ run, timeText, onGoBack }: EventLineProps): ReactNode {
       >
         <time dateTime={last.at}>{timeText(last.at)}</time>
       </button>
-      <p>
-        {what}
-        {times > 1 && <b className="count">×{times}</b>}
-        {why.length > 0 && <small>{why.join(': ')}</small>}
-      </p>
+      {why.length === 0 ? (
+        <p>{headline}</p>
+      ) : (
+        <details open={isLatest}>
+          <summary>{headline}</summary>
+          <small>{why.join(': ')}</small>
+        </details>
+      )}
     </li>
   );
 }

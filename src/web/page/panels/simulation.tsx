@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
+import { LessonAtPresent } from '../lesson/lesson-at-present.js';
 import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
 import { keepAddress } from '../sources/address-keeper.js';
@@ -48,7 +49,7 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
       positionMs={sought?.untilMs ?? world.nowMs()}
       durationMs={branch.world.nowMs}
       startDateMs={0}
-      events={branch.world.view.events}
+      events={view.events}
       onSeek={(ms) => world.seek(ms)}
       format={secondsText}
     >
@@ -93,7 +94,13 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
       mayAct={mayAct}
       timeline={timeline}
       onGoBack={world.seek}
-      lesson={<LessonPanel world={world} />}
+      lesson={
+        isPast ? (
+          <LessonAtPresent world={world} onReturn={() => world.show(branch)} />
+        ) : (
+          <LessonPanel world={world} />
+        )
+      }
       newWorld={world.isUntouched && !isPast ? world : undefined}
     />
   );

@@ -1,19 +1,37 @@
-/** What waits while time stands still, in the order in which it would happen. Each can happen out of its turn. */
+/**
+ * What waits while time stands still, in the order in which it would happen. It is one line beside the tabs, so that it
+ * takes no room from the logs. Unfolded, it lets each event happen out of its turn.
+ */
 
 import type { ReactNode } from 'react';
-import { type HeldEvent, type HeldIntent, heldName } from '../../../control/index.js';
+import {
+  type ClusterView,
+  type HeldEvent,
+  type HeldIntent,
+  heldName,
+} from '../../../control/index.js';
+import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 
 interface WaitingListProps {
-  readonly held: readonly HeldEvent[];
+  readonly view: Pick<ClusterView, 'held' | 'speed'>;
   readonly mayAct: boolean;
   readonly act: (intent: HeldIntent) => void;
 }
 
-export function WaitingList({ held, mayAct, act }: WaitingListProps): ReactNode {
+export function WaitingList({ view: { held, speed }, mayAct, act }: WaitingListProps): ReactNode {
+  // It stays in the document while time runs, so that it stays folded or unfolded.
   return (
-    <div className="scroll" {...scrolledByKeys}>
-      <ol className="waiting-list">
+    <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
+      <summary title="the messages and timers that wait, the next one first">
+        <b>Waiting</b>
+        <span>
+          {held.map((event) => (
+            <Chip key={heldName(event)} event={event} />
+          ))}
+        </span>
+      </summary>
+      <ol aria-label="Waiting" {...scrolledByKeys}>
         {held.map((event) => (
           <li key={heldName(event)}>
             <span>{textOf(event)}</span>
@@ -21,9 +39,14 @@ export function WaitingList({ held, mayAct, act }: WaitingListProps): ReactNode 
           </li>
         ))}
       </ol>
-      {held.length === 0 && <p>Nothing is waiting.</p>}
-    </div>
+    </details>
   );
+}
+
+function Chip({ event }: { event: HeldEvent }): ReactNode {
+  if (event.type === 'timer') return <i>{`${event.node}'s timer`}</i>;
+  const { from, to, type, term } = event.message;
+  return <i data-term={termColour(term)}>{`${from}→${to} ${type}`}</i>;
 }
 
 function textOf(event: HeldEvent): ReactNode {
@@ -34,7 +57,11 @@ function textOf(event: HeldEvent): ReactNode {
       <b>
         {from} → {to}
       </b>{' '}
-      {type}, term {term}: {details}
+      {type}
+      <small>
+        term {term}
+        {details && `, ${details}`}
+      </small>
     </>
   );
 }

@@ -3,9 +3,11 @@
 import { fromErrorData, LetoError } from '../../../base/index.js';
 import {
   type AnswerTo,
+  biographyInView,
   type ClusterView,
   foldTelemetry,
   type Intent,
+  isEndOfCluster,
   type Question,
   type Telemetry,
   verbLineOf,
@@ -33,6 +35,9 @@ const refusals: Readonly<Partial<Record<number, string>>> = {
   [otherVersionCode]: 'This address belongs to another version of leto-cluster.',
 };
 
+const endedText = 'The cluster has ended. The timeline still shows its past.';
+const silentText = 'The cluster has ended or cannot be reached. This page retries every second.';
+
 interface Pending {
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: LetoError) => void;
@@ -42,7 +47,7 @@ interface Pending {
 type Numberless<T> = T extends unknown ? Omit<T, 'number'> : never;
 
 export class LiveWorld implements ShownWorld, TeachingWorld {
-  readonly commands = new Map<string, string>();
+  commands = new Map<string, string>();
   readonly #token: string;
   readonly #listeners = new Set<() => void>();
   readonly #watchers = new Set<(telemetry: Telemetry) => void>();
@@ -53,12 +58,17 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
   #aheadMs = 0;
   /** What the cluster's date is ahead of this page's. */
   #dateAheadMs = 0;
+  /** The time of this page at which the cluster was lost. Its clocks stand still from then on. */
+  #lostAt: { readonly nowMs: number; readonly dateMs: number } | null = null;
+  #isPresenter = false;
+  #clusters = 0;
   #tape: Tape | null = null;
   #state: ShownState = {
     view: null,
     mayAct: false,
     trouble: null,
     timersRun: true,
+    course: 'live 0',
     playback: null,
     lessons: null,
     foretold: null,
@@ -76,10 +86,10 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     return () => this.#listeners.delete(listener);
   };
 
-  readonly nowMs = () => performance.now() + this.#aheadMs;
+  readonly nowMs = () => (this.#lostAt?.nowMs ?? performance.now()) + this.#aheadMs;
 
   readonly timeText = timeOfDay;
-  readonly dateMs = () => Date.now() + this.#dateAheadMs;
+  readonly dateMs = () => (this.#lostAt?.dateMs ?? Date.now()) + this.#dateAheadMs;
 
   /** Null until the first view has arrived. */
   get tape(): Tape | null {
@@ -90,7 +100,12 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     return this.#request({ type: 'act', line: verbLineOf(intent) });
   }
 
-  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+  /** Once the cluster is lost, its last view still tells something about entries. */
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    const { view } = this.#state;
+    if (this.#lostAt && view && question.type === 'why') {
+      return biographyInView(view, question.index) as AnswerTo<Q>;
+    }
     return this.#request({ type: 'ask', question });
   }
 
@@ -114,27 +129,37 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
 
   #handleClose(code: number): void {
     const refusal = refusals[code];
-    const trouble = refusal
-      ? `${refusal} Open the one that leto-cluster printed last.`
-      : 'The cluster does not answer. This page retries every second.';
-    this.#change({ trouble });
+    const silence = this.#hasEnded() ? endedText : silentText;
+    this.#lose(refusal ? `${refusal} Open the one that leto-cluster printed last.` : silence);
     const error = new LetoError('LETO_CLUSTER_GONE', 'the connection to the cluster was closed');
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
     if (!refusal) setTimeout(() => this.#connect(), reconnectMs);
   }
 
+  #hasEnded(): boolean {
+    return this.#state.view?.events.some(isEndOfCluster) ?? false;
+  }
+
+  /** Stops all that moves or invites a click. */
+  #lose(trouble: string): void {
+    this.#lostAt ??= { nowMs: performance.now(), dateMs: Date.now() };
+    this.#tape?.stop();
+    const view = this.#state.view && { ...this.#state.view, held: [], rates: [] };
+    this.#change({ view, trouble, mayAct: false, timersRun: false });
+  }
+
   #receive(message: ServerMessage): void {
     switch (message.type) {
       case 'welcome':
-        this.#change({ mayAct: message.mayAct, trouble: null });
+        this.#isPresenter = message.mayAct;
         return;
       case 'view':
         this.#dateAheadMs = message.dateMs - Date.now();
-        // It may be another cluster, with other entries.
-        this.commands.clear();
-        this.#show(message.view, message.nowMs);
+        this.#lostAt = null;
+        this.#showAfresh(message.view, message.nowMs);
         this.#record(message.view);
+        this.#noticeEnd();
         return;
       case 'lessons':
         this.#change({ lessons: message.lessons });
@@ -143,6 +168,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
         if (!this.#state.view) return;
         this.#show(message.changes.reduce(foldTelemetry, this.#state.view), message.nowMs);
         for (const watch of this.#watchers) message.changes.forEach(watch);
+        this.#noticeEnd();
         return;
       case 'answer':
         this.#take(message.number)?.resolve(message.answer);
@@ -153,9 +179,30 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     }
   }
 
-  #show(view: ClusterView, nowMs: number): void {
+  /** Another cluster has other entries, and the past of the one before is not its past. */
+  #showAfresh(view: ClusterView, nowMs: number): void {
+    const latest = this.#state.view?.events.at(-1);
+    if (
+      latest &&
+      !view.events.some(({ order, at }) => order === latest.order && at === latest.at)
+    ) {
+      this.#clusters += 1;
+      this.commands = new Map();
+      this.#tape?.stop();
+      this.#tape = null;
+    }
+    const course = `live ${this.#clusters}`;
+    this.#show(view, nowMs, { course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
+  }
+
+  #show(view: ClusterView, nowMs: number, others: Partial<ShownState> = {}): void {
     this.#aheadMs = nowMs - performance.now();
-    this.#change({ view });
+    this.#change({ ...others, view });
+  }
+
+  /** Where lessons are given, the end of one cluster is the start of the next. */
+  #noticeEnd(): void {
+    if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
   }
 
   /** A full view comes where changes are missing. */

@@ -1,12 +1,7 @@
 /** A recording in place of a cluster. It can be played and searched, and nothing in it can be changed. */
 
 import { LetoError } from '../../../base/index.js';
-import {
-  type AnswerTo,
-  biographyInView,
-  type ClusterEvent,
-  type Question,
-} from '../../../control/index.js';
+import { type AnswerTo, biographyInView, type Question } from '../../../control/index.js';
 import { timeOfDay } from '../../../picture/index.js';
 import { linesOfText, Player, Recording } from '../../../recording/index.js';
 import type { ShownState, ShownWorld } from './shown-world.js';
@@ -14,9 +9,8 @@ import type { ShownState, ShownWorld } from './shown-world.js';
 export class RecordedWorld implements ShownWorld {
   readonly player: Player;
   readonly commands: Map<string, string>;
-  /** The latest events of the whole recording. */
-  readonly events: readonly ClusterEvent[];
   readonly #durationMs: number;
+  #rewinds = 0;
   #state: ShownState;
 
   /**
@@ -28,10 +22,10 @@ export class RecordedWorld implements ShownWorld {
     this.commands = commands;
     const recording = new Recording(linesOfText(name, text));
     this.#durationMs = recording.durationMs;
-    this.events = recording.viewAt(recording.durationMs).events;
     this.player = new Player(recording, Math.min(t, recording.durationMs));
     this.#state = this.#current();
     this.player.subscribe(() => {
+      if (this.player.positionMs < (this.#state.playback?.positionMs ?? 0)) this.#rewinds += 1;
       this.#state = this.#current();
     });
   }
@@ -78,6 +72,7 @@ export class RecordedWorld implements ShownWorld {
       mayAct: false,
       trouble: null,
       timersRun: false,
+      course: `recorded ${this.#rewinds}`,
       playback,
       lessons: null,
       foretold: null,

@@ -9,13 +9,15 @@ export interface ShownState {
   readonly view: ClusterView | null;
   /** False for a page that only looks, and for a recording. */
   readonly mayAct: boolean;
-  /** Why nothing new arrives. Null while all is well. */
+  /** Why nothing new arrives: the cluster has ended, or cannot be reached. Null while all is well. */
   readonly trouble: string | null;
   /**
    * False where election timers stand still: at an earlier moment, and in a recording, which leaves out most of
    * what refills them.
    */
   readonly timersRun: boolean;
+  /** Changes when what was shown before is not the past of what is shown now: after going back, or in another cluster. */
+  readonly course: string;
   /** Null while the page shows the present. */
   readonly playback: PlaybackState | null;
   /** Null where no lessons can be given. */

@@ -51,6 +51,8 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   /** The earlier moment that is being rebuilt, to be shown next. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
+  /** How often another moment or branch was shown. */
+  #jumps = 0;
   readonly #foresight = new Foresight();
   readonly #desk: LessonDesk | null;
   #deeds: Deed[] = [];
@@ -149,6 +151,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     const past = this.#sought?.proceed();
     if (!past) return;
     this.#past = past;
+    this.#jumps += 1;
     this.#sought = null;
   }
 
@@ -167,6 +170,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   /** Shows the end of a branch. */
   show(branch: Branch): void {
     if (branch !== this.#branch) this.commands.clear();
+    this.#jumps += 1;
     this.#branch = branch;
     this.#past = null;
     this.#sought = null;
@@ -272,6 +276,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
       mayAct,
       trouble: null,
       timersRun: !this.#past,
+      course: `simulated ${this.#jumps}`,
       playback: null,
       lessons,
       foretold,

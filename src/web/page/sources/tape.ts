@@ -30,6 +30,7 @@ export class Tape {
   readonly #startDateMs = Date.now();
   #parts: Part[] = [];
   #recorder: Recorder | null = null;
+  #stoppedMs: number | null = null;
 
   constructor(source: TapeSource) {
     this.#source = source;
@@ -37,7 +38,7 @@ export class Tape {
 
   /** The time since the tape began, in milliseconds. */
   get durationMs(): number {
-    return performance.now() - this.#startedMs;
+    return (this.#stoppedMs ?? performance.now()) - this.#startedMs;
   }
 
   get startDateMs(): number {
@@ -46,12 +47,14 @@ export class Tape {
 
   /** Begins a part with the present view: at the start, and where changes may be missing. */
   cut(): void {
+    this.#stoppedMs = null;
     void this.#recorder?.close();
     const part: Part = { text: '' };
     this.#parts = [...this.#parts, part].slice(-partsMax);
     const write = async (text: string) => {
       part.text += text;
-      if (part.text.length > partCharsMax && part === this.#parts.at(-1)) this.cut();
+      if (part.text.length > partCharsMax && part === this.#parts.at(-1) && this.#recorder)
+        this.cut();
     };
     this.#recorder = new Recorder({ write, close: async () => {} }, () => {});
     this.#recorder.begin(
@@ -59,6 +62,13 @@ export class Tape {
       this.#startDateMs + this.durationMs + partGapMs,
       this.#startDateMs,
     );
+  }
+
+  /** Ends the tape here, until the next `cut`. */
+  stop(): void {
+    this.#stoppedMs ??= performance.now();
+    void this.#recorder?.close();
+    this.#recorder = null;
   }
 
   /** Returns a whole recording: only its first part keeps its head. */

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../../control/index.js';
 import { clockText } from '../../../control/index.js';
-import { termColour } from '../../../picture/index.js';
+import { isFaultOrLoss, termColour } from '../../../picture/index.js';
 import { ThemeButton } from '../panels/theme-button.js';
 
 interface TimelineProps {
@@ -23,14 +23,14 @@ interface TimelineProps {
 const keyStepMs = 1000;
 
 export function Timeline(props: TimelineProps): ReactNode {
-  const { positionMs, durationMs, startDateMs, events, onSeek, children } = props;
+  const { positionMs, durationMs, onSeek, children } = props;
   const { format = clockText } = props;
   return (
     <section className="timeline" aria-label="Time of the run">
       {children}
       <div className="track">
         <svg viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true">
-          <Marks events={events} startDateMs={startDateMs} durationMs={durationMs} />
+          <Marks {...props} />
         </svg>
         <input
           type="range"
@@ -62,22 +62,23 @@ const markedEvents: ReadonlySet<string> = new Set([
   'linkChanged',
 ]);
 
-type MarksProps = Pick<TimelineProps, 'events' | 'startDateMs' | 'durationMs'>;
-
-function Marks({ events, startDateMs, durationMs }: MarksProps): ReactNode {
-  const marked = events.filter(({ event }) => markedEvents.has(event));
-  return marked.map(({ order, at, event, term }) => {
-    const share = (Date.parse(at) - startDateMs) / Math.max(1, durationMs);
-    const isShown = share >= 0 && share <= 1;
-    return isShown ? (
-      <rect
-        key={order}
-        className={event}
-        data-term={event === 'becameLeader' ? termColour(term ?? 0) : undefined}
-        x={share * 998}
-        width={2}
-        height={10}
-      />
-    ) : null;
-  });
+/** `events` are those of the moment that is shown, so that the past gives nothing away. */
+function Marks({ events, startDateMs, durationMs }: TimelineProps): ReactNode {
+  return events
+    .filter(({ event }) => markedEvents.has(event))
+    .map((marked) => {
+      const { order, at, event, term } = marked;
+      const share = (Date.parse(at) - startDateMs) / Math.max(1, durationMs);
+      const isShown = share >= 0 && share <= 1;
+      return isShown ? (
+        <rect
+          key={order}
+          className={isFaultOrLoss(marked) ? 'is-fault' : event}
+          data-term={event === 'becameLeader' ? termColour(term ?? 0) : undefined}
+          x={share * 998}
+          width={2}
+          height={10}
+        />
+      ) : null;
+    });
 }

@@ -29,7 +29,7 @@ export function LiveTimeline({ world, events, onGoBack }: LiveTimelineProps): Re
       events={events}
       onSeek={(t) => onGoBack(tape.text(), t)}
     >
-      <b className="live">live</b>
+      {world.state().trouble ? <b className="ended">ended</b> : <b className="live">live</b>}
       <LessonPicker world={world} />
     </Timeline>
   );
@@ -44,7 +44,7 @@ interface PlaybackTimelineProps {
 
 export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
   const { world, playback, leaveText, onLeave } = props;
-  const { player, events } = world;
+  const { player } = world;
   const { positionMs, durationMs, isPlaying, speed } = playback;
   useKeys((key) => {
     const action = actionOf(key, 'replay', 'page');
@@ -56,7 +56,7 @@ export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
       positionMs={positionMs}
       durationMs={durationMs}
       startDateMs={player.dateMs() - positionMs}
-      events={events}
+      events={player.view().events}
       onSeek={(t) => player.pauseAt(t)}
     >
       <button

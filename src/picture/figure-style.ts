@@ -1,0 +1,50 @@
+/**
+ * The style sheet of the figures that the page and the report draw alike. Both name the other colours: `--ink`,
+ * `--quiet`, `--rule`, `--alert` and `--panel`. What has no term, such as a sample of the legend, is grey.
+ */
+export const figureStyle = `
+.figure { --term: var(--quiet); margin: 0; }
+.figure-rows { display: flex; align-items: start; overflow: auto; scrollbar-width: thin; }
+.figure svg { flex: none; font-size: 11px; }
+.figure-rows > :first-child { position: sticky; left: 0; background: var(--panel); }
+.figure figcaption { display: flex; flex-wrap: wrap; gap: 0 12px; padding-top: 4px; color: var(--quiet); font-size: 0.85em; }
+.figure figcaption span { display: flex; align-items: center; gap: 4px; }
+.drawing text { fill: var(--quiet); }
+.drawing .centred { text-anchor: middle; }
+.drawing .at-end { text-anchor: end; }
+.drawing .row-name { fill: var(--ink); font-weight: 600; font-size: 12px; }
+.drawing .event-name, .drawing .message-name, .drawing .in-bar, .drawing .sign {
+  fill: var(--ink); stroke: var(--panel); stroke-width: 3; stroke-linejoin: round; paint-order: stroke;
+}
+.drawing .message-name { fill: var(--term); font-style: italic; }
+.drawing .term-name { fill: var(--term); font-weight: 600; }
+.drawing path { fill: none; stroke: var(--term); stroke-width: 1.25; }
+.drawing .tick { stroke: var(--rule); stroke-width: 1; }
+.drawing .term-start, .drawing .everywhere { stroke-dasharray: 2 3; }
+.drawing .commits { stroke: var(--ink); stroke-width: 1.5; }
+
+.drawing .life { stroke-width: 1.5; }
+.drawing .life.as-leader { stroke-width: 6; }
+.drawing .life.as-candidate { stroke-width: 6; stroke-dasharray: 3 2; }
+.drawing .life.as-preCandidate { stroke-width: 6; stroke-dasharray: 1 4; }
+.drawing .life.as-paused { stroke: var(--alert); stroke-dasharray: 6 4; }
+.drawing .life.as-dead { stroke: var(--alert); stroke-dasharray: 1 5; }
+.drawing .refusal { stroke-dasharray: 4 3; }
+.drawing .stored { stroke-width: 3; opacity: 0.35; }
+.drawing .event { fill: var(--panel); stroke: var(--term); stroke-width: 2; }
+.drawing .event.becameLeader, .drawing .event.entryCommitted { fill: var(--term); }
+
+.drawing .bar { fill: color-mix(in srgb, var(--term) 16%, var(--panel)); stroke: var(--term); stroke-width: 0.6; }
+.drawing .bar.as-leader { fill: var(--term); }
+.drawing .bar.as-learner, .drawing .bar.as-starting { fill: var(--panel); stroke-width: 1; }
+.drawing .bar.as-starting { stroke-dasharray: 1 2; }
+.drawing .bar.as-dead, .drawing .bar.as-paused, .drawing .faulty { fill: var(--panel); stroke: var(--alert); stroke-width: 1; stroke-dasharray: 4 2; }
+.drawing .hatching { stroke-width: 16; stroke-dasharray: 2 2; }
+.drawing .hatching.as-preCandidate { stroke-dasharray: 1 4; }
+.drawing .hatching.as-paused { stroke: var(--alert); stroke-dasharray: 1 4; }
+.drawing .hatching, .drawing .in-bar { pointer-events: none; }
+.drawing .in-bar.as-follower { stroke: none; }
+.drawing .in-bar.as-leader { fill: var(--panel); stroke: none; font-weight: 600; }
+.drawing .in-bar.as-dead, .drawing text.is-fault, .drawing circle.is-fault { fill: var(--alert); }
+.drawing path.is-fault, .drawing circle.is-fault { stroke: var(--alert); }
+`;

@@ -1,0 +1,27 @@
+/** Takes the place of a lesson while an earlier moment is shown: its card tells of what has not happened yet. */
+
+import { type ReactNode, useSyncExternalStore } from 'react';
+import type { TeachingWorld } from '../sources/shown-world.js';
+
+interface LessonAtPresentProps {
+  readonly world: TeachingWorld;
+  readonly onReturn: () => void;
+}
+
+export function LessonAtPresent({ world, onReturn }: LessonAtPresentProps): ReactNode {
+  const lessons = useSyncExternalStore(world.subscribe, () => world.state().lessons);
+  if (lessons?.current == null) return null;
+  return (
+    <section className="lesson" aria-label="Lesson">
+      <h2>An earlier moment</h2>
+      <div className="stories">
+        <p>The lesson goes on where you left it.</p>
+      </div>
+      <div className="actions">
+        <button type="button" className="primary" onClick={onReturn}>
+          Back to the lesson
+        </button>
+      </div>
+    </section>
+  );
+}
