@@ -141,6 +141,7 @@ export {
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
 export { isOption, type VerbField } from './verbs/fields.js';
+export { quoteWord } from './verbs/quoting.js';
 export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
 export {
   checkAmounts,

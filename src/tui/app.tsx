@@ -9,7 +9,7 @@ import type { ClusterView } from '../control/index.js';
 import { actionOf } from '../control/index.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
-import { arrange, type Band, gapColumns, isPanelShown } from './layout/arrange.js';
+import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
 import { isTooSmall, rowsFor, type Size } from './layout/layout.js';
 import { type Guide, guideLines, noGuide } from './panels/guide.js';
 import { TooSmall } from './panels/too-small.js';
@@ -57,10 +57,13 @@ export function App(props: AppProps): ReactNode {
   const bands = isScreenTooSmall ? [] : arrange(scene, { columns, rows: rows - guide.length });
   const isInspecting = isPanelShown(bands, 'inspector');
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
+  const isMarkShown = ui.isHelpOpen || showsSelection(bands);
+  useEffect(() => controls.showMark(isMarkShown), [controls, isMarkShown]);
   useEffect(() =>
     input.subscribe((given) => {
       if (given.type === 'paste') controls.paste(given.text);
       if (isMouse(given)) controls.point(given, scene, bands);
+      if (given.type === 'burst' && !isScreenTooSmall) controls.pressTogether(given.keys);
       if (given.type !== 'keys') return;
       const isAccepted = (key: string) => !isScreenTooSmall || ui.prompt || worksWhenSmall(key);
       controls.press(given.keys.filter(isAccepted));

@@ -350,7 +350,8 @@ test(
 );
 
 test('q stops the cluster, and every key has been pressed', options, async () => {
-  await cockpit.isSeen(/ended with 0/, 'q', 'y');
+  await cockpit.isSeen(/stop the cluster\?/, 'q');
+  await cockpit.isSeen(/ended with 0/, 'y');
   assert.equal((await program.run('status')).code, 3);
   const names: Record<string, string> = {
     '↑': 'Up',

@@ -86,9 +86,12 @@ export class Cockpit {
       await prepare();
       // Clears the message line, so that an earlier command is not taken for this one.
       await this.isSeen(/time is running; press space to stop it/, 'n');
+      // A confirmation that arrives together with its key would count as pasted.
+      const isConfirmed = keys.at(-1) === 'y';
+      if (isConfirmed) await this.isSeen(/\(y\/N\)/, ...keys.slice(0, -1));
       const screen = await this.isSeen(
         new RegExp(`^(you did|failed): leto-cluster ${command}`, 'm'),
-        ...keys,
+        ...(isConfirmed ? ['y'] : keys),
       );
       if (/^you did/m.test(screen)) return;
     }

@@ -145,7 +145,9 @@ test('q asks before temporary data with keys in them are deleted', options, asyn
   await terminal.shows(/1 key will be lost \(y\/N\)/);
   terminal.keys('q');
   await terminal.shows(/x kill/);
-  terminal.keys('q', 'y');
+  terminal.keys('q');
+  await terminal.shows(/stop the cluster\?/);
+  terminal.keys('y');
   await terminal.shows(/ended with 0/);
 });
 

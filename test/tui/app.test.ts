@@ -134,10 +134,13 @@ test('? opens the help, and ? or Esc closes it', async () => {
   shown.close();
 });
 
+/** F5, which keeps the characters around it from counting as a paste. */
+const unknownKey = '\x1b[15~';
+
 test('no node is killed or selected while the help hides the nodes', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '?', 'kill the selected');
-  await after(shown, 'xLrj?', '> n1');
+  await after(shown, [...'xLrj?'].join(unknownKey), '> n1');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
 });
@@ -271,6 +274,21 @@ test('a typed command is sent to the selected node and its reply shown', async (
   await after(shown, ' c"\r', '"b c"\n');
   assert.match(shown.screen(), / 7 client/);
   assert.deepEqual(shown.cluster.commands, [['n2', ['set', 'a', 'b c']]]);
+  shown.close();
+});
+
+test('no key acts on the selected node while no panel marks it', async () => {
+  const shown = await show(healthy(), usual);
+  await after(shown, '5+', '▶5 events');
+  await after(shown, 'x', 'the selected node is out of view');
+  assert.deepEqual(shown.cluster.intents, []);
+  shown.close();
+});
+
+test('a pasted command with its colon opens the prompt', async () => {
+  const shown = await show(healthy(), usual);
+  await after(shown, '\x1b[200~  :n2> set x 1\n\x1b[201~', ':n2> set x 1_');
+  assert.deepEqual(shown.cluster.commands, []);
   shown.close();
 });
 

@@ -11,7 +11,10 @@ function inputsOf(...reads: readonly string[]): TerminalInput[] {
 const keys = (...names: readonly string[]): TerminalInput => ({ type: 'keys', keys: names });
 
 test('several keys in one read are separate keys, in order', () => {
-  assert.deepEqual(inputsOf('jx\x1b[A\x1b[5~?'), [keys('j', 'x', '↑', 'PageUp', '?')]);
+  assert.deepEqual(inputsOf('jx\x1b[A\x1b[5~?'), [
+    { type: 'burst', keys: ['j', 'x'] },
+    keys('↑', 'PageUp', '?'),
+  ]);
 });
 
 test('marked text is a paste however it is split, never keys', () => {
@@ -32,7 +35,7 @@ test('Ctrl-C ends a paste whose end never comes', () => {
 
 test('more text in one read than anybody types is a paste, marked or not', () => {
   assert.deepEqual(inputsOf('x'.repeat(33)), [{ type: 'paste', text: 'x'.repeat(33) }]);
-  assert.deepEqual(inputsOf('x'.repeat(2)), [keys('x', 'x')]);
+  assert.deepEqual(inputsOf('x'.repeat(2)), [{ type: 'burst', keys: ['x', 'x'] }]);
 });
 
 test('Esc alone is a key once nothing follows it', () => {

@@ -44,7 +44,11 @@ ${topicSections()}
 | A confirmation | \`y\` confirms, and any other key cancels. |
 | A line of text | \`Enter\` submits it, \`Ctrl-U\` clears it and \`Esc\` cancels. After \`:\`, \`Tab\` completes and \`↑\` \`↓\` recall earlier commands. |
 
-Pasted text never counts as keys, so paste only into a prompt.
+After \`:\` comes a verb such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` names its node,
+\`;\` separates commands that share a connection, and \`5 x leader> incr a\` sends five of them. The page takes the same lines.
+
+Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. If the terminal does not mark
+pastes, characters that arrive together never kill a node, except \`x\` or \`L\` right after \`j\` or \`k\`.
 
 ## Held messages
 

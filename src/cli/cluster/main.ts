@@ -1,9 +1,12 @@
 /** Runs the program `leto-cluster`, and turns an error into a line on stderr and an exit code. */
 
 import { CommanderError } from 'commander';
+import { LetoError } from '../../base/index.js';
+import { defaultClusterName } from '../../control/index.js';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
 import { ignoreLostErrors, onOutputLost, printError, reportError } from '../shell/output.js';
 import { checkNpmStart } from './npm-start.js';
+import { adviceOnOtherClusters } from './other-clusters.js';
 import { buildProgram } from './program.js';
 import { notifyParentOfFailure } from './up/up.js';
 
@@ -23,9 +26,16 @@ export async function main(argv: readonly string[]): Promise<void> {
       return;
     }
     notifyParentOfFailure(error);
-    reportError(error);
+    reportError(await withOtherClusters(error, argv.slice(2)));
     process.exitCode = exitCodeOf(error);
   } finally {
     if (process.connected) process.disconnect();
   }
+}
+
+async function withOtherClusters(error: unknown, words: readonly string[]): Promise<unknown> {
+  if (!(error instanceof LetoError) || error.code !== 'LETO_NO_SUCH_CLUSTER') return error;
+  const advice = await adviceOnOtherClusters(words);
+  if (advice === null) return error;
+  return new LetoError(error.code, `no cluster named ${defaultClusterName} is running; ${advice}`);
 }

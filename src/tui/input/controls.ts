@@ -25,14 +25,15 @@ import {
 } from '../scene.js';
 import type { MouseInput } from '../terminal/input-parser.js';
 import type { TuiOptions } from '../tui-options.js';
-import { decide } from './decide.js';
+import { actsOnSelected, decide } from './decide.js';
 import { decideMouse } from './decide-mouse.js';
 import { decidePaste } from './decide-prompt.js';
 import { Inspector } from './inspector.js';
 import { decideInPlayback } from './playback.js';
 import { StoryTeller } from './story-teller.js';
-import type { UiDecision } from './ui-decision.js';
-import { decideAsWatcher } from './watcher.js';
+import { typedKeysOf } from './typed-keys.js';
+import { refuse, type UiDecision } from './ui-decision.js';
+import { asWatcher, decideAsWatcher } from './watcher.js';
 
 type ControlledCluster = Pick<
   TuiOptions,
@@ -61,6 +62,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #inspector: Inspector;
   readonly #storyTeller: StoryTeller;
   #ui: UiState;
+  #isMarkShown = true;
 
   constructor(cluster: ControlledCluster, terminal: Terminal) {
     this.#cluster = cluster;
@@ -116,7 +118,22 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   paste(text: string): void {
-    this.#perform(decidePaste(text, this.#ui));
+    const { isWatcher, playback } = this.#cluster;
+    const decision = decidePaste(text, this.#ui);
+    this.#perform(isWatcher || playback ? asWatcher(decision, this.#ui) : decision);
+  }
+
+  /** Handles keys that arrived together, and may have been pasted. */
+  pressTogether(keys: readonly string[]): void {
+    const isGuided = this.#cluster.guide !== undefined;
+    const typed = typedKeysOf(keys, { view: this.#view(), ui: this.#ui, isGuided });
+    if (typed.length === 0) this.paste('');
+    else this.press(typed);
+  }
+
+  /** Call with false while no panel marks the selected node. The keys that act on it are then refused. */
+  showMark(isShown: boolean): void {
+    this.#isMarkShown = isShown;
   }
 
   /** Starts or stops polling the selected node; call with true while the inspector is visible. */
@@ -134,6 +151,9 @@ export class Controls implements ExternalStore<UiState> {
   #decide(key: string): UiDecision {
     const { playback } = this.#cluster;
     if (playback) return decideInPlayback(key, this.#ui, this.#view(), playback);
+    if (!this.#isMarkShown && actsOnSelected(key, this.#ui)) {
+      return refuse(this.#ui, 'the selected node is out of view; press Esc to see it first');
+    }
     const decideOn = this.#cluster.isWatcher ? decideAsWatcher : decide;
     return decideOn(key, this.#ui, this.#view());
   }

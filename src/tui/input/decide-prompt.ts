@@ -109,6 +109,8 @@ function intentOf(
   return { type: 'cut', from: node, to: other, oneWay };
 }
 
+export const emptyPrompt: Omit<TextPrompt, 'type'> = { text: '', draft: '', historyOffset: 0 };
+
 /** The maximum length of a typed text. It is longer than any command typed by hand. */
 const promptCharsMax = 4096;
 
@@ -139,7 +141,7 @@ function edit(key: string, prompt: TextPrompt, ui: UiState, view: ClusterView): 
 
 /**
  * Returns the decision for pasted text. It is never taken as keys, each `x` in it would kill a node. A
- * prompt for text takes its first line.
+ * prompt for text takes its first line, and a command with its colon, as lessons show it, opens one.
  */
 export function decidePaste(text: string, ui: UiState): UiDecision {
   const { prompt } = ui;
@@ -148,6 +150,10 @@ export function decidePaste(text: string, ui: UiState): UiDecision {
     return withText(ui, prompt, prompt.text + line.replace(/\p{Cc}/gu, ' '));
   }
   if (prompt) return updateUi(ui, {});
+  if (line.trimStart().startsWith(':') && !ui.isHelpOpen) {
+    const opened = { ...ui, prompt: { ...emptyPrompt, type: 'command' } } as const;
+    return decidePaste(line.trimStart().slice(1), opened);
+  }
   return refuse(ui, 'pasted text does nothing here; to paste a command, press : first');
 }
 

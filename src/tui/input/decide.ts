@@ -16,9 +16,9 @@ import {
 import { diskChoices } from '../../picture/index.js';
 import { focusOn, focusOnNext } from '../layout/focus.js';
 import { openStory, scrollBy } from '../layout/scroll.js';
-import { panelNames, selectedNode, type TextPrompt, type UiState } from '../scene.js';
+import { panelNames, selectedNode, type UiState } from '../scene.js';
 import { decideHeld } from './decide-held.js';
-import { decidePrompt } from './decide-prompt.js';
+import { decidePrompt, emptyPrompt } from './decide-prompt.js';
 import { quit } from './quit.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
@@ -31,6 +31,16 @@ export function decide(key: string, ui: UiState, view: ClusterView): UiDecision 
   if (action === null) return updateUi(ui, {});
   if (ui.isHelpOpen) return decisionsInHelp[action]?.(ui, view, key) ?? updateUi(ui, {});
   return isDirectAction(action) ? decideDirect(action, ui, view) : decisions[action](ui, view, key);
+}
+
+const actionsOnSelected: readonly (KeyAction | null)[] = [
+  ...(['kill', 'restart', 'pauseOrResume', 'transfer', 'snapshot'] as const),
+  ...(['timeout', 'promote', 'isolate'] as const),
+];
+
+/** True for a key that acts on the selected node immediately. The others name the node in their question. */
+export function actsOnSelected(key: string, { prompt, isHelpOpen }: UiState): boolean {
+  return !prompt && !isHelpOpen && actionsOnSelected.includes(actionOf(key, 'cluster', 'terminal'));
 }
 
 /** Decides the keys whose meaning the page shares. */
@@ -138,8 +148,6 @@ function toggleBackgroundWrites(ui: UiState): UiDecision {
     : { isOn: true, acknowledged: 0, failed: 0 };
   return updateUi(ui, { backgroundWrites });
 }
-
-const emptyPrompt: Omit<TextPrompt, 'type'> = { text: '', draft: '', historyOffset: 0 };
 
 /**
  * In the inspector the filter is a prefix of the keys. In any other panel it filters the events.

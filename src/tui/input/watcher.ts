@@ -7,7 +7,11 @@ import { refuse, type UiDecision } from './ui-decision.js';
 
 /** Returns the decision for a key, or a refusal when it would change the cluster. */
 export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): UiDecision {
-  const decision = decide(key, ui, view);
+  return asWatcher(decide(key, ui, view), ui);
+}
+
+/** Returns the decision, unless it would change the cluster. `ui` is the state before it. */
+export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
   if (!changesCluster(decision)) return decision;
   return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');
 }

@@ -55,6 +55,12 @@ export function isPanelShown(bands: readonly Band[], name: PanelName): boolean {
   return bands.flat().some((stack) => stack.panels.some(({ panel }) => panel.name === name));
 }
 
+/** True when a panel shows which node is selected. */
+export function showsSelection(bands: readonly Band[]): boolean {
+  const marking = ['nodes', 'log', 'links', 'inspector'] as const;
+  return marking.some((name) => isPanelShown(bands, name));
+}
+
 interface PanelDemand extends RowDemand {
   readonly panel: Panel;
 }

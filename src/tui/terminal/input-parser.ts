@@ -10,6 +10,8 @@ export type TerminalInput =
   /** The names of keys, as in keys.ts. */
   | { readonly type: 'keys'; readonly keys: readonly string[] }
   | { readonly type: 'paste'; readonly text: string }
+  /** Characters that arrived together: typed fast, or pasted in a terminal that does not mark pastes. */
+  | { readonly type: 'burst'; readonly keys: readonly string[] }
   | MouseInput
   /** The answer to the question for the background colour: its parts, from 0 to 1. */
   | { readonly type: 'background'; readonly rgb: readonly [number, number, number] }
@@ -96,8 +98,9 @@ export class InputParser {
     const sequenceAt = text.indexOf(esc);
     if (sequenceAt !== 0) {
       const plain = sequenceAt < 0 ? text : text.slice(0, sequenceAt);
-      const isPaste = plain.length > typedCharsMax;
-      inputs.push(isPaste ? pasteOf(plain) : { type: 'keys', keys: keyNames(plain) });
+      const keys = keyNames(plain);
+      const type = keys.length > 1 ? 'burst' : 'keys';
+      inputs.push(plain.length > typedCharsMax ? pasteOf(plain) : { type, keys });
       return plain.length;
     }
     if (text.startsWith(pasteBegin)) {

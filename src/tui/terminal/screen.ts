@@ -6,6 +6,7 @@ import { Writable } from 'node:stream';
 import { type Instance, render } from 'ink';
 import type { ReactNode } from 'react';
 import type { TuiOptions } from '../tui-options.js';
+import { holdErrors } from './held-errors.js';
 import { terminalSizeOf } from './terminal-size.js';
 
 /**
@@ -25,6 +26,9 @@ const endFrame = '\x1b[?2026l';
 /** The terminals that the UI has taken over, with the stream of their keys. */
 const acquiredScreens = new Map<NodeJS.WriteStream, NodeJS.ReadStream>();
 
+/** Writes what stderr got while a screen was taken. Null while none is. */
+let releaseErrors: (() => void) | null = null;
+
 /** Takes over the terminal, also one that was taken over before. `restoreScreen` undoes it. */
 export function acquireScreen({
   stdin,
@@ -32,6 +36,7 @@ export function acquireScreen({
   hasMouse,
 }: Pick<TuiOptions, 'stdin' | 'stdout' | 'hasMouse'>): void {
   acquiredScreens.set(stdout, stdin);
+  releaseErrors ??= holdErrors(process.stderr);
   // Another program may have changed the mode, and setting it to the same value does nothing.
   stdin.setRawMode(false);
   stdin.setRawMode(true);
@@ -48,6 +53,8 @@ export function restoreScreen(stdout: NodeJS.WriteStream): void {
   acquiredScreens.delete(stdout);
   stdin.setRawMode(false);
   stdout.write(restoreSequence);
+  releaseErrors?.();
+  releaseErrors = null;
 }
 
 /** Has ink draw `app` on a terminal. `debug` makes it write every frame in full. */

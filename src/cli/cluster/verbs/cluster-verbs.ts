@@ -10,8 +10,9 @@ import {
   readHomeRecord,
   stoppedDataDirOf,
 } from '../../../cluster/index.js';
-import type { ClusterEvent } from '../../../control/index.js';
+import { type ClusterEvent, defaultClusterName } from '../../../control/index.js';
 import { print, printJson } from '../../shell/output.js';
+import { adviceOnOtherClusters } from '../other-clusters.js';
 import { alignColumns, statusTable } from './status-table.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
 
@@ -114,7 +115,11 @@ async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> 
   const stopped: string[] = [];
   for (const each of names) if (await stop(each)) stopped.push(each);
   if (json) printJson({ stopped });
-  else print(stopped.length > 0 ? `stopped ${stopped.join(', ')}` : 'nothing was running');
+  else if (stopped.length > 0) print(`stopped ${stopped.join(', ')}`);
+  else {
+    const advice = name === defaultClusterName ? await adviceOnOtherClusters(['down']) : null;
+    print(advice === null ? 'nothing was running' : `${name} was not running; ${advice}`);
+  }
 }
 
 /** Returns false when no cluster of that name was running. */

@@ -1,0 +1,23 @@
+/** Helps a user who gave no `--name` to the clusters that do run, such as that of a lesson. */
+
+import { ControlClient, knownClusterNames } from '../../cluster/index.js';
+import { commandLineFor, quoteWord } from '../../control/index.js';
+
+const namesShownMax = 3;
+
+/**
+ * Returns what to type so that the same words reach a running cluster, or null when none runs. The verb is not
+ * redirected by itself: a script's `kill leader` must not hit the lesson that a class is watching.
+ */
+export async function adviceOnOtherClusters(words: readonly string[]): Promise<string | null> {
+  if (words.some((word) => /^--name(?:=|$)/.test(word))) return null;
+  const names: string[] = [];
+  for (const name of (await knownClusterNames().catch(() => [])).sort()) {
+    const client = await ControlClient.connect(name).catch(() => null);
+    client?.close();
+    if (client && names.push(name) === namesShownMax) break;
+  }
+  const line = words.map(quoteWord).join(' ');
+  const ways = names.map((name) => `for the cluster ${name}, type: ${commandLineFor(name, line)}`);
+  return ways.length === 0 ? null : ways.join('; ');
+}
