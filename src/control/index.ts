@@ -21,7 +21,7 @@ export {
 export { foretellEvent } from './events/foretell-event.js';
 export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
 export { describeLink, type FaultyLink, type LinkFault } from './events/link-fault.js';
-export type { LogEntryView } from './events/log-entry-view.js';
+export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
 export { adminError, adminLateError, adminMsMax } from './intents/admin-error.js';
 export { type Fault, FaultHistory, type Undo } from './intents/fault-history.js';
@@ -124,7 +124,7 @@ export { ringEntriesMax } from './shared/entry-ring.js';
 export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.js';
 export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
 export { nodeBits } from './shared/node-bits.js';
-export { logShownMax, type NodeRow, type TermRun, termRunsMax } from './shared/node-row.js';
+export { type NodeRow, type TermRun, termRunsMax } from './shared/node-row.js';
 export { checkDashes } from './values/dashes.js';
 export { matchName } from './values/names.js';
 export {

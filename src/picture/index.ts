@@ -2,10 +2,21 @@
 
 export { BackgroundWriter } from './background-writer.js';
 export { diskChoices } from './disk-choices.js';
+export { commandsIn, EntryCommands } from './entry-commands.js';
 export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
-export { droppedShownMs, type LogCell, type LogGrid, type LogRow, logGrid } from './log-grid.js';
+export type { IndexRange } from './log-columns.js';
+export {
+  isFold,
+  isInRange,
+  type LogCell,
+  type LogGrid,
+  type LogMark,
+  type LogRow,
+  logGrid,
+} from './log-grid.js';
+export { type CommandOf, logLabels } from './log-labels.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { pluralize } from './pluralize.js';
 export { asReplayed, controlReplay, type ReplayControls } from './replay.js';

@@ -1,128 +1,149 @@
 /**
- * Lays the logs of all nodes side by side, one cell an entry. The terminal UI and the page draw the grid.
+ * Lays the logs of all nodes side by side. The terminal UI and the page draw the grid. A cell is what its node
+ * holds now; all else is a mark beside it.
  */
 
-import { type ClusterEvent, type ClusterView, leaderOf, type NodeView } from '../control/index.js';
+import { type ClusterView, leaderOf, type NodeReport, type NodeView } from '../control/index.js';
+import { chooseColumns, columnsAround, type IndexRange } from './log-columns.js';
+import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.js';
 
-/** How long a dropped entry stays visible as dropped: a class needs time to find it. */
-export const droppedShownMs = 8000;
-
-/** The entries shown before the cursor or the first dropped one, where the logs still agree. */
-const contextBefore = 3;
-
-/** The state of one node's log at one index. */
+/** What one node holds in one column. */
 export type LogCell =
-  | { readonly type: 'committed' | 'uncommitted'; readonly term: number | null }
-  /** No entry: not there yet, contained in the snapshot only, or dropped a moment ago. */
-  | { readonly type: 'missing' | 'inSnapshot' | 'dropped' };
+  /** One entry, or in a fold those up to `lastIndex`. */
+  | {
+      readonly type: 'held';
+      readonly lastIndex: number;
+      /** Null for entries of several terms, and where the node did not report it. */
+      readonly term: number | null;
+      /** By what this node knows. Null for a fold in which the committed entries end, or the log does. */
+      readonly isCommitted: boolean | null;
+      /** True when the node's snapshot has its effect too. */
+      readonly isInSnapshot: boolean;
+    }
+  /** The log ends before the column, or begins after it, since a snapshot has replaced the entries. */
+  | { readonly type: 'missing' | 'compacted' };
+
+/** What stands beside a cell. */
+export type LogMark = 'dropped' | 'nextIndex' | 'matchIndex';
 
 export interface LogRow {
   readonly node: NodeView;
+  /** One for each column. */
   readonly cells: readonly LogCell[];
+  readonly marks: readonly (readonly LogMark[])[];
   /** What the leader knows of this log. Null for the leader's own log and without a leader. */
-  readonly progress: PeerProgress | null;
+  readonly progress: NodeReport['peers'][number] | null;
 }
 
-interface PeerProgress {
-  readonly nextIndex: number;
-  readonly matchIndex: number;
-  readonly mode: string;
-}
-
-/** One row per node, one cell per index. */
 export interface LogGrid {
-  /** The index of the first cell of each row. */
-  readonly from: number;
-  readonly width: number;
-  /** True while the grid shows recently dropped entries instead of the end of the logs. */
-  readonly isAtDropped: boolean;
+  /** They cover every index up to the one after the longest log, at least. */
+  readonly columns: readonly IndexRange[];
   readonly rows: readonly LogRow[];
+  /** The first index at which two logs hold different entries. */
+  readonly divergence: number | null;
+  readonly drops: readonly LogDrop[];
 }
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
+/** How many columns a screen has room for. */
+export interface LogRoom {
+  /** With nothing but a term in each cell. */
+  readonly narrow: number;
+  /** With a command too. */
+  readonly wide: number;
 }
 
-/**
- * Returns at most `widthMax` cells per node. They end with the index after the longest log, unless the
- * cursor is on an earlier entry; without a cursor they show dropped entries for a moment. `dateMs` is
- * the current date.
- */
-export function logGrid(
-  view: ClusterView,
-  widthMax: number,
-  cursor: number | null,
-  dateMs: number,
-): LogGrid {
-  const dropped = recentlyDropped(view.events, dateMs);
-  const lastIndexes = view.nodes.map(({ report }) => report?.lastLogIndex ?? 0);
-  const ends = [...dropped.values()].flatMap((ranges) => ranges.map(({ to }) => to));
-  const last = Math.max(0, ...lastIndexes, ...ends) + 1;
-  const end = Math.max(1, last - widthMax + 1);
-  const tail = cursor === null ? end : Math.max(1, Math.min(end, cursor - contextBefore));
-  const firstDropped = Math.min(...[...dropped.values()].flat().map((range) => range.from));
-  const isAtDropped = cursor === null && firstDropped < tail;
-  const from = isAtDropped ? Math.max(1, firstDropped - contextBefore) : tail;
-  const width = Math.min(widthMax, last - from + 1);
+/** Logs as short as those of the paper's figures are shown whole, even if that leaves no room for commands. */
+const wholeColumnsMax = 16;
+/** The columns that longer logs get before commands get any room. */
+const foldedColumnsMin = 10;
+/** The places after the longest log that are shown because entries were dropped from them. */
+const dropsBeyondEndMax = 4;
+
+/** `focus` is an index that the user has scrolled to. With null the grid follows the ends of the logs. */
+export function logGrid(view: ClusterView, room: LogRoom, focus: number | null): LogGrid {
+  const divergence = divergenceOf(view);
+  const drops = dropsOf(view);
+  const columns = columnsOf(view, { divergence, drops }, room, focus);
   const peers = leaderOf(view)?.report?.peers ?? [];
-  const rows = view.nodes.map((node) => ({
-    node,
-    cells: cellsOf(node, dropped.get(node.id) ?? [], from, width),
-    progress: peers.find(({ id }) => id === node.id) ?? null,
-  }));
-  return { from, width, isAtDropped, rows };
-}
-
-/** Returns the ranges dropped within the last `droppedShownMs`, by node. */
-function recentlyDropped(
-  events: readonly ClusterEvent[],
-  dateMs: number,
-): ReadonlyMap<NodeView['id'], Range[]> {
-  const dropped = new Map<NodeView['id'], Range[]>();
-  for (let at = events.length - 1; at >= 0; at -= 1) {
-    const event = events[at];
-    if (!event) break;
-    // After the date was set back, older events seem to lie ahead.
-    const ageMs = dateMs - Date.parse(event.at);
-    if (Math.abs(ageMs) > droppedShownMs) break;
-    const { node, from, to } = event;
-    if (event.event !== 'truncated' || !node) continue;
-    dropped.set(node, [...(dropped.get(node) ?? []), { from: Number(from), to: Number(to) }]);
-  }
-  return dropped;
-}
-
-function cellsOf(
-  { report }: NodeView,
-  dropped: readonly Range[],
-  from: number,
-  width: number,
-): LogCell[] {
-  const terms = termsFrom(report?.logTerms ?? [], from);
-  return Array.from({ length: width }, (_, at): LogCell => {
-    const index = from + at;
-    if (dropped.some((range) => range.from <= index && index <= range.to)) {
-      return { type: 'dropped' };
-    }
-    if (!report || index > report.lastLogIndex) return { type: 'missing' };
-    // An entry that has left the memory before a snapshot covers it is committed, and still in the log on the disk.
-    if (index < report.firstLogIndex && index <= report.snapshotIndex)
-      return { type: 'inSnapshot' };
-    return { type: index <= report.commitIndex ? 'committed' : 'uncommitted', term: terms(index) };
+  const rows = view.nodes.map((node): LogRow => {
+    const progress = peers.find(({ id }) => id === node.id) ?? null;
+    const own = drops.filter((drop) => drop.node === node.id);
+    return {
+      node,
+      cells: columns.map((column) => cellOf(node.report, column)),
+      marks: columns.map((column) => marksOf(column, own, progress)),
+      progress,
+    };
   });
+  return { columns, rows, divergence, drops };
 }
 
-type TermRuns = readonly { readonly from: number; readonly term: number }[];
+export function isFold({ from, to }: IndexRange): boolean {
+  return from < to;
+}
 
-/**
- * Returns a function from an index to its term, null when the node did not report it. It must be
- * called with increasing indexes, from `first` on.
- */
-function termsFrom(runs: TermRuns, first: number): (index: number) => number | null {
-  let at = runs.findLastIndex(({ from }) => from <= first);
-  return (index) => {
-    while ((runs[at + 1]?.from ?? Number.POSITIVE_INFINITY) <= index) at += 1;
-    return runs[at]?.term ?? null;
+export function isInRange(index: number | null, { from, to }: IndexRange): boolean {
+  return index !== null && from <= index && index <= to;
+}
+
+function columnsOf(
+  view: ClusterView,
+  { divergence, drops }: Pick<LogGrid, 'divergence' | 'drops'>,
+  room: LogRoom,
+  focus: number | null,
+): IndexRange[] {
+  const reports = view.nodes.flatMap(({ report }) => report ?? []);
+  const ends = reports.map(({ lastLogIndex }) => lastLogIndex);
+  const last = Math.max(0, ...ends);
+  const end = Math.max(last + 1, ...drops.map(({ to }) => Math.min(to, last + dropsBeyondEndMax)));
+  const diverged = (by: number) => (divergence === null ? [] : [divergence + by]);
+  const needed = [
+    ...[last, last + 1, ...diverged(0), ...diverged(-1)],
+    ...drops.slice(-1).map(({ from }) => from),
+    ...ends,
+    ...(leaderOf(view)?.report?.peers ?? []).map(({ nextIndex }) => nextIndex),
+    ...[last - 1, ...diverged(1), ...diverged(2), last - 2],
+  ];
+  const useful = [
+    Math.max(0, ...reports.map(({ snapshotIndex }) => snapshotIndex)),
+    ...drops.slice(-1).flatMap(({ from, to }) => [from - 1, to]),
+    ...reports.map(({ commitIndex }) => commitIndex + 1),
+  ];
+  const least = end <= wholeColumnsMax ? end : foldedColumnsMin;
+  const count = Math.min(
+    room.narrow,
+    Math.max(least, room.wide, columnsAround(needed, end).length),
+  );
+  const following = chooseColumns([...needed, ...useful], end, end, count);
+  if (focus === null || focus > (following.findLast(isFold)?.to ?? 0)) return following;
+  return chooseColumns([focus, focus - 1, focus + 1, last, ...diverged(0)], focus, end, count);
+}
+
+function cellOf(report: NodeReport | null, { from, to }: IndexRange): LogCell {
+  if (!report || from > report.lastLogIndex) return { type: 'missing' };
+  const lastIndex = Math.min(to, report.lastLogIndex);
+  const isInSnapshot = lastIndex <= report.snapshotIndex;
+  // An entry that has left the memory before a snapshot covers it is still in the log on the disk.
+  if (isInSnapshot && lastIndex < report.firstLogIndex) return { type: 'compacted' };
+  const term = reportedTerm(report, from);
+  const isAlike = lastIndex === to && (to <= report.commitIndex || from > report.commitIndex);
+  return {
+    type: 'held',
+    lastIndex,
+    term: term === reportedTerm(report, lastIndex) ? term : null,
+    isCommitted: isAlike ? from <= report.commitIndex : null,
+    isInSnapshot,
   };
+}
+
+function marksOf(
+  column: IndexRange,
+  drops: readonly LogDrop[],
+  progress: LogRow['progress'],
+): LogMark[] {
+  const isDropped = drops.some(({ from, to }) => from <= column.to && column.from <= to);
+  const indexes = (['nextIndex', 'matchIndex'] as const).filter(
+    (name) => progress && isInRange(progress[name], column),
+  );
+  return isDropped ? ['dropped', ...indexes] : indexes;
 }

@@ -4,6 +4,7 @@
  */
 
 import { type ByteString, printable } from '../base/index.js';
+import { forwardedSessionPrefix } from '../control/index.js';
 import {
   type Command,
   type CommandSpec,
@@ -109,8 +110,10 @@ function describeCommand(
   }: Pick<CommandStart, 'spec' | 'args' | 'argCount' | 'session' | 'database'>,
   hideValues: boolean,
 ): string {
-  const sessionText = session && `session ${argumentText(session.id)} #${session.serial}: `;
-  const prefix = `${sessionText ?? ''}${database === 0 ? '' : `database ${database}: `}`;
+  const isForwarded = session?.id.startsWith(forwardedSessionPrefix);
+  const sessionText =
+    session && !isForwarded ? `session ${argumentText(session.id)} #${session.serial}: ` : '';
+  const prefix = `${sessionText}${database === 0 ? '' : `database ${database}: `}`;
   const commands = transactionWords(spec.name, args);
   const textOf = hideValues ? keysText : wordsText;
   const text =
@@ -121,7 +124,7 @@ function describeCommand(
           .join('; ');
   const hidden = argCount - args.length;
   const more = hidden > 0 ? ` (and ${hidden} more)` : '';
-  return `${prefix}${commands === null ? '' : 'MULTI '}${text}${more}`;
+  return `${prefix}${commands === null ? '' : 'MULTI '}${text}${more}${isForwarded ? ' (forwarded)' : ''}`;
 }
 
 function wordsText([name = '', ...args]: readonly ByteString[]): string {

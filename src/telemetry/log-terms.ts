@@ -1,19 +1,33 @@
-/** The terms of a log's latest entries, as the runs that observers are shown. */
+/** The terms of a log's entries, as the runs that observers are shown. */
 
-import { logShownMax, type TermRun, termRunsMax } from '../control/index.js';
-import { type LogIndex, type RaftState, successor } from '../raft/index.js';
+import { assertPresent } from '../base/index.js';
+import { type TermRun, termRunsMax } from '../control/index.js';
+import type { LogIndex, RaftState } from '../raft/index.js';
 
 type Log = RaftState['log'];
 
-/** Returns the runs of the latest `logShownMax` entries, oldest first. */
+/** Returns the latest runs, oldest first. However long they are, a picture can show where two logs diverge. */
 export function logTermsOf(log: Log): readonly TermRun[] {
   const runs: TermRun[] = [];
-  let index = Math.max(log.firstIndex, log.lastIndex - logShownMax + 1) as LogIndex;
-  for (; index <= log.lastIndex; index = successor(index)) {
-    const term = log.termAt(index);
-    if (term !== undefined && term !== runs.at(-1)?.term) runs.push({ from: index, term });
+  let last: number = log.lastIndex;
+  while (last >= log.firstIndex && runs.length < termRunsMax) {
+    const run = runEndingAt(log, last as LogIndex);
+    runs.unshift(run);
+    last = run.from - 1;
   }
-  return runs.slice(-termRunsMax);
+  return runs;
+}
+
+/** Terms never fall along a log, so bisection finds where one begins. */
+function runEndingAt(log: Log, last: LogIndex): TermRun {
+  const term = assertPresent(log.termAt(last), 'a run ends inside the log');
+  let [low, high]: [number, number] = [log.firstIndex, last];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (log.termAt(middle as LogIndex) === term) high = middle;
+    else low = middle + 1;
+  }
+  return { from: low as LogIndex, term };
 }
 
 /** Keeps the runs of a log that changes, since a node needs them in each turn. */

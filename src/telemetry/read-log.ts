@@ -1,6 +1,7 @@
 /** The entries of a node's log as observers see them. The text of one entry is made in log-lines.ts. */
 
 import { entriesAskedMax, type LogAnswer, type NodeQuestion } from '../control/index.js';
+import { type LogIndex, predecessor, type RaftState } from '../raft/index.js';
 import type { Replica } from '../replica/index.js';
 import { describeEntry, entriesBetween } from './log-lines.js';
 
@@ -16,8 +17,24 @@ export function readLog(
     index: entry.index,
     term: entry.term,
     command: describeEntry(entry, hideValues),
+    ...(entry.kind === 'configuration' && changeAt(raft.log, entry.index)),
     committed: entry.index <= raft.commitIndex,
     applied: entry.index <= raft.lastApplied,
   }));
   return { node: raft.id, firstLogIndex: raft.log.firstIndex, entries };
+}
+
+/** Compares the configuration at an index with the one before. Null when they have the same members. */
+function changeAt(log: RaftState['log'], index: LogIndex): { readonly change: string } | null {
+  const before = log.baseAt(predecessor(index)).configuration;
+  const { voters, learners } = log.baseAt(index).configuration;
+  const members = [...voters, ...learners];
+  const changes = [
+    ...voters.filter((id) => !before.voters.includes(id)).map((id) => `+${id} voter`),
+    ...learners.filter((id) => !before.learners.includes(id)).map((id) => `+${id} learner`),
+    ...[...before.voters, ...before.learners]
+      .filter((id) => !members.includes(id))
+      .map((id) => `-${id}`),
+  ];
+  return changes.length > 0 ? { change: changes.join(' ') } : null;
 }

@@ -12,6 +12,7 @@ import type { Controls } from './input/controls.js';
 import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
 import { isTooSmall, rowsFor, type Size } from './layout/layout.js';
 import { type Guide, guideLines, noGuide } from './panels/guide.js';
+import { logLayoutOf } from './panels/log-panel.js';
 import { TooSmall } from './panels/too-small.js';
 import type { Scene } from './scene.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
@@ -59,6 +60,9 @@ export function App(props: AppProps): ReactNode {
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
   const isMarkShown = ui.isHelpOpen || showsSelection(bands);
   useEffect(() => controls.showMark(isMarkShown), [controls, isMarkShown]);
+  useEffect(() =>
+    controls.readLog(isPanelShown(bands, 'log') ? logLayoutOf(scene, columns).grid : null),
+  );
   useEffect(() =>
     input.subscribe((given) => {
       if (given.type === 'paste') controls.paste(given.text);

@@ -68,6 +68,8 @@ export interface UiState {
   readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
   /** The index of the entry under the cursor in the log. Null while the log follows its end. */
   readonly entry: number | null;
+  /** The commands of the entries that the log has shown, by `index term`. */
+  readonly commands: ReadonlyMap<string, string>;
   /** The story of that entry. Null while it is closed. */
   readonly story: Story | null;
   /** The latest `exchangesKeptMax` commands and replies, oldest first. */
@@ -174,6 +176,7 @@ export const initialUi: UiState = {
   prefix: '',
   scroll: {},
   entry: null,
+  commands: new Map(),
   story: null,
   transcript: [],
   history: [],

@@ -121,6 +121,28 @@ test('an entry of an older term is committed together with one of the next leade
   const [entry] = scene.tell(5).entries;
   const commit = entry?.steps.find(({ type }) => type === 'committed');
   assert.match(commit?.text ?? '', /n2 and n3 held it.*an entry of term 2 after it \(3\.6\.2\)/);
+  assert.match(
+    entry?.because ?? '',
+    /committed indirectly.*leader of term 2.*later entry of its own term/,
+  );
+});
+
+test("a committed entry is safe by two premises: the leader's own term, and the vote restriction", () => {
+  const scene = sceneOfDrop();
+  // The next leader had not heard of the commit.
+  scene.n1.mark('received', 5, 6, 40, 2, voters);
+  scene.n1.mark('committed', 5, 7, 90, 3, n1 | n3);
+  const because = (ids: readonly ('n1' | 'n2' | 'n3')[]) =>
+    scene.tell(5, ids).entries.at(-1)?.because ?? '';
+  assert.match(
+    because(['n1', 'n2', 'n3']),
+    /^The leader of term 2 .*own term.*at least as up to date/,
+  );
+  scene.n3.mark('committed', 5, 6, 50, 2);
+  assert.match(
+    because(['n3']),
+    /^A leader .*own term: this one, or a later one.*at least as up to date/,
+  );
 });
 
 test('an entry that waits says how many nodes hold it and how many it needs', () => {
@@ -142,7 +164,7 @@ test('an entry that a majority holds waits for a leader that knows it, not for a
   assert.equal(entry?.fate, 'pending');
   assert.match(
     entry?.because ?? '',
-    /^A majority has it, but no leader has counted that yet: n1 and n2/,
+    /^A majority has it, but that alone does not commit it: n1 and n2/,
   );
 });
 

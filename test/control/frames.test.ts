@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView, NodeReport } from '../../src/control/index.js';
-import { findImpossible } from '../helpers/frames.js';
+import { type LogCell, logGrid } from '../../src/picture/index.js';
+import { findImpossible, findImpossibleInGrid } from '../helpers/frames.js';
 import { exampleClusterEvent } from './example-events.js';
 import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 
@@ -47,6 +48,12 @@ const impossible: Readonly<Record<string, ClusterView>> = {
     lastApplied: 4,
   }),
   'n2 ends with term 2 and with term 1': followerShows({ lastLogTerm: 1 }),
+  'n1 and n2 are drawn different at 5 and equal at 7': followerShows({
+    logTerms: [
+      { from: 1, term: 1 },
+      { from: 7, term: 2 },
+    ],
+  }),
   'n2 is a follower with peers': followerShows({ peers: leaderReport().peers }),
   "no becameCandidate of n1 before: n2 voted for n1 in term 2: n1's log ends at 9, its own at 7":
     withEvents(['n3', 'started' as never], [...voted], [...campaigned]),
@@ -68,4 +75,36 @@ test('a frame is impossible: its events are out of order', () => {
   const view = withEvents([...campaigned], [...won]);
   const events = [...view.events].reverse();
   assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');
+});
+
+/** Checks a right picture of equal logs, in which some cells of n2 are drawn as `cell`. */
+function findInRedrawn(from: number, to: number, cell: LogCell): string | null {
+  const grid = logGrid(clusterView(), { narrow: 10, wide: 10 }, null);
+  const rows = grid.rows.map((row) =>
+    row.node.id === 'n2'
+      ? {
+          ...row,
+          cells: row.cells.toSpliced(from - 1, to - from + 1, ...Array(to - from + 1).fill(cell)),
+        }
+      : row,
+  );
+  return findImpossibleInGrid({ ...grid, rows });
+}
+
+test('a picture is impossible: it shows a drop in place of the entries that have replaced it', () => {
+  assert.equal(findInRedrawn(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
+  assert.equal(findInRedrawn(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
+  const old = {
+    type: 'held',
+    lastIndex: 5,
+    term: 1,
+    isCommitted: true,
+    isInSnapshot: false,
+  } as const;
+  assert.equal(findInRedrawn(5, 5, old), 'n1 and n2 are drawn different at 5 and equal at 6');
+  const waiting = { ...old, term: 2, isCommitted: false };
+  assert.equal(
+    findInRedrawn(5, 5, waiting),
+    'n2 is drawn with 6 committed after uncommitted entries',
+  );
 });

@@ -298,7 +298,7 @@ test('the scroll keys reach the oldest entries, and the newest again', options, 
   await cockpit.isSeen(/▶5 events ─/, 'G');
   await cockpit.isSeen(/won the election of term 1:/, 'Home');
   await cockpit.isSeen(/▶5 events ─/, 'End');
-  await cockpit.isSeen(/log, entry \d+/, '2', 'Left');
+  await cockpit.isSeen(/2 log.*\[\d+\]/, '2', 'Left');
   await cockpit.isSeen(/▶2 log ─/, 'Escape');
 });
 

@@ -5,10 +5,24 @@
  */
 
 import type { ClusterEvent, ClusterView, NodeReport, NodeView } from '../../src/control/index.js';
+import {
+  isFold,
+  type LogCell,
+  type LogGrid,
+  type LogRow,
+  logGrid,
+} from '../../src/picture/index.js';
 
 interface Running extends NodeView {
   readonly report: NodeReport;
 }
+
+/** The logs are checked as they are drawn: on a phone, on a wide screen, and scrolled back. */
+const screens = [
+  { room: { narrow: 8, wide: 2 }, focus: null },
+  { room: { narrow: 32, wide: 16 }, focus: null },
+  { room: { narrow: 13, wide: 3 }, focus: 5 },
+];
 
 /** Describes what is impossible in a frame. Null when all of it may have held at one instant. */
 export function findImpossible(view: ClusterView): string | null {
@@ -16,6 +30,7 @@ export function findImpossible(view: ClusterView): string | null {
   return (
     first(nodes, impossibleAlone) ??
     first(nodes, (node) => impossibleWithLeader(node, nodes)) ??
+    first(screens, ({ room, focus }) => findImpossibleInGrid(logGrid(view, room, focus))) ??
     impossibleOrder(view.events) ??
     first(view.events, (event, at) => impossibleEffect(event, view.events.slice(0, at)))
   );
@@ -63,6 +78,80 @@ function impossibleWithLeader({ id, report }: Running, nodes: readonly Running[]
   return isFromLeader && report.commitIndex > leader.commitIndex
     ? `${id} has committed ${report.commitIndex}, its leader ${leads.id} ${leader.commitIndex}`
     : null;
+}
+
+/** Describes what is impossible in the picture of the logs, which the terminal UI and the page both draw. */
+export function findImpossibleInGrid(grid: LogGrid): string | null {
+  const { columns, rows } = grid;
+  const skipped = columns.find(({ from }, at) => from !== (columns[at - 1]?.to ?? 0) + 1);
+  if (skipped) return `the picture skips the indexes before ${skipped.from}`;
+  return (
+    first(rows, (row) => impossibleRow(grid, row)) ??
+    first(rows, (row, at) =>
+      first(rows.slice(at + 1), (other) => impossiblePair(grid, row, other)),
+    ) ??
+    first(rows, (row) => unfaithfulRow(grid, row))
+  );
+}
+
+const termIn = (cell: LogCell | undefined) => (cell?.type === 'held' ? cell.term : null);
+
+/** The parts of a log in their order. */
+const parts = ['compacted', 'committed', 'uncommitted', 'missing'] as const;
+
+function partOf(cell: LogCell): (typeof parts)[number] {
+  if (cell.type !== 'held') return cell.type;
+  return cell.isCommitted ? 'committed' : 'uncommitted';
+}
+
+/** A log has no holes, its committed entries come first, and its terms never fall. */
+function impossibleRow({ columns }: LogGrid, { node, cells }: LogRow): string | null {
+  return first(cells, (cell, at) => {
+    const before = cells[at - 1];
+    if (!before) return null;
+    const where = `${node.id} is drawn with`;
+    const from = columns[at]?.from ?? 0;
+    const isBroken =
+      before.type === 'missing' || (before.type === 'held' && before.lastIndex < from - 1);
+    if (isBroken && cell.type !== 'missing') return `${where} a hole before ${from}`;
+    if (parts.indexOf(partOf(cell)) < parts.indexOf(partOf(before))) {
+      return `${where} ${from} ${partOf(cell)} after ${partOf(before)} entries`;
+    }
+    const isFalling = (termIn(cell) ?? Number.POSITIVE_INFINITY) < (termIn(before) ?? 0);
+    return isFalling ? `${where} a term that falls at ${from}` : null;
+  });
+}
+
+/** Log Matching (3.5): logs with the same entry are equal up to it. And where they begin to differ is in view. */
+function impossiblePair({ columns, divergence }: LogGrid, a: LogRow, b: LogRow): string | null {
+  const isKnown = (at: number) => termIn(a.cells[at]) !== null && termIn(b.cells[at]) !== null;
+  const isSame = (at: number) => termIn(a.cells[at]) === termIn(b.cells[at]);
+  const differs = columns.findIndex((_, at) => isKnown(at) && !isSame(at));
+  if (differs < 0) return null;
+  const from = columns[differs]?.from ?? 0;
+  const pair = `${a.node.id} and ${b.node.id}`;
+  const agrees = columns.find((_, at) => at > differs && isKnown(at) && isSame(at));
+  if (agrees) return `${pair} are drawn different at ${from} and equal at ${agrees.from}`;
+  const isShown = columns.some(
+    (one) => one.from === divergence && one.from <= from && !isFold(one),
+  );
+  return isShown ? null : `where ${pair} diverge is not in view`;
+}
+
+/** A cell shows what its node holds now. */
+function unfaithfulRow(
+  { columns }: LogGrid,
+  { node: { id, report }, cells }: LogRow,
+): string | null {
+  return first(columns, ({ from }, at) => {
+    const isHeld = from <= (report?.lastLogIndex ?? 0);
+    if (isHeld === (cells[at]?.type === 'missing')) {
+      return `${id} is drawn ${isHeld ? 'without' : 'with'} entry ${from}`;
+    }
+    const drawn = termIn(cells[at]);
+    const term = report?.logTerms.findLast((run) => run.from <= from)?.term;
+    return drawn === null || drawn === term ? null : `${id} is drawn with term ${drawn} at ${from}`;
+  });
 }
 
 function impossibleOrder(events: readonly ClusterEvent[]): string | null {

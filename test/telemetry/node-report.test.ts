@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { logShownMax } from '../../src/control/index.js';
+import { termRunsMax } from '../../src/control/index.js';
 import { toNodeReport } from '../../src/telemetry/node-report.js';
 import { clusterWith } from '../raft/cluster.js';
 import { Node, n1, n2, n3 } from '../raft/node.js';
@@ -64,7 +64,7 @@ test('indexes count from the snapshot on which the log is based', () => {
   assert.deepEqual([snapshotIndex, lastLogIndex, lastLogTerm], [7, 9, 3]);
 });
 
-test('the latest entries of the log are reported as runs of one term', () => {
+test('the log is reported as its latest runs of one term, however long they are', () => {
   const node = new Node({ base: { index: 7, term: 2 }, log: [2, 3, 3, 4] });
   const runs = [
     { from: 8, term: 2 },
@@ -72,12 +72,14 @@ test('the latest entries of the log are reported as runs of one term', () => {
     { from: 11, term: 4 },
   ];
   assert.deepEqual(toNodeReport(node.state, counts).logTerms, runs);
-  const long = new Node({ log: [1, 1, ...Array.from({ length: logShownMax - 1 }, () => 2)] });
+  const long = new Node({ log: [1, 1, ...Array.from({ length: 5000 }, () => 2)] });
   const latest = [
-    { from: 2, term: 1 },
+    { from: 1, term: 1 },
     { from: 3, term: 2 },
   ];
   assert.deepEqual(toNodeReport(long.state, counts).logTerms, latest);
+  const restless = new Node({ log: Array.from({ length: termRunsMax + 2 }, (_, at) => at + 1) });
+  assert.deepEqual(toNodeReport(restless.state, counts).logTerms[0], { from: 3, term: 3 });
   assert.deepEqual(toNodeReport(new Node({}).state, counts).logTerms, []);
 });
 

@@ -342,7 +342,8 @@ test('without a leader every background write fails', async () => {
 
 test('the inspector polls the selected node while it is visible', async () => {
   const shown = await show(healthy(), usual);
-  assert.deepEqual(shown.cluster.questions, []);
+  const ofInspector = () => shown.cluster.questions.filter(({ type }) => type !== 'log');
+  assert.deepEqual(ofInspector(), []);
   await after(shown, 'j6', 'n2 follows');
   await after(shown, '/b', 'keys with prefix: b');
   const { questions } = shown.cluster;
@@ -350,7 +351,7 @@ test('the inspector polls the selected node while it is visible', async () => {
     () => questions.some((one: Question) => one.type === 'keys' && one.prefix === 'b'),
     () => JSON.stringify(questions),
   );
-  assert.ok(questions.every(({ node }) => node === 'n2'));
+  assert.ok(ofInspector().every(({ node }) => node === 'n2'));
   shown.close();
 });
 

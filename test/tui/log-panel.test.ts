@@ -7,20 +7,28 @@ import { checkFits, checkPictures, logOf, partitioned, sceneOf, textOf } from '.
 
 const rowsForAll = 12;
 
-test('logs are aligned, with what the leader knows below each', () => {
+test('logs are aligned, with what the leader knows beside each', () => {
   checkPictures('log-partitioned', logLines, sceneOf(partitioned(), { focus: 'log' }), rowsForAll);
 });
 
-test('with few rows the marks are at the cells', () => {
-  checkPictures('log-low', logLines, sceneOf(partitioned()), 6);
+test('where there is room, cells show their commands', () => {
+  const report = makeReport(logOf([[1, 1]], 4, 3));
+  const texts = ['no-op', 'session cart #1: INCR visits', '+n4 learner', 'SET course raft'];
+  const commands = new Map(texts.map((text, at) => [`${at + 1} 1`, text]));
+  checkPictures(
+    'log-commands',
+    logLines,
+    sceneOf(change(healthy(1), 'n1', { report }), { commands }),
+    2,
+  );
 });
 
-test('recently dropped entries are crossed out', () => {
-  const healed = withEvents(partitioned(), makeEvent(9, 'n1', 'truncated', { from: 12, to: 14 }));
+test('a drop is marked beside the cells', () => {
+  const healed = withEvents(partitioned(), makeEvent(9, 'n3', 'truncated', { from: 12, to: 14 }));
   checkPictures('log-dropped', logLines, sceneOf(healed), rowsForAll);
 });
 
-test('long indexes stay apart, and terms show two digits', () => {
+test('long indexes stay apart, and terms are whole', () => {
   const report = makeReport({
     ...logOf(
       [
@@ -35,13 +43,8 @@ test('long indexes stay apart, and terms show two digits', () => {
   checkPictures('log-long', logLines, sceneOf(view, { entry: 1_234_590 }), 6);
 });
 
-test('marks left of the visible cells are shown at the left edge', () => {
-  const lines = textOf(logLines(sceneOf(partitioned(), {}), 30, rowsForAll));
-  assert.match(lines, /^ {4}‹m\^ probe$/m);
-});
-
 test('committed entries are filled in colour and framed without', () => {
-  const [, n1] = logLines(sceneOf(partitioned()), 80, rowsForAll);
+  const [, n1] = logLines(sceneOf(partitioned()), 300, rowsForAll);
   const spans = n1 ?? [];
   const filled = spans.filter(({ isHighlighted, term }) => isHighlighted && term !== undefined);
   assert.equal(filled.length, 11);
@@ -50,7 +53,7 @@ test('committed entries are filled in colour and framed without', () => {
 
 test('a cluster without nodes shows a heading and a legend, and zero rows show nothing', () => {
   const view = { ...healthy(), nodes: [] };
-  assert.match(textOf(logLines(sceneOf(view), 80, 5)), /^ 2 log ─+\n▐▌ committed/);
+  assert.match(textOf(logLines(sceneOf(view), 80, 5)), /^ 2 log ─1─+ ?\n▐term▌ committed/);
   assert.deepEqual(logLines(sceneOf(view), 80, 0), []);
 });
 

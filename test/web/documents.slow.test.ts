@@ -144,7 +144,7 @@ test(
     world.act({ type: 'heal' });
     world.advance(1000);
     const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-    const heading = page.getByRole('columnheader', { name: 'SET lost yes' });
+    const heading = page.getByRole('button', { name: /dropped 2\s*SET lost yes/ });
     await heading.waitFor();
     const dropping = page.getByRole('listitem').filter({ hasText: `${leader} dropped entry 2` });
     await dropping.getByRole('button').click();

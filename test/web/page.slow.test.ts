@@ -182,9 +182,9 @@ test('a command is answered, is seen in the logs, and has a biography', options,
   await page.keyboard.press('?');
   await page.getByRole('dialog', { name: 'Help' }).waitFor();
   await page.keyboard.press('Escape');
-  const cells = page.getByRole('cell', { name: 'SET colour blue' });
+  const cells = page.getByTitle(/^entry \d+.*SET colour blue/);
   await cells.nth(2).waitFor();
-  const title = await cells.first().locator('button').getAttribute('title');
+  const title = await cells.first().getAttribute('title');
   const index = /^entry (\d+),/.exec(title ?? '')?.[1];
   await press(page, String(index));
   await page.getByText(`entry ${index}`).getByText('SET colour blue').waitFor();

@@ -24,7 +24,7 @@ export interface NodeRow {
    */
   readonly firstLogIndex: LogIndex;
   /**
-   * The terms of the latest `logShownMax` entries, as runs, oldest first: at most `termRunsMax`. A run
+   * The terms of the entries, as runs, oldest first: the latest `termRunsMax`. A run
    * begins at `from` and ends before the next one.
    */
   readonly logTerms: readonly TermRun[];
@@ -47,8 +47,7 @@ export interface NumberedRow {
   readonly numbers: readonly number[];
 }
 
-/** The number of latest log entries whose terms a row holds. */
-export const logShownMax = 256;
+/** The number of latest terms of a log that a row holds. */
 export const termRunsMax = 32;
 
 const roles: readonly NodeRow['role'][] = [

@@ -14,7 +14,10 @@ export type Fate = 'committed' | 'dropped' | 'lost' | 'pending';
 
 interface FateFacts {
   readonly fate: Fate;
+  readonly term: number;
   readonly isCommitted: boolean;
+  /** The term of the leader that committed the entry. Null where no leader's word is known. */
+  readonly commitTerm: number | null;
   /** The nodes whose disks have held the entry. */
   readonly heldBy: readonly NodeId[];
   /** The number of voters; 0 when it is not known. */
@@ -24,10 +27,13 @@ interface FateFacts {
 const betrayal =
   'It was committed, and yet it is gone: disks confirmed what they did not keep, and Raft relies on them (dissertation 3.8).';
 
+const voteRestriction =
+  'A later leader needs a vote from that majority, and a node votes only for a candidate whose log is at least as up to date as its own (3.6.1). So every later leader has the entry, and no other can take its place.';
+
 export function reasonFor(facts: FateFacts): string {
   switch (facts.fate) {
     case 'committed':
-      return 'A majority held it, and every later leader is elected by a majority, so every later leader has it too: no other entry can take its place (dissertation 3.6).';
+      return `${commitText(facts)} ${voteRestriction}`;
     case 'dropped':
       return reasonForDrop(facts);
     case 'lost':
@@ -41,11 +47,21 @@ export function reasonFor(facts: FateFacts): string {
   }
 }
 
+/** A majority alone proves nothing, as Figure 8 of the paper shows: it must hold an entry of the leader's own term. */
+function commitText({ term, commitTerm }: FateFacts): string {
+  if (commitTerm === null) {
+    return 'A leader counted a majority for an entry of its own term: this one, or a later one in its log (dissertation 3.6.2).';
+  }
+  return commitTerm > term
+    ? `It was committed indirectly. A majority is not enough for an entry of an older term, but the leader of term ${commitTerm} counted a majority for a later entry of its own term, which commits all before it (dissertation 3.6.2).`
+    : `The leader of term ${term} counted a majority for it, and it is an entry of that leader's own term (dissertation 3.6.2).`;
+}
+
 function reasonForDrop(facts: FateFacts): string {
   const { heldBy, voterCount, isCommitted } = facts;
   if (isCommitted) return betrayal;
   if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {
-    return `It did not happen, although ${holdersText(facts)}: an entry of an earlier term counts only once its leader, or an entry of a later term after it, has reached a majority (dissertation 3.6.2).`;
+    return `It did not happen, although ${holdersText(facts)}. A majority alone commits nothing: a leader must count one for an entry of its own term, this one or a later one, and none did. So a node without the entry could still be elected, since its last entry had a newer term (dissertation 3.6.2).`;
   }
   return `It never happened: ${holdersText(facts)}, which is no majority, so it was never committed and no client was told OK. The others elected a leader without it, and the leader's log wins (dissertation 3.5).`;
 }
@@ -54,9 +70,13 @@ function reasonForDrop(facts: FateFacts): string {
 function reasonToWait(facts: FateFacts): string {
   const { heldBy, voterCount } = facts;
   if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {
-    return `A majority has it, but no leader has counted that yet: ${holdersText(facts)}. Its own leader commits it when the answers arrive, and a later one only with an entry of its own term after it (dissertation 3.6.2).`;
+    return `A majority has it, but that alone does not commit it: ${holdersText(facts)}. ${commitRule(facts)}`;
   }
-  return `It waits for a majority (dissertation 3.5): ${holdersText(facts)}, and ${majorityOf(facts)} are needed.`;
+  return `It waits for a majority: ${holdersText(facts)}, and ${majorityOf(facts)} are needed. ${commitRule(facts)}`;
+}
+
+function commitRule({ term }: FateFacts): string {
+  return `The leader of term ${term} commits it once it has counted a majority, and a later leader only with an entry of its own term after it (dissertation 3.6.2).`;
 }
 
 function holdersText({ heldBy, voterCount }: FateFacts): string {

@@ -5,7 +5,7 @@
 
 import { joinNames } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
-import type { EntryTrace, Moment, Told } from './entry-trace.js';
+import { type EntryTrace, leaderCommitOf, type Moment, type Told } from './entry-trace.js';
 
 /** The kinds of steps, in the order that applies when their times are equal. */
 const stepTypes = [
@@ -144,13 +144,8 @@ function lostText({ syncedMs }: EntryTrace): string {
 
 /** The leader knows who held the entry. Without its word, that of the first follower counts. */
 function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
-  const commits = traces.flatMap(({ node, term, voters, committed }) =>
-    committed ? [{ node, term, voters, committed }] : [],
-  );
-  const [first] = commits.sort(
-    (a, b) => Number(b.committed.by.length > 0) - Number(a.committed.by.length > 0),
-  );
-  if (!first) return null;
+  const first = leaderCommitOf(traces) ?? traces.find(({ committed }) => committed);
+  if (!first?.committed) return null;
   const { node, committed } = first;
   const { atMs, by } = committed;
   const text =

@@ -6,7 +6,7 @@
 import type { NodeId } from '../../raft/index.js';
 import { type Fate, reasonFor } from './biography-reasons.js';
 import { type Replacement, type StoryStep, stepsOf } from './biography-steps.js';
-import type { EntryTrace } from './entry-trace.js';
+import { type EntryTrace, leaderCommitOf } from './entry-trace.js';
 import type { NodeAccount } from './node-account.js';
 
 /** What `why` answers. Times are ISO times. */
@@ -60,7 +60,8 @@ export function biographyOf(
     const facts = factsOf(life, committed, lives[at + 1] ?? null);
     const steps = stepsOf(life, life === committed ? snapshots : [], facts.replacedBy, toDate);
     const voterCount = Math.max(...life.map(({ voters }) => voters.length));
-    const because = reasonFor({ ...facts, isCommitted: isCommitted(life), voterCount });
+    const commitTerm = leaderCommitOf(life)?.committed?.term ?? null;
+    const because = reasonFor({ ...facts, isCommitted: isCommitted(life), commitTerm, voterCount });
     return { title: titleOf(index, facts), ...facts, steps, because };
   });
   return { index, entries, note: noteOn(index, traces, accounts) };
@@ -88,7 +89,7 @@ function factsOf(life: Life, committed: Life | null, next: Life | null): Facts {
     fate,
     client: life.find(({ client }) => client !== null)?.client ?? null,
     heldBy: life.filter(isDurable).map(({ node }) => node),
-    committedBy: life.find(({ committed }) => committed?.by.length)?.committed?.by ?? [],
+    committedBy: leaderCommitOf(life)?.committed?.by ?? [],
     replacedBy: replacement && {
       term: replacement[0]?.term ?? 0,
       command: commandOf(replacement),

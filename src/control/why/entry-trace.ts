@@ -168,3 +168,13 @@ export function withLogEntry(
   };
   return at < 0 ? [...traces, known] : traces.with(at, known);
 }
+
+/**
+ * Returns the trace of the leader that first committed an entry. The next leader commits it again if it has not
+ * heard of that.
+ */
+export function leaderCommitOf(traces: readonly EntryTrace[]): EntryTrace | undefined {
+  const termOf = ({ committed }: EntryTrace) => committed?.term ?? 0;
+  const ofLeaders = traces.filter(({ committed }) => committed?.by.length);
+  return ofLeaders.sort((a, b) => termOf(a) - termOf(b))[0];
+}

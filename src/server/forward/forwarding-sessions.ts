@@ -4,6 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
+import { forwardedSessionPrefix } from '../../control/index.js';
 import type { SessionSerial } from '../../kv/index.js';
 
 /**
@@ -14,7 +15,7 @@ const sessionsMax = 1000;
 
 export class ForwardingSessions {
   /** Differs between the lives of a node, since their serials begin anew. */
-  readonly #prefix = `forwarded:${randomUUID()}:`;
+  readonly #prefix = `${forwardedSessionPrefix}${randomUUID()}:`;
   /** The sessions without an open write, each with the serial of its last one. */
   readonly #free: SessionSerial[] = [];
   #count = 0;

@@ -11,7 +11,7 @@ import {
   type Intent,
   readClientLine,
 } from '../../control/index.js';
-import { BackgroundWriter } from '../../picture/index.js';
+import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Band } from '../layout/arrange.js';
 import {
@@ -29,6 +29,7 @@ import { actsOnSelected, decide } from './decide.js';
 import { decideMouse } from './decide-mouse.js';
 import { decidePaste } from './decide-prompt.js';
 import { Inspector } from './inspector.js';
+import { LogReader } from './log-reader.js';
 import { decideInPlayback } from './playback.js';
 import { StoryTeller } from './story-teller.js';
 import { typedKeysOf } from './typed-keys.js';
@@ -61,6 +62,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #backgroundWriter: BackgroundWriter;
   readonly #inspector: Inspector;
   readonly #storyTeller: StoryTeller;
+  readonly #logReader: LogReader;
   #ui: UiState;
   #isMarkShown = true;
 
@@ -80,6 +82,9 @@ export class Controls implements ExternalStore<UiState> {
       const { story } = this.#ui;
       if (story) this.#show({ ...this.#ui, story: { ...story, biography } });
     });
+    this.#logReader = new LogReader(cluster.ask, (commands) =>
+      this.#show({ ...this.#ui, commands }),
+    );
     this.#inspector = new Inspector(cluster.ask, (inspection) => {
       // Most polls bring nothing new, and a frame for each would double the CPU time at rest.
       if (isDeepStrictEqual(inspection, this.#ui.inspection)) return;
@@ -141,11 +146,17 @@ export class Controls implements ExternalStore<UiState> {
     this.#inspector.watch(isShown ? () => this.#inspectionTarget() : null);
   }
 
+  /** Asks for the commands of the entries that the log shows; call with null while it is hidden. */
+  readLog(grid: LogGrid | null): void {
+    if (!this.#cluster.playback) this.#logReader.follow(this.#view(), grid);
+  }
+
   /** Stops the polling and the background writes. */
   stop(): void {
     this.#backgroundWriter.setRunning(false);
     this.#inspector.watch(null);
     this.#storyTeller.tell(null);
+    this.#logReader.stop();
   }
 
   #decide(key: string): UiDecision {

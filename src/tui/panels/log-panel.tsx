@@ -1,12 +1,20 @@
-/** The panel of the logs. log-grid.ts computes the cells. */
+/** The panel of the logs: a heading with the indexes, and one row per node. log-grid.ts computes the cells. */
 
 import type { ReactNode } from 'react';
-import { unreachable } from '../../base/index.js';
-import { leaderOf, termOf } from '../../control/index.js';
-import { type LogCell, type LogGrid, type LogRow, logGrid } from '../../picture/index.js';
+import { termOf } from '../../control/index.js';
+import {
+  commandsIn,
+  isFold,
+  type LogCell,
+  type LogGrid,
+  type LogMark,
+  type LogRow,
+  logGrid,
+  logLabels,
+} from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode, type UiState } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, nodeGlyph } from '../text/format.js';
+import { cut, cutLine, lengthOf, nodeGlyph, oneLine, widthOf } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';
@@ -17,222 +25,203 @@ export const logPanel: Panel = {
   name: 'log',
   title: 'log',
   priority: 2,
-  heights: ({ view }) => {
-    const grid = 1 + view.nodes.length;
-    const peers = leaderOf(view)?.report?.peers.length ?? 0;
-    return [grid, grid + 1, grid + 1 + peers];
-  },
+  heights: ({ view }) => [1 + view.nodes.length, 2 + view.nodes.length],
   Show: LogPanel,
   pick: (scene, { columns, rows, column, row }) => ({
     ...pickNode(scene.view, logLines(scene, columns, rows), row),
-    ...pickEntry(scene, columns, column),
+    ...pickEntry(logLayoutOf(scene, columns), column),
   }),
 };
 
 /** Puts the cursor on the entry whose cell was clicked. The story of another one is closed. */
-function pickEntry(scene: Scene, columns: number, column: number): Partial<UiState> {
-  const { grid, layout } = gridOf(scene, columns);
-  const at = Math.floor((column - layout.indent) / cellColumns(layout));
-  return at >= 0 && at < grid.width ? { entry: grid.from + at, story: null } : {};
+function pickEntry({ grid, starts }: LogLayout, column: number): Partial<UiState> {
+  const picked = grid.columns[starts.findLastIndex((start) => start <= column)];
+  return picked ? { entry: picked.to, story: null } : {};
 }
 
 function LogPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={logLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** The geometry of the grid, in columns. */
-interface GridLayout {
-  readonly columns: number;
+/** The grid, and its geometry in columns of the screen. */
+interface LogLayout extends ReturnType<typeof logLabels> {
+  readonly grid: LogGrid;
   readonly idColumns: number;
-  /** The width before the first cell. */
-  readonly indent: number;
   /** The digits of a term. */
   readonly digits: number;
+  /** Where the gap before each cell is, and then where the last cell ends. */
+  readonly starts: readonly number[];
+  /** The headings of matchIndex and nextIndex. None for a single node. */
+  readonly numbers: readonly string[];
 }
 
-/** How many digits of a term are shown; a longer term shows its last ones. */
-const termDigitsMax = 2;
+/** Marks stand in the gap before a cell, and that of matchIndex in the gap after it. */
+const glyphs: Readonly<Record<LogMark, string>> = { dropped: '×', nextIndex: '▸', matchIndex: '•' };
 
-/**
- * Returns the lines of the panel, one row per node. When there are enough rows, what the leader
- * knows of a log is in a line below it. Otherwise it is marked at the cells.
- */
+/** The width from which on the headings have their whole names. */
+const wholeNamesColumnsMin = 76;
+/** The characters of a usual command. */
+const commandChars = 12;
+
+export function logLayoutOf({ view, ui, playback }: Scene, columns: number): LogLayout {
+  const idColumns = Math.max(2, ...view.nodes.map(({ id }) => id.length));
+  const indent = idColumns + 4;
+  const digits = String(termOf(view)).length;
+  const suffix = columns >= wholeNamesColumnsMin ? 'Index' : '';
+  const headings = [`${glyphs.matchIndex}match${suffix}`, ` ${glyphs.nextIndex}next${suffix}`];
+  const numbers = view.nodes.length > 1 ? headings : [];
+  const width = columns - indent - numbers.join('').length;
+  // A gap, and the term between two edges.
+  const cell = digits + 3;
+  // A recording has hardly any commands.
+  const usualChars = playback === undefined ? commandChars : 0;
+  const countOf = (each: number) => Math.max(1, Math.floor(width / each));
+  const grid = logGrid(view, { narrow: countOf(cell), wide: countOf(cell + usualChars) }, ui.entry);
+  const labels = logLabels(grid, commandsIn(view, ui.commands), width - grid.columns.length * cell);
+  const starts = [indent];
+  for (const chars of labels.chars) starts.push((starts.at(-1) ?? 0) + cell + chars);
+  return { ...labels, grid, idColumns, digits, starts, numbers };
+}
+
+/** Returns the lines of the panel. A legend follows when there is a row left. */
 export function logLines(scene: Scene, columns: number, rows: number): Line[] {
-  const { grid, layout } = gridOf(scene, columns);
-  const marked = grid.rows.filter(({ progress }) => progress).length;
-  const isBelow = rows >= 1 + grid.rows.length + marked;
-  const body = grid.rows.flatMap((row) => [
-    nodeLine(scene, grid.from, row, layout, isBelow ? null : row.progress),
-    ...(isBelow && row.progress ? [progressLine(grid, row.progress, layout)] : []),
-  ]);
+  const layout = logLayoutOf(scene, columns);
+  const body = layout.grid.rows.map((row, at) =>
+    withNumbers(nodeLine(scene, layout, row, layout.texts[at] ?? []), row, layout, columns),
+  );
   const nodes = visibleNodeRows(body, selectedAt(scene), rows - 1);
-  return [headOf(scene, grid, layout), ...nodes, legendOf(columns)].slice(0, rows);
-}
-
-function gridOf(
-  { view, ui, dateMs }: Scene,
-  columns: number,
-): { readonly grid: LogGrid; readonly layout: GridLayout } {
-  const idColumns = Math.max(0, ...view.nodes.map(({ id }) => id.length));
-  const digits = Math.min(String(termOf(view)).length, termDigitsMax);
-  const layout = { columns, idColumns, indent: idColumns + 5, digits };
-  const widthMax = Math.max(1, Math.floor((columns - layout.indent) / cellColumns(layout)));
-  return { grid: logGrid(view, widthMax, ui.entry, dateMs), layout };
-}
-
-/** The width of a cell: a term between two edges. */
-function cellColumns({ digits }: GridLayout): number {
-  return digits + 2;
+  const lines = [headOf(scene, layout, columns), ...nodes, legendOf(columns)];
+  return lines.slice(0, rows).map((line) => cutLine(line, columns));
 }
 
 /** The heading, with the indexes above their cells in place of its rule. */
-function headOf({ ui }: Scene, grid: LogGrid, layout: GridLayout): Line {
-  const cursor = ui.entry === null ? '' : `, entry ${ui.entry}`;
-  const where = grid.isAtDropped ? ', where entries were dropped' : cursor;
-  const [first, rule] = panelHead(ui, 'log', `log${where}`, layout.columns);
+function headOf({ ui }: Scene, layout: LogLayout, columns: number): Line {
+  const [first, rule] = panelHead(ui, 'log', 'log', columns);
   if (!first || !rule) return first ? [first] : [];
+  const numbers = layout.numbers.join('');
+  const end = columns - numbers.length;
   const spans: Span[] = [first];
-  let column = first.text.length;
-  for (const { text, start } of indexLabels(grid, layout)) {
-    if (start <= column) continue;
-    spans.push({
-      ...rule,
-      text: rule.text.slice(column - first.text.length, start - first.text.length),
-    });
-    spans.push({ text });
-    column = start + text.length;
+  const ruleTo = (column: number) => ({
+    ...rule,
+    text: rule.text.slice(lengthOf(spans) - first.text.length, column - first.text.length),
+  });
+  for (const { start, ...label } of indexLabels(layout, ui.entry, first.text.length, end)) {
+    spans.push(ruleTo(start), label);
   }
-  return [...spans, { ...rule, text: rule.text.slice(column - first.text.length) }];
+  return [
+    ...spans,
+    ruleTo(end - 1),
+    { text: numbers.padStart(columns - Math.max(end - 1, lengthOf(spans))) },
+  ];
 }
 
-/** As many labels as fit. Each ends above the term of its entry. */
+interface IndexLabel extends Span {
+  readonly start: number;
+}
+
+/** As many labels as fit from `left` to `right`, those that matter most first. Each ends above its term. */
 function indexLabels(
-  { from, width }: LogGrid,
-  layout: GridLayout,
-): { readonly text: string; readonly start: number }[] {
-  const step = stepFor((String(from + width).length + 1) / cellColumns(layout));
-  const labels = [];
-  for (let index = Math.ceil(from / step) * step; index < from + width; index += step) {
-    const text = String(index);
-    const end = termColumn(index, from, layout) + layout.digits;
-    labels.push({ text, start: end - text.length });
+  { grid, starts, digits }: LogLayout,
+  cursor: number | null,
+  left: number,
+  right: number,
+): IndexLabel[] {
+  const all = grid.columns.map((column, at) => {
+    const { from } = column;
+    const isCursor = from === cursor && !isFold(column);
+    const isDivergence = from === grid.divergence && !isFold(column);
+    const index = isFold(column) ? '…' : `${isDivergence ? '≠' : ''}${from}`;
+    const text = isCursor ? `[${index}]` : index;
+    const start = Math.max(left, (starts[at] ?? 0) + 2 + digits + Number(isCursor) - text.length);
+    const isAfterFold = isFold(grid.columns[at - 1] ?? column);
+    const rank = [
+      isCursor,
+      isDivergence,
+      isAfterFold && !isFold(column),
+      !isFold(column),
+      true,
+    ].indexOf(true);
+    const tone = isDivergence ? ({ tone: 'alert' } as const) : {};
+    return { rank, label: { text, start, isHighlighted: isCursor, ...tone } };
+  });
+  const endOf = ({ start, text }: IndexLabel) => start + text.length;
+  const labels: IndexLabel[] = [];
+  for (const { label } of all.sort((a, b) => a.rank - b.rank)) {
+    const isFree = labels.every(
+      (other) => endOf(other) < label.start || endOf(label) < other.start,
+    );
+    if (isFree && endOf(label) < right) labels.push(label);
   }
-  return labels;
-}
-
-/** Returns the lowest of 1, 2, 5, 10, 20, 50, ... that is at least `least`. */
-function stepFor(least: number): number {
-  let step = 1;
-  for (let at = 0; step < least; at += 1) step *= at % 3 === 1 ? 2.5 : 2;
-  return step;
-}
-
-function termColumn(index: number, from: number, layout: GridLayout): number {
-  return layout.indent + (index - from) * cellColumns(layout) + 1;
+  return labels.sort((a, b) => a.start - b.start);
 }
 
 function nodeLine(
   { view, ui }: Scene,
-  from: number,
-  { node, cells }: LogRow,
-  { idColumns, digits }: GridLayout,
-  marks: LogRow['progress'],
+  { grid, chars, idColumns, digits }: LogLayout,
+  { node, cells, marks }: LogRow,
+  texts: readonly string[],
 ): Line {
   const isSelected = selectedNode(view, ui) === node;
-  const label = `${isSelected ? '>' : ' '} ${node.id.padEnd(idColumns)} ${nodeGlyph(node)} `;
-  const body = cells.flatMap((cell, at) => {
-    const index = from + at;
-    if (isSelected && index === ui.entry) return underCursor(cellSpans(cell, digits, cursorEdges));
-    const { left, right } = edgesOf(cell, index === node.report?.snapshotIndex);
-    return cellSpans(cell, digits, {
-      left: index === marks?.nextIndex ? nextMark : left,
-      right: index === marks?.matchIndex ? matchMark : right,
-    });
-  });
+  const label = `${isSelected ? '>' : ' '} ${node.id.padEnd(idColumns)} ${nodeGlyph(node)}`;
   const tone = node.state === 'running' ? {} : ({ tone: 'quiet' } as const);
+  const body = cells.flatMap((cell, at) => {
+    const column = grid.columns[at];
+    const term =
+      column && isFold(column) ? '…' : String((cell.type === 'held' && cell.term) || '?');
+    const room = chars[at] ?? 0;
+    const command = room > 0 ? cut(` ${oneLine(texts[at] ?? '')}`, room) : '';
+    const text =
+      term.slice(-digits).padStart(digits) + command + ' '.repeat(room - widthOf(command));
+    const spans = cellSpans(cell, text, digits).map((span) => ({ ...span, ...tone }));
+    return [gapOf(marks[at - 1] ?? [], marks[at] ?? []), ...spans];
+  });
+  return [{ text: label, isHighlighted: isSelected }, ...body];
+}
+
+/** A gap has room for one mark. The numbers at the end of the row tell what it leaves out. */
+function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
+  if (after.includes('dropped')) return { text: glyphs.dropped, tone: 'alert' };
+  if (after.includes('nextIndex')) return { text: glyphs.nextIndex, tone: 'strong' };
+  return { text: before.includes('matchIndex') ? glyphs.matchIndex : ' ' };
+}
+
+/** `text` is what an entry shows between its edges. */
+function cellSpans(cell: LogCell, text: string, digits: number): Span[] {
+  if (cell.type !== 'held') {
+    const width = widthOf(text) + 2;
+    const empty = cell.type === 'compacted' ? '▒'.repeat(width) : '·'.padStart(digits + 1);
+    return [{ text: empty.padEnd(width), tone: 'quiet' }];
+  }
+  const term = cell.term === null ? {} : { term: cell.term };
+  if (cell.isInSnapshot) return [{ text: `▒${text}▒`, ...term }];
+  if (cell.isCommitted === null) return [{ text: ` ${text} `, ...term }];
+  if (!cell.isCommitted) return [{ text: `(${text})`, ...term }];
   return [
-    { text: label, isHighlighted: isSelected },
-    ...body.map((span) => ({ ...span, ...tone })),
+    { text: '▐', ...term },
+    { text, ...term, isHighlighted: true },
+    { text: '▌', ...term },
   ];
 }
 
-const cursorEdges: Edges = { left: '[', right: ']' };
-
-function underCursor(cell: readonly Span[]): Span[] {
-  return cell.map(({ text }) => ({ text, tone: 'strong' }));
-}
-
-const nextMark = '^';
-const matchMark = 'm';
-const snapshotEdge = '┃';
-
-interface Edges {
-  readonly left: string;
-  readonly right: string;
-}
-
-const edges: Readonly<Record<LogCell['type'], Edges>> = {
-  committed: { left: '▐', right: '▌' },
-  uncommitted: { left: '(', right: ')' },
-  missing: { left: ' ', right: ' ' },
-  inSnapshot: { left: '▒', right: '▒' },
-  dropped: { left: ' ', right: ' ' },
-};
-
-function edgesOf({ type }: LogCell, isSnapshotEdge: boolean): Edges {
-  return isSnapshotEdge ? { ...edges[type], right: snapshotEdge } : edges[type];
-}
-
-function cellSpans(cell: LogCell, digits: number, { left, right }: Edges): Span[] {
-  switch (cell.type) {
-    case 'missing':
-      return [{ text: `${left}${'·'.padStart(digits)}${right}`, tone: 'quiet' }];
-    case 'inSnapshot':
-      return [{ text: `${left}${'▒'.repeat(digits)}${right}`, tone: 'quiet' }];
-    case 'dropped':
-      return [{ text: `${left}${'×'.padStart(digits)}${right}`, tone: 'alert' }];
-    case 'committed':
-    case 'uncommitted': {
-      const text = (cell.term === null ? '?' : String(cell.term)).slice(-digits).padStart(digits);
-      const term = cell.term === null ? {} : { term: cell.term };
-      const isHighlighted = cell.type === 'committed';
-      return [
-        { text: left, ...term },
-        { text, ...term, isHighlighted },
-        { text: right, ...term },
-      ];
-    }
-    default:
-      return unreachable(cell);
-  }
-}
-
-/** Marks matchIndex and nextIndex below a row. `‹` precedes those to the left of all cells. */
-function progressLine(
-  { from, width }: LogGrid,
-  { nextIndex, matchIndex, mode }: NonNullable<LogRow['progress']>,
-  layout: GridLayout,
+/** Adds matchIndex and nextIndex at the right edge. */
+function withNumbers(
+  line: Line,
+  { progress }: LogRow,
+  { numbers }: LogLayout,
+  columns: number,
 ): Line {
-  const behind = [matchIndex < from ? matchMark : '', nextIndex < from ? nextMark : ''].join('');
-  let text = behind && `‹${behind}`.padStart(layout.indent);
-  for (const [index, mark] of [
-    [matchIndex, matchMark],
-    [nextIndex, nextMark],
-  ] as const) {
-    if (index < from || index >= from + width) continue;
-    text = text.padEnd(termColumn(index, from, layout) + layout.digits - 1) + mark;
-  }
-  const suffix = mode === 'replicate' ? '' : ` ${mode}`;
-  return [{ text: cut(text + suffix, layout.columns), tone: 'strong' }];
+  if (!progress) return line;
+  const next = ` ${progress.nextIndex}`.padStart(numbers[1]?.length ?? 0);
+  return [...line, { text: `${progress.matchIndex}${next}`.padStart(columns - lengthOf(line)) }];
 }
 
 const legends = [
-  '▐▌ committed  () uncommitted  · missing  ▒ only in snapshot  ┃ its end  × dropped  m matchIndex  ^ nextIndex',
-  '▐▌ committed  () uncommitted  ▒ snapshot ┃ its end  × dropped  m match ^ next',
-  '▐▌ committed () pending ▒ snapshot × dropped m match ^ next',
+  '▐1▌ committed entry of term 1  (1) not committed  ▒ in snapshot  … folded  ≠ logs differ  × an entry was dropped',
+  '▐term▌ committed  (term) not yet  ▒ snapshot  … folded  ≠ differ  × dropped',
+  '▐▌ committed  () not yet  ▒ snapshot  ≠ differ  × dropped',
 ];
 
 function legendOf(columns: number): Line {
   const text = legends.find(({ length }) => length <= columns) ?? legends.at(-1) ?? '';
-  return [{ text: cut(text, columns), tone: 'quiet' }];
+  return [{ text, tone: 'quiet' }];
 }

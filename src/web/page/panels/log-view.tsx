@@ -1,19 +1,20 @@
-/** The logs of all nodes side by side, with the command of each entry. */
+/** The logs of all nodes side by side. picture/log-grid.ts computes the cells. */
 
-import type { ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useMemo, useReducer } from 'react';
 import type { ClusterView } from '../../../control/index.js';
 import {
-  type LogCell,
-  type LogRow,
-  logGrid,
-  phaseGlyphs,
-  phaseOf,
-  termColour,
+  commandsIn,
+  EntryCommands,
+  type IndexRange,
+  isFold,
+  type LogGrid,
 } from '../../../picture/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { useCommands } from '../input/use-commands.js';
+import { useLogScroll } from '../input/use-log-scroll.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 import { useSize } from '../use-size.js';
+import { LogKey } from './log-key.js';
+import { logTableLayout, logWidths } from './log-table-layout.js';
+import { LogTableRow } from './log-table-row.js';
 
 interface LogViewProps {
   readonly view: ClusterView;
@@ -21,129 +22,104 @@ interface LogViewProps {
   readonly onOpen: (index: number) => void;
 }
 
-const nameWidth = 64;
-const cellWidth = 104;
-const cellsMax = 40;
-/** The last entry, and the place of the next one. */
-const cellsMin = 2;
-
 export function LogView({ view, world, onOpen }: LogViewProps): ReactNode {
-  const [ref, { width }] = useSize<HTMLDivElement>();
-  const cells = Math.max(cellsMin, Math.min(cellsMax, Math.floor((width - nameWidth) / cellWidth)));
-  const grid = logGrid(view, cells, null, world.dateMs());
-  const commandOf = useCommands(view, world, grid);
-  const indexes = Array.from({ length: grid.width }, (_, at) => grid.from + at);
-  const droppedTerms = indexes.map((index) => droppedTerm(view, index));
+  const [ref, size] = useSize<HTMLDivElement>();
+  const em = ref.current ? Number.parseFloat(getComputedStyle(ref.current).fontSize) : 1;
+  const scroll = useLogScroll(ref);
+  const commandOf = commandsIn(view, world.commands);
+  const layout = logTableLayout(view, size.width / em, scroll.focus, commandOf);
+  const { grid, texts, hasNumbers } = layout;
+  useEffect(() => scroll.shown(grid));
+  useLearning(world, grid);
+  const style = { '--rows': grid.rows.length, '--gap': `${layout.gap}em` };
   return (
-    <div className="scroll" ref={ref} {...scrolledByKeys}>
+    <div className="logs" ref={ref} style={style as CSSProperties}>
       <table>
         <thead>
           <tr>
-            <th scope="col">log</th>
-            {indexes.map((index, at) => (
-              <th key={index} scope="col">
-                <button
-                  type="button"
-                  title={`Show what happened to entry ${index}`}
-                  onClick={() => onOpen(index)}
-                >
-                  {index}
-                  <Vanished index={index} term={droppedTerms[at] ?? null} commandOf={commandOf} />
-                </button>
+            <th scope="col" style={{ width: `${logWidths.name}em` }}>
+              <span>index</span>
+            </th>
+            {grid.columns.map((column, at) => (
+              <th
+                key={column.from}
+                scope="col"
+                className={column.from === grid.divergence ? 'index diverges' : 'index'}
+                style={{ width: `${layout.columnWidths[at]}em` }}
+              >
+                <Heading column={column} onOpen={onOpen} onUnfold={scroll.unfold} />
               </th>
             ))}
+            <td />
+            {hasNumbers && <NumberHeadings />}
           </tr>
         </thead>
         <tbody>
-          {grid.rows.map((row) => (
-            <Row
+          {grid.rows.map((row, at) => (
+            <LogTableRow
               key={row.node.id}
-              row={row}
-              indexes={indexes}
-              droppedTerms={droppedTerms}
-              commandOf={commandOf}
-              onOpen={onOpen}
+              {...{ grid, row, commandOf, hasNumbers, onOpen }}
+              texts={texts[at] ?? []}
+              onUnfold={scroll.unfold}
             />
           ))}
         </tbody>
       </table>
+      <LogKey {...{ grid, commandOf, onOpen }} onFollow={scroll.follow} />
     </div>
   );
 }
 
-/** Returns the term of the entry that nodes have dropped at the index. Null when none is known. */
-function droppedTerm({ dropped }: ClusterView, index: number): number | null {
-  const story = dropped.findLast((biography) => biography.index === index);
-  return story?.entries.findLast(({ fate }) => fate === 'dropped')?.term ?? null;
+/** Asks for the commands that the grid shows. A recording has only those that the page knew before. */
+function useLearning(world: ShownWorld, grid: LogGrid): void {
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  const commands = useMemo(
+    () => new EntryCommands(world.commands, (question) => world.ask(question), redraw),
+    [world],
+  );
+  useEffect(() => commands.follow(world.state().playback === null ? grid : null));
+  useEffect(() => () => commands.follow(null), [commands]);
 }
 
-interface VanishedProps extends Pick<RowProps, 'commandOf'> {
-  readonly index: number;
-  readonly term: number | null;
+interface HeadingProps extends Pick<LogViewProps, 'onOpen'> {
+  readonly column: IndexRange;
+  readonly onUnfold: (fold: IndexRange) => void;
 }
 
-/** The command that once stood at the index. It stays here when its cells hold what replaced it. */
-function Vanished({ index, term, commandOf }: VanishedProps): ReactNode {
-  return term !== null && <s>{commandOf(index, term)}</s>;
-}
-
-interface RowProps {
-  readonly row: LogRow;
-  readonly indexes: readonly number[];
-  readonly droppedTerms: readonly (number | null)[];
-  readonly commandOf: (index: number, term: number) => string;
-  readonly onOpen: (index: number) => void;
-}
-
-function Row(props: RowProps): ReactNode {
-  const { row, indexes, droppedTerms, commandOf, onOpen } = props;
-  const { node, cells } = row;
+function Heading({ column, onOpen, onUnfold }: HeadingProps): ReactNode {
+  const { from, to } = column;
+  if (!isFold(column)) {
+    return (
+      <button
+        type="button"
+        title={`Show what happened to entry ${from}`}
+        onClick={() => onOpen(from)}
+      >
+        {from}
+      </button>
+    );
+  }
+  const title = `Show entries ${from} to ${to}`;
   return (
-    <tr className={node.state}>
-      <th scope="row">
-        {phaseGlyphs[phaseOf(node)]} {node.id}
+    <button type="button" title={title} aria-label={title} onClick={() => onUnfold(column)}>
+      ⋯
+    </button>
+  );
+}
+
+function NumberHeadings(): ReactNode {
+  const style = { width: `${logWidths.numbers / 2}em` };
+  return (
+    <>
+      <th scope="col" className="number" style={style} title={matchIndexTip}>
+        <span>matchIndex</span>
       </th>
-      {indexes.map((index, at) => (
-        <Cell
-          key={index}
-          cell={cells[at]}
-          index={index}
-          droppedTerm={droppedTerms[at] ?? null}
-          commandOf={commandOf}
-          onOpen={onOpen}
-        />
-      ))}
-    </tr>
+      <th scope="col" className="number" style={style} title={nextIndexTip}>
+        <span>nextIndex</span>
+      </th>
+    </>
   );
 }
 
-const cellWords = { missing: '', inSnapshot: 'in snapshot', dropped: 'dropped' } as const;
-
-interface CellProps extends Pick<RowProps, 'commandOf' | 'onOpen'> {
-  readonly cell: LogCell | undefined;
-  readonly index: number;
-  readonly droppedTerm: number | null;
-}
-
-function Cell({ cell, index, droppedTerm, commandOf, onOpen }: CellProps): ReactNode {
-  if (!cell) return null;
-  const known = cell.type === 'dropped' ? droppedTerm : 'term' in cell ? cell.term : null;
-  const term = known ?? 0;
-  const isEntry = cell.type === 'committed' || cell.type === 'uncommitted';
-  const text = isEntry || known !== null ? commandOf(index, term) : cellWords[cell.type];
-  return (
-    <td data-term={termColour(term)} className={cell.type}>
-      {text !== '' && (
-        <button
-          type="button"
-          // The keyboard has the button above the column.
-          tabIndex={-1}
-          title={`entry ${index}, term ${term}, ${cell.type}: ${text}`}
-          onClick={() => onOpen(index)}
-        >
-          {text}
-        </button>
-      )}
-    </td>
-  );
-}
+const matchIndexTip = 'The leader knows that this log matches its own up to here';
+const nextIndexTip = 'The entry that the leader will send to this node next';

@@ -1,0 +1,62 @@
+/** Shares the width of the table of logs among its columns. All widths are in em. */
+
+import { type ClusterView, termOf } from '../../../control/index.js';
+import { type CommandOf, type LogGrid, logGrid, logLabels } from '../../../picture/index.js';
+
+/** A column includes the gap in which its marks stand. `digit` and `char` follow from the fonts in logs.css. */
+export const logWidths = {
+  name: 2.8,
+  numbers: 12.6,
+  column: 1.5,
+  roomyColumn: 2.9,
+  digit: 0.65,
+  char: 0.53,
+};
+/** The characters of a usual command. */
+const commandChars = 12;
+const columnCounts = { min: 6, max: 48 };
+/** From this width on matchIndex and nextIndex always have columns. Below it they get what the cells leave. */
+const numbersAlwaysWidthMin = 52;
+
+interface LogTableLayout {
+  readonly grid: LogGrid;
+  readonly texts: readonly (readonly string[])[];
+  readonly columnWidths: readonly number[];
+  readonly gap: number;
+  readonly hasNumbers: boolean;
+}
+
+export function logTableLayout(
+  view: ClusterView,
+  width: number,
+  focus: number | null,
+  commandOf: CommandOf,
+): LogTableLayout {
+  const { name, numbers, column, roomyColumn, digit, char } = logWidths;
+  const last = Math.max(0, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
+  const narrowest = Math.max(
+    column + (String(termOf(view)).length - 1) * digit,
+    String(last + 1).length * digit,
+  );
+  const hasPeers = view.nodes.length > 1;
+  const isWide = hasPeers && width >= numbersAlwaysWidthMin;
+  const room = Math.max(width - name - (isWide ? numbers : 0), columnCounts.min * narrowest);
+  const countOf = (each: number) => Math.min(columnCounts.max, Math.floor(room / each));
+  const counts = { narrow: countOf(narrowest), wide: countOf(narrowest + commandChars * char) };
+  const grid = logGrid(view, counts, focus);
+  const count = grid.columns.length;
+  const { chars, texts } = logLabels(grid, commandOf, (room - count * narrowest) / char);
+  const spare = room - count * narrowest - chars.reduce((a, b) => a + b, 0) * char;
+  const isSqueezedIn = hasPeers && !isWide && spare >= numbers;
+  const extra = Math.max(
+    0,
+    Math.min(roomyColumn - narrowest, (spare - (isSqueezedIn ? numbers : 0)) / count),
+  );
+  return {
+    grid,
+    texts,
+    columnWidths: chars.map((length) => narrowest + extra + length * char),
+    gap: Math.min(0.75, 0.4 + extra / 2),
+    hasNumbers: isWide || isSqueezedIn,
+  };
+}

@@ -1,0 +1,108 @@
+/** One node's log in the table of log-view.tsx. */
+
+import type { ReactNode } from 'react';
+import {
+  type CommandOf,
+  type IndexRange,
+  isFold,
+  isInRange,
+  type LogCell,
+  type LogGrid,
+  type LogRow,
+  phaseGlyphs,
+  phaseOf,
+  termColour,
+} from '../../../picture/index.js';
+
+interface RowProps {
+  readonly grid: LogGrid;
+  readonly row: LogRow;
+  /** What each cell has room for after its term. */
+  readonly texts: readonly string[];
+  readonly commandOf: CommandOf;
+  /** True when matchIndex and nextIndex have columns. */
+  readonly hasNumbers: boolean;
+  readonly onOpen: (index: number) => void;
+  readonly onUnfold: (fold: IndexRange) => void;
+}
+
+export function LogTableRow(props: RowProps): ReactNode {
+  const { grid, row, hasNumbers } = props;
+  const { node, progress } = row;
+  const compacted = row.cells.filter(({ type }) => type === 'compacted').length;
+  return (
+    <tr className={node.state} data-role={node.report?.role}>
+      <th scope="row">
+        {phaseGlyphs[phaseOf(node)]} {node.id}
+      </th>
+      {grid.columns.map((column, at) => {
+        // One block stands for all entries that a snapshot has replaced.
+        if (at > 0 && at < compacted) return null;
+        const span = at < compacted ? compacted : 1;
+        return <Cell key={column.from} {...props} at={at} span={span} />;
+      })}
+      <td />
+      {hasNumbers && (
+        <>
+          <td className="number">{progress?.matchIndex}</td>
+          <td className="number">{progress?.nextIndex}</td>
+        </>
+      )}
+    </tr>
+  );
+}
+
+function Cell(props: RowProps & { readonly at: number; readonly span: number }): ReactNode {
+  const { grid, row, at, span, commandOf, onOpen, onUnfold } = props;
+  const [cell, first, last] = [row.cells[at], grid.columns[at], grid.columns[at + span - 1]];
+  if (!cell || !first || !last) return null;
+  const column = { from: first.from, to: last.to };
+  const isFolded = cell.type !== 'compacted' && isFold(column);
+  const term = cell.type === 'held' ? cell.term : null;
+  const marks = row.marks.slice(at, at + span).flat();
+  const command = term === null || isFolded ? null : commandOf(column.from, term);
+  return (
+    <td
+      className={[...classesOf(grid, row, cell, column), ...marks].join(' ')}
+      colSpan={span}
+      data-term={termColour(term ?? 0)}
+    >
+      <button
+        type="button"
+        // The keyboard has the button above the column.
+        tabIndex={-1}
+        title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
+        onClick={() => (isFolded ? onUnfold(column) : onOpen(column.to))}
+      >
+        {cell.type === 'held' && <b>{isFolded ? '⋯' : (term ?? '?')}</b>}
+        <span>{cell.type === 'compacted' ? 'snapshot' : props.texts[at]}</span>
+      </button>
+      {marks.includes('dropped') && <i className="drop-mark" title="An entry was dropped here" />}
+    </td>
+  );
+}
+
+function classesOf(grid: LogGrid, { node }: LogRow, cell: LogCell, column: IndexRange): string[] {
+  return [
+    stateOf(cell),
+    cell.type !== 'compacted' && isFold(column) && 'fold',
+    cell.type === 'held' && cell.isInSnapshot && 'in-snapshot',
+    column.to === node.report?.snapshotIndex && 'snapshot-end',
+    isInRange(grid.divergence, column) && 'diverges',
+  ].filter((name) => name !== false);
+}
+
+function stateOf(cell: LogCell): string {
+  if (cell.type !== 'held') return cell.type;
+  if (cell.isCommitted === null) return 'held';
+  return cell.isCommitted ? 'committed' : 'uncommitted';
+}
+
+function titleOf(cell: LogCell, { from, to }: IndexRange): string {
+  const last = cell.type === 'held' ? cell.lastIndex : to;
+  const what = from < last ? `entries ${from} to ${last}` : `entry ${from}`;
+  if (cell.type !== 'held')
+    return `${what}: ${cell.type === 'missing' ? 'none' : 'only in the snapshot'}`;
+  const term = cell.term === null ? '' : `, term ${cell.term}`;
+  return `${what}${term}, ${stateOf(cell)}${cell.isInSnapshot ? ', in the snapshot' : ''}`;
+}
