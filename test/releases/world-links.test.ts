@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parseLesson } from '../../src/lesson/index.js';
 import { fromLessonLink } from '../../src/web/page/sources/lesson-link.js';
 import { fromWorldLink, linkToShare, toWorldLink } from '../../src/web/page/sources/world-link.js';
 import { createWorld, replayWorld, type World, type WorldRecipe } from '../../src/world/index.js';
@@ -15,6 +16,7 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('eeee35a', 'world-links.json'),
   ...linksOf('eeee35a', 'world-links-with-lifetimes.json'),
   ...linksOf('833874d', 'world-links.json'),
+  ...linksOf('ba1587c', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {
@@ -39,6 +41,15 @@ test('an old link reaches its moment when it is shared again', async () => {
   assert.ok(first);
   const { recipe } = await open(first.link);
   assert.deepEqual(momentOf(await open(await linkToShare(recipe))), first.moment);
+});
+
+test('a lesson link reaches its step, with its predictions', () => {
+  const lesson = parseLesson(fixtureText('ba1587c', 'lesson-quiz.md'), 'quiz', 'quiz');
+  const bookmarks = Object.entries(JSON.parse(fixtureText('ba1587c', 'lesson-links.json')));
+  assert.ok(bookmarks.length > 0);
+  for (const [link, bookmark] of bookmarks) {
+    assert.deepEqual(fromLessonLink(link, [lesson]), { bookmark, problem: null });
+  }
 });
 
 test('a new link has a version, and so has its recipe', async () => {

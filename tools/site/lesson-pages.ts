@@ -11,7 +11,8 @@ export function lessonPages(): readonly SitePage[] {
   const texts = readLessonTexts();
   return readLessons().map((lesson) => {
     const { name, title } = lesson;
-    const { steps } = readLessonDocument(texts[name] ?? '');
+    // The keys only help to find mistakes, and `readLessons` has found none.
+    const { steps } = readLessonDocument(texts[name] ?? '', []);
     return { path: `teaching/lessons/${name}`, title, text: lessonText(lesson, steps) };
   });
 }
@@ -34,11 +35,13 @@ function stepText({ title, text, items }: Section): string {
     items.filter(({ key }) => keys.includes(key)).map(({ value }) => value);
   const folded = (summary: string, key: string) =>
     valuesOf(key).map((words) => `::: details ${summary}\n${words}\n:::`);
+  const choices = valuesOf('choice', 'right choice').map((choice) => `- ${choice}`);
   const actions = valuesOf('do', 'repeat');
   return [
     `## ${title}`,
     text,
     ...valuesOf('question').map((question) => `**${question}**`),
+    ...(choices.length === 0 ? [] : [choices.join('\n')]),
     ...(actions.length === 0 ? [] : [codeBlock('txt', actions.join('\n'))]),
     ...folded('Hint', 'hint'),
     ...folded('Answer', 'answer'),
