@@ -1,9 +1,9 @@
 /**
  * The style sheet of the figures that the page and the report draw alike. Both name the other colours: `--ink`,
- * `--quiet`, `--rule`, `--alert` and `--panel`. What has no term, such as a sample of the legend, is grey.
+ * `--quiet`, `--alert` and `--panel`. What has no term, such as a sample of the legend, is grey.
  */
 export const figureStyle = `
-.figure { --term: var(--quiet); margin: 0; }
+.figure { --term: var(--quiet); margin: 6px 0 0; }
 .figure-rows { display: flex; align-items: start; overflow: auto; scrollbar-width: thin; }
 .figure svg { flex: none; font-size: 11px; }
 .figure-rows > :first-child { position: sticky; left: 0; background: var(--panel); }
@@ -19,7 +19,7 @@ export const figureStyle = `
 .drawing .message-name { fill: var(--term); font-style: italic; }
 .drawing .term-name { fill: var(--term); font-weight: 600; }
 .drawing path { fill: none; stroke: var(--term); stroke-width: 1.25; }
-.drawing .tick { stroke: var(--rule); stroke-width: 1; }
+.drawing .tick { stroke: var(--quiet); stroke-width: 1; opacity: 0.2; }
 .drawing .term-start, .drawing .everywhere { stroke-dasharray: 2 3; }
 .drawing .commits { stroke: var(--ink); stroke-width: 1.5; }
 

@@ -223,7 +223,7 @@ function legendOf({ lanes, events }: RoleHistory): LegendItem[] {
   return [
     ...roles,
     ...[...signs].map(({ glyph, label }) => legendItem(`${glyph} ${label}`)),
-    legendItem('one colour per term'),
+    legendItem('colour = term'),
   ];
 }
 

@@ -24,7 +24,7 @@ import {
 } from './svg-part.js';
 
 /** The least distance between two events, and between two labels. */
-const columnWidth = 34;
+const columnWidth = 40;
 const labelGap = 10;
 /** Between two lines there is a row for the names of messages, and below it one for the labels of events. */
 const laneHeight = 38;
@@ -150,9 +150,9 @@ class Diagram {
 
   /** Moves on until the label has room in its row, and names the time if that has room too. */
   #addColumn(event: ClusterEvent, y: number, text: string, look: Pick<SvgPart, 'kind' | 'term'>) {
-    const half = textWidth(text) / 2;
-    this.#x = Math.round(Math.max(this.#x + columnWidth, (this.#rowEnds.get(y) ?? 0) + half + 1));
-    this.#write(this.#x - half, y, text, look);
+    // Arrows arrive from the left, so the label begins at its mark.
+    this.#x = Math.ceil(Math.max(this.#x + columnWidth, this.#rowEnds.get(y) ?? 0));
+    this.#write(this.#x, y, text, look);
     const time = this.#timeText(event.at);
     if (time === this.#time) return;
     if (!this.#write(this.#x - textWidth(time) / 2, rows.times, time, { kind: 'clock' })) return;
@@ -165,7 +165,7 @@ class Diagram {
     if (left < (this.#rowEnds.get(y) ?? 0)) return false;
     const width = textWidth(text);
     this.#rowEnds.set(y, left + width + labelGap);
-    this.#labels.push({ ...textPart(`${kind} centred`, left + width / 2, y, text), term });
+    this.#labels.push({ ...textPart(kind, left, y, text), term });
     return true;
   }
 
@@ -239,11 +239,11 @@ function legendOf(parts: readonly SvgPart[]): LegendItem[] {
     dead: life('dead'),
     message: arrow('message'),
     refused: arrow('refusal'),
-    'nodes that store it': storeParts(width / 2, [3, height - 3]),
+    'stored on': storeParts(width / 2, [3, height - 3]),
   };
   const kinds = new Set(parts.map(({ kind }) => kind));
   const items = Object.entries(samples)
     .filter(([, [first]]) => kinds.has(first?.kind ?? ''))
     .map(([text, sample]) => legendItem(text, ...sample));
-  return [...items, legendItem('one colour per term'), legendItem('time is not to scale')];
+  return [...items, legendItem('colour = term'), legendItem('time not to scale')];
 }

@@ -69,7 +69,7 @@ test('no two texts of the diagram overlap, and none leaves it', () => {
   const ends = new Map<unknown, number>();
   for (const { text, attributes } of drawing.parts) {
     if (text === undefined) continue;
-    const left = Number(attributes.x) - textWidth(text) / 2;
+    const left = Number(attributes.x);
     assert.ok(left >= (ends.get(attributes.y) ?? -0.1), text);
     ends.set(attributes.y, left + textWidth(text));
   }

@@ -218,6 +218,20 @@ test(
   },
 );
 
+test('an earlier moment shows no reply, event or mark of a later one', options, async () => {
+  const page = await openPage(pageDocument(), '#world');
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await page.getByText('won the election of term ').nth(1).waitFor();
+  await page.getByLabel(/^Redis command/).fill('set later yes');
+  await page.keyboard.press('Enter');
+  const later = page.getByText(/later|killed|kill leader|term 2/i).filter({ visible: true });
+  await page.getByText('set later yes').first().waitFor();
+  await page.getByLabel('Go to a time').press('Home');
+  await page.getByRole('button', { name: 'Continue from here' }).waitFor();
+  assert.deepEqual(await later.allTextContents(), []);
+  assert.equal(await page.locator('.track .is-fault').count(), 0);
+});
+
 test('a link of several days shows its progress, and can be abandoned', options, async () => {
   const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
   const page = await openPage(pageDocument(), link);

@@ -346,3 +346,37 @@ test('the browser has nothing to complain about', options, async () => {
   const { complaints } = await show();
   assert.deepEqual(complaints, []);
 });
+
+test(
+  'a page whose cluster has ended stops looking live, and keeps its past',
+  options,
+  async (t) => {
+    const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+    const started = WebServer.start({
+      source: webSourceOf(cluster, {}),
+      host: '127.0.0.1',
+      port: 0,
+    });
+    const server = await endWithTest(t, started);
+    const page = await newPage(await openBrowser(t));
+    await page.goto(server.address.presenter);
+    await page.getByRole('button', { name: 'Kill', exact: true }).click();
+    await page.getByText('was killed').waitFor();
+    await cluster.close();
+    await page.getByRole('alert').getByText('The cluster has ended.').waitFor();
+    await page.getByText('ended', { exact: true }).waitFor();
+    assert.equal(
+      await page.getByRole('button', { name: /^(?:Kill|Restart|Stop time)/ }).count(),
+      0,
+    );
+    assert.equal(
+      await page.evaluate(
+        'document.querySelector(".stage").getAnimations({ subtree: true }).filter((one) => one.constructor === Animation).length',
+      ),
+      0,
+    );
+    await page.getByLabel('Go to a time').press('Home');
+    await page.getByText('was killed').waitFor({ state: 'detached' });
+    assert.equal(await page.locator('.track .is-fault').count(), 0);
+  },
+);

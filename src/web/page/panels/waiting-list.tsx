@@ -9,6 +9,7 @@ import {
   type HeldEvent,
   type HeldIntent,
   heldName,
+  type MessageNote,
 } from '../../../control/index.js';
 import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
@@ -36,8 +37,12 @@ export function WaitingList({ view: { held, speed }, mayAct, act }: WaitingListP
           <li key={heldName(event)}>
             <span>{textOf(event)}</span>
             {mayAct && <Choices event={event} act={act} />}
+            {event.type === 'message' && <small>{detailsOf(event.message)}</small>}
           </li>
         ))}
+        {held.length === 0 && (
+          <li>{speed > 0 ? 'Nothing waits while time runs.' : 'Nothing is waiting.'}</li>
+        )}
       </ol>
     </details>
   );
@@ -51,19 +56,16 @@ function Chip({ event }: { event: HeldEvent }): ReactNode {
 
 function textOf(event: HeldEvent): ReactNode {
   if (event.type === 'timer') return `The timer of ${event.node} expires in ${event.inMs} ms`;
-  const { from, to, type, term, details } = event.message;
+  const { from, to, type } = event.message;
   return (
     <>
-      <b>
-        {from} → {to}
-      </b>{' '}
-      {type}
-      <small>
-        term {term}
-        {details && `, ${details}`}
-      </small>
+      <b>{`${from}→${to}`}</b> {type}
     </>
   );
+}
+
+function detailsOf({ term, details }: MessageNote): string {
+  return details === '' ? `term ${term}` : `term ${term}, ${details}`;
 }
 
 /** A timer can only be run. */
