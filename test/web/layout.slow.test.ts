@@ -1,164 +1,234 @@
 /**
- * The layout of the page at the sizes of a projector, a screen and a phone: nothing overlaps, and nothing is cut
+ * The page as a whole, at the sizes of a projector, a screen and a phone: nothing overlaps, and nothing is cut
  * off. Pictures are not compared, since each machine has its own fonts.
  */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import type { Page } from 'playwright-core';
-import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
+import { type TestContext, test } from 'node:test';
+import axe from 'axe-core';
+import type { Browser, Page } from 'playwright-core';
 import { DocumentServer, pageDocument } from '../../src/web/index.js';
 import { toWorldLink } from '../../src/web/page/sources/world-link.js';
 import { createWorld } from '../../src/world/index.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
+import { boxesOf, clippedHeight, faultsOf, outOfSight, untilDrawn } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const end = fileEnding();
+let browser: Promise<Browser> | null = null;
 
-const screens = [
+interface Screen {
+  readonly width: number;
+  readonly height: number;
+  readonly theme: string;
+}
+
+const projectors = [
   { width: 1280, height: 720, theme: 'projector' },
+  { width: 1024, height: 768, theme: 'projector' },
+] as const;
+const phones = [
+  { width: 390, height: 844, theme: 'light' },
+  { width: 360, height: 640, theme: 'dark' },
+] as const;
+const screens = [
+  ...projectors,
   { width: 1280, height: 720, theme: 'light' },
   { width: 1920, height: 1080, theme: 'dark' },
   // A laptop whose page is enlarged, so that a class can read it.
   { width: 853, height: 480, theme: 'light' },
-  { width: 390, height: 844, theme: 'light' },
+  ...phones,
 ] as const;
 
-/** A part has less than this height only when something else has taken its room, in pixels. */
-const heightsMin = { '.stage': 220, '.narration': 110, '.history': 130 } as const;
+/** The size of a button that a finger can hit, in pixels. */
+const touchSizeMin = 44;
 
-const parts = 'header, .lesson, .stage, .node-panel, .narration, .history, .timeline';
+const longAnswer =
+  'A log must match that of the leader, so the old leader drops its entry. '.repeat(6);
+const lesson = `# A short lesson
 
-/** What is read of an element in the browser. */
-interface Shown {
-  readonly textContent: string;
-  readonly clientWidth: number;
-  readonly clientHeight: number;
-  readonly scrollWidth: number;
-  readonly scrollHeight: number;
-  getAttribute(name: string): string | null;
-  getBoundingClientRect(): Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>;
-  closest(selector: string): Shown | null;
-  querySelector(selector: string): Shown | null;
-}
+It has two steps.
 
-interface Box {
-  readonly name: string;
-  /** The name of the part that it belongs to. */
-  readonly part: string;
-  /** True for what may leave its part, since that scrolls there. */
-  readonly isScrolled: boolean;
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
+## Kill the leader
 
-function boxesOf(page: Page, selector: string): Promise<Box[]> {
-  return page.locator(selector).evaluateAll((elements: readonly unknown[], within) => {
-    const nameOf = (element: Shown | null) =>
-      element?.getAttribute('aria-label') ?? element?.textContent ?? '';
-    return (elements as readonly Shown[]).map((element) => {
-      const { left, right, top, bottom } = element.getBoundingClientRect();
-      const part = nameOf(element.closest(within));
-      const isScrolled = element.closest('.scroll, .stories') !== null;
-      return { name: nameOf(element), part, isScrolled, left, right, top, bottom };
-    });
-  }, parts);
-}
+Kill the leader. The others no longer hear from it.
 
-function overlaps(boxes: readonly Box[]): string[] {
-  return boxes.flatMap((a, at) =>
-    boxes.slice(at + 1).flatMap((b) => {
-      const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-      const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      return width > 1 && height > 1 ? [`${a.name} overlaps ${b.name}`] : [];
-    }),
-  );
-}
+- question: Who leads now?
+- do: kill leader
+- until: there is a new leader
+- answer: ${longAnswer}
 
-/** Returns what leaves its part of the page. */
-function strays(boxes: readonly Box[], all: readonly Box[]): string[] {
-  return boxes.flatMap(({ name, part, isScrolled, ...box }) => {
-    const around = all.find((one) => one.name === part);
-    const isInside =
-      around &&
-      box.left >= around.left - 1 &&
-      box.right <= around.right + 1 &&
-      box.top >= around.top - 1 &&
-      box.bottom <= around.bottom + 1;
-    return isScrolled || isInside ? [] : [`${name} leaves ${part}`];
-  });
-}
+## Restart it
 
-async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]> {
-  const [isWide, isHigh] = await page.locator('html').evaluate((root: unknown) => {
-    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = root as Shown;
-    return [scrollWidth > clientWidth, scrollHeight > clientHeight] as const;
-  });
-  const all = await boxesOf(page, parts);
-  const words = await boxesOf(page, '.node-role');
-  const inside = await boxesOf(page, 'button, select, input, .node-role, .node-id');
-  const low = Object.entries(heightsMin).map(async ([selector, height]) => {
-    const [box] = await boxesOf(page, selector);
-    return box && box.bottom - box.top >= height ? [] : [`${selector} is too low`];
-  });
-  return [
-    ...(isWide ? ['the page scrolls sideways'] : []),
-    ...(isHigh && !mayScroll ? ['the page scrolls down'] : []),
-    ...overlaps(all),
-    ...overlaps(words),
-    ...strays(inside, all),
-    ...(await Promise.all(low)).flat(),
-  ];
-}
+Restart the old leader.
 
-/** The stage follows its new size a frame later. */
-async function untilDrawn(page: Page): Promise<void> {
-  const stage = page.locator('.stage');
-  const isDrawn = () =>
-    stage.evaluate((element: unknown) => {
-      const { clientWidth, clientHeight } = element as Shown;
-      const drawing = (element as Shown).querySelector('.nodes')?.getBoundingClientRect();
-      const { width = 0, height = 0 } = drawing ?? {};
-      return Math.abs(clientWidth - width) < 1 && Math.abs(clientHeight - height) < 1;
-    });
-  while (!(await isDrawn()));
-}
+- do: restart all
+- until: all nodes follow the leader
+- answer: It follows.
+`;
 
-async function checkScreens(page: Page): Promise<void> {
-  for (const { theme, ...size } of screens) {
-    await page.setViewportSize(size);
-    await page.getByLabel('Colours').selectOption(theme);
-    await untilDrawn(page);
-    const faults = await faultsOf(page, size.width < 1280);
-    assert.deepEqual(faults, [], `${theme} ${size.width}`);
-  }
-}
-
-async function openWorld(fragment: string): Promise<Page> {
-  const document = pageDocument(readLessonTexts());
-  const { address } = await endWithTest(end, DocumentServer.start({ document, fragment, port: 0 }));
-  const page = await newPage(await openBrowser(end));
+async function openWorld(t: TestContext, fragment: string): Promise<Page> {
+  const document = pageDocument({ short: lesson });
+  const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
+  browser ??= openBrowser(end);
+  const page = await endWithTest(t, newPage(await browser));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address);
   await page.getByRole('region', { name: 'Nodes and messages' }).waitFor();
   return page;
 }
 
-test('nine nodes with faults fit on each screen', options, async () => {
+async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
+  await page.setViewportSize(size);
+  await page.getByLabel('Colours').selectOption(theme);
+  await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
+  await untilDrawn(page);
+}
+
+async function checkScreens(page: Page): Promise<void> {
+  for (const screen of screens) {
+    await showOn(page, screen);
+    const faults = await faultsOf(page, screen.width < 1024);
+    assert.deepEqual(faults, [], `${screen.theme} ${screen.width}`);
+  }
+}
+
+async function checkAccessible(page: Page): Promise<void> {
+  await page.evaluate(axe.source);
+  const broken = await page.evaluate(async () => {
+    const page = globalThis as unknown as { axe: typeof axe };
+    // Texts of an SVG have no spaces between them, so no name can be the same.
+    const rules = { 'label-content-name-mismatch': { enabled: false } };
+    const { violations } = await page.axe.run('html', { rules });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+  });
+  assert.deepEqual(broken, []);
+}
+
+function button(page: Page, name: string) {
+  return page.getByRole('button', { name, exact: true });
+}
+
+test('a new world welcomes its visitor, until the leader is killed', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  const welcome = page.getByRole('region', { name: 'Welcome' });
+  await welcome.getByRole('heading', { name: 'Raft' }).waitFor();
+  assert.equal(await page.title(), 'Raft');
+  await checkAccessible(page);
+  await checkScreens(page);
+  assert.deepEqual(await outOfSight(page, '.welcome button'), []);
+  await button(page, 'Kill the leader').click();
+  await page.getByLabel(/ dead$/).waitFor();
+  assert.equal(await welcome.count(), 0);
+});
+
+test('what the mouse breaks it repairs, and a disabled button says why', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  await button(page, 'Details').click();
+  await button(page, 'Heal').click({ force: true });
+  await page.getByRole('status').getByText('all links work').waitFor();
+  const untilDisabled = (name: string) =>
+    page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
+  const pairs = [
+    ['Isolate', 'Heal'],
+    ['Kill', 'Restart all'],
+    ['Kill leader', 'Undo'],
+    ['Split vote', 'Undo'],
+  ] as const;
+  for (const [fault, repair] of pairs) {
+    await button(page, fault).click();
+    await button(page, repair).click();
+    await untilDisabled('Undo');
+  }
+  await button(page, 'Add node').click();
+  await page.getByText('serving, 4 of 4 nodes').waitFor();
+});
+
+test('nine nodes with faults fit on each screen, with all their logs', options, async (t) => {
   const world = createWorld({ nodes: 9, seed: 7 });
   world.advance(2000);
   world.act({ type: 'partition', groups: [['n1', 'n2', 'n3', 'n4']] });
   world.act({ type: 'disk', target: 'n9', fault: { type: 'lying' } });
   world.advance(1000);
   world.act({ type: 'speed', factor: 0 });
-  await checkScreens(await openWorld(toWorldLink(world.recipe)));
+  const page = await openWorld(t, toWorldLink(world.recipe));
+  assert.equal(await page.getByRole('region', { name: 'Welcome' }).count(), 0);
+  await checkScreens(page);
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await page.locator('.history tbody th').count(), 9);
+    assert.deepEqual(await outOfSight(page, '.history tbody th'), []);
+  }
+  await button(page, 'Legend').click();
+  await checkAccessible(page);
+  await checkScreens(page);
 });
 
-test('a lesson with its notes fits beside the cluster on each screen', options, async () => {
-  const page = await openWorld('#lesson=first-write');
-  await page.getByRole('button', { name: 'Notes' }).click();
-  await checkScreens(page);
+test(
+  'a remote leads through a lesson, whose answer a projector shows whole',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    await button(page, 'Start the first lesson').click();
+    const step = (title: string) => page.getByRole('heading', { name: title }).waitFor();
+    await step('Kill the leader');
+    // What was clicked does not keep the remote's keys.
+    await page.locator('.lesson .stories').click();
+    await page.keyboard.press('PageDown');
+    await page.getByText(longAnswer.trim()).waitFor();
+    await checkAccessible(page);
+    for (const fold of ['folded', 'unfolded']) {
+      await checkScreens(page);
+      for (const screen of projectors) {
+        await showOn(page, screen);
+        assert.equal(await clippedHeight(page, '.lesson .stories'), 0, `${fold} ${screen.width}`);
+      }
+      await button(page, 'Details').click();
+    }
+    await page.keyboard.press('ArrowRight');
+    await step('Restart it');
+    await page.keyboard.press('PageUp');
+    await step('Kill the leader');
+  },
+);
+
+test('a projector shows a reply and the history of an entry whole', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  await page.getByLabel(/^n\d .* leader$/).click();
+  await page.keyboard.type(':isolate leader\n:set lost yes\n:speed 1\n');
+  await page.getByRole('log').getByText('UNCERTAIN').waitFor();
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await clippedHeight(page, '.exchanges'), 0, `${screen.width}`);
+  }
+  await page.getByText(/^leader n\d in term [2-9]/).waitFor();
+  await button(page, 'Heal').click();
+  await page.getByRole('button', { name: /dropped 2/ }).click();
+  await page.locator('.biography .dropped').waitFor();
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await clippedHeight(page, '.biography .stories'), 0, `${screen.width}`);
+  }
+});
+
+test('on a phone a lesson goes on while the stage is in view', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short');
+  const go = page.locator('.lesson .primary');
+  await go.waitFor();
+  for (const screen of phones) {
+    await showOn(page, screen);
+    assert.deepEqual(await outOfSight(page, '.lesson .primary, .stage .node'), []);
+    const parts = await boxesOf(page, '.cluster');
+    assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
+    const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');
+    const small = targets.filter(({ top, bottom }) => bottom - top < touchSizeMin);
+    assert.deepEqual(small, []);
+  }
+  await button(page, 'Details').click();
+  await go.evaluate((element: unknown) => (element as { scrollIntoView(): void }).scrollIntoView());
+  await go.click();
+  await page.getByLabel(/ dead$/).waitFor();
+  assert.deepEqual(await outOfSight(page, '.stage .node'), []);
 });

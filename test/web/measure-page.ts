@@ -1,0 +1,131 @@
+/** Measures the page in a browser: what overlaps, leaves its place or cannot be seen. */
+
+import type { Page } from 'playwright-core';
+
+/** A part has less than this height only when something else has taken its room, in pixels. */
+const heightsMin = { '.stage': 220, '.narration': 110, '.history': 130 } as const;
+
+const parts =
+  'header, .welcome, .lesson, .toolbar, .stage, .node-panel, .narration, .biography, .legend, .history, .timeline';
+
+/** What is read of an element in the browser. */
+interface Shown {
+  readonly textContent: string;
+  readonly clientWidth: number;
+  readonly clientHeight: number;
+  readonly scrollWidth: number;
+  readonly scrollHeight: number;
+  readonly ownerDocument: { elementFromPoint(x: number, y: number): Shown | null };
+  contains(other: Shown | null): boolean;
+  getAttribute(name: string): string | null;
+  getBoundingClientRect(): Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>;
+  closest(selector: string): Shown | null;
+  querySelector(selector: string): Shown | null;
+}
+
+interface Box {
+  readonly name: string;
+  /** The name of the part that it belongs to. */
+  readonly part: string;
+  /** True for what may leave its part, since that scrolls there. */
+  readonly isScrolled: boolean;
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+export function boxesOf(page: Page, selector: string): Promise<Box[]> {
+  return page
+    .locator(selector)
+    .filter({ visible: true })
+    .evaluateAll((elements: readonly unknown[], within) => {
+      const nameOf = (element: Shown | null) =>
+        element?.getAttribute('aria-label') ?? element?.textContent ?? '';
+      return (elements as readonly Shown[]).map((element) => {
+        const { left, right, top, bottom } = element.getBoundingClientRect();
+        const part = nameOf(element.closest(within));
+        const isScrolled = element.closest('.scroll, .stories') !== null;
+        return { name: nameOf(element), part, isScrolled, left, right, top, bottom };
+      });
+    }, parts);
+}
+
+function overlaps(boxes: readonly Box[]): string[] {
+  return boxes.flatMap((a, at) =>
+    boxes.slice(at + 1).flatMap((b) => {
+      const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+      const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+      return width > 1 && height > 1 ? [`${a.name} overlaps ${b.name}`] : [];
+    }),
+  );
+}
+
+/** Returns what leaves its part of the page. */
+function strays(boxes: readonly Box[], all: readonly Box[]): string[] {
+  return boxes.flatMap(({ name, part, isScrolled, ...box }) => {
+    const around = all.find((one) => one.name === part);
+    const isInside =
+      around &&
+      box.left >= around.left - 1 &&
+      box.right <= around.right + 1 &&
+      box.top >= around.top - 1 &&
+      box.bottom <= around.bottom + 1;
+    return isScrolled || isInside ? [] : [`${name} leaves ${part}`];
+  });
+}
+
+export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]> {
+  const [isWide, isHigh] = await page.locator('html').evaluate((root: unknown) => {
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = root as Shown;
+    return [scrollWidth > clientWidth, scrollHeight > clientHeight] as const;
+  });
+  const all = await boxesOf(page, parts);
+  const words = await boxesOf(page, '.node-role');
+  const inside = await boxesOf(page, 'button, select, input, .node-role, .node-id');
+  const low = Object.entries(heightsMin).map(async ([selector, height]) => {
+    const [box] = await boxesOf(page, selector);
+    // What is folded away has no box.
+    return !box || box.bottom - box.top >= height ? [] : [`${selector} is too low`];
+  });
+  return [
+    ...(isWide ? ['the page scrolls sideways'] : []),
+    ...(isHigh && !mayScroll ? ['the page scrolls down'] : []),
+    ...overlaps(all),
+    ...overlaps(words),
+    ...strays(inside, all),
+    ...(await Promise.all(low)).flat(),
+  ];
+}
+
+/** The stage follows its new size a frame later. */
+export async function untilDrawn(page: Page): Promise<void> {
+  const stage = page.locator('.stage');
+  const isDrawn = () =>
+    stage.evaluate((element: unknown) => {
+      const { clientWidth, clientHeight } = element as Shown;
+      const drawing = (element as Shown).querySelector('.nodes')?.getBoundingClientRect();
+      const { width = 0, height = 0 } = drawing ?? {};
+      return Math.abs(clientWidth - width) < 1 && Math.abs(clientHeight - height) < 1;
+    });
+  while (!(await isDrawn()));
+}
+
+/** Returns the pixels of an element's content that one must scroll down to see. */
+export function clippedHeight(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluate((element: unknown) => {
+    const { scrollHeight, clientHeight } = element as Shown;
+    return scrollHeight - clientHeight;
+  });
+}
+
+/** Returns the names of the elements whose middle is beyond the screen, scrolled away or covered. */
+export function outOfSight(page: Page, selector: string): Promise<string[]> {
+  return page.locator(selector).evaluateAll((elements: readonly unknown[]) =>
+    (elements as readonly Shown[]).flatMap((element) => {
+      const { left, top, width, height } = element.getBoundingClientRect();
+      const seen = element.ownerDocument.elementFromPoint(left + width / 2, top + height / 2);
+      return element.contains(seen) ? [] : [element.textContent];
+    }),
+  );
+}
