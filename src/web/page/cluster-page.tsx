@@ -9,6 +9,7 @@ import { BiographyPanel } from './panels/biography-panel.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
 import { History } from './panels/history.js';
+import { Legend } from './panels/legend.js';
 import { Narration } from './panels/narration.js';
 import { NodePanel } from './panels/node-panel.js';
 import { Toolbar } from './panels/toolbar.js';
@@ -88,6 +89,9 @@ function ViewButtons({ controls: { side, set } }: { controls: Controls }): React
       >
         Details
       </button>
+      <button type="button" title="what the colours and marks mean" {...toggling('legend')}>
+        Legend
+      </button>
       <button
         type="button"
         className="keys"
@@ -111,6 +115,7 @@ function SideColumn(props: ClusterProps & { readonly controls: Controls }): Reac
       {content?.type === 'entry' && (
         <BiographyPanel key={course} world={world} index={content.index} onClose={side.close} />
       )}
+      {content?.type === 'legend' && <Legend onClose={side.close} />}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}
       <div className="details" hidden={content !== null && content.type !== 'details'}>
         {chosen.node && (
