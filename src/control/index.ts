@@ -94,7 +94,7 @@ export type {
   MessageCounts,
   StepReport,
 } from './protocol/step-report.js';
-export { formatAddress, isWildcard, parseAddress } from './setup/address.js';
+export { formatAddress, isLoopback, isWildcard, parseAddress } from './setup/address.js';
 export { memoryBudget } from './setup/memory-budget.js';
 export {
   type Address,

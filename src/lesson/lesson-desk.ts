@@ -4,20 +4,23 @@
  */
 
 import { LetoError, toErrorData, unreachable } from '../base/index.js';
+import type { Audience, ViewerWish } from './audience.js';
 import type { Lesson } from './lesson.js';
 import { LessonBoard } from './lesson-board.js';
 import { type LessonCard, wayOut } from './lesson-card.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
+import type { Course } from './lesson-journal.js';
 import type { LessonPace } from './lesson-pace.js';
 import type { PredictionsByStep } from './predictions.js';
 import { type PresenterNote, presenterNotes } from './presenter-notes.js';
+import { renderLessonReport } from './report.js';
 import { runLesson } from './run-lesson.js';
 
 /** What a page shows of its lessons. */
 export interface DeskState {
   /** The lessons that can be chosen. */
-  readonly lessons: readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
+  readonly lessons: Course;
   /** The name of the lesson that is given. Null when there is none. */
   readonly current: string | null;
   /** The number of the step that is shown, or that the lesson will begin with. 0 when there is no lesson. */
@@ -30,6 +33,10 @@ export interface DeskState {
   readonly card: LessonCard | null;
   /** For the presenter alone: they tell the answer. */
   readonly notes: readonly PresenterNote[];
+  /** The report of the lesson as Markdown, once it has ended. */
+  readonly report: string | null;
+  /** Absent where nobody else can watch. */
+  readonly audience?: Audience;
 }
 
 /** What a student wants of the desk. */
@@ -42,7 +49,9 @@ export type LessonWish =
       readonly predictions?: PredictionsByStep | undefined;
     }
   | { readonly type: 'ask'; readonly request: LessonRequest }
-  | { readonly type: 'leave' };
+  | { readonly type: 'predict'; readonly choice: number }
+  | { readonly type: 'leave' }
+  | ViewerWish;
 
 interface DeskOptions {
   readonly lessons: readonly Lesson[];
@@ -95,12 +104,30 @@ export class LessonDesk {
         if (this.#visit && isOver(this.#visit)) this.#goOn();
         else this.#visit?.board.ask(wish.request);
         break;
+      case 'predict':
+        this.#visit?.board.predict(wish.choice);
+        break;
+      case 'join':
+      case 'vote':
+        throw new LetoError('LETO_NODE_STATE', 'only viewers vote');
       case 'leave':
         this.#leave();
         break;
       default:
         unreachable(wish);
     }
+  }
+
+  /** Returns what somebody who only looks and votes may know: nothing in it tells an answer early. */
+  viewerState(voter: string | null): DeskState {
+    const card = this.#visit?.board.viewerCard(voter) ?? null;
+    return { ...this.#state, card, predictions: {}, notes: [], report: null };
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE when that step takes no votes now, LETO_BAD_OPTION */
+  vote(voter: string, step: number, choice: number): void {
+    if (!this.#visit) throw new LetoError('LETO_NODE_STATE', 'no lesson is given');
+    this.#visit.board.vote(voter, step, choice);
   }
 
   /** Gives a lesson on the cluster as it is, which must be new and ready, and resolves with its outcome. */
@@ -136,12 +163,10 @@ export class LessonDesk {
 
   #enter(lesson: Lesson, firstStep = 1, predictions: PredictionsByStep = {}): Visit {
     this.#leave();
-    const { cluster, pace, onEvent } = this.#options;
-    const board = new LessonBoard(() => cluster.view(), pace);
-    board.predictions.restore(lesson, predictions, firstStep);
+    const { cluster, pace, onEvent, lessons: course } = this.#options;
+    const board = new LessonBoard({ view: () => cluster.view(), pace, course, onEvent });
+    board.journal.resume(lesson, predictions, firstStep);
     board.subscribe(() => {
-      const event = board.events.at(-1);
-      if (event) onEvent?.(event);
       if (board === this.#visit?.board) this.#changed();
     });
     this.#visit = { lesson, board, ending: new AbortController(), firstStep };
@@ -197,6 +222,7 @@ export class LessonDesk {
         isOver: false,
         card: null,
         notes: [],
+        report: null,
       };
     const { lesson, board } = visit;
     const card = isOver(visit) ? this.#withNextLesson(board.card) : board.card;
@@ -208,20 +234,21 @@ export class LessonDesk {
       lessons,
       current: lesson.name,
       step: number,
-      predictions: board.predictions.counted,
+      predictions: board.journal.predictions.counted,
       isOver: isOver(visit),
       card,
       notes,
+      report: isOver(visit) ? renderLessonReport(board.events) : null,
     };
   }
 
   #withNextLesson(card: LessonCard | null): LessonCard | null {
     const next = this.#next();
     if (!next || !card) return card;
-    const choices = card.choices.map((choice) => {
-      return choice.request === 'go' ? { ...choice, text: `next lesson: ${next.title}` } : choice;
+    const actions = card.actions.map((action) => {
+      return action.request === 'go' ? { ...action, text: `next lesson: ${next.title}` } : action;
     });
-    return { ...card, choices: [...choices, wayOut] };
+    return { ...card, actions: [...actions, wayOut] };
   }
 }
 

@@ -70,6 +70,13 @@ export type LessonEvent =
     }
   /** A new cluster starts for a step. `isReplayed` when earlier steps are done again on it. */
   | { readonly type: 'newCluster'; readonly number: number; readonly isReplayed: boolean }
+  /** Just before the end of a finished lesson: `right` of the `made` predictions were right. */
+  | {
+      readonly type: 'summary';
+      readonly right: number;
+      readonly made: number;
+      readonly endsCorePath: boolean;
+    }
   | { readonly type: 'end'; readonly outcome: LessonOutcome };
 
 export type LessonEventOf<T extends LessonEvent['type']> = Extract<LessonEvent, { type: T }>;

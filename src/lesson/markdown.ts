@@ -10,6 +10,7 @@ export type Inline = string | { readonly prose: string };
 
 export type MarkdownBlock =
   | { readonly type: 'title' | 'heading' | 'paragraph' | 'item'; readonly parts: readonly Inline[] }
+  | { readonly type: 'numbered'; readonly number: number; readonly parts: readonly Inline[] }
   | { readonly type: 'code'; readonly text: string };
 
 const blockMarks = { title: '# ', heading: '## ', paragraph: '', item: '- ' } as const;
@@ -18,7 +19,8 @@ const codeIndent = '    ';
 export function toMarkdown(blocks: readonly MarkdownBlock[]): string {
   const texts = blocks.map((block, at) => {
     // Directly below a paragraph, an indented line would continue it instead of being code.
-    const isJoined = ['code', 'item'].includes(block.type) && blocks[at - 1]?.type === block.type;
+    const isJoined =
+      ['code', 'item', 'numbered'].includes(block.type) && blocks[at - 1]?.type === block.type;
     return `${at === 0 || isJoined ? '' : '\n'}${blockText(block)}\n`;
   });
   return texts.join('');
@@ -32,10 +34,16 @@ function blockText(block: MarkdownBlock): string {
     case 'heading':
     case 'paragraph':
     case 'item':
-      return blockMarks[block.type] + withoutBlockMark(block.parts.map(inlineText).join('').trim());
+      return blockMarks[block.type] + lineText(block.parts);
+    case 'numbered':
+      return `${block.number}. ${lineText(block.parts)}`;
     default:
       return unreachable(block);
   }
+}
+
+function lineText(parts: readonly Inline[]): string {
+  return withoutBlockMark(parts.map(inlineText).join('').trim());
 }
 
 /** Escapes what would begin a quote, a list or a rule. */

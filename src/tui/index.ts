@@ -1,5 +1,5 @@
 /** The public interface of the terminal UI. */
-export type { Guide, GuideText } from './panels/guide.js';
+export type { Guide, GuideParagraph, GuideText } from './panels/guide.js';
 export { runTui } from './run-tui.js';
 export type { Theme } from './terminal/theme.js';
 export type { TuiOptions, TuiSource } from './tui-options.js';

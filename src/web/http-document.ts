@@ -28,6 +28,8 @@ export function answerWith({ document, path, host }: DocumentAt): RequestListene
     response.writeHead(200, {
       'content-type': 'text/html; charset=utf-8',
       'content-security-policy': `${policy}; frame-ancestors 'none'`,
+      // An idle connection would count against the limit while a whole class arrives.
+      connection: 'close',
       'cache-control': 'no-store',
       'referrer-policy': 'no-referrer',
       'x-content-type-options': 'nosniff',

@@ -4,6 +4,7 @@ import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../base/index.js';
 import { readClientLine } from '../control/index.js';
 import { encode } from './broadcast.js';
+import type { Classroom } from './classroom.js';
 import {
   badTokenCode,
   otherVersionCode,
@@ -12,12 +13,13 @@ import {
   type ServerMessage,
 } from './protocol.js';
 import { readGreeting, readIntent, readRequest } from './read-request.js';
-import { showLessons } from './show-lessons.js';
 import type { WebSource } from './web-source.js';
 import type { WebTokens } from './web-tokens.js';
 
 /** How long a page may take to send its token. */
 const greetingMsMax = 5000;
+/** A phone that sleeps or leaves the room says nothing, and would keep its connection forever. */
+const pingIntervalMs = 30_000;
 /** The number of requests that one page may have without an answer. */
 const requestsMax = 32;
 /** The close code for a message that no page of ours sends. */
@@ -26,6 +28,8 @@ const protocolErrorCode = 1008;
 interface PageConnectionOptions {
   readonly source: WebSource;
   readonly tokens: WebTokens;
+  /** Null where no lessons are given. */
+  readonly classroom: Classroom | null;
   /** Called once when the page has given a valid token. */
   readonly onWelcome: (socket: WebSocket) => void;
 }
@@ -35,6 +39,7 @@ export class PageConnection {
   readonly #options: PageConnectionOptions;
   #right: 'act' | 'look' | null = null;
   #pending = 0;
+  #hasAnsweredPing = true;
 
   constructor(socket: WebSocket, options: PageConnectionOptions) {
     this.#socket = socket;
@@ -42,9 +47,22 @@ export class PageConnection {
     const timer = setTimeout(() => {
       if (this.#right === null) socket.close(badTokenCode, 'no token was sent');
     }, greetingMsMax);
-    socket.once('close', () => clearTimeout(timer));
+    const pings = setInterval(() => this.#ping(), pingIntervalMs);
+    socket.once('close', () => {
+      clearTimeout(timer);
+      clearInterval(pings);
+    });
+    socket.on('pong', () => {
+      this.#hasAnsweredPing = true;
+    });
     socket.on('error', () => socket.terminate());
     socket.on('message', (data) => this.#receive(String(data)));
+  }
+
+  #ping(): void {
+    if (this.#hasAnsweredPing) this.#socket.ping();
+    else this.#socket.terminate();
+    this.#hasAnsweredPing = false;
   }
 
   #receive(text: string): void {
@@ -59,7 +77,7 @@ export class PageConnection {
   }
 
   #greet(text: string): void {
-    const { source, tokens, onWelcome } = this.#options;
+    const { classroom, tokens, onWelcome } = this.#options;
     const greeting = readGreeting(text);
     if (greeting && greeting.version !== pageProtocolVersion) {
       this.#socket.close(otherVersionCode, `this server speaks version ${pageProtocolVersion}`);
@@ -72,7 +90,7 @@ export class PageConnection {
     }
     const mayAct = this.#right === 'act';
     this.#send({ type: 'welcome', mayAct });
-    if (source.lessons) showLessons(this.#socket, source.lessons, mayAct);
+    classroom?.add(this.#socket, mayAct);
     onWelcome(this.#socket);
   }
 
@@ -89,8 +107,13 @@ export class PageConnection {
   }
 
   async #carryOut(request: PageRequest) {
-    const { source } = this.#options;
+    const { source, classroom } = this.#options;
     if (request.type === 'ask') return source.ask(request.question);
+    const wish = request.type === 'lesson' ? request.wish : null;
+    if (classroom && (wish?.type === 'join' || wish?.type === 'vote')) {
+      classroom.take(this.#socket, wish);
+      return [];
+    }
     if (this.#right !== 'act') throw new LetoError('LETO_NODE_STATE', 'this page only looks');
     switch (request.type) {
       case 'act':

@@ -5,11 +5,14 @@
 
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import { Broadcast } from './broadcast.js';
+import { Classroom } from './classroom.js';
 import { answerWith, listenOn } from './http-document.js';
 import { PageConnection } from './page-connection.js';
 import { pageDocument } from './page-html.js';
+import { viewerAddresses } from './viewer-addresses.js';
 import { isOwnRequest } from './web-guard.js';
 import type { WebSource } from './web-source.js';
 import { WebTokens } from './web-tokens.js';
@@ -31,7 +34,7 @@ interface WebServerOptions {
 interface WebAddress {
   /** Who opens it may do everything. */
   readonly presenter: string;
-  /** Who opens it looks only. */
+  /** Who opens it only looks, and votes in lessons. */
   readonly viewer: string;
 }
 
@@ -58,6 +61,14 @@ export class WebServer {
     });
     const tokens = new WebTokens();
     const broadcast = new Broadcast(source);
+    const site = await listenOn(http, host, port);
+    const bound = http.address() as AddressInfo;
+    const invitation = viewerAddresses(
+      host,
+      { host: bound.address, port: bound.port },
+      tokens.viewer,
+    );
+    const classroom = source.lessons ? new Classroom(source.lessons, invitation) : null;
     http.on('upgrade', (request, socket, head) => {
       socket.on('error', () => socket.destroy());
       if (!isOwnRequest(request, host)) {
@@ -66,13 +77,12 @@ export class WebServer {
       }
       sockets.handleUpgrade(request, socket, head, (page) => {
         const onWelcome = () => broadcast.add(page);
-        new PageConnection(page, { source, tokens, onWelcome });
+        new PageConnection(page, { source, tokens, classroom, onWelcome });
       });
     });
-    const site = await listenOn(http, host, port);
-    const { presenter, viewer } = tokens;
-    const address = { presenter: `${site}/#${presenter}`, viewer: `${site}/#${viewer}` };
-    return new WebServer(http, sockets, address);
+    http.once('close', () => classroom?.close());
+    const presenter = `${site}/#${tokens.presenter}`;
+    return new WebServer(http, sockets, { presenter, viewer: invitation.addresses[0] ?? '' });
   }
 
   /** Closes the port and all connections. */

@@ -27,5 +27,5 @@ export interface WebSource {
   /** Sends a line to its node's RESP port. */
   sendCommand(line: ClientLine): Promise<CommandReply>;
   /** The lessons that are given on this cluster, if any. */
-  readonly lessons?: Pick<LessonDesk, 'state' | 'subscribe' | 'take'>;
+  readonly lessons?: Pick<LessonDesk, 'state' | 'viewerState' | 'subscribe' | 'take' | 'vote'>;
 }

@@ -123,6 +123,7 @@ function toLine(event: LessonEvent): string {
       return 'playing';
     case 'predicted':
     case 'voted':
+    case 'summary':
       return event.type;
     case 'commands':
       return `commands: ${event.commands.join('; ')}`;

@@ -36,11 +36,14 @@ const begin: readonly LessonEvent[] = [
   },
 ];
 
-const texts = (...more: readonly LessonEvent[]) =>
-  lessonCard([...begin, ...more], clusterView(), 'Enter')?.paragraphs.map(({ text }) => text);
+function texts(...more: readonly LessonEvent[]) {
+  const card = lessonCard([...begin, ...more], clusterView(), 'Enter');
+  const news = card?.news.map(({ text }) => text) ?? [];
+  return card && [card.text, card.question, ...card.commands, ...news, ...card.evidence];
+}
 
 const keysOf = (card: LessonCard | null) =>
-  card?.choices.map(({ key, text }) => `${key} ${text}`) ?? [];
+  card?.actions.map(({ key, text }) => `${key} ${text}`) ?? [];
 
 test('a step shows what to do, the question, and how to type the commands here', () => {
   const card = lessonCard(begin, clusterView(), 'Enter');
@@ -48,7 +51,7 @@ test('a step shows what to do, the question, and how to type the commands here',
   assert.deepEqual(keysOf(card).slice(0, 2), ['Enter do it for me', 'H hint']);
   assert.deepEqual(texts(), [
     'Write a key.',
-    '? Who has it?',
+    'Who has it?',
     ':n1> set a 1',
     ':kill leader',
     '$ printf x | redis-cli',
@@ -81,7 +84,7 @@ test('a step that is done shows the answer, the evidence and what comes next', (
     text: 'n1 has it',
     answer: 'Two.',
   };
-  assert.deepEqual(texts(done), ['Two.', '= n1 has it']);
+  assert.deepEqual(texts(done), ['Two.', 'Who has it?', 'n1 has it']);
   assert.equal(keysOf(lessonCard([...begin, done], clusterView(), 'space'))[0], 'space next: Kill');
   assert.equal(lessonCard([...begin, done], clusterView(), 'space')?.question, 'Who has it?');
   const renewed = (isReplayed: boolean) =>
@@ -89,7 +92,7 @@ test('a step that is done shows the answer, the evidence and what comes next', (
   assert.match(renewed(true), /^A new cluster starts for step 2, and the steps before/);
   assert.equal(renewed(false), 'A new cluster starts for step 2 ...');
   const end = texts(done, { type: 'end', outcome: { type: 'done', promises: ['one leader'] } });
-  assert.equal(end?.at(-1), '= one leader');
+  assert.equal(end?.at(-1), 'one leader');
 });
 
 test('keys become requests, and other keys are left to the panels', () => {

@@ -26,7 +26,7 @@ function open() {
   const shows = async (isSo: (state: DeskState) => boolean) => {
     while (!isSo(desk.state())) await turn();
   };
-  const goKeyDoes = (text: string) => shows(({ card }) => card?.choices[0]?.text === text);
+  const goKeyDoes = (text: string) => shows(({ card }) => card?.actions[0]?.text === text);
   return { cluster, desk, shows, goKeyDoes };
 }
 
@@ -68,5 +68,5 @@ test('a cluster that does not start is an end that says why', async () => {
   cluster.renew = () => Promise.reject(new Error('no memory'));
   desk.take({ type: 'begin', name: 'first' });
   await goKeyDoes('next lesson: The second one');
-  assert.match(desk.state().card?.paragraphs[0]?.text ?? '', /^Not finished: .*no memory/);
+  assert.match(desk.state().card?.news[0]?.text ?? '', /^Not finished: .*no memory/);
 });

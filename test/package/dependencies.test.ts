@@ -62,6 +62,6 @@ test('the pure entry points import nothing of Node or npm, so a browser loads th
 
 test('the page carries the licenses of the code in it', () => {
   const { html } = pageDocument();
-  for (const name of ['leto-cluster', 'react', 'react-dom', 'scheduler'])
+  for (const name of ['leto-cluster', 'react', 'react-dom', 'scheduler', 'uqr'])
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });

@@ -69,6 +69,7 @@ export const homes = {
   react: ['tui', 'web'],
   'react-dom': ['web'],
   ws: ['web'],
+  uqr: ['web'],
   commander: ['cli'],
   open: ['cli'],
   pino: ['cli'],

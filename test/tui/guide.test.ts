@@ -10,10 +10,10 @@ import { FakeCluster } from './fixtures.js';
 
 const text: GuideText = {
   heading: 'A lesson  1/5',
-  paragraphs: [
-    { text: 'Kill the leader, and see who follows.' },
-    { text: '? Who?', tone: 'strong' },
-  ],
+  paragraphs: [{ spans: [{ text: 'Kill the leader, and see who follows.' }] }],
+  pinned: [{ spans: [{ text: 'Who?', tone: 'strong' }] }],
+  evidence: [],
+  page: 0,
   keys: ['Enter do it', 'H hint'],
 };
 
@@ -26,19 +26,19 @@ test('a guide has a heading, its paragraphs and its keys, and keeps its height',
     'A lesson  1/5 ──────',
     'Kill the leader, and',
     'see who follows.',
-    '? Who?',
+    'Who?',
   ]);
   assert.equal(lines.at(-1), 'Enter do it  H hint');
   assert.equal(lines.length, 11);
   assert.deepEqual(guideLines(null, { columns: 80, rows: 24 }), []);
 });
 
-test('a long text on a small screen leaves room for the panels, and says that it goes on', () => {
-  const long = { ...text, paragraphs: [{ text: 'word '.repeat(200).trim() }] };
+test('a long text on a small screen leaves room for the panels, and is read in pages', () => {
+  const long = { ...text, paragraphs: [{ spans: [{ text: `${'word '.repeat(60)}end` }] }] };
   const lines = shown(60, 15, long);
   assert.equal(lines.length, 7);
-  assert.match(lines.at(-2) ?? '', /^… make the terminal taller/);
-  assert.equal(lines.at(-1), 'Enter do it  H hint');
+  assert.deepEqual(lines.slice(-2), ['Who?', 'Enter do it  M more…  H hint']);
+  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(2, 4), ['end', 'Who?']);
 });
 
 test('the keys of a guide go before those of the panels, except in the log and in a prompt', () => {

@@ -13,6 +13,7 @@ const lessonState: DeskState = {
   current: 'election',
   isOver: false,
   card: null,
+  report: null,
   notes: [{ label: 'Say', text: 'The first one.' }],
 };
 
@@ -21,6 +22,8 @@ export class FakeSource implements WebSource {
   readonly wishes: LessonWish[] = [];
   readonly lessons = {
     state: () => lessonState,
+    viewerState: () => ({ ...lessonState, notes: [] }),
+    vote: () => {},
     subscribe: () => () => true,
     take: (wish: LessonWish) => {
       this.wishes.push(wish);

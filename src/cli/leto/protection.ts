@@ -4,7 +4,7 @@
  */
 
 import { LetoError } from '../../base/index.js';
-import { type Address, formatAddress, type TlsSettings } from '../../control/index.js';
+import { type Address, formatAddress, isLoopback, type TlsSettings } from '../../control/index.js';
 import { readPassword, readSecret } from '../shell/secret-files.js';
 import { readTls } from '../shell/tls-files.js';
 import type { FlagName, FlagValues } from './flags.js';
@@ -71,8 +71,4 @@ export function exposureWarnings(endpoint: ListenEndpoint, isInsecure: boolean):
   if (isInsecure) return [`${text}: there is ${missingProtection}`];
   const message = `${text}; choose a loopback address, give ${remedy}, or add -insecure`;
   throw new LetoError('LETO_BAD_OPTION', message);
-}
-
-function isLoopback({ host }: Address): boolean {
-  return host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
 }

@@ -24,3 +24,8 @@ export function formatAddress({ host, port }: Address): string {
 export function isWildcard({ host }: Address): boolean {
   return host === '0.0.0.0' || host === '::';
 }
+
+/** True for an address that only this host can reach. */
+export function isLoopback({ host }: Address): boolean {
+  return host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
+}

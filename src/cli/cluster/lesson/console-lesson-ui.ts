@@ -1,6 +1,6 @@
 /**
  * The user interface of a lesson on the console: it shows and records the events of the lesson, and
- * reads Enter, or a word such as `hint`. The texts are in lesson-text.ts.
+ * reads Enter, the number of a choice, or a letter such as `h`. The texts are in lesson-text.ts.
  */
 
 import { createInterface, type Interface } from 'node:readline';
@@ -8,11 +8,13 @@ import type { Readable } from 'node:stream';
 import { LetoError } from '../../../base/index.js';
 import {
   type LessonEvent,
+  LessonJournal,
   LessonPace,
   type LessonRequest,
   type LessonUi,
   type TimedLessonEvent,
 } from '../../../lesson/index.js';
+import { readLessons } from './lesson-files.js';
 
 /** What a student may type. */
 const requests: Readonly<Record<string, LessonRequest>> = {
@@ -23,11 +25,14 @@ const requests: Readonly<Record<string, LessonRequest>> = {
 };
 
 const usage =
-  'Commands go to another terminal. Here Enter has the step done, h gives a hint, b goes a step back, and o begins this one once more.';
+  'Commands go to another terminal. Here Enter has the step done, a number chooses an answer, h gives a hint, b goes a step back, and o begins this one once more.';
+
+const noSuchChoice = 'Type one of the numbers before the choices.';
+const nothingToChoose = 'There is nothing to choose now.';
 
 export class ConsoleLessonUi implements LessonUi {
   readonly pausesAfterSteps: boolean;
-  readonly events: TimedLessonEvent[] = [];
+  readonly #journal = new LessonJournal(readLessons());
   readonly #show: (event: TimedLessonEvent) => void;
   readonly #pace: LessonPace | null;
   /** Null when no input is read, since the program sets the pace. */
@@ -41,21 +46,19 @@ export class ConsoleLessonUi implements LessonUi {
     this.#pace = input instanceof LessonPace ? input : null;
     this.pausesAfterSteps = this.#pace?.isOver() === false;
     this.#lines = input instanceof LessonPace ? null : createInterface({ input, terminal: false });
-    this.#lines?.on('line', (line) => {
-      const request = requests[line.trim().toLowerCase()];
-      if (request === undefined) this.emit({ type: 'hint', text: usage });
-      else this.#request = request;
-    });
+    this.#lines?.on('line', (line) => this.#take(line.trim().toLowerCase()));
     this.#lines?.once('close', () => {
       this.#hasEnded = true;
     });
   }
 
-  emit(note: LessonEvent): void {
-    const timed = { at: new Date().toISOString(), ...note };
-    this.events.push(timed);
-    this.#pace?.follow(note);
-    this.#show(timed);
+  get events(): readonly TimedLessonEvent[] {
+    return this.#journal.events;
+  }
+
+  emit(event: LessonEvent): void {
+    this.#pace?.follow(event);
+    for (const added of this.#journal.add(event)) this.#show(added);
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION when the input has ended, since nobody can press Enter */
@@ -64,11 +67,21 @@ export class ConsoleLessonUi implements LessonUi {
     const request = this.#request;
     this.#request = null;
     if (request === null && this.#hasEnded) throw inputEndedError();
+    if (request === 'go') this.#journal.predictions.commit();
     return request;
   }
 
   close(): void {
     this.#lines?.close();
+  }
+
+  #take(line: string): void {
+    const { predictions } = this.#journal;
+    if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
+    else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });
+    // The line has its Enter already, so a choice plays the step.
+    else if (predictions.choose(Number(line) - 1)) this.#request = 'go';
+    else this.emit({ type: 'hint', text: predictions.isOpen ? noSuchChoice : nothingToChoose });
   }
 }
 

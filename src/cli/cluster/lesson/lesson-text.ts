@@ -4,7 +4,16 @@
  */
 
 import { unreachable } from '../../../base/index.js';
-import type { Lesson, LessonEvent, LessonOutcome } from '../../../lesson/index.js';
+import {
+  corePathEndText,
+  type Lesson,
+  type LessonEvent,
+  type LessonOutcome,
+  proseBlocks,
+  proseSpans,
+  scoreText,
+  verdictText,
+} from '../../../lesson/index.js';
 import { alignColumns } from '../verbs/status-table.js';
 import { wrapped } from '../wrapped.js';
 
@@ -28,16 +37,20 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
       const lines = wrapped(event.teaches + source, '');
       return [event.title, ...lines, `nodes: ${nodes}`].join('\n');
     }
-    case 'step': {
-      const question = event.question === '' ? [] : wrapped(`? ${event.question}`, '  ');
-      const lines = [...wrapped(event.words, ''), ...question, ...suggestedCommands(event, isAuto)];
-      return [`\nStep ${event.number}: ${event.title}`, ...lines].join('\n');
-    }
+    case 'step':
+      return [...stepLines(event), ...(isAuto ? [] : instructionLines(event))].join('\n');
     case 'commands':
       return event.commands.map((command) => `  $ ${command}`).join('\n');
-    case 'predicted':
+    case 'predicted': {
+      const verdict = event.isRight === null ? '' : `${verdictText(event.isRight)} `;
+      return itemLines('  ', `${verdict}You chose ${event.choice + 1}) ${event.text}`).join('\n');
+    }
     case 'voted':
-      return '';
+      return `  votes: ${event.votes.map((votes, at) => `${votes} for ${at + 1})`).join(', ')}`;
+    case 'summary':
+      return ['', scoreText(event) ?? [], event.endsCorePath ? corePathEndText : []]
+        .flat()
+        .join('\n');
     case 'playing':
       return '    time runs ...';
     case 'notYet':
@@ -53,7 +66,7 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
     case 'trouble':
       return `    not yet: ${event.message}; trying again`;
     case 'evidence':
-      return [...wrapped(`= ${event.text}`, '  '), ...wrapped(event.answer, '')].join('\n');
+      return answerLines(event).join('\n');
     case 'end':
       return endText(event.outcome);
     default:
@@ -61,16 +74,56 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
   }
 }
 
-/** Returns the commands of a step, and how to run them. */
-function suggestedCommands(
-  { commands, isDoneHere }: Extract<LessonEvent, { type: 'step' }>,
-  isAuto: boolean,
-) {
-  if (isAuto) return [];
-  const instruction = isDoneHere
+type StepEvent = Extract<LessonEvent, { type: 'step' }>;
+
+function stepLines({ number, title, words, question, choices }: StepEvent): string[] {
+  return [
+    `\nStep ${number}: ${title}`,
+    ...textLines(words),
+    ...(question === '' ? [] : itemLines('  ? ', question)),
+    ...choices.flatMap((choice, at) => itemLines(`    ${at + 1}) `, choice)),
+  ];
+}
+
+/** Returns the commands of a step, and how to go on. */
+function instructionLines(step: StepEvent): string[] {
+  return [...step.commands.map((command) => `  $ ${command}`), instructionOf(step)];
+}
+
+function instructionOf({ choices, commands, isDiscussion, isDoneHere }: StepEvent): string {
+  if (choices.length > 0)
+    return `Type your prediction, 1 to ${choices.length}, and press Enter. Enter alone skips the question.`;
+  if (isDiscussion || commands.length === 0) return 'Press Enter to go on.';
+  return isDoneHere
     ? 'Press Enter: this command leaves no trace, so the lesson must run it itself.'
     : 'Type this in another terminal, or press Enter to run it; h gives a hint.';
-  return [...commands.map((command) => `  $ ${command}`), instruction];
+}
+
+function answerLines({
+  text,
+  answer,
+  correct,
+}: Extract<LessonEvent, { type: 'evidence' }>): string[] {
+  return [
+    ...(correct === null ? [] : [`  The right choice is ${correct + 1}.`]),
+    ...(text === '' ? [] : wrapped(`= ${text}`, '  ')),
+    ...textLines(answer),
+  ];
+}
+
+function textLines(text: string): string[] {
+  return proseBlocks(text).flatMap(({ marker, text }) =>
+    itemLines(marker === null ? '' : `  ${marker} `, text),
+  );
+}
+
+/** Emphasis is dropped and code keeps its backticks. `prefix` indents the later lines too. */
+function itemLines(prefix: string, line: string): string[] {
+  const spans = proseSpans(line).map(({ text, style }) =>
+    style === 'code' ? `\`${text}\`` : text,
+  );
+  const [first = '', ...rest] = wrapped(spans.join(''), ' '.repeat(prefix.length));
+  return [prefix + first.slice(prefix.length), ...rest];
 }
 
 function endText(outcome: LessonOutcome): string {

@@ -3,6 +3,12 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import type { TeachingWorld } from '../sources/shown-world.js';
 
+const groups = [
+  { track: 'core', label: 'Core path, in this order' },
+  { track: 'advanced', label: 'Advanced, in any order' },
+  { track: null, label: 'More lessons' },
+] as const;
+
 export function LessonPicker({ world }: { world: TeachingWorld }): ReactNode {
   const { lessons, mayAct } = useSyncExternalStore(world.subscribe, world.state);
   if (!lessons || !mayAct) return null;
@@ -17,11 +23,22 @@ export function LessonPicker({ world }: { world: TeachingWorld }): ReactNode {
       }}
     >
       <option value="">{lessons.current === null ? 'Start a lesson' : 'Leave the lesson'}</option>
-      {lessons.lessons.map(({ name, title }) => (
-        <option key={name} value={name}>
-          {title}
-        </option>
-      ))}
+      {groups.map(({ track, label }) => {
+        const options = lessons.lessons
+          .filter((one) => one.track === track)
+          .map(({ name, title }, at) => (
+            <option key={name} value={name}>
+              {track === 'core' ? `${at + 1}. ${title}` : title}
+            </option>
+          ));
+        return (
+          options.length > 0 && (
+            <optgroup key={label} label={label}>
+              {options}
+            </optgroup>
+          )
+        );
+      })}
     </select>
   );
 }

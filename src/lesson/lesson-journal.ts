@@ -1,0 +1,54 @@
+/**
+ * The events of one lesson with their times: those of the runner, and between them what the student predicted and
+ * how the class voted. Every user interface of a lesson keeps one.
+ */
+
+import { ClassVotes } from './class-votes.js';
+import type { Lesson } from './lesson.js';
+import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
+import { Predictions, type PredictionsByStep, scoreOf } from './predictions.js';
+
+/** The lessons that can be taken, in their order. */
+export type Course = readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
+
+export class LessonJournal {
+  readonly events: TimedLessonEvent[] = [];
+  readonly predictions = new Predictions();
+  readonly votes = new ClassVotes();
+  readonly #course: Course;
+  #restored: readonly LessonEvent[] = [];
+
+  constructor(course: Course) {
+    this.#course = course;
+  }
+
+  /** Takes over the predictions of an earlier visit. Call it before the lesson runs. */
+  resume(lesson: Lesson, predictions: PredictionsByStep, firstStep: number): void {
+    this.#restored = this.predictions.restore(lesson, predictions, firstStep);
+  }
+
+  /** Adds an event of the runner, and returns all that were added with it. */
+  add(event: LessonEvent): readonly TimedLessonEvent[] {
+    const at = new Date().toISOString();
+    const added = [
+      ...this.predictions.follow(event),
+      ...this.votes.follow(event),
+      ...(event.type === 'end' && event.outcome.type === 'done' ? this.#summary() : []),
+      event,
+      ...(event.type === 'lesson' ? this.#restored : []),
+    ].map((one) => ({ at, ...one }));
+    this.events.push(...added);
+    return added;
+  }
+
+  #summary(): readonly LessonEvent[] {
+    const name = this.events.find((event) => event.type === 'lesson')?.name;
+    const lastCore = this.#course.findLast(({ track }) => track === 'core');
+    const endsCorePath = lastCore !== undefined && lastCore.name === name;
+    const score = scoreOf(this.events);
+    return score.made > 0 || endsCorePath ? [{ type: 'summary', ...score, endsCorePath }] : [];
+  }
+}
+
+export const corePathEndText =
+  'You have finished the core path. The advanced lessons can be taken in any order.';

@@ -1,0 +1,50 @@
+/**
+ * Reads the little Markdown that the text of a lesson may use: paragraphs, lists, emphasis and code. Everything
+ * else, HTML and links too, stays text.
+ */
+
+export interface ProseSpan {
+  readonly text: string;
+  readonly style: 'plain' | 'emphasis' | 'strong' | 'code';
+}
+
+export interface ProseBlock {
+  /** `-` or a number with its full stop for an item of a list. Null for a paragraph. */
+  readonly marker: string | null;
+  /** One line, with its inline marks. */
+  readonly text: string;
+}
+
+const itemStart = /^(-|\d{1,3}\.) +/;
+
+export function proseBlocks(text: string): ProseBlock[] {
+  return text
+    .split(/\n(?:\s*\n|(?=(?:-|\d{1,3}\.) ))/)
+    .map((block) => block.trim().replaceAll('\n', ' '))
+    .filter((block) => block !== '')
+    .map((block) => ({
+      marker: itemStart.exec(block)?.[1] ?? null,
+      text: block.replace(itemStart, ''),
+    }));
+}
+
+/** A mark inside a word or beside a space is text, as in `a_b_c` and `2 * 3 * 4`. */
+const markedSpan =
+  /(`[^`]+`|(?<![\w*])(?:\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*](?:[^*]*[^\s*])?\*|_[^\s_](?:[^_]*[^\s_])?_)(?![\w*]))/;
+
+export function proseSpans(line: string): ProseSpan[] {
+  return line
+    .split(markedSpan)
+    .flatMap((text, at): ProseSpan[] => (at % 2 === 0 ? [{ text, style: 'plain' }] : marked(text)))
+    .filter(({ text }) => text !== '');
+}
+
+function marked(text: string): ProseSpan[] {
+  if (text.startsWith('`')) return [{ text: text.slice(1, -1), style: 'code' }];
+  const [style, width] = text.startsWith('**')
+    ? (['strong', 2] as const)
+    : (['emphasis', 1] as const);
+  return proseSpans(text.slice(width, -width)).map((span) =>
+    span.style === 'plain' ? { ...span, style } : span,
+  );
+}

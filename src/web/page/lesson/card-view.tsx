@@ -1,0 +1,67 @@
+/** The texts of a lesson's card, around its choices. */
+
+import type { ReactNode } from 'react';
+import type { LessonCard } from '../../../lesson/index.js';
+import { ProseLine, ProseView } from './prose-view.js';
+
+interface CardViewProps {
+  /** Null while the cluster starts. */
+  readonly card: LessonCard | null;
+  /** The choices. */
+  readonly children: ReactNode;
+}
+
+export function CardView({ card, children }: CardViewProps): ReactNode {
+  return (
+    <div className="card-texts" aria-live="polite">
+      {card ? <Texts card={card}>{children}</Texts> : <p>A new cluster starts …</p>}
+    </div>
+  );
+}
+
+function Texts({ card, children }: CardViewProps & { readonly card: LessonCard }): ReactNode {
+  const { phase, question, choices, verdict, commands, news } = card;
+  const isAnswered = phase === 'answered';
+  const text = card.text !== '' && <ProseView text={card.text} />;
+  return (
+    <>
+      {phase === 'ended' && verdict && <p className="score">{verdict}</p>}
+      {!isAnswered && text}
+      {question !== '' && (
+        <p className="question">
+          <ProseLine text={question} />
+        </p>
+      )}
+      {choices.length > 0 && children}
+      {isAnswered && verdict && <p className="verdict">{verdict}</p>}
+      {isAnswered && text}
+      {commands.length > 0 && (
+        <div className="commands">
+          {commands.map((command, at) => (
+            <p key={String(at)} className="command">
+              {command}
+            </p>
+          ))}
+        </div>
+      )}
+      {news.map(({ text, isAlert }) => (
+        <p key={text} className={isAlert ? 'alert' : undefined}>
+          {text}
+        </p>
+      ))}
+      <Evidence key={card.step} card={card} />
+    </>
+  );
+}
+
+function Evidence({ card: { phase, evidence } }: { card: LessonCard }): ReactNode {
+  if (evidence.length === 0) return null;
+  return (
+    <details className="evidence">
+      <summary>{phase === 'ended' ? 'What held throughout' : 'Evidence'}</summary>
+      {evidence.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,59 @@
+/** The choices of a step: buttons while one can choose, and afterwards the chosen one, the right one and the votes. */
+
+import type { ReactNode } from 'react';
+import type { CardChoice, LessonCard } from '../../../lesson/index.js';
+import { ProseLine } from './prose-view.js';
+
+interface ChoiceListProps {
+  readonly card: LessonCard;
+  readonly showsVotes: boolean;
+  readonly onChoose: (choice: number) => void;
+}
+
+export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): ReactNode {
+  const total = votesIn(card);
+  return (
+    <fieldset className="choices" aria-label="Choices">
+      {card.choices.map((choice, at) => {
+        const { text, isChosen, isRight, votes } = choice;
+        const note = noteOf(choice);
+        return (
+          <button
+            key={String(at)}
+            type="button"
+            className="choice"
+            aria-pressed={isChosen}
+            data-right={isRight ?? undefined}
+            disabled={!card.isOpen}
+            onClick={() => onChoose(at)}
+          >
+            <span className="choice-mark">{markOf(choice) ?? at + 1}</span>
+            <span className="choice-text">
+              <ProseLine text={text} /> {note !== '' && <small>{note}</small>}
+            </span>
+            {showsVotes && votes !== null && (
+              <>
+                <span className="choice-votes">{votes}</span>
+                <span className="choice-bar" style={{ width: `${(100 * votes) / total}%` }} />
+              </>
+            )}
+          </button>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+export function votesIn({ choices }: LessonCard): number {
+  return choices.reduce((sum, { votes }) => sum + (votes ?? 0), 0);
+}
+
+function markOf({ isChosen, isRight }: CardChoice): string | null {
+  if (isRight) return '✓';
+  return isChosen && isRight === false ? '✗' : null;
+}
+
+function noteOf({ isChosen, isRight }: CardChoice): string {
+  if (isRight) return isChosen ? 'your choice, and right' : 'right';
+  return isChosen && isRight === false ? 'your choice' : '';
+}

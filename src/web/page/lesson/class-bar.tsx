@@ -1,0 +1,123 @@
+/** What a presenter has for a class: the number of votes, their tally on request, and the invitation. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { encode } from 'uqr';
+import type { Audience, LessonCard } from '../../../lesson/index.js';
+import { votesIn } from './choice-list.js';
+
+type Presenting = Extract<Audience, { role: 'presenter' }>;
+
+interface ClassBarProps {
+  readonly audience: Presenting;
+  readonly card: LessonCard;
+  readonly showsVotes: boolean;
+  readonly onShowVotes: (showsVotes: boolean) => void;
+}
+
+export function ClassBar({ audience, card, showsVotes, onShowVotes }: ClassBarProps): ReactNode {
+  const [isInviting, setInviting] = useState(false);
+  const votes = votesIn(card);
+  const isVoting = card.choices.length > 0 && (votes > 0 || audience.viewers > 0);
+  // Who has voted and left still counts.
+  const count = isVoting
+    ? `${votes} of ${Math.max(votes, audience.viewers)} voted`
+    : `${audience.viewers} watching`;
+  return (
+    <div className="class-bar">
+      {(isVoting || audience.viewers > 0) && <output>{count}</output>}
+      {votes > 0 && card.phase !== 'answered' && (
+        <button type="button" aria-pressed={showsVotes} onClick={() => onShowVotes(!showsVotes)}>
+          Tally
+        </button>
+      )}
+      <button
+        type="button"
+        title="show the address at which a class votes"
+        onClick={() => setInviting(true)}
+      >
+        Invite
+      </button>
+      {isInviting && <Invitation audience={audience} onClose={() => setInviting(false)} />}
+    </div>
+  );
+}
+
+function Invitation({
+  audience,
+  onClose,
+}: {
+  audience: Presenting;
+  onClose: () => void;
+}): ReactNode {
+  const { addresses, isReachable, viewers } = audience;
+  const [address, setAddress] = useState(addresses[0] ?? '');
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog className="invitation" ref={dialog} aria-label="Invitation" onClose={onClose}>
+      {isReachable && <QrCode text={address} />}
+      <form method="dialog">
+        <h2>{isReachable ? 'Scan to watch and vote' : 'Phones cannot reach this page'}</h2>
+        {isReachable ? (
+          <p>Use the same network as this computer. Votes are anonymous.</p>
+        ) : (
+          <LoopbackAdvice />
+        )}
+        <p>
+          <a href={address} target="_blank" rel="noreferrer">
+            {address}
+          </a>
+        </p>
+        {addresses.length > 1 && (
+          <label>
+            If it does not open, try another address:{' '}
+            <select
+              value={address}
+              onChange={({ currentTarget }) => setAddress(currentTarget.value)}
+            >
+              {addresses.map((one) => (
+                <option key={one} value={one}>
+                  {new URL(one).hostname}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <output>{viewers} watching</output>
+        <button type="submit">Close</button>
+      </form>
+    </dialog>
+  );
+}
+
+function LoopbackAdvice(): ReactNode {
+  return (
+    <>
+      <p>
+        It is served to this computer only. To let a class vote, join the network of the class, and
+        start the lesson again with <code>--web-host 0.0.0.0</code>.
+      </p>
+      <p>To try voting on this computer, open:</p>
+    </>
+  );
+}
+
+/** The blank margin that the standard asks for, in modules. */
+const quietZone = 4;
+
+function QrCode({ text }: { text: string }): ReactNode {
+  const { data, size } = encode(text, { ecc: 'M', border: quietZone });
+  const path = data.flatMap((row, y) =>
+    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
+  );
+  return (
+    <svg
+      className="qr-code"
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label="The address as a QR code"
+    >
+      <path d={path.join('')} />
+    </svg>
+  );
+}
