@@ -57,7 +57,8 @@ for (const [message, text] of details) {
   test(`a note of ${message.type} says "${text}"`, () => {
     const { type } = message;
     const note = { from: 'n1', to: 'n2', type, term: 3, details: text, isLost: false };
-    assert.deepEqual(toMessageNote(message, false), note);
+    const { fields: _, ...others } = toMessageNote(message, false);
+    assert.deepEqual(others, note);
   });
 }
 

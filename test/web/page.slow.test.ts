@@ -116,7 +116,7 @@ test('each button of a node does what it says', options, async () => {
   await stateIs(cluster, follower, 'running');
   await press(page, 'Isolate');
   await statusSays(cluster, ({ links }) => links.filter(({ cut }) => cut).length === 4);
-  await press(page, 'Heal links');
+  await press(page, 'Reconnect');
   await statusSays(cluster, ({ links }) => links.length === 0);
   await page.getByLabel('Disk').selectOption('lying');
   await statusSays(cluster, ({ faults }) => faults.disks.some(({ node }) => node === follower));
@@ -141,7 +141,7 @@ test('a line that is drawn between the nodes parts them', options, async () => {
     ({ links }) =>
       links.length === 4 && links.every(({ from, to }) => from === 'n1' || to === 'n1'),
   );
-  await page.keyboard.press('h');
+  await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
   await statusSays(cluster, ({ links }) => links.length === 0);
 });
 
@@ -178,6 +178,8 @@ async function write({ cluster, page }: Shown, line: string): Promise<void> {
 test('a command is answered, is seen in the logs, and has a biography', options, async () => {
   const { page } = await show();
   await write(await show(), 'set colour blue');
+  await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();
+  await page.locator('.key-values').getByText('blue').nth(2).waitFor();
   // The line is closed again, so this key is meant for the page.
   await page.keyboard.press('?');
   await page.getByRole('dialog', { name: 'Help' }).waitFor();
@@ -211,6 +213,9 @@ test('while time stands still a message is delivered or lost', options, async ()
   await page.getByText('Waiting', { exact: true }).click();
   const delivered = await waitingFrom(cluster, page, leader);
   await delivered.click();
+  const fields = page.getByRole('region', { name: /^Fields of AppendEntries/ });
+  await fields.getByText('prevLogIndex').waitFor();
+  await fields.getByRole('button', { name: 'Deliver' }).click();
   await delivered.waitFor({ state: 'detached' });
   const lost = await waitingFrom(cluster, page, leader);
   await lost.focus();

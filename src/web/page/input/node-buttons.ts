@@ -15,7 +15,7 @@ export function nodeButtons(view: ClusterView, { id, state, report }: NodeView):
   const buttons: NodeButton[] = [['Kill', 'kill']];
   if (state === 'paused') return [...buttons, ['Resume', 'pauseOrResume']];
   buttons.push(['Pause', 'pauseOrResume']);
-  buttons.push(isIsolated(view, id) ? ['Heal links', 'heal'] : ['Isolate', 'isolate']);
+  if (!isIsolated(view, id)) buttons.push(['Isolate', 'isolate']);
   if (report?.role === 'learner') buttons.push(['Promote', 'promote']);
   else if (leaderOf(view)?.id !== id)
     buttons.push(['Make leader', 'transfer'], ['Time out', 'timeout']);

@@ -1,11 +1,12 @@
 /** The selected node: what it says of itself, and everything that can be done to it. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { ClusterView, DirectAction, Intent, NodeView } from '../../../control/index.js';
-import { keyTip } from '../../../control/index.js';
+import { isIsolated, keyTip } from '../../../control/index.js';
 import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import { nodeButtons } from '../input/node-buttons.js';
 import type { ShownWorld } from '../sources/shown-world.js';
+import { reconnectIntents } from '../stage/walls.js';
 import { CommandLine } from './command-line.js';
 
 interface NodePanelProps {
@@ -34,8 +35,12 @@ export function NodePanel(props: NodePanelProps): ReactNode {
         <dl>
           <Fact name="voted for" value={report.votedFor ?? 'nobody'} />
           <Fact name="last entry" value={report.lastLogIndex} />
-          <Fact name="committed" value={report.commitIndex} />
-          <Fact name="keys" value={report.keys} />
+          {node.state !== 'dead' && (
+            <>
+              <Fact name="committed" value={report.commitIndex} />
+              <Fact name="keys" value={report.keys} />
+            </>
+          )}
         </dl>
       )}
       {mayAct && (
@@ -50,6 +55,8 @@ export function NodePanel(props: NodePanelProps): ReactNode {
               {label}
             </button>
           ))}
+          {isIsolated(view, node.id) && <ReconnectButton view={view} node={node} act={act} />}
+          {view.nodes.length > 1 && <RemoveButton key={node.id} node={node} act={act} />}
           {node.state !== 'dead' && <DiskChoice view={view} node={node} act={act} />}
         </div>
       )}
@@ -67,7 +74,39 @@ function Fact({ name, value }: { name: string; value: string | number }): ReactN
   );
 }
 
-function DiskChoice({ view, node, act }: Pick<NodePanelProps, 'view' | 'node' | 'act'>): ReactNode {
+type ButtonProps = Pick<NodePanelProps, 'view' | 'node' | 'act'>;
+
+function ReconnectButton({ view, node, act }: ButtonProps): ReactNode {
+  const reconnect = () => {
+    for (const intent of reconnectIntents(view, node.id)) act(intent);
+  };
+  return (
+    <button type="button" title={`Heal the links of ${node.id}`} onClick={reconnect}>
+      Reconnect
+    </button>
+  );
+}
+
+/** It asks first, because Undo does not bring a member back. */
+function RemoveButton({ node: { id }, act }: Omit<ButtonProps, 'view'>): ReactNode {
+  const [isAsking, setAsking] = useState(false);
+  const press = () => {
+    if (isAsking) act({ type: 'remove', target: id });
+    setAsking(!isAsking);
+  };
+  return (
+    <button
+      type="button"
+      title={`Remove ${id} from the members of the cluster`}
+      aria-pressed={isAsking}
+      onClick={press}
+    >
+      {isAsking ? `Remove ${id}?` : 'Remove'}
+    </button>
+  );
+}
+
+function DiskChoice({ view, node, act }: ButtonProps): ReactNode {
   const current = view.faults.disks.find((disk) => disk.node === node.id)?.type ?? 'ok';
   const choose = (type: string) => {
     const fault = diskChoices.find((choice) => choice.fault.type === type)?.fault;

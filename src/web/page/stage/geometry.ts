@@ -38,7 +38,7 @@ export function shifted({ from, to }: Line, by: number): Line {
 }
 
 export function grown(box: Box, by: number): Box {
-  return { ...box, width: box.width + 2 * by, height: box.height + 2 * by };
+  return { x: box.x, y: box.y, width: box.width + 2 * by, height: box.height + 2 * by };
 }
 
 export function boxesMeet(a: Box, b: Box): boolean {

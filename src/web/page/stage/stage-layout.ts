@@ -198,34 +198,32 @@ function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[]
   for (const point of points) {
     const isFree = (box: Box) =>
       isInside(box, room) &&
+      distanceToBox(point, box) >= reach &&
       boxes.every((other) => !boxesMeet(grown(box, 2), other)) &&
       points.every((other) => other === point || distanceToBox(other, box) > reach + em / 2) &&
       ways.every((way) => !sharesIn(way, grown(box, 0.6 * em)));
     const outwards = points.length > 1 ? Math.atan2(point.y - middle.y, point.x - middle.x) : 0;
-    const box = turns
-      .map((turn) => boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size))
-      .map((one) => movedInto(one, room))
-      .find((one) => distanceToBox(point, one) >= reach && isFree(one));
-    if (!box) return null;
-    boxes.push(box);
+    const boxAt = (turn: number) =>
+      movedInto(boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size), room);
+    const turn = turns.find((one) => isFree(boxAt(one)));
+    if (turn === undefined) return null;
+    boxes.push(boxAt(turn));
   }
   return boxes;
 }
 
 /** Returns a box in a direction from a point, with a gap between them. */
-function boxBeside(point: Point, gap: number, angle: number, size: PixelSize): Box {
-  const at = (length: number) => ({
-    ...size,
-    x: point.x + length * Math.cos(angle),
-    y: point.y + length * Math.sin(angle),
-  });
-  let [near, far] = [0, gap + size.width + size.height];
-  while (far - near > 0.5) {
-    const length = (near + far) / 2;
-    if (distanceToBox(point, at(length)) < gap) near = length;
-    else far = length;
-  }
-  return at(far);
+function boxBeside(point: Point, gap: number, angle: number, { width, height }: PixelSize): Box {
+  const [x, y] = [Math.cos(angle), Math.sin(angle)];
+  const [alongX, alongY] = [Math.abs(x), Math.abs(y)];
+  const bySide = (width / 2 + gap) / alongX;
+  const byTop = (height / 2 + gap) / alongY;
+  // Otherwise a corner is nearest, and the box goes as far as a circle around that corner.
+  const toCorner = (alongX * width + alongY * height) / 2;
+  const byCorner = toCorner + Math.sqrt(gap ** 2 - ((alongX * height - alongY * width) / 2) ** 2);
+  const length =
+    bySide * alongY <= height / 2 ? bySide : byTop * alongX <= width / 2 ? byTop : byCorner;
+  return { x: point.x + length * x, y: point.y + length * y, width, height };
 }
 
 /** Returns the nearest place for a box that is in the room, if it fits at all. */
@@ -233,7 +231,8 @@ function movedInto(box: Box, room: Box): Box {
   const bound = (value: number, middle: number, play: number) =>
     Math.max(middle - play / 2 + 0.01, Math.min(middle + play / 2 - 0.01, value));
   return {
-    ...box,
+    width: box.width,
+    height: box.height,
     x: bound(box.x, room.x, room.width - box.width),
     y: bound(box.y, room.y, room.height - box.height),
   };

@@ -1,6 +1,12 @@
 /** A partition as a wall: it runs halfway between the nodes that cannot reach each other. */
 
-import { type ClusterView, type Intent, isCutFrom } from '../../../control/index.js';
+import {
+  type ClusterView,
+  type Intent,
+  isCutFrom,
+  isIsolated,
+  type NodeView,
+} from '../../../control/index.js';
 import {
   distance,
   grown,
@@ -41,6 +47,17 @@ export function hasPair(pairs: readonly NodePair[], from: string, to: string): b
 export function healIntents({ links }: ClusterView, pairs: readonly NodePair[]): Intent[] {
   const isEverything = links.every(({ from, to }) => hasPair(pairs, from, to));
   return isEverything ? [{ type: 'heal' }] : pairs.map((between) => ({ type: 'heal', between }));
+}
+
+/** Returns the intents that end the isolation of one node. Other isolated nodes stay so, unless all are. */
+export function reconnectIntents(view: ClusterView, node: NodeView['id']): Intent[] {
+  const others = view.nodes.map(({ id }) => id).filter((id) => id !== node);
+  const connected = others.filter((id) => !isIsolated(view, id));
+  const peers = connected.length > 0 ? connected : others;
+  return healIntents(
+    view,
+    peers.map((peer) => [node, peer]),
+  );
 }
 
 /** Returns the straight pieces of the wall: one if that can do it, and otherwise the borders of Voronoi cells. */
