@@ -1,38 +1,24 @@
 /** Brings a new cluster to the moment at which every lesson that controls time begins. */
 
 import type { ClusterView } from '../control/index.js';
-import type { LessonSettings } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
-import { Playback, stopTime } from './playback.js';
-import { abortable } from './scene-reader.js';
+import { Playback, settle } from './playback.js';
 
-/** On a busy machine an election may come before time is stopped. */
-const renewalsMax = 3;
-
-/** Resolves when time is stopped, n1 leads term 1, and nothing is on its way. So a lesson can name nodes and terms. */
-export async function beginInStoppedTime(
+/**
+ * Plays the first election of a cluster that has started with time stopped. n1 campaigns first, and no timer of another
+ * node can expire meanwhile, however busy the machine is. So a lesson can name nodes and terms.
+ */
+export async function playFirstElection(
   cluster: LessonCluster,
-  settings: LessonSettings,
   signal: AbortSignal,
 ): Promise<void> {
-  await stopTime(cluster);
-  for (let count = 0; count < renewalsMax && !isFirstTerm(cluster.view()); count += 1) {
-    await abortable(cluster.renew(settings), signal);
-    await stopTime(cluster);
-  }
   const playback = new Playback(cluster, 'fast', signal);
+  await settle(cluster);
   while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
 }
 
-function isFirstTerm({ nodes }: ClusterView): boolean {
-  return (
-    nodes[0]?.report?.role === 'leader' && nodes.every(({ report }) => (report?.term ?? 0) <= 1)
-  );
-}
-
+/** Somebody may have started time, or killed a node, before the first step. */
 function isAtRest({ nodes, held, speed }: ClusterView): boolean {
-  const isCommitted = nodes.every(
-    ({ state, report }) => state !== 'running' || (report?.commitIndex ?? 0) > 0,
-  );
-  return speed > 0 || (isCommitted && held.every(({ type }) => type === 'timer'));
+  const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
+  return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));
 }

@@ -9,7 +9,7 @@ import type { LessonScene } from './lesson-scene.js';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage'
+  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage' | 'speed'
 >;
 
 export const tracks = ['core', 'advanced'] as const;

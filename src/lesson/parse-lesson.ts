@@ -145,7 +145,7 @@ class LessonParser {
       };
     }
     const items = this.#itemsOf(this.#head, headKeys);
-    const settings = this.#settingsOf(items);
+    const settings = { ...this.#settingsOf(items), ...(this.#controlsTime ? { speed: 0 } : {}) };
     for (let at = 1; at <= nodesMax; at += 1) this.#names.add(`n${at}`);
     if (text === '')
       this.#complain(line, 'say in a sentence under the title what the lesson teaches');

@@ -5,10 +5,10 @@
 
 import { LetoError } from '../base/index.js';
 import { ActionRunner } from './action-runner.js';
-import type { Lesson, LessonSettings, Step } from './lesson.js';
+import type { Lesson, Step } from './lesson.js';
 import type { LessonCluster, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonOutcome } from './lesson-events.js';
-import { beginInStoppedTime } from './lesson-start.js';
+import { playFirstElection } from './lesson-start.js';
 import { abortable, SceneReader } from './scene-reader.js';
 import { type LessonOptions, StepRun } from './step-run.js';
 
@@ -56,7 +56,7 @@ class LessonRun {
     try {
       const first = (this.#options.firstStep ?? 1) - 1;
       if (first > 0) await this.#goBackTo(first);
-      else await this.#takeControl(this.#lesson.settings);
+      else await this.#takeControl();
       while (this.#at < steps.length) await this.#runCurrentStep();
       return { type: 'done', promises: this.#reader.witness.heldGuarantees() };
     } catch (error) {
@@ -109,12 +109,12 @@ class LessonRun {
     await abortable(this.#cluster.renew(settings), signal);
     this.#clusterStart = at;
     this.#runner = new ActionRunner(this.#cluster, quietUi, signal);
-    await this.#takeControl(settings);
+    await this.#takeControl();
   }
 
-  async #takeControl(settings: LessonSettings): Promise<void> {
+  async #takeControl(): Promise<void> {
     const { signal } = this.#options;
-    if (this.#lesson.controlsTime) await beginInStoppedTime(this.#cluster, settings, signal);
+    if (this.#lesson.controlsTime) await playFirstElection(this.#cluster, signal);
     this.#reader = new SceneReader(this.#cluster, signal);
   }
 

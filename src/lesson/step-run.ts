@@ -315,7 +315,9 @@ export class StepRun {
   #checkDeadline(deadlineMs: number): void {
     const isExhausted = this.#playback?.isExhausted === true;
     if (performance.now() < deadlineMs && !isExhausted) return;
-    const { lastFailure } = this.#runner;
+    const { lateReply } = this.#runner;
+    const lastFailure =
+      this.#runner.lastFailure ?? (lateReply?.startsWith('(error)') ? lateReply : null);
     const last = lastFailure === null ? '' : `; last failure: ${lastFailure}`;
     if (isExhausted) throw new LetoError('LETO_TIMED_OUT', `${this.#obstacleText()}${last}`);
     const seconds = this.#options.stepTimeoutMs / 1000;

@@ -53,6 +53,30 @@ const rival = {
 };
 const five = leaderReport({ voters: ['n1', 'n2', 'n3', 'n4', 'n5'] as NodeId[] });
 
+const twoLeaders = sceneOf(clusterView(...newLeader.slice(1)));
+const logTerms = [
+  { from: at(1), term: term(1) },
+  { from: at(3), term: term(2) },
+];
+const shortLog = sceneOf(
+  clusterView(
+    nodeView('n2', { report: report({ lastLogIndex: at(3), commitIndex: at(1), logTerms }) }),
+  ),
+);
+const [n2, n3] = ['n2', 'n3'] as [NodeId, NodeId];
+const vote = {
+  from: n3,
+  to: n2,
+  type: 'RequestVoteReply',
+  term: term(3),
+  details: 'granted',
+  isLost: false,
+} as const;
+const voted = sceneOf({
+  ...clusterView(),
+  held: [{ type: 'message', node: n2, number: 1, message: vote }],
+});
+
 /** For each form: a sentence, a scene in which it holds and what is said, and the same for not. */
 const cases: readonly (readonly [string, LessonScene, string, LessonScene, string])[] = [
   [
@@ -215,13 +239,78 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
     written,
     'the key a is 1 on n1',
   ],
+  [
+    'n2 is a candidate',
+    sceneOf(clusterView(role('n2', 'candidate'))),
+    'n2 is a candidate in term 2',
+    leaderless,
+    'n2 is dead',
+  ],
+  ['n1 believes that it leads', twoLeaders, 'n1 is a leader in term 2', leaderless, 'n1 is dead'],
+  ['n2 is in term 3', twoLeaders, 'n2 is in term 3', healthy, 'n2 is in term 2'],
+  [
+    '`SET a 1` is applied on n2',
+    written,
+    'n2 has applied SET a 1 at index 9 in term 2',
+    healthy,
+    'n2 has not applied SET a 1',
+  ],
+  [
+    '`SET a 1` is in the log of n2',
+    written,
+    'n2 holds SET a 1 at index 9 in term 2',
+    healthy,
+    'n2 does not hold SET a 1',
+  ],
+  [
+    'all logs are equal',
+    healthy,
+    'all logs end at index 9 in term 2',
+    shortLog,
+    'the logs end differently: n1 and n3 at index 9 in term 2; n2 at index 3 in term 2',
+  ],
+  [
+    'the log of n2 has the terms `1 1 2`',
+    shortLog,
+    "n2's log has the terms 1 1 2",
+    sceneOf(clusterView(nodeView('n2', { report: null, state: 'dead' }))),
+    'n2 is dead',
+  ],
+  [
+    'the commit index of n2 is 1',
+    shortLog,
+    "n2's commit index is 1",
+    healthy,
+    "n2's commit index is 9",
+  ],
+  [
+    'no message is on its way',
+    healthy,
+    'no message is on its way',
+    voted,
+    'RequestVoteReply on its way from n3 to n2 (granted)',
+  ],
+  [
+    'a vote is on its way',
+    voted,
+    'vote on its way from n3 to n2 (granted)',
+    healthy,
+    'no such vote is on its way',
+  ],
+  [
+    'a vote is on its way to n2',
+    voted,
+    'vote on its way from n3 to n2 (granted)',
+    healthy,
+    'no such vote is on its way',
+  ],
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
   test(`${sentence}: holds when it is so, and says what is so otherwise`, () => {
     const condition = parseCondition(sentence, () => {});
-    assert.deepEqual(condition(good), { holds: true, text: evidence });
-    assert.deepEqual(condition(bad), { holds: false, text: obstacle });
+    assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
+    assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });
   });
 }
 
@@ -230,6 +319,18 @@ test('every form of a condition is tested above, and fits one form only', () => 
     conditionForms.filter((form) => patternOf(form).test(sentence));
   const tested = cases.flatMap(([sentence]) => formsOf(sentence)[0] ?? []);
   assert.deepEqual([...new Set(tested)].sort(), [...conditionForms].sort());
+});
+
+test('a condition may have any letter case, and a full stop', () => {
+  const inCapitals = (sentence: string) =>
+    sentence.replace(/`[^`]*`|[^`]+/g, (part) =>
+      part.startsWith('`') ? part.replace('SET', 'set') : part.toUpperCase(),
+    );
+  for (const [sentence, good, , bad] of cases) {
+    const condition = parseCondition(`${inCapitals(sentence)}.`, () => {});
+    assert.deepEqual([condition(good).holds, condition(bad).holds], [true, false], sentence);
+  }
+  assert.equal(parseCondition('a vote is on its way FROM n2', () => {})(voted).holds, false);
 });
 
 test('`not` turns a condition around, except in a command', () => {

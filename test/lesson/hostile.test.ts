@@ -82,8 +82,8 @@ test('a list of long mistakes ends with the number of the others', () => {
   assert.throws(
     () => parseLesson(head + step + lines, 'l.md', 'l'),
     ({ message }: Error) =>
-      message.length <= shownLimits.messageLengthMax &&
-      /the nearest is: .*; and 9 more$/.test(message),
+      message.split('\n').every(({ length }) => length <= shownLimits.messageLengthMax) &&
+      /the nearest is: .*\nand 2 more$/.test(message),
   );
 });
 

@@ -7,17 +7,32 @@ import { test } from 'node:test';
 import { findLesson, readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
 import { temporaryFolder } from '../helpers/resources.js';
 
-test('every lesson has 3 to 8 steps, and each step is short, asks a question and answers it', () => {
+test('each step of a lesson is short, and a question has its answer', () => {
   for (const { name, teaches, section, steps } of readLessons()) {
-    assert.ok(steps.length >= 3 && steps.length <= 8, name);
     assert.match(teaches, /^[^.]+\.$/, name);
     assert.match(section, /^\d+(\.\d+)*$/, name);
-    for (const { title, instructions, question, answer } of steps) {
+    for (const { title, instructions, question, answer, choices } of steps) {
       const where = `${name}: ${title}`;
       assert.ok(instructions.length <= 260, where);
-      assert.match(question, /\?$/, where);
-      assert.ok(answer.length > 0 && answer.length <= 400, where);
+      assert.match(question, /^$|\?$/, where);
+      assert.ok(answer.length <= 400, where);
+      assert.ok(
+        choices.every(({ length }) => length <= 60),
+        where,
+      );
     }
+  }
+});
+
+test('the core lessons come first, run without PreVote, and ask for a prediction at every question', () => {
+  const lessons = readLessons();
+  const core = lessons.filter(({ track }) => track === 'core');
+  assert.deepEqual(lessons.slice(0, core.length), core);
+  assert.equal(core[0]?.name, 'basics');
+  for (const { name, settings, steps } of core) {
+    assert.equal(settings.preVote, false, name);
+    const asking = steps.filter(({ question }) => question !== '');
+    assert.ok(asking.length > 0 && asking.every(({ correct }) => correct !== null), name);
   }
 });
 
@@ -26,7 +41,7 @@ test('an unknown lesson is a usage error that lists the lessons', () => {
   assert.throws(() => findLesson('elections'), {
     code: 'LETO_BAD_OPTION',
     message:
-      /^there is no lesson elections; choose one of first-write, election, .*, or name a file/,
+      /^there is no lesson elections; choose one of basics, first-write, election, .*, or name a file/,
   });
 });
 

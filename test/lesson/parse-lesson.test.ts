@@ -51,7 +51,12 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
   assert.equal(kill.instructions, 'Kill the leader, and wait.');
   assert.equal(kill.answer, 'An election, which takes a moment.');
   assert.deepEqual(kill.remember, { old: 'dead' });
-  assert.deepEqual(restart.newCluster, { nodes: 5, preVote: true, checkQuorum: true });
+  assert.deepEqual(restart.newCluster, {
+    nodes: 5,
+    preVote: true,
+    checkQuorum: true,
+    oneEntryPerMessage: false,
+  });
   assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
   assert.deepEqual(kill.until[0]?.(sceneOf()), { holds: false, text: 'n1 is leader in term 2' });
 });
@@ -60,7 +65,7 @@ test('a lesson may name nodes in any letter case', () => {
   const capitalised = good.replace('follower>', 'Follower>').replace('until: n1', 'until: N1');
   const [plain, other] = [good, capitalised.replace('kill leader', 'kill Leader')].map((text) => {
     const [kill] = parseLesson(text, 'x.md', 'x').steps;
-    return JSON.stringify([kill?.actions(sceneOf()), kill?.until[0]?.(sceneOf())]);
+    return JSON.stringify([kill?.actions(sceneOf()), kill?.until[0]?.(sceneOf()).text]);
   });
   assert.equal(other, plain);
   const dashed = good.replace('--no-pre-vote', '–no-pre-vote');
@@ -87,7 +92,12 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [7, '- cluster: --fast', /cluster can't be --fast; use default, --no-pre-vote/],
   [12, '# Kill it', /a step begins with ##/],
   [12, '##', /the heading has no words/],
-  [17, '- What now?', /write an item as: - key: value/],
+  [18, '- What now?', /write an item as: - key: value/],
+  [17, '- question What now?', /write an item as: - key: value/],
+  [17, '- choice: Yes', /a step offers 2 to 5 choices/],
+  [17, '- choice: Yes', /choices need an item question/],
+  [17, '- look: up', /look can't be up; use logs, messages, events, keys/],
+  [17, '- play: slow', /play needs this under the title: - version: 2/],
   [17, '- question:', /question is empty/],
   [18, '- do: kil leader', /unknown command 'kil' \(Did you mean kill\?\)/],
   [18, '- do: link n1 n2 --dorp 0.3', /unknown option '--dorp' \(Did you mean --drop\?\)/],

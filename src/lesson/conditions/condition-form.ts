@@ -57,6 +57,7 @@ export function patternOf(form: string): RegExp {
     .replace(/\ba /g, 'an? ')
     .replace(/\bentries\b/g, 'entr(?:ies|y)')
     .replace(/\b(are|were|have)\b/g, (verb) => `(?:${verb}|is an?|is|was|has)`)
+    .replace(/(?<=<node>) is\b/g, ' (?:is|are)')
     .replace(/`<[^>]+>`/g, '`([^`]*)`')
     .replace(/<([^>]+)>/g, (_place, name: string) => places[name] ?? `(${name})`);
   return new RegExp(`^${source}\\.?$`, 'i');

@@ -82,6 +82,8 @@ export class LessonStage {
     for (const listener of this.#renewalListeners) listener();
     this.#control.onSent((deed) => this.#addDeed(deed));
     await this.#control.serve(cluster);
+    // In stopped time, the lesson plays the first election itself.
+    if (settings.speed === 0) return;
     await Promise.race([cluster.waitForReady(), this.#shutdown.untilRequested()]);
   }
 
