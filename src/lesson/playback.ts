@@ -21,7 +21,9 @@ const nearMs = 60;
 const sliceMs = 30;
 const diskMs = 4;
 /** Longer than any timeout of a node. */
-export const playMsMax = 12_000;
+const playMsMax = 12_000;
+/** What a wait counts for in which nothing can be released, so that such waits end too: after about two minutes. */
+const idleMs = 5;
 
 /** Stops time, if it runs. */
 export async function stopTime(cluster: LessonCluster): Promise<void> {
@@ -73,6 +75,7 @@ export class Playback {
     const view = this.#cluster.view();
     const [next] = view.held;
     if (!next || view.nodes.some(({ state }) => state === 'starting')) {
+      this.#playedMs += idleMs;
       await this.#cluster.untilChange(true);
       return false;
     }

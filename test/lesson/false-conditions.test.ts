@@ -17,7 +17,8 @@ const fails: Condition = () => ({ holds: false, text: 'it is not so' });
 function lessonOf(lesson: Lesson, step: Step, falseAt: number | null): Lesson {
   const until = step.until.map((_condition, at) => (at === falseAt ? fails : holds));
   const rest = { when: [], show: [], actions: () => [], repeated: () => [], remember: {} };
-  return { ...lesson, steps: [{ ...step, ...rest, until }] };
+  const alone = { ...step, ...rest, until, play: null, preparation: [] };
+  return { ...lesson, controlsTime: false, steps: [alone] };
 }
 
 async function outcomeOf(lesson: Lesson, stepTimeoutMs: number): Promise<string> {

@@ -12,7 +12,7 @@ function lessonOf(...steps: readonly (readonly string[])[]) {
     (items, at) => `## Step ${at}\n\nLook.\n\n${items.map((item) => `- ${item}\n`).join('')}`,
   );
   return parseLesson(
-    `# T\n\nT.\n\n- version: 2\n- cluster: --no-pre-vote\n\n${texts.join('\n')}`,
+    `# T\n\nT.\n\n- version: 2\n- cluster: --no-pre-vote --no-check-quorum\n\n${texts.join('\n')}`,
     't.md',
     't',
   );
@@ -67,6 +67,7 @@ test('a wait that cannot end says what it waits for', async ({ signal }) => {
   const lesson = lessonOf([
     'do: kill n1',
     'do: kill n2',
+    'play: fast',
     'until: There is a leader',
     'answer: So.',
   ]);
