@@ -18,7 +18,7 @@ import type { Scene } from './scene.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
 import type { Paint } from './terminal/paint.js';
 import { Lines, PaintContext } from './text/lines.js';
-import type { Playback } from './tui-options.js';
+import type { Playback, TuiOptions } from './tui-options.js';
 import { useExternalStore } from './use-external-store.js';
 
 /** Where the input of the user comes from. */
@@ -37,6 +37,7 @@ interface AppProps {
   readonly now: () => Pick<Scene, 'nowMs' | 'dateMs'>;
   readonly playback?: Playback | undefined;
   readonly guide?: Guide | undefined;
+  readonly currentStep?: TuiOptions['currentStep'] | undefined;
 }
 
 export function App(props: AppProps): ReactNode {
@@ -44,13 +45,16 @@ export function App(props: AppProps): ReactNode {
   const ui = useExternalStore(controls);
   const playback = props.playback?.statusText();
   const guideText = useExternalStore(props.guide ?? noGuide);
+  const step = props.currentStep?.();
+  useEffect(() => step && controls.beginStep(), [controls, step]);
   const scene: Scene = {
     view: useExternalStore(view),
     ui,
     version,
     ...now(),
     playback,
-    isGuided: guideText !== null,
+    isGuided: props.guide !== undefined,
+    look: step?.look ?? null,
   };
   const { columns, rows } = useExternalStore(size);
   const isScreenTooSmall = isTooSmall({ columns, rows });

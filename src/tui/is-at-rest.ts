@@ -23,8 +23,10 @@ export function isAtRest(before: ClusterView, after: ClusterView): boolean {
 }
 
 /** A timer that runs down is watched eagerly: heartbeats keep it in its upper half. */
-function isNodeAtRest(before: NodeView | undefined, { id, state, report }: NodeView): boolean {
+function isNodeAtRest(before: NodeView | undefined, node: NodeView): boolean {
+  const { id, state, report, requests, store } = node;
   if (before?.id !== id || before.state !== state) return false;
+  if (before.requests !== requests || before.store !== store) return false;
   const timer = report?.electionTimer;
   const isWaiting = state === 'running' && timer && timer.leftMs < timer.timeoutMs / 2;
   return !isWaiting && reportFields.every((field) => before.report?.[field] === report?.[field]);

@@ -77,6 +77,7 @@ async function runUntilQuit(
       now={() => ({ nowMs: source.nowMs(), dateMs: playback?.dateMs() ?? Date.now() })}
       playback={playback}
       guide={options.guide}
+      currentStep={options.currentStep}
     />
   );
   const ink = renderOn(frames, app);

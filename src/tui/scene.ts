@@ -18,7 +18,11 @@ export interface Scene {
   readonly playback?: string | undefined;
   /** True while a guide is shown, whose keys go before those of the panels. */
   readonly isGuided?: boolean;
+  /** What the guide is about at present. Null or absent for the logs. */
+  readonly look?: GuideLook | null;
 }
+
+export type GuideLook = 'logs' | 'messages' | 'events' | 'keys';
 
 /** The panels that can have the focus. Their keys are their positions here, from 1. */
 export const panelNames = [
@@ -47,6 +51,8 @@ export interface UiState {
   readonly focus: PanelName;
   /** The panel below nodes and log on a small terminal: the last one that had the focus. */
   readonly lower: PanelName;
+  /** The panel that the user has chosen in place of what a guide is about, until its next step. */
+  readonly picked: PanelName | null;
   /** True while the focused panel fills the screen. */
   readonly isZoomed: boolean;
   readonly isHelpOpen: boolean;
@@ -166,6 +172,7 @@ export const initialUi: UiState = {
   selected: null,
   focus: 'nodes',
   lower: 'events',
+  picked: null,
   isZoomed: false,
   isHelpOpen: false,
   helpTop: 0,

@@ -3,7 +3,7 @@
 import type { AnswerTo, ClientLine, ClusterView, Intent, Question } from '../control/index.js';
 import type { LineReply, ReplayControls } from '../picture/index.js';
 import type { Guide } from './panels/guide.js';
-import type { QuitMode } from './scene.js';
+import type { GuideLook, QuitMode } from './scene.js';
 import type { Theme } from './terminal/theme.js';
 
 /** The observed cluster, in this process or behind a socket. */
@@ -59,6 +59,8 @@ export interface TuiOptions {
   readonly isWatcher?: boolean;
   /** A text below the panels, such as a lesson. Its keys go before those of the panels. */
   readonly guide?: Guide;
+  /** Returns the step of the guide: the same object until the next one begins. */
+  readonly currentStep?: () => { readonly look: GuideLook | null } | undefined;
   /** Ends the UI as `q` does, for example when the cluster stops by itself. */
   readonly signal?: AbortSignal;
 }

@@ -14,6 +14,7 @@ import {
 import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Band } from '../layout/arrange.js';
+import { followGuide } from '../layout/focus.js';
 import {
   type ClientExchange,
   exchangesKeptMax,
@@ -151,6 +152,11 @@ export class Controls implements ExternalStore<UiState> {
     if (!this.#cluster.playback) this.#logReader.follow(this.#view(), grid);
   }
 
+  /** Call when a guide begins a step. */
+  beginStep(): void {
+    this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
+  }
+
   /** Stops the polling and the background writes. */
   stop(): void {
     this.#backgroundWriter.setRunning(false);
@@ -198,6 +204,9 @@ export class Controls implements ExternalStore<UiState> {
       one === exchange ? { ...one, reply, isFailure } : one,
     );
     this.#show({ ...this.#ui, transcript: answered });
+    // Beside a guide there is no room for the transcript, and its line for the client knows only reads and writes.
+    if (this.#cluster.guide)
+      this.#setNote({ text: `${line.text} → ${reply.join('  ')}`, isFailure });
   }
 
   async #replyTo(line: ClientLine) {

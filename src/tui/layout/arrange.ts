@@ -4,6 +4,7 @@
  */
 
 import { clientLines } from '../panels/client-panel.js';
+import { lessonTitle } from '../panels/lesson-lines.js';
 import type { Panel } from '../panels/panel.js';
 import {
   helpPanel,
@@ -14,13 +15,8 @@ import {
   titleLine,
 } from '../panels/panels.js';
 import type { PanelName, Scene } from '../scene.js';
+import { lessonPanels, type PlacedPanel } from './arrange-lesson.js';
 import { allocateRows, type RowDemand, rowsFor, type Size } from './layout.js';
-
-/** A panel and the rows it gets. */
-interface PlacedPanel {
-  readonly panel: Panel;
-  readonly rows: number;
-}
 
 /** Panels stacked vertically. */
 export interface PanelStack {
@@ -44,6 +40,7 @@ export function arrange(scene: Scene, size: Size): readonly Band[] {
   if (story && isZoomed) return oneStack(scene, size, [wholeScreen(storyPanel)]);
   if (story) return oneStack(scene, size, storyPanels(scene, size));
   if (isZoomed) return oneStack(scene, size, [wholeScreen(panels[focus])]);
+  if (scene.isGuided) return [[{ columns: size.columns, panels: lessonPanels(scene, rows) }]];
   const isWide = size.columns >= wideSize.columns && size.rows >= wideSize.rows;
   return isWide
     ? wideScreen(scene, { ...size, rows })
@@ -51,13 +48,13 @@ export function arrange(scene: Scene, size: Size): readonly Band[] {
 }
 
 /** True when `bands` contain the panel. */
-export function isPanelShown(bands: readonly Band[], name: PanelName): boolean {
+export function isPanelShown(bands: readonly Band[], name: Panel['name']): boolean {
   return bands.flat().some((stack) => stack.panels.some(({ panel }) => panel.name === name));
 }
 
 /** True when a panel shows which node is selected. */
 export function showsSelection(bands: readonly Band[]): boolean {
-  const marking = ['nodes', 'log', 'links', 'inspector'] as const;
+  const marking = ['nodes', 'log', 'keys', 'links', 'inspector'] as const;
   return marking.some((name) => isPanelShown(bands, name));
 }
 
@@ -77,7 +74,12 @@ function wholeScreen(panel: Panel): PanelDemand {
 function oneStack(scene: Scene, size: Size, demands: readonly PanelDemand[]): Band[] {
   const { columns } = size;
   const demand = (panel: Panel) => demandOf(panel, scene, columns);
-  const whole = [demand(titleLine), ...demands, demand(statusLine), demand(hintLine)];
+  const whole = [
+    demand(scene.isGuided ? lessonTitle : titleLine),
+    ...demands,
+    demand(statusLine),
+    demand(hintLine),
+  ];
   return [[stackOf(whole, columns, rowsFor(size))]];
 }
 

@@ -7,7 +7,12 @@ import { type PanelName, panelNames, type UiState } from '../scene.js';
 export function focusOn(ui: UiState, focus: PanelName): UiState {
   const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
   const story = focus === 'log' ? ui.story : null;
-  return { ...ui, focus, lower, story };
+  return { ...ui, focus, lower, story, picked: focus === 'nodes' ? ui.picked : focus };
+}
+
+/** Gives the screen back to a guide, which shows what its step is about. */
+export function followGuide(ui: UiState): UiState {
+  return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
 /** Brings a panel into view without giving it the keys. They go back to the nodes if it hides the focused one. */

@@ -29,8 +29,9 @@ export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number
   const isEnterFree = !isGuided || ui.focus === 'log';
   const why = view.dropped.length > 0 && isEnterFree ? [keyHint('explain', 'why it vanished')] : [];
   if (playback !== undefined) return toLine([...why, ...hintsInPlayback], columns);
-  const usual = ui.focus === 'nodes' ? usualHints : [scrollHint, ...usualHints.slice(1)];
-  const stopped = view.speed === 0 ? hintsWhileTimeStopped : [];
+  const hints = isGuided ? hintsInLesson : usualHints;
+  const usual = ui.focus === 'nodes' ? hints : [scrollHint, ...hints.slice(1)];
+  const stopped = view.speed === 0 && !isGuided ? hintsWhileTimeStopped : [];
   const held = hasHeldCursor(ui, view) ? hintsOfHeld : [];
   return toLine([...held, ...stopped, ...why, ...usual], columns);
 }
@@ -60,6 +61,12 @@ function hintsOfMode(mode: KeyMode): string[] {
 
 const usualHints = hintsOfMode('cluster');
 const helpAndQuit = usualHints.slice(-2);
+const hintsInLesson = [
+  ...usualHints.slice(0, 3),
+  keyHint('command', 'command'),
+  keyHint('nextPanel', 'other panel'),
+  ...helpAndQuit,
+];
 const scrollHint = '↑↓ scroll';
 const hintsInHelp = [keyHint('help', 'close'), scrollHint, keyHint('quit', 'quit')];
 const hintsInStory = [

@@ -27,6 +27,7 @@ export const logPanel: Panel = {
   priority: 2,
   heights: ({ view }) => [1 + view.nodes.length, 2 + view.nodes.length],
   Show: LogPanel,
+  lines: logLines,
   pick: (scene, { columns, rows, column, row }) => ({
     ...pickNode(scene.view, logLines(scene, columns, rows), row),
     ...pickEntry(logLayoutOf(scene, columns), column),

@@ -47,8 +47,10 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
   const isCounted = perSecond > perSecondReadableMax;
   const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
-  const head = panelHead(ui, 'messages', `messages: ${heading}`, columns);
-  const held = view.speed === 0 ? heldLines(scene, columns, heldRows(rows - 1)) : [];
+  // A lesson steps time itself, so the held events are only for a user who asks for them.
+  const isPlain = scene.isGuided === true && ui.focus !== 'messages';
+  const head = panelHead(ui, 'messages', isPlain ? 'messages' : `messages: ${heading}`, columns);
+  const held = view.speed === 0 && !isPlain ? heldLines(scene, columns, heldRows(rows - 1)) : [];
   const hasRule = held.length > 0 && rows - 1 - held.length > 1;
   const rule = hasRule ? [headLine('already sent', columns)] : [];
   const rowsLeft = Math.max(0, rows - 1 - held.length - rule.length);
@@ -131,7 +133,8 @@ function heldRange(held: number, cursor: number, rows: number): { from: number; 
 /** The held events begin below the heading and their title. */
 const firstHeldRow = 2;
 
-function pickHeld({ view, ui }: Scene, { row, rows }: PanelCell): Partial<UiState> {
+function pickHeld({ view, ui, isGuided }: Scene, { row, rows }: PanelCell): Partial<UiState> {
+  if (isGuided && ui.focus !== 'messages') return {};
   const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : 0;
   const { from, count } = heldRange(view.held.length, cursor, heldRows(rows - 1));
   const at = row - firstHeldRow;

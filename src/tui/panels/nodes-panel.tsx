@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { type NodeReport, type NodeView, nodeFaultTexts } from '../../control/index.js';
 import { phaseText } from '../../picture/index.js';
-import { type Scene, selectedNode } from '../scene.js';
+import { type Scene, selectedAt, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
 import {
@@ -22,6 +22,7 @@ import { type Column, tableThatFits } from '../text/table.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';
 import { pickNode } from './pick-node.js';
+import { visibleNodeRows } from './visible-items.js';
 
 /** The maximum number of lines for the reason for a crash. A longer one is cut. */
 const reasonLinesMax = 3;
@@ -46,7 +47,9 @@ function NodesPanel({ scene, columns, rows }: PanelProps): ReactNode {
 
 function linesThatFit(scene: Scene, columns: number, rows: number): Line[] {
   const whole = nodeLines(scene, columns, reasonLinesMax);
-  return whole.length > rows ? nodeLines(scene, columns, 1) : whole;
+  if (whole.length <= rows) return whole;
+  const [head = [], ...body] = nodeLines(scene, columns, 1);
+  return [head, ...visibleNodeRows(body, selectedAt(scene), rows - 1)];
 }
 
 /** Returns the heading and a line per node. The reason for a crash may take `reasonLines`. */

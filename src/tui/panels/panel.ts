@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { PanelName, Scene, UiState } from '../scene.js';
+import type { Line } from '../terminal/paint.js';
 
 export interface PanelProps {
   readonly scene: Scene;
@@ -18,7 +19,7 @@ export interface PanelCell extends Omit<PanelProps, 'scene'> {
 /** A part of the screen. A new panel needs a file of its own and a line in panels.ts. */
 export interface Panel {
   /** Panels with a `PanelName` can have the focus. */
-  readonly name: PanelName | 'story' | 'title' | 'help' | 'status' | 'hint';
+  readonly name: PanelName | 'story' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
   /** The name that users see. */
   readonly title: string;
   /** Higher numbers get rows first when they are scarce. */
@@ -26,6 +27,8 @@ export interface Panel {
   /** The useful heights, as in `RowDemand`. Empty when there is nothing to show. */
   readonly heights: (scene: Scene, columns: number) => readonly number[];
   readonly Show: (props: PanelProps) => ReactNode;
+  /** The lines that `Show` draws, for a panel that another one builds on. */
+  readonly lines?: (scene: Scene, columns: number, rows: number) => Line[];
   /** Returns what a click on a cell of the panel chooses. */
   readonly pick?: (scene: Scene, cell: PanelCell) => Partial<UiState>;
 }

@@ -6,14 +6,19 @@ import { type Line, paintPlain } from '../terminal/paint.js';
  * below a row that name no node belong to it.
  */
 export function pickNode(
-  { nodes }: ClusterView,
+  view: ClusterView,
   lines: readonly Line[],
   row: number,
 ): { readonly selected?: NodeView['id'] } {
   for (let at = Math.min(row, lines.length - 1); at > 0; at -= 1) {
-    const name = /^[> ] (\w+) /.exec(paintPlain(lines[at] ?? []))?.[1];
-    const node = nodes.find(({ id }) => id === name);
+    const node = nodeOfLine(view, lines[at] ?? []);
     if (node) return { selected: node.id };
   }
   return {};
+}
+
+/** Returns the node with whose name a line begins. */
+export function nodeOfLine({ nodes }: ClusterView, line: Line): NodeView | undefined {
+  const name = /^[> ] (\w+) /.exec(paintPlain(line))?.[1];
+  return nodes.find(({ id }) => id === name);
 }

@@ -11,7 +11,7 @@ import type { Panel, PanelProps } from './panel.js';
 
 export const storyPanel: Panel = {
   name: 'story',
-  title: 'story',
+  title: 'entry history',
   priority: 3,
   heights: () => [6, Number.POSITIVE_INFINITY],
   Show: StoryPanel,

@@ -1,5 +1,6 @@
 /** Shows the cluster of a lesson in the terminal UI, with the lesson below it. */
 
+import type { LessonBoard } from '../../../lesson/index.js';
 import type { Guide } from '../../../tui/index.js';
 import { screenOptions } from '../show/screen-options.js';
 import type { LessonStage } from './lesson-stage.js';
@@ -7,7 +8,7 @@ import type { LessonStage } from './lesson-stage.js';
 /** Resolves when the student leaves, or `signal` aborts. */
 export async function showLesson(
   stage: LessonStage,
-  guide: Guide,
+  guide: Guide & Pick<LessonBoard, 'events'>,
   colour: boolean,
   signal: AbortSignal,
 ): Promise<void> {
@@ -25,6 +26,7 @@ export async function showLesson(
     quitMode: 'stop',
     ...screenOptions({ mouse: true }, { color: colour }),
     guide,
+    currentStep: () => guide.events.findLast((event) => event.type === 'step'),
     signal,
   });
 }

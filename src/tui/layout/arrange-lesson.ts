@@ -1,0 +1,72 @@
+/**
+ * Chooses the panels above a lesson. The choice depends on the step, the user and the size alone, never on whether
+ * time runs: a lesson stops and steps it several times a second.
+ */
+
+import { keysPanel } from '../panels/keys-panel.js';
+import { footLines, lessonTitle, requestLine } from '../panels/lesson-lines.js';
+import type { Panel } from '../panels/panel.js';
+import { panels } from '../panels/panels.js';
+import { withRoles } from '../panels/with-roles.js';
+import type { GuideLook, Scene } from '../scene.js';
+
+export interface PlacedPanel {
+  readonly panel: Panel;
+  readonly rows: number;
+}
+
+const panelOfLook: Readonly<Record<GuideLook, Panel>> = {
+  logs: panels.log,
+  keys: keysPanel,
+  messages: panels.messages,
+  events: panels.events,
+};
+
+/** The panels that have a row for each node, and what stands in for them and the nodes where rows are scarce. */
+const mergedPanels = new Map([panels.log, keysPanel].map((panel) => [panel, withRoles(panel)]));
+
+/** The rows of a list, such as the events: the fewest that are of use, and enough. */
+const listRows = { min: 3, good: 4, ample: 7 };
+
+/** Returns the panels from top to bottom. They take all of the rows. */
+export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPanel[] {
+  const shown = ui.picked ? panels[ui.picked] : panelOfLook[look ?? 'logs'];
+  const tableRows = 1 + view.nodes.length;
+  const footRows = rows >= 2 * tableRows + 2 * listRows.good ? 2 : 1;
+  const free = rows - 1 - footRows;
+  const merged = mergedPanels.get(shown);
+  const body = merged
+    ? withTable(shown, merged, tableRows, free)
+    : withList(shown, tableRows, free);
+  const all = [{ panel: lessonTitle, rows: 1 }, ...body, { panel: footLines, rows: footRows }];
+  return all.filter((one) => one.rows > 0);
+}
+
+function withTable(table: Panel, merged: Panel, tableRows: number, free: number): PlacedPanel[] {
+  const client = { panel: requestLine, rows: free > tableRows ? 1 : 0 };
+  const left = free - client.rows - 2 * tableRows;
+  if (left < 0) return [{ panel: merged, rows: free - client.rows }, client];
+  const logRows = table !== panels.log && left >= tableRows ? tableRows : 0;
+  // One row is for the legend of the log.
+  const eventRows = left - logRows > listRows.good ? left - logRows - 1 : 0;
+  return [
+    { panel: panels.nodes, rows: tableRows },
+    { panel: panels.log, rows: logRows },
+    { panel: table, rows: tableRows + left - logRows - eventRows },
+    { panel: panels.events, rows: eventRows },
+    client,
+  ];
+}
+
+function withList(list: Panel, tableRows: number, free: number): PlacedPanel[] {
+  const nodeRows = Math.min(tableRows, Math.max(listRows.min, free - listRows.min));
+  const left = free - nodeRows;
+  const clientRows = left > listRows.good ? 1 : 0;
+  const logRows = left - clientRows - tableRows >= listRows.ample ? tableRows : 0;
+  return [
+    { panel: panels.nodes, rows: nodeRows },
+    { panel: panels.log, rows: logRows },
+    { panel: list, rows: left - clientRows - logRows },
+    { panel: requestLine, rows: clientRows },
+  ];
+}
