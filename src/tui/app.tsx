@@ -10,7 +10,7 @@ import { actionOf } from '../control/index.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
 import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
-import { isTooSmall, rowsFor, type Size } from './layout/layout.js';
+import { isTooSmall, rowsFor, rowsForGuide, type Size } from './layout/layout.js';
 import { type Guide, guideLines, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
 import { TooSmall } from './panels/too-small.js';
@@ -59,7 +59,8 @@ export function App(props: AppProps): ReactNode {
   const { columns, rows } = useExternalStore(size);
   const isScreenTooSmall = isTooSmall({ columns, rows });
   const guide = isScreenTooSmall || ui.isHelpOpen ? [] : guideLines(guideText, { columns, rows });
-  const bands = isScreenTooSmall ? [] : arrange(scene, { columns, rows: rows - guide.length });
+  const guideRows = props.guide && !ui.isHelpOpen ? rowsForGuide(guide.length, rows) : 0;
+  const bands = isScreenTooSmall ? [] : arrange(scene, { columns, rows: rows - guideRows });
   const isInspecting = isPanelShown(bands, 'inspector');
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
   const isMarkShown = ui.isHelpOpen || showsSelection(bands);

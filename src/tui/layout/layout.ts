@@ -19,6 +19,14 @@ export function rowsFor({ rows }: Size): number {
   return Math.max(1, rows - 1);
 }
 
+/** The rows of a usual text below the panels. */
+const guideRowsKept = 11;
+
+/** A shorter text keeps the rows of a usual one, so that the panels above it stay in place. */
+export function rowsForGuide(lines: number, screenRows: number): number {
+  return Math.max(lines, Math.min(guideRowsKept, Math.floor(screenRows / 2)));
+}
+
 export interface RowDemand {
   /** Higher numbers are served first when rows are scarce. */
   readonly priority: number;

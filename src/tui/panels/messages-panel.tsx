@@ -45,10 +45,10 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
-  const isCounted = perSecond > perSecondReadableMax;
-  const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
-  // A lesson steps time itself, so the held events are only for a user who asks for them.
+  // A lesson steps time itself, so the rate and the held events are only for a user who asks for them.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
+  const isCounted = isPlain || perSecond > perSecondReadableMax;
+  const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
   const head = panelHead(ui, 'messages', isPlain ? 'messages' : `messages: ${heading}`, columns);
   const held = view.speed === 0 && !isPlain ? heldLines(scene, columns, heldRows(rows - 1)) : [];
   const hasRule = held.length > 0 && rows - 1 - held.length > 1;
