@@ -48,12 +48,12 @@ export async function findNodeAccess(
   };
 }
 
-function addressOf(view: ClusterView, name: string, usesTls: boolean): Address {
+function addressOf(view: ClusterView, name: string, usesTls: boolean): Address & { node: string } {
   const id = resolveNodeOrLeader(view, name);
   const node = view.nodes.find((each) => each.id === id);
   if (node?.tls && !usesTls)
     throw badOption(`${id} speaks TLS; give --tls-cert, --tls-key and --tls-ca`);
   if (node?.state === 'running' && node.respPort !== null)
-    return { host: node.host, port: node.respPort };
+    return { node: id, host: node.host, port: node.respPort };
   throw new LetoError('LETO_NODE_STATE', `${id} is not running; name a running node`);
 }

@@ -64,7 +64,7 @@ async function send(
   try {
     const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
     if (login && isFailure(login)) return show(login, json);
-    const command = clientLineText(node, given.join(' '), flags.repeat);
+    const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
     await tellLesson(name, command, null);
     let replies: readonly RespReply[] = [];
     for (let sent = 0; sent < flags.repeat; sent += 1) {
