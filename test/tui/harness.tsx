@@ -14,6 +14,7 @@ import {
 } from '../../src/tui/terminal/screen.js';
 import { TerminalReader } from '../../src/tui/terminal/terminal-reader.js';
 import { TerminalSize } from '../../src/tui/terminal/terminal-size.js';
+import type { TuiOptions } from '../../src/tui/tui-options.js';
 import { FakeTerminal } from './fake-terminal.js';
 import { FakeCluster } from './fixtures.js';
 import { until } from './until.js';
@@ -44,6 +45,7 @@ export async function show(
   view: ClusterView,
   { columns, rows }: Size,
   paint: Paint = paintPlain,
+  lesson: Pick<TuiOptions, 'guide' | 'currentStep'> = {},
 ): Promise<Shown> {
   const cluster = new FakeCluster(view);
   let framesWritten = 0;
@@ -63,6 +65,7 @@ export async function show(
       ask: cluster.ask,
       sendCommand: cluster.sendCommand,
       quitMode: 'stop',
+      ...lesson,
     },
     {
       redraw: () => {
@@ -86,6 +89,7 @@ export async function show(
       input={reader}
       paint={paint}
       version="1.2.3"
+      {...lesson}
       now={() => ({ nowMs: fixedNowMs, dateMs: fixedNowMs })}
     />,
   );
