@@ -253,7 +253,7 @@ test('one can go back while the cluster runs', options, async () => {
   await press(page, 'Back to now');
   await paused.waitFor();
   await cluster.resume('n3');
-  await page.getByText('live').waitFor();
+  await page.getByText('live', { exact: true }).waitFor();
   const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
   await events.last().getByRole('button').click();
   await press(page, 'Play');
