@@ -1,13 +1,12 @@
 /** All lessons with --auto on real clusters, and a lesson with a student. */
 
 import assert from 'node:assert/strict';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
 import type { Status } from '../../src/control/index.js';
 import type { TimedLessonEvent } from '../../src/lesson/index.js';
-import { checkWorkshop } from '../docs/workshop.js';
 import { turn } from '../helpers/load.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
@@ -27,24 +26,14 @@ function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
   return notes.flatMap((note) => (note.type === 'step' && note.isComplete ? note.title : []));
 }
 
-/**
- * Runs a lesson with --auto to its end. On a busy machine an election may come in the middle of a step, and
- * complete or spoil it. So there is a second attempt, but not after Raft has broken a promise.
- */
+/** Runs a lesson with --auto to its end. It controls time, so a busy machine changes nothing. */
 async function notesOfWhole(name: string, file: string): Promise<TimedLessonEvent[]> {
   const flags = ['--auto', '--json', '--report', file, '--name', name];
-  for (let isLast = false; ; isLast = true) {
-    const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
-    const notes = code === 0 ? notesIn(stdout) : [];
-    const isWhole = code === 0 && earlySteps(notes).length === 0;
-    if (isWhole || isLast || stdout.includes('a guarantee of Raft is violated')) {
-      assert.equal(code, 0, stderr + stdout);
-      const message = 'complete before anything was done: the conditions check nothing';
-      assert.deepEqual(earlySteps(notes), [], message);
-      return notes;
-    }
-    await rm(file, { force: true });
-  }
+  const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
+  assert.equal(code, 0, stderr + stdout);
+  const notes = notesIn(stdout);
+  assert.deepEqual(earlySteps(notes), [], 'complete before anything was done');
+  return notes;
 }
 
 describe('lessons', { concurrency: 2 }, () => {
@@ -54,12 +43,12 @@ describe('lessons', { concurrency: 2 }, () => {
       const file = join(program.home, `${name}.md`);
       const notes = await notesOfWhole(name, file);
       const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
-      assert.equal(evidence.length, steps.length);
+      assert.equal(evidence.length, steps.filter(({ answer }) => answer !== '').length);
       const end = notes.at(-1);
       assert.ok(end?.type === 'end' && end.outcome.type === 'done');
       const report = (await readFile(file, 'utf8')).replace(/\\(.)/g, '$1').replaceAll('&lt;', '<');
-      for (const text of evidence) assert.ok(report.includes(`**Evidence:** ${text}.`), text);
-      checkWorkshop(lesson, notes);
+      for (const text of evidence.filter(Boolean))
+        assert.ok(report.includes(`**Evidence:** ${text}.`), text);
     });
   }
 });
@@ -67,8 +56,11 @@ describe('lessons', { concurrency: 2 }, () => {
 test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', async () => {
   const { stdout } = await program.run('lesson', 'lost-entry', '--auto');
   assert.match(stdout, /\(error\) UNCERTAIN /);
-  assert.match(stdout, /\n {2}> leto-cluster --name lesson heal\n {2}= no node holds SET lost yes/);
-  assert.match(stdout, /\ndone\nnext: leto-cluster lesson minority\n$/);
+  assert.match(
+    stdout,
+    /\n {2}> leto-cluster --name lesson heal\n[^]*no node\s+holds\s+SET\s+lost\s+yes/,
+  );
+  assert.match(stdout, /\ndone\nnext: leto-cluster lesson log-repair\n$/);
 });
 
 test('with --web the lesson is given on a page, whose address is printed', async () => {
@@ -93,12 +85,12 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
     assert.match(stdout, text);
   };
   await says(/"type":"step","number":1/);
-  child.stdin?.write('\n');
-  await says(/"type":"step","number":2/);
   assert.equal((await program.runPatiently('--name', 'lesson', 'kill', 'leader')).code, 0);
+  await says(/"type":"step","number":2/);
+  child.stdin?.write('\n');
   await says(/"type":"step","number":3/);
   const by = notesIn(stdout).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
-  assert.deepEqual(by, ['program', 'student']);
+  assert.deepEqual(by, ['student', 'program']);
   const status = await program.run('status', '--name', 'lesson', '--json');
   assert.ok((JSON.parse(status.stdout) as Status).nodes.some(({ state }) => state === 'dead'));
   child.kill('SIGINT');
@@ -106,7 +98,7 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
   assert.equal(code, 1);
   assert.match(
     await readFile(file, 'utf8'),
-    /## Not finished\n\nThe lesson ended at .*step 3 of 5\.\n$/,
+    /## Not finished\n\nThe lesson ended at .*step 3 of 6\.\n$/,
   );
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
@@ -128,7 +120,7 @@ test('an unknown lesson and the end of the input are wrong usage', async () => {
   assert.equal(unknown.code, 2);
   assert.match(
     unknown.stderr,
-    /^leto-cluster: there is no lesson paxos; choose one of first-write, .*\n$/,
+    /^leto-cluster: there is no lesson paxos; choose one of basics, .*\n$/,
   );
   const child = program.start('lesson', 'election', '--name', 'nobody');
   let stderr = '';

@@ -58,7 +58,11 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
     oneEntryPerMessage: false,
   });
   assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
-  assert.deepEqual(kill.until[0]?.(sceneOf()), { holds: false, text: 'n1 is leader in term 2' });
+  assert.deepEqual(kill.until[0]?.(sceneOf()), {
+    holds: false,
+    text: 'n1 is leader in term 2',
+    wanted: 'n1 is not the leader',
+  });
 });
 
 test('a lesson may name nodes in any letter case', () => {
