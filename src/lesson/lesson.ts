@@ -9,7 +9,7 @@ import type { LessonScene } from './lesson-scene.js';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage' | 'speed'
+  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'speed'
 >;
 
 export const tracks = ['core', 'advanced'] as const;

@@ -371,10 +371,18 @@ class LessonParser {
 
 /** The options that a lesson can start its cluster with. `default` resets them. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {
-  default: { preVote: true, checkQuorum: true, oneEntryPerMessage: false },
+  default: {
+    preVote: true,
+    checkQuorum: true,
+    oneEntryPerMessage: false,
+    logTail: true,
+    trustClocks: false,
+  },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
   '--one-entry-per-message': { oneEntryPerMessage: true },
+  '--no-log-tail': { logTail: false },
+  '--trust-clocks': { trustClocks: true },
 };
 
 function itemsWith(items: readonly Item[], key: Key): readonly Item[] {

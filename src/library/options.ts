@@ -56,7 +56,7 @@ const checks = {
     'an AbortSignal',
   ),
 } satisfies Record<
-  Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage'>,
+  Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks'>,
   v.GenericSchema
 >;
 

@@ -11,9 +11,14 @@ export class ClockReader {
   /** The `changeCount` of the clock that the replica knows. */
   #knownChanges: number;
   readonly #dateMs: () => number;
+  readonly #isTrusted: boolean;
 
-  /** `dateMs` returns the date in whole ms since 1970. */
-  constructor(clock: ClusterClock, dateMs = Date.now) {
+  /**
+   * `dateMs` returns the date in whole ms since 1970. With `isTrusted` the replica hears of no disturbance, like a
+   * node whose clock is wrong without its knowing.
+   */
+  constructor(clock: ClusterClock, dateMs = Date.now, isTrusted = false) {
+    this.#isTrusted = isTrusted;
     this.#clock = clock;
     this.#dateMs = dateMs;
     this.#knownChanges = clock.changeCount;
@@ -33,6 +38,6 @@ export class ClockReader {
     replica.handle({ type: 'clock', nowMs: this.#clock.nowMs, dateMs: this.#dateMs() });
     if (changeCount === this.#knownChanges) return;
     this.#knownChanges = changeCount;
-    replica.handle({ type: 'timeDisturbed' });
+    if (!this.#isTrusted) replica.handle({ type: 'timeDisturbed' });
   }
 }

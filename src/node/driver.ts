@@ -84,12 +84,13 @@ export class Driver {
     clock: ClusterClock,
     held: HeldMessages,
     effectHandlers: EffectHandlers,
+    trustsClock = false,
   ) {
     this.#replica = replica;
     this.#clock = clock;
     this.#effectHandlers = effectHandlers;
     this.#held = held;
-    this.#clockReader = new ClockReader(clock);
+    this.#clockReader = new ClockReader(clock, Date.now, trustsClock);
   }
 
   start(): void {

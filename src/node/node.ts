@@ -52,7 +52,7 @@ import { DiskClient } from '../storage/index.js';
 import { describeEntry, LedgerWriter, RowWriter, toNodeReport } from '../telemetry/index.js';
 import type { HistoryClaim } from '../transport/index.js';
 import { answerQuestion } from './answer-question.js';
-import { Driver } from './driver.js';
+import { Driver, type EffectHandlers } from './driver.js';
 import { forceEvent, nextTimerAtMs } from './force-event.js';
 import { HeldMessages } from './held-messages.js';
 import { openPeerNetwork, type PeerNetwork } from './peer-network.js';
@@ -191,7 +191,7 @@ export class Node {
 
   #newDriver(held: HeldMessages): Driver {
     const disk = this.#disk;
-    return new Driver(this.#replica, this.#clock, held, {
+    const handlers: EffectHandlers = {
       turnTaken: (effects) => this.#turnTaken(effects),
       persist: (persist: Persist, onPersisted) =>
         disk.persist(
@@ -213,7 +213,8 @@ export class Node {
         disk.readSnapshotChunk(snapshotIndex, number).then(onRead, () => {});
       },
       turnEnded: () => this.#turnEnded(),
-    });
+    };
+    return new Driver(this.#replica, this.#clock, held, handlers, this.#settings.trustClocks);
   }
 
   /**
@@ -444,6 +445,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     fastFailover,
     campaignsFirst,
     ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
+    ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
     // Only a node without a supervisor advertises its addresses.

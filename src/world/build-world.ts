@@ -26,6 +26,7 @@ export function buildWorld(
     ...{ electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs },
     ...{ preVote, checkQuorum, fastFailover, maxMemoryBytes },
     ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
+    ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(

@@ -30,6 +30,8 @@ export interface WorldOptions
   readonly latencyMs?: readonly [min: number, max: number];
   /** @internal */
   readonly oneEntryPerMessage?: boolean;
+  /** @internal */
+  readonly logTail?: boolean;
 }
 
 export interface WorldPlan extends ClusterPlan {
@@ -54,6 +56,7 @@ const optionNames = Object.keys({
   preVote: true,
   checkQuorum: true,
   oneEntryPerMessage: true,
+  logTail: true,
   reads: true,
   maxMemoryBytes: true,
   speed: true,

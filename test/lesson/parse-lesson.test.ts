@@ -56,6 +56,8 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
     preVote: true,
     checkQuorum: true,
     oneEntryPerMessage: false,
+    logTail: true,
+    trustClocks: false,
   });
   assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
   assert.deepEqual(kill.until[0]?.(sceneOf()), {

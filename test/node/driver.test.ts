@@ -5,6 +5,7 @@ import { MessageChannel } from 'node:worker_threads';
 import { ClockReader } from '../../src/node/clock-reader.js';
 import { forceEvent } from '../../src/node/force-event.js';
 import { defaultRaftOptions, type Message } from '../../src/raft/index.js';
+import type { Replica } from '../../src/replica/index.js';
 import type { FaultyTransport } from '../../src/transport/index.js';
 import { endWithTest } from '../helpers/resources.js';
 import { appendEntries, appendEntriesReply, ofType, rejection, theOnly } from '../raft/messages.js';
@@ -276,6 +277,18 @@ test('a forced election timeout disturbs the time of all nodes, whose leases may
   assert.ok(!other.hasNews);
   node.driver.electionTimeout();
   assert.ok(other.hasNews);
+});
+
+test('a node that trusts its clock hears of no disturbance', (t) => {
+  const { clock } = drive(t, [n1, n2]);
+  const heard = [false, true].map((isTrusted) => {
+    const reader = new ClockReader(clock, Date.now, isTrusted);
+    const types: string[] = [];
+    clock.countChange();
+    reader.tell({ handle: ({ type }) => void types.push(type) } as Replica);
+    return types;
+  });
+  assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
 });
 
 test('a node is idle when the disk operations of a message are done', async (t) => {

@@ -39,6 +39,8 @@ export function toNodeSettings(
     checkQuorum: plan.checkQuorum,
     fastFailover: plan.fastFailover,
     oneEntryPerMessage: plan.oneEntryPerMessage,
+    logTail: plan.logTail,
+    trustClocks: plan.trustClocks,
     campaignsFirst: at === 0,
     maxMemoryBytes: plan.maxMemoryBytes,
     password: plan.password,

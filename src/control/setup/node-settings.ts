@@ -50,6 +50,8 @@ export interface NodeSettings {
   readonly checkQuorum: boolean;
   readonly fastFailover: boolean;
   readonly oneEntryPerMessage?: boolean;
+  readonly logTail?: boolean;
+  readonly trustClocks?: boolean;
   /** True for the node of a new cluster that stands for election without waiting. */
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;

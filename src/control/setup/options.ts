@@ -43,6 +43,10 @@ export interface ClusterOptions {
   readonly checkQuorum?: boolean;
   /** @internal For lessons: an AppendEntries carries one entry, so that each can be watched on its way. */
   readonly oneEntryPerMessage?: boolean;
+  /** @internal For lessons: with false, a snapshot leaves none of its entries in the log, however short that is. */
+  readonly logTail?: boolean;
+  /** @internal For lessons: a lease outlasts steps of time and forced timeouts, so that it can be seen to fail. */
+  readonly trustClocks?: boolean;
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
@@ -87,6 +91,10 @@ export interface ClusterPlan {
   readonly checkQuorum: boolean;
   /** @internal */
   readonly oneEntryPerMessage: boolean;
+  /** @internal */
+  readonly logTail: boolean;
+  /** @internal */
+  readonly trustClocks: boolean;
   readonly maxMemoryBytes: number;
   readonly speed: number;
   readonly password: string | null;
@@ -168,6 +176,8 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
       true,
       false,
     ]),
+    logTail: checkOneOf('log-tail', options.logTail ?? true, [true, false]),
+    trustClocks: checkOneOf('trust-clocks', options.trustClocks ?? false, [true, false]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,

@@ -200,7 +200,7 @@ export const flagsByOption = {
 } as const satisfies Record<
   Exclude<
     keyof ClusterOptions,
-    'name' | 'password' | 'passwordAlias' | 'oneEntryPerMessage' | 'tls'
+    'name' | 'password' | 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'tls'
   >,
   keyof UpFlags
 >;
