@@ -98,9 +98,9 @@ test('a simulated moment can be changed, and a link takes it to another tab', op
   await page.getByLabel(/ dead$/).waitFor();
   const dead = await page.getByLabel(/ dead$/).getAttribute('data-node');
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await page.waitForURL(({ hash }) => hash.startsWith('#world='));
+  const link = await page.getByRole('dialog').getByLabel('Address').inputValue();
   const other = await page.context().newPage();
-  await other.goto(page.url());
+  await other.goto(link);
   await other.getByText(`${dead} was killed`).waitFor();
 });
 
