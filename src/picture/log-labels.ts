@@ -60,9 +60,11 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   );
   const others = newestFirst.filter((at) => !changes.includes(at));
   for (const form of [shortForm, longForm]) for (const at of changes) give(form, [at]);
-  // A short log is read as a whole, like a figure: a few wide columns among many would only disturb.
+  // Short logs that differ are read as a whole, like a figure: a few wide columns among many would disturb.
   const newerHalf = others.slice(0, Math.ceil(others.length / 2) + 1);
-  if (grid.columns.some(isFold) || give(shortForm, newerHalf)) {
+  const isFigure =
+    !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
+  if (!isFigure || give(shortForm, newerHalf)) {
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
     if ([...doomed, ...others].every((at) => give(shortForm, [at]))) give(longForm, others);
   }

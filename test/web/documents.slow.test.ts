@@ -153,6 +153,30 @@ test(
   },
 );
 
+test('nine long logs are in view with their divergence, and can be scrolled', options, async () => {
+  const world = createWorld({ nodes: 9 });
+  world.advance(2000);
+  const leader = leaderOf(world.view)?.id ?? '';
+  world.act({ type: 'isolate', target: leader });
+  world.request(leader, 'SET doomed 1');
+  world.advance(2000);
+  for (let count = 0; count < 60; count += 1) world.request('leader', `SET beat ${count}`);
+  world.advance(500);
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  await page.getByTitle('entry 2, term 1, uncommitted: SET doomed 1').waitFor();
+  const lastRow = await page.getByRole('rowheader', { name: 'n9' }).boundingBox();
+  assert.ok(lastRow && lastRow.y + lastRow.height < (page.viewportSize()?.height ?? 0));
+  const heading = (index: number) =>
+    page.getByRole('columnheader', { name: `${index}`, exact: true });
+  await heading(62).hover();
+  await page.mouse.wheel(-600, 0);
+  await page.getByRole('button', { name: 'Back to the newest' }).waitFor();
+  await heading(61).waitFor({ state: 'detached' });
+  await heading(2).waitFor();
+  await page.getByRole('button', { name: 'Back to the newest' }).click();
+  await heading(61).waitFor();
+});
+
 test(
   'a lesson is done beside a simulated cluster, and its notes wait for the presenter',
   options,

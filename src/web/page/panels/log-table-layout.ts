@@ -12,6 +12,8 @@ export const logWidths = {
   digit: 0.65,
   char: 0.53,
 };
+/** The gap before a cell grows by `wider` before commands get any room, so that its marks can be seen. */
+const gaps = { least: 0.4, wider: 0.35 };
 /** The characters of a usual command. */
 const commandChars = 12;
 const columnCounts = { min: 6, max: 48 };
@@ -45,9 +47,13 @@ export function logTableLayout(
   const counts = { narrow: countOf(narrowest), wide: countOf(narrowest + commandChars * char) };
   const grid = logGrid(view, counts, focus);
   const count = grid.columns.length;
-  const { chars, texts } = logLabels(grid, commandOf, (room - count * narrowest) / char);
+  const { chars, texts } = logLabels(
+    grid,
+    commandOf,
+    Math.max(0, room - count * (narrowest + gaps.wider)) / char,
+  );
   const spare = room - count * narrowest - chars.reduce((a, b) => a + b, 0) * char;
-  const isSqueezedIn = hasPeers && !isWide && spare >= numbers;
+  const isSqueezedIn = hasPeers && !isWide && spare >= numbers + count * gaps.wider;
   const extra = Math.max(
     0,
     Math.min(roomyColumn - narrowest, (spare - (isSqueezedIn ? numbers : 0)) / count),
@@ -56,7 +62,7 @@ export function logTableLayout(
     grid,
     texts,
     columnWidths: chars.map((length) => narrowest + extra + length * char),
-    gap: Math.min(0.75, 0.4 + extra / 2),
+    gap: gaps.least + Math.min(gaps.wider, extra),
     hasNumbers: isWide || isSqueezedIn,
   };
 }
