@@ -180,3 +180,10 @@ test('the command of an entry that only a dead node holds is learned too', async
   world.act({ type: 'kill', target: leader });
   assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
 });
+
+test('an entry whose command is not known yet gets the width of its neighbour, if there is room for both', () => {
+  const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
+  const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
+  assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
+  assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
+});
