@@ -68,7 +68,8 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
     // Room for one command goes to the newest that is known, and is not kept empty for a newer one.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
-    if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at]))) give(longForm, others);
+    if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
+      give(longForm, others);
   }
   const texts = grid.rows.map((_, row) =>
     commands.map((column, at) => forms[at]?.(column[row] ?? '') ?? ''),

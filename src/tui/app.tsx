@@ -34,7 +34,7 @@ interface AppProps {
   readonly input: InputSource;
   readonly paint: Paint;
   readonly version: string;
-  readonly now: () => Pick<Scene, 'nowMs' | 'dateMs'>;
+  readonly now: () => Pick<Scene, 'nowMs'>;
   readonly playback?: Playback | undefined;
   readonly guide?: Guide | undefined;
   readonly currentStep?: TuiOptions['currentStep'] | undefined;

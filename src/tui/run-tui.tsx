@@ -74,7 +74,7 @@ async function runUntilQuit(
       input={reader}
       paint={colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain}
       version={version}
-      now={() => ({ nowMs: source.nowMs(), dateMs: playback?.dateMs() ?? Date.now() })}
+      now={() => ({ nowMs: source.nowMs() })}
       playback={playback}
       guide={options.guide}
       currentStep={options.currentStep}

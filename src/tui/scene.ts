@@ -12,8 +12,6 @@ export interface Scene {
   readonly version: string;
   /** The current time, on the clock of the views' `startedAtMs`. */
   readonly nowMs: number;
-  /** The current date, with which the dates of events are compared. */
-  readonly dateMs: number;
   /** The position in the recording that is played. Absent for a live cluster. */
   readonly playback?: string | undefined;
   /** True while a guide is shown, whose keys go before those of the panels. */

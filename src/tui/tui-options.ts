@@ -23,8 +23,6 @@ export interface TuiSource {
 export interface Playback extends ReplayControls {
   /** The position for the title line, for example `REPLAY 0:34 / 2:10`. */
   statusText(): string;
-  /** The date at the current time of the recording. */
-  dateMs(): number;
 }
 
 export interface TuiOptions {

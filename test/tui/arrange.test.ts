@@ -17,7 +17,6 @@ function sceneOf(view: Scene['view'], ui: Partial<UiState> = {}): Scene {
     ui: { ...initialUi, ...ui },
     version: '1.2.3',
     nowMs: 0,
-    dateMs: 0,
   };
 }
 

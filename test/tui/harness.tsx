@@ -90,7 +90,7 @@ export async function show(
       paint={paint}
       version="1.2.3"
       {...lesson}
-      now={() => ({ nowMs: fixedNowMs, dateMs: fixedNowMs })}
+      now={() => ({ nowMs: fixedNowMs })}
     />,
   );
   const screen = () => terminal.screen();

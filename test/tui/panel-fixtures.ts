@@ -27,7 +27,6 @@ export function sceneOf(view: ClusterView, ui: Partial<UiState> = {}): Scene {
     ui: { ...initialUi, ...ui },
     version: '1.2.3',
     nowMs,
-    dateMs: nowMs,
   };
 }
 

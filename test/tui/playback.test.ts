@@ -14,7 +14,6 @@ import { healthy } from './fixtures.js';
 class FakePlayback implements Playback {
   readonly calls: string[] = [];
   statusText = () => 'REPLAY 0:34 / 2:10';
-  dateMs = () => 0;
   playOrPause = () => this.#tell('playOrPause');
   faster = () => this.#tell('faster');
   slower = () => this.#tell('slower');
@@ -103,7 +102,6 @@ test('title, hints and help show that this is a recording', () => {
     ui: initialUi,
     version: '1.2.3',
     nowMs: 0,
-    dateMs: 0,
     playback: 'REPLAY 0:34 / 2:10',
   };
   const textOf = (line: Line) => line.map(({ text }) => text).join('');
