@@ -31,7 +31,7 @@ export function TravellingMessage(props: TravellingMessageProps): ReactNode {
     const delay = flight.startMs - performance.now();
     const duration = flight.endMs - flight.startMs;
     const easing = flight.waited ? 'ease-in-out' : 'linear';
-    const shown = { visibility: 'visible' };
+    const shown = { opacity: 1 };
     const frames = [
       { translate: from, ...shown },
       { translate: to, ...shown },
