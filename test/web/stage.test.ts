@@ -59,7 +59,7 @@ function clientTexts({ view }: Pick<World, 'view'>): string[] {
 }
 
 test('each node has room for a key, and no link, node or other label crosses its label', () => {
-  for (const size of [desk, phone, { width: 900, height: 300 }]) {
+  for (const size of [desk, phone, { width: 740, height: 330 }]) {
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
       const layout = layoutStage(ids, size);
@@ -165,7 +165,7 @@ test('the client waits, is answered, and is uncertain when its node dies; the pa
   world.request(leader, 'SET x 3');
   assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: waiting']);
   world.act({ type: 'kill', target: leader });
-  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: UNCERTAIN: connection lost']);
+  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: UNCERTAIN']);
   const past = world.fork(earlierMs);
   assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
 });

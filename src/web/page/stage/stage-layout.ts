@@ -42,12 +42,12 @@ export interface StageLayout {
 
 const emRange = { min: 12, max: 19 } as const;
 /** The least stage for text of a size, in em. */
-const stageEms = { width: 40, height: 23 } as const;
+const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
 /** How far apart neighbours are if there is room, in radii. */
 const spacing = 5;
-/** How much wider than high the ring may be. */
-const stretchMax = 2.2;
+/** How much wider than high the ring may be. In a flatter crowd, links would run through nodes. */
+const stretchMax = { few: 3, crowd: 2.2 } as const;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
 const crowdMin = 5;
@@ -88,7 +88,7 @@ export function layoutStage(seats: readonly (string | null)[], size: PixelSize):
   const em = Math.max(emRange.min, Math.min(emRange.max, wanted));
   const clientLines = size.height / em > 29 ? 3 : 2;
   const height = (clientLines * lineEms.client + 0.5) * em;
-  const width = Math.min(size.width - 2 * edge, 32 * em);
+  const width = Math.min(size.width - 2 * edge, 38 * em);
   const client = { x: size.width / 2, y: size.height - edge - height / 2, width, height };
   const roomHeight = size.height - height - 2 * edge - 0.4 * em;
   const room = {
@@ -159,7 +159,10 @@ function ringIn(count: number, room: Box, em: number): Ring {
 /** The ring always has a gap at the bottom, through which the client reaches every node. */
 function ringPoints(count: number, box: Box): Point[] {
   const height = Math.max(1, Math.min(box.height, box.width * 1.1));
-  const width = Math.max(1, Math.min(box.width, height * stretchMax));
+  const width = Math.max(
+    1,
+    Math.min(box.width, height * stretchMax[count > crowdMin ? 'crowd' : 'few']),
+  );
   const first = count % 2 === 0 ? -0.5 : 0;
   // On a wide ellipse equal angles would crowd the nodes at its sides. This term evens out the arcs.
   const evening = count > 4 ? (width ** 2 - height ** 2) / (width ** 2 + height ** 2) / 4 : 0;
@@ -191,8 +194,7 @@ function nearestNeighbours(points: readonly Point[]): number {
 /** Returns null when a label finds no free place. */
 function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[] | null {
   const { points, middle, reach } = ring;
-  // What is clear of the ring's outline is clear of all links.
-  const ways = points.map((from, at) => ({ from, to: points.at(at - 1) ?? from }));
+  const ways = points.flatMap((from, at) => points.slice(at + 1).map((to) => ({ from, to })));
   ways.push({ from: middle, to: { x: middle.x, y: room.y + room.height } });
   const boxes: Box[] = [];
   for (const point of points) {
