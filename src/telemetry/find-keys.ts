@@ -27,12 +27,12 @@ export function* findKeys(
     scanned += 1;
     if (scanned % keysPerSlice === 0) yield;
   }
-  const pairs = lowest.take().flatMap((key) => pairOf(store, key, foundCharsMax));
+  const pairs = lowest.take().flatMap((key) => shownPairOf(store, key, foundCharsMax));
   return { pairs, count: lowest.count };
 }
 
 /** Returns the key with its present value; nothing when the key has been deleted meanwhile. */
-export function pairOf(
+export function shownPairOf(
   store: Store,
   key: ByteString,
   charsMax: { readonly key: number; readonly value: number },

@@ -3,7 +3,7 @@
 import type { ByteString } from '../base/index.js';
 import type { StoreSample } from '../control/index.js';
 import type { Replica } from '../replica/index.js';
-import { pairOf } from './find-keys.js';
+import { shownPairOf } from './find-keys.js';
 import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 
 const sampledKeysMax = 8;
@@ -32,7 +32,7 @@ export class StoreSampler {
     const recent = entriesBetween(raft, from, lastApplied, recentEntriesMax).flatMap(keysOfEntry);
     const others: ByteString[] = count <= scannedKeysMax ? [...store.keys()].sort() : [];
     const keys = [...new Set([...recent.reverse(), ...others])].filter((key) => store.has(key));
-    const pairs = keys.slice(0, sampledKeysMax).flatMap((key) => pairOf(store, key, charsMax));
+    const pairs = keys.slice(0, sampledKeysMax).flatMap((key) => shownPairOf(store, key, charsMax));
     return {
       pairs: this.#hideValues ? pairs.map(({ key }) => ({ key, value: hiddenText })) : pairs,
       count,

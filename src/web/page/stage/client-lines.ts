@@ -2,7 +2,7 @@
 
 import type { ClusterView, RequestNote } from '../../../control/index.js';
 
-export interface ClientLine extends RequestNote {
+export interface ShownRequest extends RequestNote {
   readonly node: string;
   /** Unique on the stage. */
   readonly name: string;
@@ -10,7 +10,7 @@ export interface ClientLine extends RequestNote {
   readonly isRepeat: boolean;
 }
 
-export function requestsOf({ nodes }: ClusterView): ClientLine[] {
+export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
   return nodes.flatMap(({ id, requests }) => {
     const notes = requests?.notes ?? [];
     return notes.map((note) => ({
@@ -29,7 +29,7 @@ export function requestsOf({ nodes }: ClusterView): ClientLine[] {
  * Returns the latest request or reply, then those that wait, then earlier replies, as far as there is
  * room. They are in the order in which they were sent, so that a reply moves no line.
  */
-export function chooseLines(requests: readonly ClientLine[], linesMax: number): ClientLine[] {
+export function chooseLines(requests: readonly ShownRequest[], linesMax: number): ShownRequest[] {
   const byAge = [...requests].sort((a, b) => b.order - a.order);
   const waiting = byAge.filter(({ state }) => state === 'waiting');
   const chosen = [...new Set([...byAge.slice(0, 1), ...waiting, ...byAge])].slice(0, linesMax);

@@ -5,7 +5,7 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Line {
+export interface Segment {
   readonly from: Point;
   readonly to: Point;
 }
@@ -21,7 +21,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Returns the point of a line at a share from 0 to 1. */
-export function pointOn({ from, to }: Line, share: number): Point {
+export function pointOn({ from, to }: Segment, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
@@ -31,7 +31,7 @@ export function towards(from: Point, to: Point, length: number): Point {
 }
 
 /** Returns a parallel line, to the right of one who goes along it. */
-export function shifted({ from, to }: Line, by: number): Line {
+export function shifted({ from, to }: Segment, by: number): Segment {
   const scale = by / (distance(from, to) || 1);
   const [x, y] = [(from.y - to.y) * scale, (to.x - from.x) * scale];
   return { from: { x: from.x + x, y: from.y + y }, to: { x: to.x + x, y: to.y + y } };
@@ -63,7 +63,7 @@ export function distanceToBox(point: Point, box: Box): number {
 
 /** Returns the shares of a line between which none of the linear functions is positive, or null. */
 export function sharesWhere(
-  { from, to }: Line,
+  { from, to }: Segment,
   excesses: readonly ((point: Point) => number)[],
 ): readonly [number, number] | null {
   let [first, last] = [0, 1];
@@ -77,7 +77,7 @@ export function sharesWhere(
 }
 
 /** Returns the shares of a line between which it is in a box, or null. */
-export function sharesIn(line: Line, box: Box): readonly [number, number] | null {
+export function sharesIn(line: Segment, box: Box): readonly [number, number] | null {
   return sharesWhere(line, [
     ({ x }) => x - box.x - box.width / 2,
     ({ x }) => box.x - x - box.width / 2,
@@ -87,8 +87,8 @@ export function sharesIn(line: Line, box: Box): readonly [number, number] | null
 }
 
 /** Returns the share of `line` at which it crosses `other`, or null. */
-export function crossingShare(line: Line, other: Line): number | null {
-  const side = ({ from, to }: Line, { x, y }: Point) =>
+export function crossingShare(line: Segment, other: Segment): number | null {
+  const side = ({ from, to }: Segment, { x, y }: Point) =>
     (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
   const [start, end] = [side(other, line.from), side(other, line.to)];
   const isCrossing = start * end < 0 && side(line, other.from) * side(line, other.to) <= 0;
@@ -96,6 +96,6 @@ export function crossingShare(line: Line, other: Line): number | null {
 }
 
 /** Returns the attributes of an SVG line. */
-export function endsOf({ from, to }: Line): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
+export function endsOf({ from, to }: Segment): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
   return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
 }

@@ -56,7 +56,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
   };
   const timerSpeed = timersRun ? view.speed : 0;
   return (
-    <div className={timerSpeed > 0 ? 'scene running' : 'scene'} style={{ fontSize: layout.em }}>
+    <div className={view.speed > 0 ? 'scene running' : 'scene'} style={{ fontSize: layout.em }}>
       {mayAct && (
         <PartitionLine
           layout={layout}
@@ -78,7 +78,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
       {view.nodes.map((node) => (
         <NodeLabel key={node.id} view={view} node={node} layout={layout} />
       ))}
-      <StageClient view={view} layout={layout} isStopped={timerSpeed === 0} />
+      <StageClient view={view} layout={layout} />
       <StageMessages
         key={String(timersRun)}
         {...{ view, layout, wall }}

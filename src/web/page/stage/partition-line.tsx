@@ -1,7 +1,7 @@
 /** A line that is drawn through the ring cuts the links that it crosses: a partition. */
 
 import { type PointerEvent, type ReactNode, useState } from 'react';
-import type { Line, Point } from './geometry.js';
+import type { Point, Segment } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
 
 interface PartitionLineProps {
@@ -13,7 +13,7 @@ interface PartitionLineProps {
 const lengthMin = 60;
 
 export function PartitionLine({ layout, onPartition }: PartitionLineProps): ReactNode {
-  const [line, setLine] = useState<Line | null>(null);
+  const [line, setLine] = useState<Segment | null>(null);
   const { width, height } = layout.size;
   const pointOf = ({ nativeEvent }: PointerEvent): Point => ({
     x: nativeEvent.offsetX,
@@ -54,7 +54,7 @@ export function PartitionLine({ layout, onPartition }: PartitionLineProps): Reac
 }
 
 /** Returns the nodes on each side of the line. Fewer than two groups when it separates nothing. */
-function groupsBeside({ places }: StageLayout, { from, to }: Line): string[][] {
+function groupsBeside({ places }: StageLayout, { from, to }: Segment): string[][] {
   const [x, y] = [to.x - from.x, to.y - from.y];
   if (Math.hypot(x, y) < lengthMin) return [];
   const isLeft = ([, place]: readonly [string, Point]) =>

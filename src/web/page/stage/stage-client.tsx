@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import type { ClusterView, RequestNote } from '../../../control/index.js';
-import { type ClientLine, chooseLines, requestsOf } from './client-lines.js';
+import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
 import { type Box, grown, sharesIn, towards } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
@@ -13,14 +13,13 @@ const patienceMs = 900;
 interface StageClientProps {
   readonly view: ClusterView;
   readonly layout: StageLayout;
-  readonly isStopped: boolean;
 }
 
-export function StageClient({ view, layout, isStopped }: StageClientProps): ReactNode {
+export function StageClient({ view, layout }: StageClientProps): ReactNode {
   const all = requestsOf(view);
-  const isRepeating = ({ state, isRepeat }: ClientLine) => state === 'waiting' && isRepeat;
+  const isRepeating = ({ state, isRepeat }: ShownRequest) => state === 'waiting' && isRepeat;
   const isStuck = useLasting(all.find(isRepeating)?.name ?? null);
-  const requests = isStopped || isStuck ? all : all.filter((line) => !isRepeating(line));
+  const requests = view.speed === 0 || isStuck ? all : all.filter((line) => !isRepeating(line));
   const lines = chooseLines(requests, layout.clientLines);
   const waitingCount = view.nodes.reduce(
     (sum, node) => sum + (node.requests?.waitingCount ?? 0),
@@ -28,7 +27,8 @@ export function StageClient({ view, layout, isStopped }: StageClientProps): Reac
   );
   const shownCount = lines.filter(({ state }) => state === 'waiting').length;
   const latestOrder = Math.max(...lines.map(({ order }) => order));
-  const isCurrent = ({ state, order }: ClientLine) => state === 'waiting' || order === latestOrder;
+  const isCurrent = ({ state, order }: ShownRequest) =>
+    state === 'waiting' || order === latestOrder;
   const arrows = new Map(lines.filter(isCurrent).map((line) => [line.node, line]));
   const { size, client } = layout;
   return (
@@ -82,7 +82,7 @@ function useLasting(name: string | null): boolean {
   return name !== null && lasting === name;
 }
 
-interface ClientArrowProps extends Pick<ClientLine, 'node' | 'state'> {
+interface ClientArrowProps extends Pick<ShownRequest, 'node' | 'state'> {
   readonly layout: StageLayout;
 }
 

@@ -10,8 +10,8 @@ import {
   distanceToBox,
   grown,
   isInside,
-  type Line,
   type Point,
+  type Segment,
   sharesIn,
   shifted,
   towards,
@@ -241,14 +241,18 @@ function movedInto(box: Box, room: Box): Box {
 }
 
 /** Returns the line between two nodes, from edge to edge. Null when one is not on the stage. */
-export function linkBetween({ places, reach }: StageLayout, from: string, to: string): Line | null {
+export function linkBetween(
+  { places, reach }: StageLayout,
+  from: string,
+  to: string,
+): Segment | null {
   const [a, b] = [places.get(from), places.get(to)];
   if (!a || !b || from === to) return null;
   return { from: towards(a, b, reach + 2), to: towards(b, a, reach + 2) };
 }
 
 /** Returns the path of messages from one node to another: they keep to the right of their link. */
-export function laneBetween(layout: StageLayout, from: string, to: string): Line | null {
+export function laneBetween(layout: StageLayout, from: string, to: string): Segment | null {
   const link = linkBetween(layout, from, to);
   return link && shifted(link, 0.35 * layout.em);
 }

@@ -2,14 +2,14 @@
 
 import type { ReactNode } from 'react';
 import type { ClusterView, LinkFault } from '../../../control/index.js';
-import { endsOf, type Line, pointOn, shifted, towards } from './geometry.js';
+import { endsOf, pointOn, type Segment, shifted, towards } from './geometry.js';
 import { pressable } from './pressable.js';
 import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
 import { hasPair, type NodePair } from './walls.js';
 
 interface ShownLink {
   readonly ends: NodePair;
-  readonly line: Line;
+  readonly line: Segment;
   readonly kind: 'healthy' | 'cut' | 'faulty';
   readonly isOneWay: boolean;
   /** Says what is wrong, where the line alone does not. */
@@ -21,7 +21,7 @@ interface StageLinksProps {
   readonly layout: StageLayout;
   /** The wall stands for the links between these nodes. */
   readonly separated: readonly NodePair[];
-  readonly wall: readonly Line[];
+  readonly wall: readonly Segment[];
   /** Null for one who only looks. */
   readonly onHeal: ((pairs: readonly NodePair[]) => void) | null;
 }
@@ -61,7 +61,7 @@ export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinks
 }
 
 /** Two rows of bricks. */
-export function WallPiece({ line }: { readonly line: Line }): ReactNode {
+export function WallPiece({ line }: { readonly line: Segment }): ReactNode {
   return (
     <>
       <line className="target" {...endsOf(line)} />
@@ -95,7 +95,7 @@ export function ArrowHead({
   line,
   size = 9,
 }: {
-  readonly line: Line;
+  readonly line: Segment;
   readonly size?: number;
 }): ReactNode {
   const shaft = { from: towards(line.to, line.from, size), to: line.to };

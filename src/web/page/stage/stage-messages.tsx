@@ -11,7 +11,7 @@ import {
 import { termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { type Flight, isDetailed } from './flights.js';
-import { crossingShare, endsOf, type Line, type Point, pointOn } from './geometry.js';
+import { crossingShare, endsOf, type Point, pointOn, type Segment } from './geometry.js';
 import { MessageCard } from './message-card.js';
 import { MessageMark } from './message-mark.js';
 import type { Spot } from './message-spots.js';
@@ -27,7 +27,7 @@ const crossMs = { running: 350, stopped: 2200 } as const;
 interface StageMessagesProps {
   readonly view: ClusterView;
   readonly layout: StageLayout;
-  readonly wall: readonly Line[];
+  readonly wall: readonly Segment[];
   readonly isPresent: boolean;
   /** Null for one who only looks. */
   readonly act: ((intent: HeldIntent) => void) | null;
@@ -94,7 +94,7 @@ function courseOf(
   { note, waited }: Flight,
   view: ClusterView,
   layout: StageLayout,
-  wall: readonly Line[],
+  wall: readonly Segment[],
 ) {
   const lane = laneBetween(layout, note.from, note.to) ?? {
     from: layout.middle,

@@ -3,14 +3,14 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { MessageNote } from '../../../control/index.js';
 import { termColour } from '../../../picture/index.js';
-import type { Line, Point } from './geometry.js';
+import type { Point, Segment } from './geometry.js';
 import { MessageMark } from './message-mark.js';
 import { type MessageKind, messageTitle } from './message-words.js';
 import type { NumberedFlight } from './use-flights.js';
 
 interface TravellingMessageProps {
   readonly flight: NumberedFlight;
-  readonly way: Line;
+  readonly way: Segment;
   readonly kind: MessageKind;
   readonly label: string;
   /** How long a cross marks the end of the way. Null for a message that arrives. */

@@ -10,9 +10,9 @@ import {
 import {
   distance,
   grown,
-  type Line,
   type Point,
   pointOn,
+  type Segment,
   sharesIn,
   sharesWhere,
 } from './geometry.js';
@@ -61,7 +61,7 @@ export function reconnectIntents(view: ClusterView, node: NodeView['id']): Inten
 }
 
 /** Returns the straight pieces of the wall: one if that can do it, and otherwise the borders of Voronoi cells. */
-export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Line[] {
+export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Segment[] {
   const points = [...layout.places.values()];
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
@@ -83,7 +83,7 @@ export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Lin
 function straightWall(
   { places, reach, size }: StageLayout,
   pairs: readonly NodePair[],
-): Line | null {
+): Segment | null {
   const [first = ''] = pairs[0] ?? [];
   const isBeyond = (id: string) => id !== first && hasPair(pairs, first, id);
   const [near = [], far = []] = [false, true].map((side) =>
@@ -101,7 +101,7 @@ function straightWall(
   return bisector({ x: x * from, y: y * from }, { x: x * to, y: y * to }, size.width + size.height);
 }
 
-function cellBorders({ places, size }: StageLayout, pairs: readonly NodePair[]): Line[] {
+function cellBorders({ places, size }: StageLayout, pairs: readonly NodePair[]): Segment[] {
   return pairs.flatMap((pair) => {
     const [a, b] = pair.map((id) => places.get(id));
     if (!a || !b) return [];
@@ -113,19 +113,19 @@ function cellBorders({ places, size }: StageLayout, pairs: readonly NodePair[]):
   });
 }
 
-function bisector(a: Point, b: Point, length: number): Line {
+function bisector(a: Point, b: Point, length: number): Segment {
   const { x, y } = pointOn({ from: a, to: b }, 0.5);
   const scale = length / (distance(a, b) || 1);
   const [alongX, alongY] = [(a.y - b.y) * scale, (b.x - a.x) * scale];
   return { from: { x: x - alongX, y: y - alongY }, to: { x: x + alongX, y: y + alongY } };
 }
 
-function part(line: Line, shares: readonly [number, number] | null): Line | null {
+function part(line: Segment, shares: readonly [number, number] | null): Segment | null {
   return shares && { from: pointOn(line, shares[0]), to: pointOn(line, shares[1]) };
 }
 
 /** On its way out of the ring, a wall ends at the first label. */
-function beforeLabels({ labels, middle }: StageLayout, piece: Line): Line {
+function beforeLabels({ labels, middle }: StageLayout, piece: Segment): Segment {
   let line = piece;
   for (const label of labels.values()) {
     const shares = sharesIn(line, grown(label, 4));
