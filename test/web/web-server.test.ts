@@ -5,6 +5,11 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
+import { type DeskState, LessonDesk } from '../../src/lesson/index.js';
+import { viewerWishesMax } from '../../src/web/classroom.js';
+import { viewerAddresses } from '../../src/web/viewer-addresses.js';
+import { FakeCluster } from '../lesson/fake-cluster.js';
+import { quiz } from '../lesson/quiz.js';
 import { WebServer } from '../../src/web/index.js';
 import { badTokenCode, otherVersionCode, type ServerMessage } from '../../src/web/protocol.js';
 import { endWithTest } from '../helpers/resources.js';
@@ -17,8 +22,9 @@ interface Served {
   readonly site: URL;
 }
 
-async function serve(t: TestContext): Promise<Served> {
+async function serve(t: TestContext, lessons?: LessonDesk): Promise<Served> {
   const source = new FakeSource();
+  if (lessons) Object.assign(source, { lessons });
   const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
   const server = await endWithTest(t, started);
   return { source, server, site: new URL('/', server.address.presenter) };
@@ -32,6 +38,7 @@ function tokenOf(address: string): string {
 class FakePage {
   readonly socket: WebSocket;
   readonly messages: ServerMessage[] = [];
+  #requests = 0;
 
   constructor(t: TestContext, { site }: Served, headers: Record<string, string> = {}) {
     this.socket = endWithTest(t, new WebSocket(site.href.replace('http', 'ws'), { headers }));
@@ -46,6 +53,22 @@ class FakePage {
 
   say(message: object): void {
     this.socket.send(JSON.stringify(message));
+  }
+
+  /** Resolves with the refusal, or with null. */
+  async wishes(wish: object): Promise<string | null> {
+    this.#requests += 1;
+    const number = this.#requests;
+    this.say({ type: 'lesson', number, wish });
+    const answer = () => this.messages.find((one) => 'number' in one && one.number === number);
+    while (!answer()) await once(this.socket, 'message');
+    const message = answer();
+    return message?.type === 'failure' ? message.error.message : null;
+  }
+
+  async sees(isSo: (state: DeskState) => boolean): Promise<void> {
+    const latest = () => this.messages.filter((one) => one.type === 'lessons').slice(-1);
+    while (!latest().some(({ lessons }) => isSo(lessons))) await once(this.socket, 'message');
   }
 
   async told<T extends ServerMessage['type']>(type: T, number?: number) {
@@ -137,6 +160,53 @@ test('a viewer reads the lesson, but neither its notes nor its buttons work', as
   page.say({ type: 'lesson', number: 3, wish: { type: 'ask', request: 'all' } });
   await once(page.socket, 'close');
   assert.deepEqual(served.source.wishes, [{ type: 'ask', request: 'go' }, { type: 'leave' }]);
+});
+
+test('a class of 200 votes once each, also across a reconnect, and cannot move the lesson', async (t) => {
+  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }));
+  const served = await serve(t, desk);
+  const presenter = new FakePage(t, served);
+  await presenter.greet(tokenOf(served.server.address.presenter));
+  await presenter.wishes({ type: 'begin', name: 'quiz' });
+  await presenter.sees(({ card }) => card?.isOpen === true);
+  const nameOf = (at: number) => String(at).padStart(32, '0');
+  const vote = (choice: number) => ({ type: 'vote', step: 1, choice });
+  const join = async (at: number) => {
+    const phone = new FakePage(t, served);
+    await phone.greet(tokenOf(served.server.address.viewer));
+    await phone.wishes({ type: 'join', voter: nameOf(at) });
+    return phone;
+  };
+  await Promise.all(Array.from({ length: 200 }, async (_, at) => (await join(at)).wishes(vote(0))));
+  const again = await join(0);
+  await again.sees(({ card }) => card?.choices[0]?.isChosen === true);
+  await again.wishes(vote(1));
+  await presenter.sees(({ card }) => String(card?.choices.map(({ votes }) => votes)) === '199,1');
+  await presenter.sees(({ audience }) => audience?.role === 'presenter' && audience.viewers === 200);
+
+  assert.match(String(await again.wishes({ type: 'join', voter: nameOf(999) })), /one name/);
+  assert.match(String(await again.wishes({ type: 'predict', choice: 0 })), /only looks/);
+  assert.match(String(await presenter.wishes(vote(0))), /only viewers/);
+  const flood = await Promise.all(Array.from({ length: viewerWishesMax + 1 }, () => again.wishes(vote(1))));
+  assert.match(String(flood), /too many votes/);
+  assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));
+  assert.deepEqual([desk.state().card?.phase, served.source.deeds], ['asking', []]);
+});
+
+test('viewers get an address that other devices reach, where the server has one', () => {
+  const ipv4 = (address: string, internal = false) => [
+    { address, internal, family: 'IPv4' as const, netmask: '', mac: '', cidr: null },
+  ];
+  const lo = ipv4('127.0.0.1', true);
+  const found = (host: string, bound: string, interfaces = { lo } as object) =>
+    viewerAddresses(host, { host: bound, port: 80 }, 't', () => ({ ...interfaces }));
+  assert.deepEqual(found('0.0.0.0', '0.0.0.0', { lo, docker0: ipv4('192.0.2.1'), en0: ipv4('192.0.2.7') }), {
+    addresses: ['http://192.0.2.7:80/#t', 'http://192.0.2.1:80/#t'],
+    isReachable: true,
+  });
+  assert.deepEqual(found('::', '::'), { addresses: ['http://127.0.0.1:80/#t'], isReachable: false });
+  assert.equal(found('laptop.example', '192.0.2.7').isReachable, true);
+  assert.equal(found('laptop.example', '127.0.1.1').isReachable, false);
 });
 
 test('a page cannot choose a file for a recording', async (t) => {
