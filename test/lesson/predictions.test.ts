@@ -7,7 +7,15 @@ import { ConsoleLessonUi } from '../../src/cli/cluster/lesson/console-lesson-ui.
 import { LessonGuide } from '../../src/cli/cluster/lesson/lesson-guide.js';
 import { lessonEventText } from '../../src/cli/cluster/lesson/lesson-text.js';
 import { ClassVotes, votersMax } from '../../src/lesson/class-votes.js';
-import { type LessonCard, LessonDesk, type LessonEvent, proseBlocks, proseSpans, renderLessonReport, runLesson } from '../../src/lesson/index.js';
+import {
+  type LessonCard,
+  LessonDesk,
+  type LessonEvent,
+  proseBlocks,
+  proseSpans,
+  renderLessonReport,
+  runLesson,
+} from '../../src/lesson/index.js';
 import { guideLines } from '../../src/tui/panels/guide.js';
 import { paintPlain } from '../../src/tui/terminal/paint.js';
 import { clusterView } from '../control/fixtures.js';
@@ -17,7 +25,10 @@ import { FakeCluster } from './fake-cluster.js';
 import { quiz } from './quiz.js';
 
 function open(t: TestContext) {
-  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }));
+  const desk = endWithTest(
+    t,
+    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
+  );
   const shows = async (number: number, phase: LessonCard['phase']) => {
     for (;;) {
       const { card } = desk.state();
@@ -32,18 +43,25 @@ function open(t: TestContext) {
   return { desk, shows, go };
 }
 
-const marks = (card: LessonCard | null) => card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
+const marks = (card: LessonCard | null) =>
+  card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
 test('a choice can be changed until the step is played, and the first play counts', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
   for (const choice of [1, 0, 7]) desk.take({ type: 'predict', choice });
-  assert.deepEqual(marks(desk.state().card), [[true, null], [false, null]]);
+  assert.deepEqual(marks(desk.state().card), [
+    [true, null],
+    [false, null],
+  ]);
   assert.deepEqual(desk.state().predictions, {});
   await go(1, 'answered');
   desk.take({ type: 'predict', choice: 1 });
-  assert.deepEqual(marks(desk.state().card), [[true, false], [false, true]]);
+  assert.deepEqual(marks(desk.state().card), [
+    [true, false],
+    [false, true],
+  ]);
 
   desk.take({ type: 'ask', request: 'repeat' });
   await shows(1, 'asking');
@@ -56,7 +74,8 @@ test('a choice can be changed until the step is played, and the first play count
   assert.equal(end.verdict, '0 of 1 prediction right');
   assert.match(end.text, /finished the core path/);
   assert.deepEqual(desk.state().predictions, { 1: 0, 2: 0 });
-  const own = '- Step 1: How many are a majority of 3? I chose: One (wrong)\n- Step 2: Do you like it? I chose: Yes\n';
+  const own =
+    '- Step 1: How many are a majority of 3? I chose: One (wrong)\n- Step 2: Do you like it? I chose: Yes\n';
   assert.ok(desk.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`));
 });
 
@@ -108,7 +127,15 @@ const step: LessonEvent = {
   isDoneHere: false,
   isComplete: false,
 };
-const evidence: LessonEvent = { type: 'evidence', number: 1, by: 'program', text: 'n2 leads', answer: 'An election.', correct: 1, next: null };
+const evidence: LessonEvent = {
+  type: 'evidence',
+  number: 1,
+  by: 'program',
+  text: 'n2 leads',
+  answer: 'An election.',
+  correct: 1,
+  next: null,
+};
 
 test('a lesson has a limited number of voters, who can still change their votes', () => {
   const votes = new ClassVotes();
@@ -150,18 +177,45 @@ test('in plain text a number predicts and plays the step', async (t) => {
   endWithTest(t, ui);
   const options = { isAuto: false, stepTimeoutMs: 60_000, signal: t.signal };
   await runLesson(quiz, new FakeCluster(), ui, options);
-  assert.match(shown.join('\n'), /2\) Two\n[\s\S]*one of the numbers[\s\S]*You were right. You chose 2\) Two/);
-  assert.deepEqual(ui.events.flatMap((one) => (one.type === 'predicted' ? [[one.number, one.choice]] : [])), [[1, 1]]);
+  assert.match(
+    shown.join('\n'),
+    /2\) Two\n[\s\S]*one of the numbers[\s\S]*You were right. You chose 2\) Two/,
+  );
+  assert.deepEqual(
+    ui.events.flatMap((one) => (one.type === 'predicted' ? [[one.number, one.choice]] : [])),
+    [[1, 1]],
+  );
 });
 
 test('the text of a lesson has lists, emphasis and code, and nothing else', () => {
   const blocks = proseBlocks('One\nline.\n\n- a\n- b\n\n2. c');
-  assert.deepEqual(blocks.map(({ marker, text }) => [marker, text]), [[null, 'One line.'], ['-', 'a'], ['-', 'b'], ['2.', 'c']]);
+  assert.deepEqual(
+    blocks.map(({ marker, text }) => [marker, text]),
+    [
+      [null, 'One line.'],
+      ['-', 'a'],
+      ['-', 'b'],
+      ['2.', 'c'],
+    ],
+  );
   const styled = (line: string) => proseSpans(line).map(({ style, text }) => `${style}:${text}`);
-  assert.deepEqual(styled('**a `b`**, _c_ `*d*`'), ['strong:a ', 'code:b', 'plain:, ', 'emphasis:c', 'plain: ', 'code:*d*']);
+  assert.deepEqual(styled('**a `b`**, _c_ `*d*`'), [
+    'strong:a ',
+    'code:b',
+    'plain:, ',
+    'emphasis:c',
+    'plain: ',
+    'code:*d*',
+  ]);
   for (const line of ['2 * 3 * 4', 'a_b_c', '<b>[x](y)</b>', '**', '`']) {
     assert.deepEqual(styled(line), [`plain:${line}`]);
   }
-  const report = renderLessonReport([{ at: '', ...step }, { at: '', type: 'did', command: 'x', by: 'program' }]);
-  assert.match(report, /\n\n- one\n- two\n\n\*What happens\?\*\n\n1\. A\n[\s\S]*D\n\nWhat was done:\n\n {4}\$ x/);
+  const report = renderLessonReport([
+    { at: '', ...step },
+    { at: '', type: 'did', command: 'x', by: 'program' },
+  ]);
+  assert.match(
+    report,
+    /\n\n- one\n- two\n\n\*What happens\?\*\n\n1\. A\n[\s\S]*D\n\nWhat was done:\n\n {4}\$ x/,
+  );
 });

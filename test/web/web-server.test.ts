@@ -7,12 +7,12 @@ import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { type DeskState, LessonDesk } from '../../src/lesson/index.js';
 import { viewerWishesMax } from '../../src/web/classroom.js';
-import { viewerAddresses } from '../../src/web/viewer-addresses.js';
-import { FakeCluster } from '../lesson/fake-cluster.js';
-import { quiz } from '../lesson/quiz.js';
 import { WebServer } from '../../src/web/index.js';
 import { badTokenCode, otherVersionCode, type ServerMessage } from '../../src/web/protocol.js';
+import { viewerAddresses } from '../../src/web/viewer-addresses.js';
 import { endWithTest } from '../helpers/resources.js';
+import { FakeCluster } from '../lesson/fake-cluster.js';
+import { quiz } from '../lesson/quiz.js';
 import { FakeSource } from './fake-source.js';
 
 interface Served {
@@ -163,7 +163,10 @@ test('a viewer reads the lesson, but neither its notes nor its buttons work', as
 });
 
 test('a class of 200 votes once each, also across a reconnect, and cannot move the lesson', async (t) => {
-  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }));
+  const desk = endWithTest(
+    t,
+    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
+  );
   const served = await serve(t, desk);
   const presenter = new FakePage(t, served);
   await presenter.greet(tokenOf(served.server.address.presenter));
@@ -182,12 +185,16 @@ test('a class of 200 votes once each, also across a reconnect, and cannot move t
   await again.sees(({ card }) => card?.choices[0]?.isChosen === true);
   await again.wishes(vote(1));
   await presenter.sees(({ card }) => String(card?.choices.map(({ votes }) => votes)) === '199,1');
-  await presenter.sees(({ audience }) => audience?.role === 'presenter' && audience.viewers === 200);
+  await presenter.sees(
+    ({ audience }) => audience?.role === 'presenter' && audience.viewers === 200,
+  );
 
   assert.match(String(await again.wishes({ type: 'join', voter: nameOf(999) })), /one name/);
   assert.match(String(await again.wishes({ type: 'predict', choice: 0 })), /only looks/);
   assert.match(String(await presenter.wishes(vote(0))), /only viewers/);
-  const flood = await Promise.all(Array.from({ length: viewerWishesMax + 1 }, () => again.wishes(vote(1))));
+  const flood = await Promise.all(
+    Array.from({ length: viewerWishesMax + 1 }, () => again.wishes(vote(1))),
+  );
   assert.match(String(flood), /too many votes/);
   assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));
   assert.deepEqual([desk.state().card?.phase, served.source.deeds], ['asking', []]);
@@ -200,11 +207,17 @@ test('viewers get an address that other devices reach, where the server has one'
   const lo = ipv4('127.0.0.1', true);
   const found = (host: string, bound: string, interfaces = { lo } as object) =>
     viewerAddresses(host, { host: bound, port: 80 }, 't', () => ({ ...interfaces }));
-  assert.deepEqual(found('0.0.0.0', '0.0.0.0', { lo, docker0: ipv4('192.0.2.1'), en0: ipv4('192.0.2.7') }), {
-    addresses: ['http://192.0.2.7:80/#t', 'http://192.0.2.1:80/#t'],
-    isReachable: true,
+  assert.deepEqual(
+    found('0.0.0.0', '0.0.0.0', { lo, docker0: ipv4('192.0.2.1'), en0: ipv4('192.0.2.7') }),
+    {
+      addresses: ['http://192.0.2.7:80/#t', 'http://192.0.2.1:80/#t'],
+      isReachable: true,
+    },
+  );
+  assert.deepEqual(found('::', '::'), {
+    addresses: ['http://127.0.0.1:80/#t'],
+    isReachable: false,
   });
-  assert.deepEqual(found('::', '::'), { addresses: ['http://127.0.0.1:80/#t'], isReachable: false });
   assert.equal(found('laptop.example', '192.0.2.7').isReachable, true);
   assert.equal(found('laptop.example', '127.0.1.1').isReachable, false);
 });
