@@ -2,7 +2,9 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { encode } from 'uqr';
+import { actionOf } from '../../../control/index.js';
 import type { Audience, LessonCard } from '../../../lesson/index.js';
+import { useKeys } from '../input/use-keys.js';
 import { votesIn } from './choice-list.js';
 
 type Presenting = Extract<Audience, { role: 'presenter' }>;
@@ -52,7 +54,17 @@ function Invitation({
   const { addresses, isReachable, viewers } = audience;
   const [address, setAddress] = useState(addresses[0] ?? '');
   const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
+  useEffect(() => {
+    dialog.current?.showModal();
+    // Otherwise the link has the focus, and the Enter that is meant to go on opens it.
+    dialog.current?.querySelector('button')?.focus();
+  }, []);
+  // The page's other keys take Escape from the dialog.
+  useKeys((key) => {
+    const isBack = actionOf(key, 'cluster', 'page') === 'back';
+    if (isBack) onClose();
+    return isBack;
+  });
   return (
     <dialog className="invitation" ref={dialog} aria-label="Invitation" onClose={onClose}>
       {isReachable && <QrCode text={address} />}
