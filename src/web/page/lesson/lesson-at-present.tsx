@@ -14,10 +14,10 @@ export function LessonAtPresent({ world, onReturn }: LessonAtPresentProps): Reac
   return (
     <section className="lesson" aria-label="Lesson">
       <h2>An earlier moment</h2>
-      <div className="stories">
+      <div className="lesson-card">
         <p>The lesson goes on where you left it.</p>
       </div>
-      <div className="actions">
+      <div className="lesson-actions">
         <button type="button" className="primary" onClick={onReturn}>
           Back to the lesson
         </button>

@@ -13,6 +13,7 @@ import {
 } from '../../../control/index.js';
 import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import { messageWords } from '../stage/message-words.js';
 
 interface WaitingListProps {
   readonly view: Pick<ClusterView, 'held' | 'speed'>;
@@ -50,8 +51,8 @@ export function WaitingList({ view: { held, speed }, mayAct, act }: WaitingListP
 
 function Chip({ event }: { event: HeldEvent }): ReactNode {
   if (event.type === 'timer') return <i>{`${event.node}'s timer`}</i>;
-  const { from, to, type, term } = event.message;
-  return <i data-term={termColour(term)}>{`${from}→${to} ${type}`}</i>;
+  const { from, to, term } = event.message;
+  return <i data-term={termColour(term)}>{`${from}→${to} ${messageWords(event.message).label}`}</i>;
 }
 
 function textOf(event: HeldEvent): ReactNode {

@@ -146,7 +146,9 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     this.#lostAt ??= { nowMs: performance.now(), dateMs: Date.now() };
     this.#tape?.stop();
     const view = this.#state.view && { ...this.#state.view, held: [], rates: [] };
-    this.#change({ view, trouble, mayAct: false, timersRun: false });
+    const desk = this.#state.lessons;
+    const lessons = desk?.card ? { ...desk, card: { ...desk.card, isOpen: false } } : desk;
+    this.#change({ view, lessons, trouble, mayAct: false, timersRun: false });
   }
 
   #receive(message: ServerMessage): void {
