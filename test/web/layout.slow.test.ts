@@ -175,7 +175,7 @@ test(
     const step = (title: string) => page.getByRole('heading', { name: title }).waitFor();
     await step('Kill the leader');
     // What was clicked does not keep the remote's keys.
-    await page.locator('.lesson .stories').click();
+    await page.locator('.lesson-card').click();
     await page.keyboard.press('PageDown');
     await page.getByText(longAnswer.trim()).waitFor();
     await checkAccessible(page);
@@ -183,7 +183,7 @@ test(
       await checkScreens(page);
       for (const screen of projectors) {
         await showOn(page, screen);
-        assert.equal(await clippedHeight(page, '.lesson .stories'), 0, `${fold} ${screen.width}`);
+        assert.equal(await clippedHeight(page, '.lesson-card'), 0, `${fold} ${screen.width}`);
       }
       await button(page, 'Details').click();
     }
@@ -215,11 +215,11 @@ test('a projector shows a reply and the history of an entry whole', options, asy
 
 test('on a phone a lesson goes on while the stage is in view', options, async (t) => {
   const page = await openWorld(t, '#lesson=short');
-  const go = page.locator('.lesson .primary');
+  const go = page.locator('.lesson .go');
   await go.waitFor();
   for (const screen of phones) {
     await showOn(page, screen);
-    assert.deepEqual(await outOfSight(page, '.lesson .primary, .stage .node'), []);
+    assert.deepEqual(await outOfSight(page, '.lesson .go, .stage .node'), []);
     const parts = await boxesOf(page, '.cluster');
     assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
     const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');

@@ -45,7 +45,7 @@ export function boxesOf(page: Page, selector: string): Promise<Box[]> {
       return (elements as readonly Shown[]).map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
         const part = nameOf(element.closest(within));
-        const isScrolled = element.closest('.scroll, .stories') !== null;
+        const isScrolled = element.closest('.scroll, .stories, .lesson-card') !== null;
         return { name: nameOf(element), part, isScrolled, left, right, top, bottom };
       });
     }, parts);

@@ -39,7 +39,11 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const isRecorded = world.state().playback !== null;
   const openEntry = (index: number) => side.open({ type: 'entry', index });
   return (
-    <main className="cluster" data-side={side.content?.type ?? 'none'}>
+    <main
+      className="cluster"
+      data-side={side.content?.type ?? 'none'}
+      data-look={world.state().lessons?.card?.look ?? undefined}
+    >
       <Header
         view={isRecorded ? asReplayed(view) : view}
         nowMs={world.nowMs()}

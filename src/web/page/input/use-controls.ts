@@ -36,7 +36,7 @@ export interface Controls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
 
 export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): Controls {
   const [chosen, setChosen] = useState<string | null>(null);
-  const side = useSide(world.state().lessons?.current ?? null);
+  const side = useSide(world.state().lessons);
   const select = (id: string) => {
     setChosen(id);
     side.unfold();

@@ -3,6 +3,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { actionOf } from '../../../control/index.js';
+import type { DeskState } from '../../../lesson/index.js';
 import { useKeys } from './use-keys.js';
 
 export type SideContent =
@@ -25,8 +26,9 @@ export interface Side {
   readonly close: () => void;
 }
 
-/** `lesson` is the name of the lesson that is given, or null. */
-export function useSide(lesson: string | null): Side {
+export function useSide(lessons: DeskState | null): Side {
+  const lesson = lessons?.current ?? null;
+  const step = lesson === null ? null : lessons?.step;
   const ref = useRef<HTMLElement>(null);
   const [content, setContent] = useState<SideContent | null>(null);
   const [wasWanted, setWanted] = useState(false);
@@ -34,6 +36,16 @@ export function useSide(lesson: string | null): Side {
   useEffect(() => {
     if (lesson !== null) setContent(null);
   }, [lesson]);
+  // The history of an entry covers the lesson, which must not go on unseen.
+  useEffect(() => {
+    if (step !== null) setContent((shown) => (shown?.type === 'entry' ? null : shown));
+  }, [step]);
+  useKeys((key) => {
+    const isCovered = lesson !== null && content?.type === 'entry';
+    const uncovers = isCovered && actionOf(key, 'lesson', 'page') !== null;
+    if (uncovers) setContent(null);
+    return uncovers;
+  }, 'first');
   const unfold = () => setContent({ type: 'details' });
   // The command line can take the focus only once it is visible.
   useKeys((key) => {

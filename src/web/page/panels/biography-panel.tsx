@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import type { Biography, EntryBiography } from '../../../control/index.js';
 import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import { useFittedText } from '../lesson/use-fitted-text.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 
 interface BiographyPanelProps {
@@ -17,6 +18,7 @@ const askEveryMs = 1000;
 
 export function BiographyPanel({ world, index, onClose }: BiographyPanelProps): ReactNode {
   const biography = useBiography(world, index);
+  const box = useFittedText(1, JSON.stringify(biography));
   return (
     <section className="biography" aria-label={`Entry ${index}`}>
       <h2>
@@ -25,7 +27,7 @@ export function BiographyPanel({ world, index, onClose }: BiographyPanelProps): 
           ×
         </button>
       </h2>
-      <div className="stories" {...scrolledByKeys}>
+      <div className="stories" ref={box} {...scrolledByKeys}>
         {biography?.entries.map((entry) => (
           <Life key={entry.term} entry={entry} timeText={world.timeText} />
         ))}

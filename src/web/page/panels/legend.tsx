@@ -7,7 +7,7 @@ import { StageLegend } from '../stage/stage-legend.js';
 
 /** The classes are those of the cells of log-table-row.tsx. */
 const logMarks = [
-  { classes: 'committed', meaning: 'committed, term 1' },
+  { classes: 'committed', meaning: 'committed' },
   { classes: 'uncommitted', meaning: 'not known to be committed' },
   { classes: 'committed matchIndex', meaning: 'matchIndex' },
   { classes: 'missing nextIndex', meaning: 'nextIndex' },
@@ -26,9 +26,9 @@ export function Legend({ onClose }: { readonly onClose: () => void }): ReactNode
         </button>
       </h2>
       <div className="stories" {...scrolledByKeys}>
-        <p>A colour is a term. Red is a fault or a loss.</p>
+        <p>Red means a fault or a loss.</p>
         <StageLegend />
-        <h3>Log entries</h3>
+        <h3>Log entries, with their terms</h3>
         <ul className="stage-legend" aria-label="The marks in the logs">
           {logMarks.map(({ classes, meaning }) => (
             <li key={classes}>
