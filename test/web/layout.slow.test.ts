@@ -56,6 +56,9 @@ It has two steps.
 Kill the leader. The others no longer hear from it.
 
 - question: Who leads now?
+- choice: Nobody
+- right choice: One of the others
+- choice: Both of the others
 - do: kill leader
 - until: there is a new leader
 - answer: ${longAnswer}
@@ -85,6 +88,10 @@ async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
   await page.getByLabel('Colours').selectOption(theme);
   await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
   await untilDrawn(page);
+  // A text is fitted to its box a frame after the box has changed.
+  await page.evaluate(
+    'new Promise((end) => requestAnimationFrame(() => requestAnimationFrame(end)))',
+  );
 }
 
 async function checkScreens(page: Page): Promise<void> {
@@ -187,6 +194,11 @@ test(
       }
       await button(page, 'Details').click();
     }
+    // The history of an entry covers the lesson, and the remote's first key brings it back.
+    await page.locator('.history td button').first().click();
+    await page.locator('.lesson').waitFor({ state: 'hidden' });
+    await page.keyboard.press('ArrowRight');
+    await step('Kill the leader');
     await page.keyboard.press('ArrowRight');
     await step('Restart it');
     await page.keyboard.press('PageUp');
@@ -219,7 +231,7 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
   await go.waitFor();
   for (const screen of phones) {
     await showOn(page, screen);
-    assert.deepEqual(await outOfSight(page, '.lesson .go, .stage .node'), []);
+    assert.deepEqual(await outOfSight(page, '.lesson .go, .choice, .stage .node-id'), []);
     const parts = await boxesOf(page, '.cluster');
     assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
     const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');
@@ -230,5 +242,5 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
   await go.evaluate((element: unknown) => (element as { scrollIntoView(): void }).scrollIntoView());
   await go.click();
   await page.getByLabel(/ dead$/).waitFor();
-  assert.deepEqual(await outOfSight(page, '.stage .node'), []);
+  assert.deepEqual(await outOfSight(page, '.stage .node-id'), []);
 });
