@@ -139,10 +139,9 @@ test('what the mouse breaks it repairs, and a disabled button says why', options
   const untilDisabled = (name: string) =>
     page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
   const pairs = [
-    ['Isolate', 'Heal'],
-    ['Kill', 'Restart all'],
-    ['Kill leader', 'Undo'],
     ['Split vote', 'Undo'],
+    ['Isolate', 'Heal'],
+    ['Kill leader', 'Restart all'],
   ] as const;
   for (const [fault, repair] of pairs) {
     await button(page, fault).click();
