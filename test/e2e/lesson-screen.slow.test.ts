@@ -1,7 +1,7 @@
 /** A lesson below the panels of its cluster, in a real terminal. */
 
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Program, programFile } from '../helpers/program.js';
@@ -12,48 +12,76 @@ import { Terminal } from './terminal.js';
 const options = { skip: missing('tmux'), timeout: 240_000 };
 const file = fileEnding();
 
-function open(): { terminal: Terminal; program: Program } {
+const lessonText = `# Mine
+
+A write and a kill.
+
+- version: 2
+- nodes: 5
+
+## Write
+
+Write a key.
+
+- do: leader> set a 1; get a
+- until: \`SET a 1\` is applied on all nodes
+- answer: All nodes have it.
+
+## Count
+
+Count.
+
+- look: keys
+- do: leader> incr b
+- reply: 1
+- answer: It is counted.
+
+## Kill
+
+Kill n2.
+
+- do: kill n2
+- until: n2 is dead
+- answer: It is gone.
+`;
+
+function open(): { terminal: Terminal; program: Program; lesson: string } {
   const program = Program.create(file);
+  const lesson = join(program.home, 'mine.md');
+  writeFileSync(lesson, lessonText);
   const env = { ...program.env, TERM: 'xterm-256color' };
-  const terminal = new Terminal(file, 100, 36, env);
-  return { terminal, program };
+  const terminal = new Terminal(file, 80, 24, env);
+  return { terminal, program, lesson };
 }
 
 function run(terminal: Terminal, line: string): void {
   terminal.keys(`${process.execPath} ${programFile} lesson ${line}; echo ended with $?`, 'Enter');
 }
 
-/** Presses L until there is a leader to kill. */
-async function killLeader(terminal: Terminal): Promise<void> {
-  for (let isDone = false; !isDone; ) {
-    // Clears the message line, so that an earlier answer is not taken for this one.
-    terminal.keys('n');
-    await terminal.shows(/time is running; press space to stop it/);
-    terminal.keys('L');
-    const screen = await terminal.shows(/^(you did|failed): leto-cluster .*kill leader/m);
-    isDone = screen.includes('you did');
-  }
-}
-
 test(
-  'a student does a step with the keys of the panels, goes back, and leaves in the middle',
+  'a student types a command as shown, uses another shell and the keys, goes back, and leaves',
   options,
   async () => {
-    const { terminal } = open();
-    run(terminal, 'election');
-    await terminal.shows(/^Who leads, .* 1\/5 Write a key [\s\S]*^Enter do it for me/m);
+    const { terminal, program, lesson } = open();
+    run(terminal, `${lesson} --port 0`);
+    const [shown = ''] =
+      /:n\d> set a 1; get a/.exec(await terminal.shows(/> set a 1; get a/)) ?? [];
+    terminal.keys(shown, 'Enter');
+    await terminal.shows(/set a 1; get a → OK; "1"[\s\S]*^Enter next: Count/m);
     terminal.keys('Enter');
-    await terminal.shows(/^Enter next: Kill the leader/m);
+    await terminal.shows(/2\/3 Count /);
+    const { stderr } = await program.run('send', 'leader', 'incr', 'b');
+    const [, advised = ''] = /type: leto-cluster (.+)/.exec(stderr) ?? [];
+    assert.equal((await program.run(...advised.split(' '))).stdout, '(integer) 1\n');
+    await terminal.shows(/b = 1[\s\S]*^Enter next: Kill/m);
     terminal.keys('Enter');
-    await terminal.shows(/2\/5 Kill the leader [\s\S]* :kill leader/);
-    await killLeader(terminal);
-    await terminal.shows(/^= n\d leads term \d, after [\s\S]*^Enter next: Restart the old leader/m);
+    await terminal.shows(/3\/3 Kill /);
+    terminal.keys('Down', 'x');
+    await terminal.shows(/^> n2 ✗ dead[\s\S]*^It is gone/m);
     terminal.keys('B');
-    await terminal.shows(/^A new cluster starts for step 1/m);
-    await terminal.shows(/1\/5 Write a key [\s\S]*^Enter do it for me/m);
+    await terminal.shows(/2\/3 Count [\s\S]*> incr b/);
     terminal.keys('q');
-    const screen = await terminal.shows(/ended with 1/);
-    assert.match(screen, /leto-cluster: stopped in step 1 of 5/);
+    assert.match(await terminal.shows(/ended with 1/), /leto-cluster: stopped in step 2 of 3/);
   },
 );
 
@@ -61,17 +89,18 @@ test(
   'with --auto a presenter goes on with space, and an old report is not lost',
   options,
   async () => {
-    const { terminal, program } = open();
+    const { terminal, program, lesson } = open();
     const report = join(program.home, 'old.md');
     writeFileSync(report, 'old');
-    run(terminal, `first-write --report ${report}`);
-    await terminal.shows(/old\.md exists\. Replace it\? \[y\/N\]/);
+    run(terminal, `${lesson} --report ${report}`);
+    await terminal.shows(/Replace it\? \[y\/N\]/);
     terminal.keys('n', 'Enter');
-    await terminal.shows(/old\.md stays as it is; choose another --report\nended with 2/);
-    run(terminal, 'first-write --auto --pace 1h');
-    await terminal.shows(/^space do it for me/m);
+    await terminal.shows(/ended with 2/);
+    assert.equal(readFileSync(report, 'utf8'), 'old');
+    run(terminal, `${lesson} --port 0 --auto --pace 1h`);
+    await terminal.shows(/^space /m);
     terminal.keys('Space');
-    await terminal.shows(/^space next: Ask a follower/m);
+    await terminal.shows(/^space next: Count/m);
     terminal.keys('q');
     await terminal.shows(/ended with 1/);
   },

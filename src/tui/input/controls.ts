@@ -206,7 +206,7 @@ export class Controls implements ExternalStore<UiState> {
     this.#show({ ...this.#ui, transcript: answered });
     // Beside a guide there is no room for the transcript, and its line for the client knows only reads and writes.
     if (this.#cluster.guide)
-      this.#setNote({ text: `${line.text} → ${reply.join('  ')}`, isFailure });
+      this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
   }
 
   async #replyTo(line: ClientLine) {
