@@ -47,7 +47,7 @@ test('no pasted text kills a node or quits, unless it is a selection and the key
   const text = fc.array(piece, { minLength: 2, maxLength: 5 }).map((all) => all.join(''));
   fc.assert(
     fc.property(text, fc.boolean(), (pasted, isGuided) => {
-      fc.pre(!/^(?:[jk]+[xL]|:q\r)$/.test(pasted));
+      fc.pre(!/^(?:[2jk]*[jk][xL]|:q\r)$/.test(pasted));
       const { done } = outcomeOf([pasted], isGuided);
       assert.doesNotMatch(done.join('\n'), /^(?:kill|remove|quit|go)/m);
     }),
@@ -61,7 +61,7 @@ test('a pasted verb that kills waits in the prompt for Enter', () => {
 });
 
 test('fast typing and repeated keys work', () => {
-  assert.deepEqual(outcomeOf(['jjx']).done, ['kill n3']);
+  assert.deepEqual(outcomeOf(['1kjjx']).done, ['kill n3']);
   assert.deepEqual(outcomeOf(['c2']).done, ['cut']);
   assert.deepEqual(outcomeOf(['ssss']).done, Array(4).fill('snapshot n1'));
   assert.deepEqual(outcomeOf([':n2> set x 1\r']).done, ['n2> set x 1']);

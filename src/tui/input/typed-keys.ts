@@ -48,7 +48,9 @@ function looksTyped(
   if (!ui.prompt && harmless.includes(action)) return true;
   if (!ui.prompt && isGuided && actionOf(key, 'lesson', 'terminal') !== null) return false;
   if (!isFatal(decision)) return later.length < actingKeysMax || later.every((one) => one === key);
-  const isAfterSelecting = keys.slice(0, at).map(clusterAction).every(isSelecting);
+  const before = keys.slice(0, at).map(clusterAction);
+  const isAfterSelecting =
+    isSelecting(before.at(-1) ?? null) && before.every((one) => one === 'jump' || isSelecting(one));
   return (action === 'kill' || action === 'killLeader') && later.length === 0 && isAfterSelecting;
 }
 
