@@ -17,6 +17,7 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('eeee35a', 'world-links-with-lifetimes.json'),
   ...linksOf('833874d', 'world-links.json'),
   ...linksOf('ba1587c', 'world-links.json'),
+  ...linksOf('8f183a8', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {

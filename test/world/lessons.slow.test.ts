@@ -7,6 +7,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../src/base/index.js';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
+import { parseLesson } from '../../src/lesson/index.js';
+import { fixtureText } from '../releases/format-fixtures.js';
 import { takeLesson } from './lesson-class.js';
 
 const talkMsMax = 5 * 60_000;
@@ -36,6 +38,17 @@ for (const lesson of readLessons().filter(({ controlsTime }) => controlsTime)) {
     const whole = await takeLesson(lesson, signal);
     const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
     assert.deepEqual(last.world.view.nodes.map(logOf), whole.world.view.nodes.map(logOf));
+  });
+}
+
+for (const [version, commit] of [
+  [1, 'eeee35a'],
+  [2, '8f183a8'],
+] as const) {
+  test(`a released lesson of version ${version} runs to its end`, async ({ signal }) => {
+    const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
+    assert.equal(lesson.controlsTime, version === 2);
+    assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
   });
 }
 
