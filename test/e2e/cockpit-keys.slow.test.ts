@@ -258,7 +258,7 @@ test(': takes verbs with completion, and > sends any word to the node', options,
   await cockpit.isSeen(/you did: leto-cluster resume all/, ':', 'resume all', 'Enter');
   await cockpit.isSeen(/> ping\nPONG/, '>', 'ping', 'Enter');
   await cockpit.isSeen(/in any panel:/, ':', 'help', 'Enter');
-  await cockpit.isSeen(/▶7 client/, 'Escape');
+  await cockpit.isSeen(/▶1 id[\s\S]* 7 client/, 'Escape');
 });
 
 test(
