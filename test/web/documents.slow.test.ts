@@ -243,13 +243,14 @@ test(
 );
 
 test('an earlier moment shows no reply, event or mark of a later one', options, async () => {
-  const page = await openPage(pageDocument(), '#world');
-  await page.getByRole('button', { name: 'Kill the leader' }).click();
-  await page.getByText('won the election of term ').nth(1).waitFor();
+  const world = createWorld();
+  world.advance(2000);
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
   await page.getByLabel(/^Redis command/).fill('set later yes');
   await page.keyboard.press('Enter');
-  const later = page.getByText(/later|killed|kill leader|term 2/i).filter({ visible: true });
-  await page.getByText('set later yes').first().waitFor();
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await page.getByText('was killed').waitFor();
+  const later = page.getByText(/later|killed|leto-cluster kill/).filter({ visible: true });
   await page.getByLabel('Go to a time').press('Home');
   await page.getByRole('button', { name: 'Continue from here' }).waitFor();
   assert.deepEqual(await later.allTextContents(), []);
