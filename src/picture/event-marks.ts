@@ -3,7 +3,7 @@
 import type { ClusterEvent } from '../control/index.js';
 import type { EventRun } from './event-runs.js';
 
-export interface EventMark {
+interface EventMark {
   readonly glyph: string;
   readonly label: string;
 }

@@ -71,18 +71,31 @@ const faults = v.object({
   recording: v.nullable(v.object({ file: text, startedAtMs: figure })),
 });
 const reason = v.pipe(
-  v.object({ type: v.optional(text), storedBy: v.optional(names), granted: v.optional(names) }),
+  v.object({
+    type: v.optional(text),
+    storedBy: v.optional(names),
+    granted: v.optional(names),
+    from: v.optional(name),
+    term: v.optional(figure),
+  }),
   v.check(({ type, storedBy }) => type !== 'stored' || storedBy !== undefined),
-  v.check(({ type, granted }) => type !== 'tooFewVotes' || granted !== undefined),
+  v.check(
+    ({ type, granted }) => (type !== 'tooFewVotes' && type !== 'majority') || granted !== undefined,
+  ),
 );
 const event = v.object({
   at: date,
   order: number,
   node: v.nullable(name),
-  event: text,
+  // Tables of words and signs are looked up by it.
+  event: v.pipe(
+    text,
+    v.check((type) => !(type in Object.prototype)),
+  ),
+  learners: v.optional(names),
   text,
   reason: v.optional(reason),
-  ...v.entriesFromList(['leader', 'candidate'], v.nullish(name)),
+  ...v.entriesFromList(['leader', 'candidate', 'follower', 'target'], v.nullish(name)),
   ...v.entriesFromList(['from', 'to'], v.nullish(v.union([number, name]))),
   ...v.entriesFromList(['term', 'index', 'drop', 'delayMs', 'jitterMs'], v.optional(figure)),
 });
