@@ -45,7 +45,7 @@ export interface LogGrid {
 }
 
 /** How many columns a screen has room for. */
-export interface LogRoom {
+interface LogRoom {
   /** With nothing but a term in each cell. */
   readonly narrow: number;
   /** With a command too. */

@@ -5,7 +5,7 @@ import { isFold, type LogGrid } from './log-grid.js';
 /** Returns the command of an entry, or the change that it makes to the members. Null while it is not known. */
 export type CommandOf = (index: number, term: number) => string | null;
 
-export interface LogLabels {
+interface LogLabels {
   /** For each column, the characters that its cells need beside their terms, with a blank. 0 for none. */
   readonly chars: readonly number[];
   /** For each row and column, the text after the term. */
