@@ -67,7 +67,8 @@ function toGuideText(card: LessonCard, page: number): GuideText {
     prefix: marker === null ? '' : ` ${marker} `,
     spans: toSpans(text),
   }));
-  const question = card.question === '' ? [] : [{ spans: toSpans(card.question, 'strong') }];
+  const question =
+    card.question === '' ? [] : [{ prefix: '? ', spans: toSpans(card.question, 'strong') }];
   const asked = [...question, ...choices.flatMap((one, at) => choiceParagraph(one, at, card))];
   const evidence = card.evidence.map(
     (text): GuideParagraph => ({ prefix: '= ', spans: [{ text, tone: 'quiet' }] }),

@@ -17,6 +17,8 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
       {card.choices.map((choice, at) => {
         const { text, isChosen, isRight, votes } = choice;
         const note = noteOf(choice);
+        // The answer needs the room of the wrong choices that nobody made.
+        if (isRight === false && !isChosen && !votes) return null;
         return (
           <button
             key={String(at)}

@@ -19,18 +19,17 @@ interface ClassBarProps {
 export function ClassBar({ audience, card, showsVotes, onShowVotes }: ClassBarProps): ReactNode {
   const [isInviting, setInviting] = useState(false);
   const votes = votesIn(card);
-  const isVoting = card.choices.length > 0 && (votes > 0 || audience.viewers > 0);
   // Who has voted and left still counts.
-  const count = isVoting
-    ? `${votes} of ${Math.max(votes, audience.viewers)} voted`
-    : `${audience.viewers} watching`;
+  const voters = Math.max(votes, audience.viewers);
   return (
-    <div className="class-bar">
-      {(isVoting || audience.viewers > 0) && <output>{count}</output>}
-      {votes > 0 && card.phase !== 'answered' && (
-        <button type="button" aria-pressed={showsVotes} onClick={() => onShowVotes(!showsVotes)}>
-          Tally
-        </button>
+    <>
+      {card.choices.length > 0 && card.phase !== 'answered' && voters > 0 && (
+        <div className="class-bar">
+          <output>{`${votes} of ${voters} voted`}</output>
+          <button type="button" aria-pressed={showsVotes} onClick={() => onShowVotes(!showsVotes)}>
+            Tally
+          </button>
+        </div>
       )}
       <button
         type="button"
@@ -40,7 +39,7 @@ export function ClassBar({ audience, card, showsVotes, onShowVotes }: ClassBarPr
         Invite
       </button>
       {isInviting && <Invitation audience={audience} onClose={() => setInviting(false)} />}
-    </div>
+    </>
   );
 }
 

@@ -61,14 +61,6 @@ function Panel({ lessons, world }: { lessons: DeskState; world: TeachingWorld })
         </CardView>
         {hasNotes && notes.length > 0 && <Notes notes={notes} />}
       </div>
-      {audience?.role === 'presenter' && card && (
-        <ClassBar
-          audience={audience}
-          card={card}
-          showsVotes={showsVotes}
-          onShowVotes={(is) => setTallied(is ? place : '')}
-        />
-      )}
       <div className="lesson-actions">
         <Buttons card={card} actions={actions} onTake={take} />
         {notes.length > 0 && (
@@ -82,6 +74,14 @@ function Panel({ lessons, world }: { lessons: DeskState; world: TeachingWorld })
           </button>
         )}
         {lessons.report !== null && <ReportButton name={`${current}.md`} text={lessons.report} />}
+        {audience?.role === 'presenter' && card && (
+          <ClassBar
+            audience={audience}
+            card={card}
+            showsVotes={showsVotes}
+            onShowVotes={(is) => setTallied(is ? place : '')}
+          />
+        )}
       </div>
     </section>
   );
