@@ -14,7 +14,7 @@ import type { WebSource } from './web-source.js';
 const batchIntervalMs = 50;
 /** The number of wishes that a viewer may send in one window of time. */
 export const viewerWishesMax = 20;
-const windowMs = 10_000;
+export const viewerWindowMs = 10_000;
 
 interface Seat {
   readonly mayAct: boolean;
@@ -101,7 +101,7 @@ export class Classroom {
 function countWish(seat: Seat): void {
   const nowMs = performance.now();
   if (nowMs >= seat.windowEndMs) {
-    seat.windowEndMs = nowMs + windowMs;
+    seat.windowEndMs = nowMs + viewerWindowMs;
     seat.wishes = 0;
   }
   seat.wishes += 1;

@@ -2,7 +2,7 @@
 
 import { parseLesson } from '../../src/lesson/index.js';
 
-export const quizText = `# A quiz
+const quizText = `# A quiz
 
 It asks.
 

@@ -18,6 +18,7 @@ import { eventLine, textOf } from '../recording/fixtures.js';
 import { hostileRecording } from '../recording/hostile.js';
 import { healthy } from '../tui/fixtures.js';
 import { newPage, openBrowser } from './browser.js';
+import { quizText } from './quiz-lesson.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
@@ -181,20 +182,19 @@ test(
   'a lesson is done beside a simulated cluster, and its notes wait for the presenter',
   options,
   async () => {
-    const page = await openPage(pageDocument(readLessonTexts()), '#lesson=election');
+    const page = await openPage(pageDocument({ quiz: quizText, other: quizText }), '#lesson=quiz');
     const lesson = page.getByRole('region', { name: 'Lesson' });
-    await lesson.getByRole('heading', { name: '1/5 Write a key' }).waitFor();
+    await lesson.getByRole('heading', { name: '1/3 Write a' }).waitFor();
     await page.keyboard.press('N');
-    await lesson.getByText('A majority had stored it by then.').waitFor();
+    await lesson.getByText('It does.').waitFor();
     await page.keyboard.press('N');
+    await page.keyboard.press('1');
     await page.keyboard.press('Enter');
-    await lesson.getByRole('button', { name: 'Next: Kill the leader' }).click();
-    await lesson.getByText(':kill leader').waitFor();
-    await page.getByRole('button', { name: 'Details' }).click();
-    await page.getByRole('button', { name: 'Kill', exact: true }).click();
-    await lesson.getByText(/^= n\d leads term [2-9], after/).waitFor();
-    await page.getByRole('combobox', { name: 'Lesson' }).selectOption('lost-entry');
-    await lesson.getByRole('heading', { name: '1/6 Write an entry' }).waitFor();
+    await lesson.getByText('You were right.').waitFor();
+    await lesson.getByRole('button', { name: 'Next: Write b' }).click();
+    await lesson.getByText('set b 1').waitFor();
+    await page.getByRole('combobox', { name: 'Lesson' }).selectOption('other');
+    await lesson.getByRole('heading', { name: '1/3 Write a' }).waitFor();
     await lesson.getByRole('button', { name: 'Leave' }).click();
     await lesson.waitFor({ state: 'detached' });
   },

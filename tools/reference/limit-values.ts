@@ -43,6 +43,7 @@ export {
 } from '../../src/kv/store/function-libraries.js';
 export { scriptBytesMax, scriptsMax } from '../../src/kv/store/script-cache.js';
 export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
+export { votersMax } from '../../src/lesson/class-votes.js';
 export { lessonLimits } from '../../src/lesson/lesson-limits.js';
 export { unreadEventsMax } from '../../src/library/event-stream.js';
 export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
@@ -72,6 +73,7 @@ export {
   helloTimeoutMs,
   pendingHandshakesMax,
 } from '../../src/transport/tcp-pending-handshakes.js';
+export { viewerWindowMs, viewerWishesMax } from '../../src/web/classroom.js';
 export { recordingBytesMax } from '../../src/web/index.js';
 export { linkLimits } from '../../src/web/page/sources/link-fields.js';
 export {

@@ -245,6 +245,12 @@ const watching: readonly Row[] = [
     '`up.log` replaces `up.log.1` and starts again.',
   ],
   ['Connections to the page', count(limits.pageConnectionsMax), 'Further connections are refused.'],
+  ['Voters in one lesson', count(limits.votersMax), 'Further voters are not counted.'],
+  [
+    'Votes from one connection',
+    `${count(limits.viewerWishesMax)} in ${time(limits.viewerWindowMs)}`,
+    'Further votes in that time are refused.',
+  ],
   ['Command sent from the page', bytes(limits.pageMessageBytesMax), closed],
   [
     'Recorded data that waits for the disk',
