@@ -20,7 +20,7 @@ const commandCharsMax = 60;
 const replyCharsMax = 40;
 
 /** What a client is told, or that the leader will tell it. */
-export type RequestEnd = Outcome | { readonly type: 'forwarded' };
+type RequestEnd = Outcome | { readonly type: 'forwarded' };
 
 interface Answered {
   readonly command: Command;

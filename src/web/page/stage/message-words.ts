@@ -5,7 +5,7 @@ import type { MessageNote } from '../../../control/index.js';
 /** Each kind has its own shape. */
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
 
-export interface MessageWords {
+interface MessageWords {
   readonly kind: MessageKind;
   readonly label: string;
   /** For a crowded stage. May be empty. */
