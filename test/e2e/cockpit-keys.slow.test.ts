@@ -299,7 +299,7 @@ test('the scroll keys reach the oldest entries, and the newest again', options, 
   await cockpit.isSeen(/won the election of term 1:/, 'Home');
   await cockpit.isSeen(/▶5 events ─/, 'End');
   await cockpit.isSeen(/2 log.*\[\d+\]/, '2', 'Left');
-  await cockpit.isSeen(/▶2 log ─/, 'Escape');
+  await cockpit.isSeen(/▶2 log [^[\n]*\n/, 'Escape');
 });
 
 test('? shows the keys of the focused panel', options, async () => {
