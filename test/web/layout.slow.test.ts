@@ -98,7 +98,10 @@ async function checkScreens(page: Page): Promise<void> {
   for (const screen of screens) {
     await showOn(page, screen);
     const faults = await faultsOf(page, screen.width < 1024);
-    assert.deepEqual(faults, [], `${screen.theme} ${screen.width}`);
+    // On a phone the logs scroll out from behind the lesson.
+    const isPhone = phones.some((phone) => phone === screen);
+    const unmeant = faults.filter((fault) => !isPhone || fault !== 'Lesson overlaps Logs');
+    assert.deepEqual(unmeant, [], `${screen.theme} ${screen.width}`);
   }
 }
 

@@ -37,12 +37,13 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const { chosen, set, side, act, press } = controls;
   const { node, isHelpOpen, note } = chosen;
   const isRecorded = world.state().playback !== null;
+  const card = world.state().lessons?.card;
   const openEntry = (index: number) => side.open({ type: 'entry', index });
   return (
     <main
       className="cluster"
       data-side={side.content?.type ?? 'none'}
-      data-look={world.state().lessons?.card?.look ?? undefined}
+      data-look={card ? (card.look ?? 'logs') : undefined}
     >
       <Header
         view={isRecorded ? asReplayed(view) : view}
