@@ -24,7 +24,6 @@ export { LessonPace } from './lesson-pace.js';
 export type { NodeContents } from './lesson-scene.js';
 export { parseLesson } from './parse-lesson.js';
 export { scoreText } from './predictions.js';
-export { presenterNotes } from './presenter-notes.js';
 export { type ProseBlock, proseBlocks, proseSpans } from './prose.js';
 export { renderLessonReport } from './report.js';
 export { runLesson } from './run-lesson.js';

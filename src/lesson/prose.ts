@@ -3,7 +3,7 @@
  * else, HTML and links too, stays text.
  */
 
-export interface ProseSpan {
+interface ProseSpan {
   readonly text: string;
   readonly style: 'plain' | 'emphasis' | 'strong' | 'code';
 }
