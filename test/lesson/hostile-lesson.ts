@@ -14,6 +14,7 @@ Write it.
 - until: there is a leader
 - show: the key \`${hostile.replace('`', '')}\` is missing on leader
 - show: the key \`k\` is missing on leader
+- answer: It is there.
 `;
 
 export function hostileLesson(): string {
