@@ -8,7 +8,7 @@ import { expandWord } from '../control/index.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, CommandAction, IntentAction } from './lesson.js';
 import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.js';
-import { type Playback, settle } from './playback.js';
+import { type StepPlayback, settle } from './playback.js';
 
 /** Replies to conditions that pass by themselves: the step is performed again. */
 const transientReply = /^\(error\) (not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)/;
@@ -55,7 +55,7 @@ export class ActionRunner {
    * for them in a lesson that controls it.
    * @throws {LetoError} LETO_LESSON_FAILED when a reply is not the one that the lesson expects
    */
-  async perform(actions: readonly Action[], playback: Playback | null): Promise<string[] | null> {
+  async perform(actions: readonly Action[], playback: StepPlayback | null): Promise<string[] | null> {
     const replies: string[] = [];
     for (const action of actions) {
       const failure = await this.#run(action, replies, playback);
@@ -79,7 +79,7 @@ export class ActionRunner {
   }
 
   /** Resolves with null on success, and otherwise with the reason for the temporary failure. */
-  async #run(action: Action, replies: string[], playback: Playback | null): Promise<string | null> {
+  async #run(action: Action, replies: string[], playback: StepPlayback | null): Promise<string | null> {
     const command = shellCommandOf(action, this.#cluster.view());
     if (!this.#isRetry) this.#ui.emit({ type: 'did', command, by: 'program' });
     if (action.type === 'intent') return this.#dispatch(action, playback);
@@ -98,7 +98,7 @@ export class ActionRunner {
     return null;
   }
 
-  async #dispatch({ intent }: IntentAction, playback: Playback | null): Promise<string | null> {
+  async #dispatch({ intent }: IntentAction, playback: StepPlayback | null): Promise<string | null> {
     try {
       const done = this.#cluster.dispatch(intent);
       await (playback && slowIntents.includes(intent.type) ? playback.during(done) : done);
@@ -111,7 +111,7 @@ export class ActionRunner {
     }
   }
 
-  async #repliesTo(sent: SentCommands, playback: Playback | null): SentCommands['replies'] {
+  async #repliesTo(sent: SentCommands, playback: StepPlayback | null): SentCommands['replies'] {
     let isSettled = false;
     const end = () => {
       isSettled = true;

@@ -30,6 +30,7 @@ export class LessonBoard implements LessonUi {
   readonly #listeners = new Set<() => void>();
   #request: LessonRequest | null = null;
   #card: LessonCard | null = null;
+  #hiddenOrder = 0;
 
   constructor(options: BoardOptions) {
     this.#options = options;
@@ -56,12 +57,15 @@ export class LessonBoard implements LessonUi {
     });
     if (!card) return null;
     // What a step still waits for can name its answer.
-    return { ...card, actions: [], news: card.choices.length > 0 ? [] : card.news };
+    const news = card.choices.length > 0 ? [] : card.news;
+    return { ...card, actions: [], news, hiddenOrder: this.#hiddenOrder };
   }
 
   emit(event: LessonEvent): void {
     // A key that was pressed before the answer was there must not skip it.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
+    if (event.type === 'newCluster') this.#hiddenOrder = 0;
+    if (event.type === 'step' && event.isPrepared) this.#hiddenOrder = latestOrderIn(this.#options.view());
     for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
     this.#options.pace?.follow(event);
     this.changed();
@@ -110,7 +114,12 @@ export class LessonBoard implements LessonUi {
       votes: this.journal.votes.tally,
       score: scoreOf(this.events),
     };
-    this.#card = lessonCard(this.events, view(), goKey, choosing);
+    const card = lessonCard(this.events, view(), goKey, choosing);
+    this.#card = card && { ...card, hiddenOrder: this.#hiddenOrder };
     for (const listener of this.#listeners) listener();
   }
+}
+
+function latestOrderIn({ nodes }: ClusterView): number {
+  return Math.max(0, ...nodes.flatMap(({ requests }) => requests?.notes.map(({ order }) => order) ?? []));
 }

@@ -22,6 +22,8 @@ export interface LessonCard {
   readonly phase: 'starting' | 'asking' | 'playing' | 'answered' | 'ended';
   /** What a small screen must show. Null when the step does not say. */
   readonly look: Look | null;
+  /** Requests of clients up to this `order` belong to hidden steps, and are not drawn. */
+  readonly hiddenOrder?: number;
   /** What to do, or the answer once the step is done, as prose.ts reads it. */
   readonly text: string;
   readonly question: string;
@@ -154,7 +156,8 @@ function stepBody(
     phase: 'asking',
     isOpen: choosing.isOpen,
     commands: commands.map((command) => typedHere(command, view)),
-    news: newsIn(since),
+    // A frame says in its own words what the client gets.
+    news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [go(goText(step, choosing)), ...(step.isDiscussion ? [] : [askForHint]), ...wayBack],
   };
 }

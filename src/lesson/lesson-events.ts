@@ -26,6 +26,8 @@ export type LessonEvent =
       readonly look: Look | null;
       /** Such a step has no commands, and its evidence is empty. Without an answer, it has no evidence event. */
       readonly isDiscussion: boolean;
+      /** Present when hidden steps have been performed for this one. */
+      readonly isPrepared?: true;
       readonly commands: readonly string[];
       /** True when the step must be done here: done in another terminal it would leave no trace. */
       readonly isDoneHere: boolean;

@@ -2,7 +2,7 @@
 
 import type { ClusterView } from '../control/index.js';
 import type { LessonCluster } from './lesson-environment.js';
-import { Playback, settle } from './playback.js';
+import { StepPlayback, settle } from './playback.js';
 
 /**
  * Plays the first election of a cluster that has started with time stopped. n1 campaigns first, and no timer of another
@@ -12,7 +12,7 @@ export async function playFirstElection(
   cluster: LessonCluster,
   signal: AbortSignal,
 ): Promise<void> {
-  const playback = new Playback(cluster, 'fast', signal);
+  const playback = new StepPlayback(cluster, 'fast', signal);
   await settle(cluster);
   while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
 }

@@ -16,7 +16,7 @@ export const tracks = ['core', 'advanced'] as const;
 type Track = (typeof tracks)[number];
 
 /** The parts of the picture that a step can be about. */
-export const looks = ['logs', 'messages', 'events', 'keys'] as const;
+export const looks = ['logs', 'messages', 'events', 'keys', 'nodes'] as const;
 export type Look = (typeof looks)[number];
 
 /** How a lesson lets time pass in a step: see playback.ts. */

@@ -35,7 +35,7 @@ export function settle(cluster: LessonCluster): Promise<void> {
   return cluster.passTime(diskMs);
 }
 
-export class Playback {
+export class StepPlayback {
   readonly #cluster: LessonCluster;
   readonly #signal: AbortSignal;
   readonly #onBegin: () => void;

@@ -11,7 +11,7 @@ import type { LessonRequest, LessonUi } from './lesson-environment.js';
 import type { DoneBy } from './lesson-events.js';
 import type { LessonScene } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
-import { Playback, settle, stopTime } from './playback.js';
+import { StepPlayback, settle, stopTime } from './playback.js';
 import { abortable, type SceneReader } from './scene-reader.js';
 import { StudentsPart } from './students-part.js';
 
@@ -39,7 +39,7 @@ export class StepRun {
   /** The replies in this step to commands of the program. */
   #replies: string[] = [];
   /** Null while the lesson lets no time pass. */
-  #playback: Playback | null = null;
+  #playback: StepPlayback | null = null;
   /** The actions with which the step was shown. */
   #firstActions: readonly Action[] = [];
   /** True once the program has performed the step. */
@@ -120,6 +120,7 @@ export class StepRun {
       ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
       commands,
       isDiscussion: this.#step.isDiscussion || isFrame,
+      ...(this.#step.preparation.length > 0 ? { isPrepared: true } : {}),
       isDoneHere: this.#step.leavesNoTrace,
       isComplete: !this.#step.isDiscussion && this.#isComplete(await this.#read()),
     });
@@ -129,7 +130,7 @@ export class StepRun {
     const { isAuto, stepTimeoutMs, signal } = this.#options;
     const { cluster } = this.#reader;
     const endMs = performance.now() + (isAuto ? stepTimeoutMs : patienceMs);
-    const playback = this.#step.play && new Playback(cluster, 'fast', signal);
+    const playback = this.#step.play && new StepPlayback(cluster, 'fast', signal);
     if (playback) await stopTime(cluster);
     for (;;) {
       const scene = await this.#read();
@@ -258,7 +259,7 @@ export class StepRun {
     this.#deadlineMs = performance.now() + stepTimeoutMs;
     if (play === null) return;
     const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
-    this.#playback = new Playback(this.#reader.cluster, play, signal, onBegin);
+    this.#playback = new StepPlayback(this.#reader.cluster, play, signal, onBegin);
     // Without pauses nobody watches a picture.
     if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
   }

@@ -12,3 +12,4 @@ export { Recording } from './recording.js';
 export { recordingLimits } from './recording-limits.js';
 export { reportPage } from './report-page.js';
 export { summarize } from './summary.js';
+export { withoutClients } from './without-clients.js';

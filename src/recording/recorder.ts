@@ -21,7 +21,7 @@ export interface RecordingSink {
 }
 
 /** The cluster that is recorded. */
-interface RecordingSource {
+export interface RecordingSource {
   view(): ClusterView;
   /** The current time, on the clock of the view's `startedAtMs`. */
   nowMs(): number;

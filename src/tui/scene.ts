@@ -20,7 +20,7 @@ export interface Scene {
   readonly look?: GuideLook | null;
 }
 
-export type GuideLook = 'logs' | 'messages' | 'events' | 'keys';
+export type GuideLook = 'logs' | 'messages' | 'events' | 'keys' | 'nodes';
 
 /** The panels that can have the focus. Their keys are their positions here, from 1. */
 export const panelNames = [

@@ -102,7 +102,7 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [17, '- question What now?', /write an item as: - key: value/],
   [17, '- choice: Yes', /a step offers 2 to 5 choices/],
   [17, '- choice: Yes', /choices need an item question/],
-  [17, '- look: up', /look can't be up; use logs, messages, events, keys/],
+  [17, '- look: up', /look can't be up; use logs, messages, events, keys, nodes/],
   [17, '- play: slow', /play needs this under the title: - version: 2/],
   [17, '- question:', /question is empty/],
   [18, '- do: kil leader', /unknown command 'kil' \(Did you mean kill\?\)/],

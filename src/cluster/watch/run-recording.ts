@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import { commandLineFor, type Intent, type Telemetry } from '../../control/index.js';
 import { userPath } from '../../platform/index.js';
-import { Recorder } from '../../recording/index.js';
+import { Recorder, withoutClients } from '../../recording/index.js';
 import { type Board, sharedNowMs } from './board.js';
 import { createRecordingFile, type RecordingFile } from './recording-file.js';
 
@@ -92,7 +92,7 @@ export class RunRecording {
     });
     this.#board.record(null, { type: 'recordingStarted', file: path });
     const source = { view: () => this.#board.view, nowMs: sharedNowMs, watch: this.#watch };
-    recorder.begin(source, Date.now(), startedAt);
+    recorder.begin(withoutClients(source), Date.now(), startedAt);
   }
 
   async #stop(): Promise<void> {

@@ -3,7 +3,7 @@
  * few of its keys. telemetry/client-news.ts collects both, only while the cluster is watched.
  */
 
-/** Each part is absent or null while nobody watches, and in older recordings. */
+/** Each part is absent or null while nobody watches, and in recordings. */
 export interface ClientSide {
   readonly requests?: RequestSample | null;
   /** Null while the node is dead, too. */

@@ -18,6 +18,7 @@ export interface PlacedPanel {
 const panelOfLook: Readonly<Record<GuideLook, Panel>> = {
   logs: panels.log,
   keys: keysPanel,
+  nodes: keysPanel,
   messages: panels.messages,
   events: panels.events,
 };

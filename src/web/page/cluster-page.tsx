@@ -15,6 +15,7 @@ import { NodePanel } from './panels/node-panel.js';
 import { Toolbar } from './panels/toolbar.js';
 import { Welcome } from './panels/welcome.js';
 import type { ShownWorld, TeachingWorld } from './sources/shown-world.js';
+import { withRequestsAfter } from './stage/client-lines.js';
 import { NodeStage } from './stage/node-stage.js';
 
 interface ClusterProps {
@@ -58,7 +59,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       )}
       {lesson}
       <NodeStage
-        view={view}
+        view={withRequestsAfter(view, card?.hiddenOrder ?? 0)}
         selected={node?.id ?? null}
         onSelect={set.node}
         mayAct={mayAct}
