@@ -55,7 +55,10 @@ export class ActionRunner {
    * for them in a lesson that controls it.
    * @throws {LetoError} LETO_LESSON_FAILED when a reply is not the one that the lesson expects
    */
-  async perform(actions: readonly Action[], playback: StepPlayback | null): Promise<string[] | null> {
+  async perform(
+    actions: readonly Action[],
+    playback: StepPlayback | null,
+  ): Promise<string[] | null> {
     const replies: string[] = [];
     for (const action of actions) {
       const failure = await this.#run(action, replies, playback);
@@ -79,7 +82,11 @@ export class ActionRunner {
   }
 
   /** Resolves with null on success, and otherwise with the reason for the temporary failure. */
-  async #run(action: Action, replies: string[], playback: StepPlayback | null): Promise<string | null> {
+  async #run(
+    action: Action,
+    replies: string[],
+    playback: StepPlayback | null,
+  ): Promise<string | null> {
     const command = shellCommandOf(action, this.#cluster.view());
     if (!this.#isRetry) this.#ui.emit({ type: 'did', command, by: 'program' });
     if (action.type === 'intent') return this.#dispatch(action, playback);

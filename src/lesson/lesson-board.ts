@@ -65,7 +65,8 @@ export class LessonBoard implements LessonUi {
     // A key that was pressed before the answer was there must not skip it.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     if (event.type === 'newCluster') this.#hiddenOrder = 0;
-    if (event.type === 'step' && event.isPrepared) this.#hiddenOrder = latestOrderIn(this.#options.view());
+    if (event.type === 'step' && event.isPrepared)
+      this.#hiddenOrder = latestOrderIn(this.#options.view());
     for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
     this.#options.pace?.follow(event);
     this.changed();
@@ -121,5 +122,8 @@ export class LessonBoard implements LessonUi {
 }
 
 function latestOrderIn({ nodes }: ClusterView): number {
-  return Math.max(0, ...nodes.flatMap(({ requests }) => requests?.notes.map(({ order }) => order) ?? []));
+  return Math.max(
+    0,
+    ...nodes.flatMap(({ requests }) => requests?.notes.map(({ order }) => order) ?? []),
+  );
 }

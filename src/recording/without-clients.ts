@@ -16,6 +16,10 @@ export function withoutClients(source: RecordingSource): RecordingSource {
   };
 }
 
-function withoutClientSide<T extends ClientSide>({ requests: _requests, store: _store, ...rest }: T) {
+function withoutClientSide<T extends ClientSide>({
+  requests: _requests,
+  store: _store,
+  ...rest
+}: T) {
   return rest;
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf, nodeId } from '../../src/control/index.js';
+import { withoutClients } from '../../src/recording/index.js';
 import { toMessageNote } from '../../src/telemetry/index.js';
 import { chooseLines, requestsOf } from '../../src/web/page/stage/client-lines.js';
 import { type Flight, flightsFor } from '../../src/web/page/stage/flights.js';
@@ -170,7 +171,7 @@ test('the client waits, is answered, and is uncertain when its node dies; the pa
   assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
 });
 
-test('a recording shows the request, its reply and the value, each from its own moment on', (t) => {
+test('the past of a page shows the request, its reply and the value, each from its own moment on', (t) => {
   const { world, leader } = readyWorld();
   const first = { t: 0, view: world.view };
   world.takeChanges();
@@ -187,6 +188,25 @@ test('a recording shows the request, its reply and the value, each from its own 
     ];
   });
   assert.deepEqual(shown, [['SET x 1: OK', '1'], ['SET x 1: waiting'], []]);
+});
+
+test('the file of a recording gets no command, reply or key of a client', () => {
+  const { world, leader } = readyWorld();
+  run(world, leader, 'SET x secret');
+  const changes = world.takeChanges();
+  const source = withoutClients({
+    view: () => world.view,
+    nowMs: () => 0,
+    watch: (listener) => {
+      for (const change of changes) listener(change);
+      return () => {};
+    },
+  });
+  const recorded: unknown[] = [source.view()];
+  source.watch((change) => recorded.push(change));
+  assert.match(JSON.stringify([world.view, changes]), /secret/);
+  assert.ok(recorded.length > 1);
+  assert.doesNotMatch(JSON.stringify(recorded), /secret/);
 });
 
 test('a stream of writes to one key leaves the reply to another command in view', () => {

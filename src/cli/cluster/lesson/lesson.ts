@@ -59,9 +59,10 @@ const exitCodeByOutcome: Readonly<Record<LessonOutcome['type'], number>> = {
 
 export function listLessons(json: boolean): void {
   const lessons = readLessons();
-  const shown = lessons.map(({ name, title, teaches, section, settings, steps }) => ({
+  const shown = lessons.map(({ name, title, teaches, section, track, settings, steps }) => ({
     ...{ name, title, teaches, section, nodes: settings.nodes ?? nodesDefault },
     steps: steps.length,
+    track,
   }));
   if (json) printJson(shown);
   else print(lessonTable(lessons));
