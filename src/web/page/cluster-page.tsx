@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../control/index.js';
 import { asReplayed } from '../../picture/index.js';
-import { type Controls, useControls } from './input/use-controls.js';
+import { type PageControls, useControls } from './input/use-controls.js';
 import { useStageInView } from './input/use-stage-in-view.js';
 import { BiographyPanel } from './panels/biography-panel.js';
 import { Header } from './panels/header.js';
@@ -80,7 +80,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   );
 }
 
-function ViewButtons({ controls: { side, set } }: { controls: Controls }): ReactNode {
+function ViewButtons({ controls: { side, set } }: { controls: PageControls }): ReactNode {
   const toggling = (type: 'details' | 'legend') => ({
     'aria-expanded': side.content?.type === type,
     onClick: () => (side.content?.type === type ? side.close() : side.open({ type })),
@@ -110,7 +110,7 @@ function ViewButtons({ controls: { side, set } }: { controls: Controls }): React
   );
 }
 
-function SideColumn(props: ClusterProps & { readonly controls: Controls }): ReactNode {
+function SideColumn(props: ClusterProps & { readonly controls: PageControls }): ReactNode {
   const { world, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;

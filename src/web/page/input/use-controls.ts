@@ -16,7 +16,7 @@ import { useKeys } from './use-keys.js';
 import { type Side, useSide } from './use-side.js';
 import { useWrites } from './use-writes.js';
 
-export interface Controls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
+export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
   readonly side: Side;
   readonly chosen: Pick<Deeds, 'note'> & {
     readonly node: NodeView | null;
@@ -34,7 +34,7 @@ export interface Controls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
   readonly press: (action: DirectAction) => void;
 }
 
-export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): Controls {
+export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): PageControls {
   const [chosen, setChosen] = useState<string | null>(null);
   const side = useSide(world.state().lessons);
   const select = (id: string) => {

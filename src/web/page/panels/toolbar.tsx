@@ -3,11 +3,11 @@
 import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../../control/index.js';
 import { type ClusterButton, clusterButtons } from '../input/cluster-buttons.js';
-import type { Controls } from '../input/use-controls.js';
+import type { PageControls } from '../input/use-controls.js';
 
 interface ToolbarProps {
   readonly view: ClusterView;
-  readonly controls: Controls;
+  readonly controls: PageControls;
 }
 
 export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
