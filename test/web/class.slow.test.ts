@@ -24,6 +24,9 @@ test('a phone votes once, and the presenter sees the tally first', options, asyn
   const browser = await openBrowser(t);
   const [page, phone] = [await newPage(browser), await newPage(browser)];
   await page.goto(server.address.presenter);
+  // The token leaves the address bar, and the tab keeps it.
+  await page.waitForURL(({ hash }) => hash === '');
+  await page.reload();
   await page.getByRole('button', { name: 'Invite' }).click();
   await page.getByText('Phones cannot reach this page').waitFor();
   await phone.setViewportSize({ width: 390, height: 844 });

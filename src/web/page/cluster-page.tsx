@@ -51,6 +51,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
         nowMs={world.nowMs()}
         press={press}
         mayAct={mayAct}
+        isPlayed={card?.phase === 'playing'}
       >
         <ViewButtons controls={controls} />
       </Header>

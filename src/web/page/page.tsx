@@ -8,6 +8,7 @@ import { LinkedPage } from './linked-page.js';
 import { PageRoot } from './page-root.js';
 import { RecordedPage, recordingId } from './recorded-page.js';
 import { LiveWorld } from './sources/live-world.js';
+import { tokenOfTab } from './sources/tab-token.js';
 import { showControlsIn } from './visible-controls.js';
 
 function contents(): ReactNode {
@@ -22,8 +23,7 @@ function contents(): ReactNode {
   if (isSimulated || location.protocol === 'file:') {
     return <LinkedPage fragment={hash} lessons={lessons} />;
   }
-  // The fragment is the token, which browsers send to no server.
-  return <PageRoot live={new LiveWorld(hash.slice(1))} />;
+  return <PageRoot live={new LiveWorld(tokenOfTab())} />;
 }
 
 freeKeysAfterClicks();

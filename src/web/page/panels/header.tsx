@@ -18,11 +18,13 @@ interface HeaderProps {
   readonly nowMs: number;
   readonly press: (action: DirectAction) => void;
   readonly mayAct: boolean;
+  /** True while a lesson plays a step. */
+  readonly isPlayed: boolean;
   readonly children: ReactNode;
 }
 
 export function Header(props: HeaderProps): ReactNode {
-  const { view, nowMs, press, mayAct, children } = props;
+  const { view, nowMs, press, mayAct, isPlayed, children } = props;
   const status = toStatus(view, nowMs);
   // Stopped time is no fault, and the controls of time already show it.
   const { isServing, text } = serviceOf({ ...status, speed: 1 });
@@ -46,7 +48,7 @@ export function Header(props: HeaderProps): ReactNode {
           </p>
         ))}
       </div>
-      <TimeControls speed={view.speed} press={press} mayAct={mayAct} />
+      <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
       <div className="views">{children}</div>
     </header>
   );

@@ -24,6 +24,7 @@ import {
   type ServerMessage,
 } from '../../protocol.js';
 import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import { hideToken } from './tab-token.js';
 import { Tape } from './tape.js';
 
 /** How long to wait before the page connects again. */
@@ -31,7 +32,7 @@ const reconnectMs = 1000;
 
 /** Why the server will not have this page, by the code with which it closes. */
 const refusals: Readonly<Partial<Record<number, string>>> = {
-  [badTokenCode]: 'This address is no longer valid.',
+  [badTokenCode]: 'This address is incomplete or no longer valid.',
   [otherVersionCode]: 'This address belongs to another version of leto-cluster.',
 };
 
@@ -155,6 +156,8 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     switch (message.type) {
       case 'welcome':
         this.#isPresenter = message.mayAct;
+        // A viewer's address stays whole, so that it can be passed on.
+        if (message.mayAct) hideToken(this.#token);
         return;
       case 'view':
         this.#dateAheadMs = message.dateMs - Date.now();

@@ -14,12 +14,17 @@ interface TimeControlsProps {
   /** Does what the key of the action does. */
   readonly press: (action: DirectAction) => void;
   readonly mayAct: boolean;
+  /** True while a lesson lets time pass in steps, for which the clock itself stays stopped. */
+  readonly isPlayed: boolean;
 }
 
-export function TimeControls({ speed, press, mayAct }: TimeControlsProps): ReactNode {
+export function TimeControls({ speed, press, mayAct, isPlayed }: TimeControlsProps): ReactNode {
   const isStopped = speed === 0;
-  if (!mayAct)
-    return speed === 1 ? null : <output>{isStopped ? 'time is stopped' : speedText(speed)}</output>;
+  if (!mayAct) {
+    const stopped = isPlayed ? 'time runs' : 'time is stopped';
+    return speed === 1 ? null : <output>{isStopped ? stopped : speedText(speed)}</output>;
+  }
+  const stopped = isPlayed ? 'playing' : 'stopped';
   const doing = (action: DirectAction) => ({
     title: keyTip(action, 'cluster'),
     onClick: () => press(action),
@@ -28,6 +33,7 @@ export function TimeControls({ speed, press, mayAct }: TimeControlsProps): React
     <fieldset className="time" aria-label="Time">
       <button
         type="button"
+        className="pace"
         aria-label="Slower"
         disabled={isStopped || slowerThan(speed) === speed}
         {...doing('slower')}
@@ -35,10 +41,11 @@ export function TimeControls({ speed, press, mayAct }: TimeControlsProps): React
         −
       </button>
       <output aria-label="Speed">
-        {isStopped ? 'stopped' : speed === 1 ? 'real time' : speedText(speed)}
+        {isStopped ? stopped : speed === 1 ? 'real time' : speedText(speed)}
       </output>
       <button
         type="button"
+        className="pace"
         aria-label="Faster"
         disabled={fasterThan(speed) === speed}
         {...doing('faster')}
