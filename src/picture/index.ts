@@ -17,6 +17,7 @@ export {
   logGrid,
 } from './log-grid.js';
 export { type CommandOf, logLabels } from './log-labels.js';
+export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { pluralize } from './pluralize.js';
 export { asReplayed, controlReplay, type ReplayControls } from './replay.js';

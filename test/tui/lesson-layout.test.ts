@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, RequestNote } from '../../src/control/index.js';
+import type { ClusterView, HeldEvent, RequestNote } from '../../src/control/index.js';
 import { arrange, showsSelection } from '../../src/tui/layout/arrange.js';
 import { type GuideText, noGuide } from '../../src/tui/panels/guide.js';
 import type { GuideLook } from '../../src/tui/scene.js';
@@ -55,6 +55,24 @@ test('at 80x24 a lesson shows the role, term and log of five nodes, and the clie
   assert.match(shown.screen(), /^ {2}n5 ● follower +2 .*▐2/m);
   assert.match(shown.screen(), /client {2}n1> SET a 2 → waiting/);
   assert.doesNotMatch(shown.screen(), /5 events/);
+  shown.close();
+});
+
+test('the messages on their way stand beside the client, grouped by kind', async () => {
+  const shown = await showLesson('logs');
+  const held = ['n3', 'n2'].map((to, number): HeldEvent => {
+    const message = {
+      type: 'AppendEntries',
+      from: 'n1',
+      to,
+      term: 2,
+      details: 'heartbeat',
+    } as const;
+    return { type: 'message', node: to, number, message: { ...message, isLost: false } };
+  });
+  shown.cluster.become({ ...fiveNodes(), speed: 0, held });
+  await shown.sees('n1→n2,n3 heartbeat');
+  assert.match(shown.screen(), /SET a 2 → waiting … +n1→n2,n3 heartbeat$/m);
   shown.close();
 });
 

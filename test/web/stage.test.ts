@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf, nodeId } from '../../src/control/index.js';
+import { fieldRows, messageWords } from '../../src/picture/index.js';
 import { withoutClients } from '../../src/recording/index.js';
 import { toMessageNote } from '../../src/telemetry/index.js';
 import { chooseLines, requestsOf } from '../../src/web/page/stage/client-lines.js';
@@ -14,7 +15,6 @@ import {
   sharesIn,
 } from '../../src/web/page/stage/geometry.js';
 import { spotsOf } from '../../src/web/page/stage/message-spots.js';
-import { fieldRows, messageWords } from '../../src/web/page/stage/message-words.js';
 import { seatsAfter } from '../../src/web/page/stage/seats.js';
 import { shownKeys } from '../../src/web/page/stage/shown-keys.js';
 import { laneBetween, layoutStage } from '../../src/web/page/stage/stage-layout.js';

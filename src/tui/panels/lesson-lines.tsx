@@ -7,9 +7,10 @@ import {
   serviceOf,
   toStatus,
 } from '../../control/index.js';
+import { messageWords } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
+import { cut, cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { hintsOf } from './hint-line.js';
 import type { Panel } from './panel.js';
@@ -48,17 +49,50 @@ export const footLines = linePanel('status', (scene, columns, rows) => {
   return [...status, ...blanks, hintsOf(scene, columns)].slice(0, rows);
 });
 
-/** The latest request of a client, and before it an older one that still waits. */
+/** The client, and the messages that are on their way if there is room. */
 export const requestLine = linePanel('request', (scene, columns) => {
+  const messages = messagesText(scene);
+  const client = clientSpans(scene, columns);
+  const room = columns - lengthOf(client) - messageGap;
+  if (messages === '' || room < messageColumnsMin) return [client];
+  const shown = cut(messages, room);
+  const gap = ' '.repeat(columns - lengthOf(client) - shown.length);
+  return [[...client, { text: gap }, { text: shown, tone: 'strong' }]];
+});
+
+const messageGap = 3;
+const messageColumnsMin = 12;
+
+/** Messages of one kind are listed together if they share a sender or a receiver: `n1→n2,n3 heartbeat`. */
+function messagesText({ view }: Scene): string {
+  const groups: { from: Set<string>; to: Set<string>; label: string }[] = [];
+  const isOnly = (nodes: Set<string>, id: string) => nodes.size === 1 && nodes.has(id);
+  for (const event of view.held) {
+    if (event.type !== 'message') continue;
+    const { from, to } = event.message;
+    const { label } = messageWords(event.message);
+    const group = groups.find(
+      (one) => one.label === label && (isOnly(one.from, from) || isOnly(one.to, to)),
+    );
+    group?.from.add(from);
+    group?.to.add(to);
+    if (!group) groups.push({ from: new Set([from]), to: new Set([to]), label });
+  }
+  const list = (nodes: Set<string>) => [...nodes].sort().join(',');
+  return groups.map(({ from, to, label }) => `${list(from)}→${list(to)} ${label}`).join('  ');
+}
+
+/** The latest request, and before it an older one that still waits. */
+function clientSpans(scene: Scene, columns: number): Line {
   const requests = requestsIn(scene);
   const last = requests.at(-1);
   const waiting = requests.findLast(({ note }) => note.state === 'waiting');
   const label: Span = { text: '  client', tone: 'strong' };
-  if (!last) return [[label, { text: '  no request yet', tone: 'quiet' }]];
+  if (!last) return cutLine([label, { text: '  no request yet', tone: 'quiet' }], columns);
   const older = waiting && waiting !== last ? requestSpans(waiting) : [];
   const both = [label, ...older, ...requestSpans(last)];
-  return [cutLine(lengthOf(both) <= columns ? both : [label, ...requestSpans(last)], columns)];
-});
+  return cutLine(lengthOf(both) <= columns ? both : [label, ...requestSpans(last)], columns);
+}
 
 interface SentRequest {
   readonly node: string;

@@ -73,9 +73,11 @@ export function LogView({ view, world, onOpen }: LogViewProps): ReactNode {
 /** Asks for the commands that the grid shows. A recording has only those that the page knew before. */
 function useLearning(world: ShownWorld, grid: LogGrid): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
+  // A live world has a new map for each cluster.
+  const known = world.commands;
   const commands = useMemo(
-    () => new EntryCommands(world.commands, (question) => world.ask(question), redraw),
-    [world],
+    () => new EntryCommands(known, (question) => world.ask(question), redraw),
+    [world, known],
   );
   useEffect(() => commands.follow(world.state().playback === null ? grid : null));
   useEffect(() => () => commands.follow(null), [commands]);

@@ -11,9 +11,8 @@ import {
   heldName,
   type MessageNote,
 } from '../../../control/index.js';
-import { termColour } from '../../../picture/index.js';
+import { messageWords, termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { messageWords } from '../stage/message-words.js';
 
 interface WaitingListProps {
   readonly view: Pick<ClusterView, 'held' | 'speed'>;

@@ -5,8 +5,8 @@
  */
 
 import type { MessageNote } from '../../../control/index.js';
+import { messageWords } from '../../../picture/index.js';
 import type { Spot } from './message-spots.js';
-import { messageWords } from './message-words.js';
 
 export interface Flight {
   readonly note: MessageNote;

@@ -2,8 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { HeldIntent, MessageNote } from '../../../control/index.js';
-import { termColour } from '../../../picture/index.js';
-import { fieldRows, messageTitle } from './message-words.js';
+import { fieldRows, messageTitle, termColour } from '../../../picture/index.js';
 import { messageName } from './travelling-message.js';
 
 interface MessageCardProps {

@@ -1,7 +1,7 @@
 /** A message as it is drawn: its shape and label tell its kind, and its colour its term. */
 
 import type { ReactNode } from 'react';
-import type { MessageKind } from './message-words.js';
+import type { MessageKind } from '../../../picture/index.js';
 
 const paths: Readonly<Record<MessageKind | 'lost', string>> = {
   heartbeat: 'M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0',

@@ -1,8 +1,8 @@
 /** Where the messages wait while time is stopped: on their links, covering neither each other nor a node. */
 
 import type { HeldEvent } from '../../../control/index.js';
+import { messageWords } from '../../../picture/index.js';
 import { type Box, boxesMeet, distanceToBox, pointOn, shifted } from './geometry.js';
-import { messageWords } from './message-words.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 
 export type WaitingMessage = Extract<HeldEvent, { readonly type: 'message' }>;

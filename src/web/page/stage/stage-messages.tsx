@@ -8,14 +8,13 @@ import {
   type MessageNote,
   verbLineOf,
 } from '../../../control/index.js';
-import { termColour } from '../../../picture/index.js';
+import { messageWords, termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { type Flight, isDetailed } from './flights.js';
 import { crossingShare, endsOf, type Point, pointOn, type Segment } from './geometry.js';
 import { MessageCard } from './message-card.js';
 import { MessageMark } from './message-mark.js';
 import type { Spot } from './message-spots.js';
-import { messageWords } from './message-words.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 import { messageName, TravellingMessage, translation } from './travelling-message.js';

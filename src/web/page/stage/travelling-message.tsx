@@ -2,10 +2,9 @@
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { MessageNote } from '../../../control/index.js';
-import { termColour } from '../../../picture/index.js';
+import { type MessageKind, messageTitle, termColour } from '../../../picture/index.js';
 import type { Point, Segment } from './geometry.js';
 import { MessageMark } from './message-mark.js';
-import { type MessageKind, messageTitle } from './message-words.js';
 import type { NumberedFlight } from './use-flights.js';
 
 interface TravellingMessageProps {

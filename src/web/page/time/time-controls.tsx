@@ -20,20 +20,16 @@ interface TimeControlsProps {
 
 export function TimeControls({ speed, press, mayAct, isPlayed }: TimeControlsProps): ReactNode {
   const isStopped = speed === 0;
-  if (!mayAct) {
-    const stopped = isPlayed ? 'time runs' : 'time is stopped';
-    return speed === 1 ? null : <output>{isStopped ? stopped : speedText(speed)}</output>;
-  }
+  if (!mayAct) return <WatchedTime speed={speed} isPlayed={isPlayed} />;
   const stopped = isPlayed ? 'playing' : 'stopped';
   const doing = (action: DirectAction) => ({
     title: keyTip(action, 'cluster'),
     onClick: () => press(action),
   });
   return (
-    <fieldset className="time" aria-label="Time">
+    <fieldset className="time" aria-label="Time" data-stopped={isStopped ? '' : undefined}>
       <button
         type="button"
-        className="pace"
         aria-label="Slower"
         disabled={isStopped || slowerThan(speed) === speed}
         {...doing('slower')}
@@ -45,7 +41,6 @@ export function TimeControls({ speed, press, mayAct, isPlayed }: TimeControlsPro
       </output>
       <button
         type="button"
-        className="pace"
         aria-label="Faster"
         disabled={fasterThan(speed) === speed}
         {...doing('faster')}
@@ -60,4 +55,12 @@ export function TimeControls({ speed, press, mayAct, isPlayed }: TimeControlsPro
       </button>
     </fieldset>
   );
+}
+
+function WatchedTime({
+  speed,
+  isPlayed,
+}: Pick<TimeControlsProps, 'speed' | 'isPlayed'>): ReactNode {
+  if (speed > 0) return speed === 1 ? null : <output>{speedText(speed)}</output>;
+  return <output data-stopped>{isPlayed ? 'time runs' : 'time is stopped'}</output>;
 }

@@ -1,6 +1,6 @@
-/** What a message is called on the stage, and its fields under their names in the Raft paper. */
+/** What a message is called, and its fields under their names in the Raft paper. */
 
-import type { MessageNote } from '../../../control/index.js';
+import type { MessageNote } from '../control/index.js';
 
 /** Each kind has its own shape. */
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
