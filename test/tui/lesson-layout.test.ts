@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView, HeldEvent, RequestNote } from '../../src/control/index.js';
+import type { Term } from '../../src/raft/index.js';
 import { arrange, showsSelection } from '../../src/tui/layout/arrange.js';
 import { type GuideText, noGuide } from '../../src/tui/panels/guide.js';
 import type { GuideLook } from '../../src/tui/scene.js';
@@ -60,15 +61,11 @@ test('at 80x24 a lesson shows the role, term and log of five nodes, and the clie
 
 test('the messages on their way stand beside the client, grouped by kind', async () => {
   const shown = await showLesson('logs');
-  const held = ['n3', 'n2'].map((to, number): HeldEvent => {
-    const message = {
-      type: 'AppendEntries',
-      from: 'n1',
-      to,
-      term: 2,
-      details: 'heartbeat',
-    } as const;
-    return { type: 'message', node: to, number, message: { ...message, isLost: false } };
+  const [leader, ...others] = fiveNodes().nodes.map(({ id }) => id);
+  assert.ok(leader);
+  const held = others.slice(0, 2).map((to, number): HeldEvent => {
+    const note = { from: leader, to, term: 2 as Term, details: 'heartbeat', isLost: false };
+    return { type: 'message', node: to, number, message: { type: 'AppendEntries', ...note } };
   });
   shown.cluster.become({ ...fiveNodes(), speed: 0, held });
   await shown.sees('n1→n2,n3 heartbeat');

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { CardChoice, LessonCard } from '../../../lesson/index.js';
+import { pluralize } from '../../../picture/index.js';
 import { ProseLine } from './prose-view.js';
 
 interface ChoiceListProps {
@@ -35,7 +36,7 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
             </span>
             {showsVotes && votes !== null && (
               <>
-                <span className="choice-votes">{votes}</span>
+                <span className="choice-votes">{pluralize(votes, 'vote')}</span>
                 <span className="choice-bar" style={{ width: `${(100 * votes) / total}%` }} />
               </>
             )}

@@ -55,6 +55,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
   readonly #pending = new Map<number, Pending>();
   #socket: WebSocket | null = null;
   #requests = 0;
+  #frame: number | null = null;
   /** What the cluster's clock is ahead of this page's. */
   #aheadMs = 0;
   /** What the cluster's date is ahead of this page's. */
@@ -171,7 +172,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
         return;
       case 'changes':
         if (!this.#state.view) return;
-        this.#show(message.changes.reduce(foldTelemetry, this.#state.view), message.nowMs);
+        this.#showSoon(message.changes.reduce(foldTelemetry, this.#state.view), message.nowMs);
         for (const watch of this.#watchers) message.changes.forEach(watch);
         this.#noticeEnd();
         return;
@@ -197,12 +198,18 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
       this.#tape = null;
     }
     const course = `live ${this.#clusters}`;
-    this.#show(view, nowMs, { course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
+    this.#aheadMs = nowMs - performance.now();
+    this.#change({ view, course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
   }
 
-  #show(view: ClusterView, nowMs: number, others: Partial<ShownState> = {}): void {
+  /** Draws once per frame. A slow device that drew every batch would fall further and further behind. */
+  #showSoon(view: ClusterView, nowMs: number): void {
     this.#aheadMs = nowMs - performance.now();
-    this.#change({ ...others, view });
+    this.#state = { ...this.#state, view };
+    this.#frame ??= requestAnimationFrame(() => {
+      this.#frame = null;
+      this.#change({});
+    });
   }
 
   /** Where lessons are given, the end of one cluster is the start of the next. */
