@@ -27,11 +27,14 @@ function lessonLine({ node, commands, times }: CommandAction): string {
 /** No shell reads anything special into such a word. */
 const plainWord = /^[\p{L}\p{N}_][\p{L}\p{N}_:./-]*$/u;
 
-/** What redis-cli could do only with pipes or quotes, which differ between shells, goes through `send`. */
+/**
+ * What redis-cli could do only with pipes or quotes, which differ between shells, goes through `send`. That also tells
+ * the lesson the reply.
+ */
 function clientCommand(action: CommandAction, port: number, cluster: string): string {
   const { node, commands, times } = action;
   const [words = []] = commands;
-  if (commands.length === 1 && words.every((word) => plainWord.test(word)))
+  if (!action.mustBeHeard && commands.length === 1 && words.every((word) => plainWord.test(word)))
     return `redis-cli -p ${port}${times === 1 ? '' : ` -r ${times}`} ${words.join(' ')}`;
   const repeat = times === 1 ? '' : ` --repeat ${times}`;
   return commandLineFor(cluster, `send ${node} "${writeSendLine(commands)}"${repeat}`);

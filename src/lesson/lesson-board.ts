@@ -64,12 +64,16 @@ export class LessonBoard implements LessonUi {
   emit(event: LessonEvent): void {
     // A key that was pressed before the answer was there must not skip it.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
-    if (event.type === 'newCluster') this.#hiddenOrder = 0;
-    if (event.type === 'step' && event.isPrepared)
-      this.#hiddenOrder = latestOrderIn(this.#options.view());
+    this.#hideRequests(event);
     for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
     this.#options.pace?.follow(event);
     this.changed();
+  }
+
+  #hideRequests(event: LessonEvent): void {
+    if (event.type === 'newCluster') this.#hiddenOrder = 0;
+    if (event.type === 'step' && event.isPrepared)
+      this.#hiddenOrder = latestOrderIn(this.#options.view());
   }
 
   /** Notes what the student wants. The lesson looks at it soon. */

@@ -110,4 +110,6 @@ export interface CommandAction {
   readonly expects: RegExp;
   /** True when the reply arrives only during a later step, which causes it. */
   readonly isDeferred: boolean;
+  /** True when the lesson must hear the reply, also if a student sends the command from another terminal. */
+  readonly mustBeHeard?: boolean;
 }

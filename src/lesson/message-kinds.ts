@@ -1,5 +1,6 @@
 /** The kinds of message that a lesson tells apart. */
 
+import { unreachable } from '../base/index.js';
 import type { MessageNote } from '../control/index.js';
 
 export const messageKinds = [
@@ -27,8 +28,15 @@ export function lessonKindOf({ type, details }: MessageNote): (typeof messageKin
     case 'PreVote':
     case 'InstallSnapshot':
       return type;
-    default:
+    case 'PreVoteReply':
+    case 'InstallSnapshotReply':
+    case 'ReadIndex':
+    case 'ReadIndexReply':
+    case 'TimeoutNow':
+    case 'LongTurn':
       return null;
+    default:
+      return unreachable(type);
   }
 }
 

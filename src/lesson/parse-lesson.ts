@@ -218,7 +218,7 @@ class LessonParser {
       hint: textOf(items, 'hint'),
       when: conditions('when'),
       actions: (scene: LessonScene) => actionsOf(lines, scene),
-      leavesNoTrace: play === null ? has('reply') : has('do') && has('reply', 'late reply'),
+      leavesNoTrace: play === null && has('reply'),
       repeated: (scene: LessonScene) => actionsOf(repeated, scene),
       until: reply === '' ? until : [replyCondition(reply), ...until],
       show: conditions('show'),
@@ -282,6 +282,7 @@ class LessonParser {
     const expectation: Expectation = {
       expects: expectedReply(late === '' ? reply : late),
       isDeferred: late !== '',
+      ...(this.#controlsTime && late + reply !== '' ? { mustBeHeard: true } : {}),
     };
     return itemsWith(items, key).flatMap((one) =>
       this.#try(one, () => parseActionLine(one.value, expectation, this.#checkNode)),

@@ -22,6 +22,8 @@ const sliceMs = 30;
 const diskMs = 4;
 /** Longer than any timeout of a node. */
 const playMsMax = 12_000;
+/** Enough for two elections. */
+const strayPlayMsMax = 1500;
 /** What a wait counts for in which nothing can be released, so that such waits end too: after about two minutes. */
 const idleMs = 5;
 
@@ -40,6 +42,7 @@ export class StepPlayback {
   readonly #signal: AbortSignal;
   readonly #onBegin: () => void;
   #play: Play;
+  #playMsMax = playMsMax;
   #hasBegun = false;
   #playedMs = 0;
   /** The messages that were on their way together, and so arrive together. Null between two waves. */
@@ -59,7 +62,12 @@ export class StepPlayback {
 
   /** True when so much time has passed that more would change nothing. */
   get isExhausted(): boolean {
-    return this.#playedMs >= playMsMax;
+    return this.#playedMs >= this.#playMsMax;
+  }
+
+  /** Gives up sooner, because the student has left the path of the lesson and may need to hear that. */
+  shorten(): void {
+    this.#playMsMax = strayPlayMsMax;
   }
 
   /** Leaves out the pauses from now on. */
@@ -110,6 +118,7 @@ export class StepPlayback {
     this.#hasBegun = true;
     this.#onBegin();
     if (this.#play === 'real time') await this.#cluster.dispatch({ type: 'speed', factor: 1 });
+    else await stopTime(this.#cluster);
   }
 
   #beginWave(view: ClusterView, next: HeldEvent): void {

@@ -13,7 +13,7 @@ export function renderLessonReport(events: readonly TimedLessonEvent[]): string 
   for (const event of events) {
     if (event.type === 'lesson') place = { step: null, predictions: [] };
     if (event.type === 'step') place.step = event;
-    if (event.type === 'predicted') place.predictions.push(event);
+    place.predictions.push(...[event].filter((one) => one.type === 'predicted'));
     const added = blocksOf(event, place);
     // Below a list, indented lines would belong to its last item.
     const followsList = ['item', 'numbered'].includes(blocks.at(-1)?.type ?? '');

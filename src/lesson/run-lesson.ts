@@ -68,16 +68,27 @@ class LessonRun {
     const step = this.#lesson.steps[this.#at];
     if (!step) return;
     if (step.newCluster && this.#at !== this.#clusterStart) await this.#renew(this.#at);
+    await this.#prepare(step).catch(async (error: unknown) => {
+      if (this.#options.isAuto || !isOffPath(error)) throw error;
+      // The class has changed the cluster while it read the last answer.
+      await this.#goBackTo(this.#at);
+      await this.#prepare(step);
+    });
     const request = await this.#run(step, this.#ui, this.#options);
     if (request === 'go') this.#at += 1;
     else await this.#goBackTo(Math.max(0, request === 'back' ? this.#at - 1 : this.#at));
   }
 
-  async #run(step: Step, ui: LessonUi, options: LessonOptions): Promise<LessonRequest> {
-    this.#runner.reportTo(quietUi);
-    for (const hidden of step.preparation) {
-      await this.#run(hidden, quietUi, { ...options, isAuto: true });
-    }
+  async #prepare({ preparation }: Step): Promise<void> {
+    for (const hidden of preparation) await this.#runUnseen(hidden);
+  }
+
+  async #runUnseen(step: Step): Promise<void> {
+    await this.#prepare(step);
+    await this.#run(step, quietUi, { ...this.#options, isAuto: true });
+  }
+
+  #run(step: Step, ui: LessonUi, options: LessonOptions): Promise<LessonRequest> {
     this.#runner.reportTo(ui);
     const next = this.#lesson.steps[this.#at + 1]?.title ?? null;
     const place = { number: this.#at + 1, next };
@@ -95,7 +106,7 @@ class LessonRun {
     await this.#renew(start, target);
     for (this.#at = start; this.#at < target; this.#at += 1) {
       const step = steps[this.#at];
-      if (step) await this.#run(step, quietUi, { ...this.#options, isAuto: true });
+      if (step) await this.#runUnseen(step);
     }
   }
 
@@ -127,6 +138,10 @@ class LessonRun {
     if (error.code === 'LETO_TIMED_OUT') return { type: 'timedOut', why };
     throw error;
   }
+}
+
+function isOffPath(error: unknown): boolean {
+  return error instanceof LetoError && error.code === 'LETO_TIMED_OUT';
 }
 
 /** Stands in for the student while earlier steps are done again. */

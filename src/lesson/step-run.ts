@@ -260,6 +260,9 @@ export class StepRun {
     if (play === null) return;
     const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
     this.#playback = new StepPlayback(this.#reader.cluster, play, signal, onBegin);
+    const { cluster } = this.#reader;
+    if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
+      this.#playback.shorten();
     // Without pauses nobody watches a picture.
     if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
   }
@@ -290,6 +293,9 @@ export class StepRun {
   /** Performs the step if it is due. */
   async #performIfDue(scene: LessonScene): Promise<void> {
     this.#checkDeadline(this.#deadlineMs ?? 0);
+    // Somebody may have started time, and the moment that completes the step would pass unseen.
+    if (this.#playback && this.#isDue && this.#step.play !== 'real time')
+      await stopTime(this.#reader.cluster);
     const all = this.#actionsIn(scene);
     const actions = all && this.#playback ? this.#student.takeRest(all, scene.view) : all;
     const isIdle = actions === null || (actions.length === 0 && !this.#isDue);

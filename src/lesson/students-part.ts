@@ -52,6 +52,11 @@ export class StudentsPart {
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
+  /** True when the student has typed the first of these actions, or done exactly what it does. */
+  isOnPath([first]: readonly Action[], view: ClusterView): boolean {
+    return !first || this.#commands.has(typedHere(shellCommandOf(first, view), view));
+  }
+
   /** Returns the actions that the student has not done yet, and forgets the others. */
   takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
     return actions.filter(

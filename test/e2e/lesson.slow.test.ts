@@ -36,6 +36,19 @@ async function notesOfWhole(name: string, file: string): Promise<TimedLessonEven
   return notes;
 }
 
+function startLesson(...words: readonly string[]) {
+  const child = program.start('lesson', ...words);
+  let stdout = '';
+  child.stdout?.on('data', (chunk) => {
+    stdout += chunk;
+  });
+  const says = async (text: RegExp) => {
+    while (!text.test(stdout) && child.exitCode === null) await turn();
+    assert.match(stdout, text);
+  };
+  return { child, closed: program.ended(child), says, output: () => stdout };
+}
+
 describe('lessons', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
@@ -74,22 +87,13 @@ test('with --web the lesson is given on a page, whose address is printed', async
 
 test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', async () => {
   const file = join(program.home, 'student.md');
-  const child = program.start('lesson', 'election', '--json', '--report', file);
-  let stdout = '';
-  child.stdout?.on('data', (chunk) => {
-    stdout += chunk;
-  });
-  const closed = program.ended(child);
-  const says = async (text: RegExp) => {
-    while (!text.test(stdout) && child.exitCode === null) await turn();
-    assert.match(stdout, text);
-  };
+  const { child, closed, says, output } = startLesson('election', '--json', '--report', file);
   await says(/"type":"step","number":1/);
   assert.equal((await program.runPatiently('--name', 'lesson', 'kill', 'leader')).code, 0);
   await says(/"type":"step","number":2/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":3/);
-  const by = notesIn(stdout).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
+  const by = notesIn(output()).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
   assert.deepEqual(by, ['student', 'program']);
   const status = await program.run('status', '--name', 'lesson', '--json');
   assert.ok((JSON.parse(status.stdout) as Status).nodes.some(({ state }) => state === 'dead'));
@@ -101,6 +105,18 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
     /## Not finished\n\nThe lesson ended at .*step 3 of 6\.\n$/,
   );
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
+});
+
+test('a write that a student sends from another terminal is answered in a later step', async () => {
+  const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
+  await says(/"commands":\["leto-cluster --name other send n1 \\"set course raft\\""\]/);
+  const sent = program.run('--name', 'other', 'send', 'n1', 'set course raft');
+  await says(/"type":"step","number":2/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":3/);
+  assert.equal((await sent).stdout, 'OK\n');
+  child.kill('SIGINT');
+  await closed;
 });
 
 test('lesson list has all lessons in teaching order', async () => {

@@ -21,6 +21,8 @@ interface Habits {
   /** True for a class that types the commands of a step instead of having them performed. */
   readonly types?: boolean;
   readonly firstStep?: number;
+  /** Returns a verb with which the class leaves the path of the lesson after an event. */
+  readonly strays?: (event: LessonEvent) => string | null;
 }
 
 export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Habits = {}) {
@@ -45,6 +47,8 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
   };
   const emit = (event: LessonEvent) => {
     events.push(event);
+    const verb = habits.strays?.(event);
+    if (verb) type(`leto-cluster ${verb}`, cluster, deeds);
     if (event.type === 'trouble') plan.push(() => fail(event.message));
     if (event.type === 'evidence') plan.push(talk, () => 'go');
     if (event.type !== 'step') return;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../src/lesson/index.js';
+import { type LessonEvent, parseLesson } from '../../src/lesson/index.js';
 import { replayWorld } from '../../src/world/index.js';
 import { momentOf } from '../releases/world-moment.js';
 import { takeLesson } from './lesson-class.js';
@@ -75,6 +75,22 @@ test('a wait that cannot end says what it waits for', async ({ signal }) => {
     message:
       /n1 and n2 are dead, and 1 of 3 nodes is no majority; the step waits for "There is a leader"$/,
   });
+});
+
+test('a step is played in stopped time even if somebody has started it', async ({ signal }) => {
+  const strays = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
+  const { evidence } = await takeLesson(lessonOf(campaign), signal, { strays });
+  assert.match(evidence.join(), /^RequestVote on its way/);
+});
+
+test('hidden steps get a new cluster when the class has spoiled the old one', async ({
+  signal,
+}) => {
+  const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
+  const strays = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
+  const { outcome, events } = await takeLesson(lessonOf(write, hidden, []), signal, { strays });
+  assert.equal(outcome.type, 'done');
+  assert.equal(events.filter(({ type }) => type === 'newCluster').length, 1);
 });
 
 test('the link of a world in which a lesson was given reaches the same moment', async ({

@@ -13,31 +13,26 @@ import { takeLesson } from './lesson-class.js';
 
 const talkMsMax = 5 * 60_000;
 
-for (const lesson of readLessons().filter(({ controlsTime }) => controlsTime)) {
-  test(`${lesson.name} shows the same after pauses of up to five minutes`, async ({ signal }) => {
+for (const [at, lesson] of readLessons().entries()) {
+  const prng = new Prng(at + 1);
+  const talkMs = () => prng.next() * talkMsMax;
+
+  test(`${lesson.name} shows the same after pauses of up to five minutes, and from a link`, async ({
+    signal,
+  }) => {
     const quick = await takeLesson(lesson, signal);
     assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
     const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
     assert.deepEqual(early, [], 'complete before anything was done');
-    for (const seed of [1, 2]) {
-      const prng = new Prng(seed);
-      const slow = await takeLesson(lesson, signal, { talkMs: () => prng.next() * talkMsMax });
-      assert.deepEqual(slow.evidence, quick.evidence);
-      assert.deepEqual(slow.outcome, quick.outcome);
-    }
+    const slow = await takeLesson(lesson, signal, { talkMs });
+    assert.deepEqual([slow.evidence, slow.outcome], [quick.evidence, quick.outcome]);
+    const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
+    assert.deepEqual(last.world.view.nodes.map(logOf), quick.world.view.nodes.map(logOf));
   });
 
   test(`${lesson.name} can be done by typing its commands`, async ({ signal }) => {
-    const prng = new Prng(4);
-    const habits = { talkMs: () => prng.next() * talkMsMax, types: true };
-    const { outcome, events } = await takeLesson(lesson, signal, habits);
+    const { outcome, events } = await takeLesson(lesson, signal, { talkMs, types: true });
     assert.equal(outcome.type, 'done', JSON.stringify(events.slice(-3)));
-  });
-
-  test(`${lesson.name} can begin at its last step, as a link does`, async ({ signal }) => {
-    const whole = await takeLesson(lesson, signal);
-    const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
-    assert.deepEqual(last.world.view.nodes.map(logOf), whole.world.view.nodes.map(logOf));
   });
 }
 

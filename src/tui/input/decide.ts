@@ -162,7 +162,8 @@ function askForFilter(ui: UiState): UiDecision {
 function goBack(ui: UiState): Partial<UiState> {
   if (ui.story) return { story: null };
   if (ui.isZoomed) return { isZoomed: false };
-  if (ui.focus === 'log' && ui.entry !== null) return { entry: null };
+  const hasCursor = ui.focus === 'log' && ui.entry !== null;
+  if (hasCursor) return { entry: null };
   if (ui.scroll[ui.focus]) return { scroll: { ...ui.scroll, [ui.focus]: 0 } };
   if (ui.focus === 'inspector' && ui.prefix !== '') return { prefix: '' };
   if (ui.focus === 'events' && ui.filter !== '') return { filter: '' };
