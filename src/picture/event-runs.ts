@@ -7,7 +7,7 @@ import { type ClusterEvent, describeLink, isRepeatOf } from '../control/index.js
 import { newsAmong } from './event-news.js';
 import { pluralize } from './pluralize.js';
 
-/** Repetitions of one event of a node, or the same change of several links, as one item. */
+/** Repetitions of one event of a node, or the same change of several links or nodes, as one item. */
 export interface EventRun {
   readonly first: ClusterEvent;
   readonly last: ClusterEvent;
@@ -15,6 +15,8 @@ export interface EventRun {
   /** The failures of all candidates of a term that nobody won. Empty for any other event. */
   readonly failures: readonly ClusterEvent[];
 }
+
+const sharedSources: ReadonlySet<string> = new Set(['links', 'members']);
 
 /** Returns what a list of events shows: the news, or with a filter all events that match it. */
 export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
@@ -38,8 +40,8 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
     const { source, isSame } = groupOf(event, wonTerms);
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
-    // Link changes with other events in between stay apart: each may have had its own effects.
-    const isApart = source === 'links' && lastSource !== source;
+    // Changes with other events in between stay apart: each may have had its own effects.
+    const isApart = sharedSources.has(source) && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
       if (run.failures.length > 0) run.failures.push(event);
       runs[previous.at] = { ...run, last: event, count: run.count + 1 };
@@ -71,6 +73,10 @@ export function runWords({ first, last, count, failures }: EventRun): RunWords {
   if (first.event === 'linkChanged') {
     return { text: `${first.text}; same for ${pluralize(count - 1, 'more link')}`, times: 1 };
   }
+  if (first.event === 'configurationChanged') {
+    const others = `; same for ${pluralize(count - 1, 'more node')}`;
+    return { text: first.text.replace(/(?=: |$)/, others), times: 1 };
+  }
   // Each commit is of another entry, and under load not every one is told.
   if (first.event === 'entryCommitted') {
     return { text: last.text.replace(/(?=: |$)/, ', after earlier ones'), times: 1 };
@@ -94,6 +100,9 @@ interface Group {
 
 function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
   if (event.event === 'linkChanged') return { source: 'links', isSame: isSameChange };
+  if (event.event === 'configurationChanged') {
+    return { source: 'members', isSame: (one, other) => one.index === other.index };
+  }
   if (event.event === 'electionFailed' && !wonTerms.has(event.term)) {
     return { source: `term ${event.term}`, isSame: () => true };
   }

@@ -24,6 +24,12 @@ function longForm(command: string): string {
   return cutTo(command.replace(/^session .*? #\d+: | \(forwarded\)$/g, ''), longCharsMax);
 }
 
+/** A session and its serial number tell a retry from a new request. */
+function numberedForm(command: string): string {
+  const numbered = command.replace(/^session | \(forwarded\)$/g, '');
+  return numbered.length <= longCharsMax ? numbered : longForm(command);
+}
+
 /** `SET x 3` becomes `x=3`, and `+n4 voter` becomes `+n4`. */
 function shortForm(command: string): string {
   if (isMemberChange(command)) return command.replace(/ (voter|learner)/g, '');
@@ -69,7 +75,7 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
     // Room for one command goes to the newest that is known, and is not kept empty for a newer one.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
     if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
-      give(longForm, others);
+      [numberedForm, longForm].some((form) => give(form, others));
   }
   const texts = grid.rows.map((_, row) =>
     commands.map((column, at) => forms[at]?.(column[row] ?? '') ?? ''),

@@ -119,3 +119,11 @@ test('a first election is listed while it lasts, and stays if somebody slowed it
 test('a filter also finds what is otherwise left out', () => {
   assert.deepEqual(typesIn([...start, stop], 'stopped'), ['speedChanged']);
 });
+
+test('nodes that adopt the same configuration are one event', () => {
+  const adopts = (node: string, index: number) =>
+    makeEvent(1, node, 'configurationChanged', { index, voters: ['n1', 'n2'], learners: [] });
+  const [shared, next] = linesOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);
+  assert.match(shared ?? '', /n1 now uses .* index 4; same for 1 more node: voters n1, n2$/);
+  assert.match(next ?? '', /index 5: voters n1, n2$/);
+});

@@ -164,7 +164,7 @@ test('nine long logs are in view with their divergence, and can be scrolled', op
   for (let count = 0; count < 60; count += 1) world.request('leader', `SET beat ${count}`);
   world.advance(500);
   const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-  await page.getByTitle('entry 2, term 1, uncommitted: SET doomed 1').waitFor();
+  await page.getByTitle('entry 2, term 1, not known to be committed: SET doomed 1').waitFor();
   const lastRow = await page.getByRole('rowheader', { name: 'n9' }).boundingBox();
   assert.ok(lastRow && lastRow.y + lastRow.height < (page.viewportSize()?.height ?? 0));
   const heading = (index: number) =>

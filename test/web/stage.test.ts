@@ -6,6 +6,7 @@ import { leaderOf, nodeId } from '../../src/control/index.js';
 import { fieldRows, messageWords } from '../../src/picture/index.js';
 import { withoutClients } from '../../src/recording/index.js';
 import { toMessageNote } from '../../src/telemetry/index.js';
+import { blocksOf } from '../../src/web/page/panels/log-table-layout.js';
 import { chooseLines, requestsOf } from '../../src/web/page/stage/client-lines.js';
 import { type Flight, flightsFor } from '../../src/web/page/stage/flights.js';
 import {
@@ -283,4 +284,22 @@ test('in real time, heartbeats travel as one pulse at a time to all followers', 
     assert.ok(shown.length === 0 || shown.length === 4, `${shown.length} at ${nowMs} ms`);
   }
   assert.equal(new Set(flights.map(({ startMs }) => startMs)).size, 5);
+});
+
+test('five nodes above the logs of a phone spread over half of its width', () => {
+  const { places, labelLines } = layoutStage(idsOf(5), { width: 374, height: 228 });
+  const xs = [...places.values()].map(({ x }) => x);
+  assert.ok(Math.max(...xs) - Math.min(...xs) > 374 / 2);
+  assert.equal(labelLines, 1);
+});
+
+test('the block of a snapshot is parted where nextIndex points into it', () => {
+  const cells = Array.from({ length: 6 }, () => ({ type: 'compacted' }) as const);
+  assert.deepEqual(blocksOf({ cells, marks: [[], ['matchIndex'], ['nextIndex'], [], [], []] }), [
+    { at: 0, span: 2, isNamed: false },
+    { at: 2, span: 4, isNamed: true },
+  ]);
+  assert.deepEqual(blocksOf({ cells, marks: [[], [], [], [], [], ['matchIndex']] }), [
+    { at: 0, span: 6, isNamed: true },
+  ]);
 });

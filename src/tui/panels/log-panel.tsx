@@ -217,9 +217,9 @@ function withNumbers(
 }
 
 const legends = [
-  '▐1▌ committed entry of term 1  (1) not committed  ▒ in snapshot  … folded  ≠ logs differ  × an entry was dropped',
-  '▐term▌ committed  (term) not yet  ▒ snapshot  … folded  ≠ differ  × dropped',
-  '▐▌ committed  () not yet  ▒ snapshot  ≠ differ  × dropped',
+  '▐1▌ committed entry of term 1  (1) not known to be  ▒ in snapshot  … folded  ≠ logs differ  × an entry was dropped',
+  '▐term▌ committed  (term) maybe not  ▒ snapshot  … folded  ≠ differ  × dropped',
+  '▐▌ committed  () maybe not  ▒ snapshot  ≠ differ  × dropped',
 ];
 
 function legendOf(columns: number): Line {

@@ -23,7 +23,9 @@ export function LogKey({ grid, commandOf, onOpen, onFollow }: LogKeyProps): Reac
         </button>
       )}
       <span className="committed">committed</span>
-      <span className="uncommitted">not yet</span>
+      <span className="uncommitted" title="This node does not know that the entry is committed">
+        maybe not
+      </span>
       {hasProgress && <span className="matchIndex">matchIndex</span>}
       {hasProgress && <span className="nextIndex">nextIndex</span>}
       {rows.some(({ node }) => node.report?.snapshotIndex) && (
@@ -46,7 +48,8 @@ function LatestDrop({ grid, commandOf, onOpen }: Omit<LogKeyProps, 'onFollow'>):
   return (
     <button type="button" className="dropped" title="Show why" onClick={() => onOpen(from)}>
       <i className="drop-mark" />
-      {joinNames(same.map(({ node }) => node))} dropped {from < to ? `${from} to ${to}` : from}
+      {joinNames(same.map(({ node }) => node).sort())} dropped{' '}
+      {from < to ? `${from} to ${to}` : from}
       {command && from === to && <s>{command}</s>}
     </button>
   );

@@ -1,7 +1,13 @@
 /** Shares the width of the table of logs among its columns. All widths are in em. */
 
 import { type ClusterView, termOf } from '../../../control/index.js';
-import { type CommandOf, type LogGrid, logGrid, logLabels } from '../../../picture/index.js';
+import {
+  type CommandOf,
+  type LogGrid,
+  type LogRow,
+  logGrid,
+  logLabels,
+} from '../../../picture/index.js';
 
 /** A column includes the gap in which its marks stand. `digit` and `char` follow from the fonts in logs.css. */
 export const logWidths = {
@@ -63,6 +69,29 @@ export function logTableLayout(
     texts,
     columnWidths: chars.map((length) => narrowest + extra + length * char),
     gap: gaps.least + Math.min(gaps.wider, extra),
-    hasNumbers: isWide || isSqueezedIn,
+    hasNumbers: (isWide || isSqueezedIn) && grid.rows.some(({ progress }) => progress),
   };
+}
+
+/** The columns of a row that are drawn as one cell. */
+export interface LogBlock {
+  readonly at: number;
+  readonly span: number;
+  /** True for the block that says "snapshot". */
+  readonly isNamed: boolean;
+}
+
+/** One block stands for the entries that a snapshot has replaced. It is parted where a mark needs an edge to point at. */
+export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): LogBlock[] {
+  const isCompacted = (at: number) => cells[at]?.type === 'compacted';
+  const isJoined = (at: number) =>
+    at > 0 &&
+    isCompacted(at) &&
+    !marks[at]?.includes('nextIndex') &&
+    !marks[at - 1]?.includes('matchIndex') &&
+    marks[at]?.includes('dropped') === marks[at - 1]?.includes('dropped');
+  const starts = [...cells.keys()].filter((at) => !isJoined(at));
+  const blocks = starts.map((at, nth) => ({ at, span: (starts[nth + 1] ?? cells.length) - at }));
+  const [widest] = blocks.filter(({ at }) => isCompacted(at)).sort((a, b) => b.span - a.span);
+  return blocks.map((block) => ({ ...block, isNamed: block === widest }));
 }

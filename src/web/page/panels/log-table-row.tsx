@@ -13,6 +13,7 @@ import {
   phaseOf,
   termColour,
 } from '../../../picture/index.js';
+import { blocksOf, type LogBlock } from './log-table-layout.js';
 
 interface RowProps {
   readonly grid: LogGrid;
@@ -29,18 +30,14 @@ interface RowProps {
 export function LogTableRow(props: RowProps): ReactNode {
   const { grid, row, hasNumbers } = props;
   const { node, progress } = row;
-  const compacted = row.cells.filter(({ type }) => type === 'compacted').length;
   return (
     <tr className={node.state} data-role={node.report?.role}>
       <th scope="row">
         {phaseGlyphs[phaseOf(node)]} {node.id}
       </th>
-      {grid.columns.map((column, at) => {
-        // One block stands for all entries that a snapshot has replaced.
-        if (at > 0 && at < compacted) return null;
-        const span = at < compacted ? compacted : 1;
-        return <Cell key={column.from} {...props} at={at} span={span} />;
-      })}
+      {blocksOf(row).map((block) => (
+        <Cell key={grid.columns[block.at]?.from} {...props} {...block} />
+      ))}
       <td />
       {hasNumbers && (
         <>
@@ -52,7 +49,7 @@ export function LogTableRow(props: RowProps): ReactNode {
   );
 }
 
-function Cell(props: RowProps & { readonly at: number; readonly span: number }): ReactNode {
+function Cell(props: RowProps & LogBlock): ReactNode {
   const { grid, row, at, span, commandOf, onOpen, onUnfold } = props;
   const [cell, first, last] = [row.cells[at], grid.columns[at], grid.columns[at + span - 1]];
   if (!cell || !first || !last) return null;
@@ -75,7 +72,7 @@ function Cell(props: RowProps & { readonly at: number; readonly span: number }):
         onClick={() => (isFolded ? onUnfold(column) : onOpen(column.to))}
       >
         {cell.type === 'held' && <b>{isFolded ? '⋯' : (term ?? '?')}</b>}
-        <span>{cell.type === 'compacted' ? 'snapshot' : props.texts[at]}</span>
+        <span>{props.isNamed ? 'snapshot' : props.texts[at]}</span>
       </button>
       {marks.includes('dropped') && <i className="drop-mark" title="An entry was dropped here" />}
     </td>
@@ -104,5 +101,6 @@ function titleOf(cell: LogCell, { from, to }: IndexRange): string {
   if (cell.type !== 'held')
     return `${what}: ${cell.type === 'missing' ? 'none' : 'only in the snapshot'}`;
   const term = cell.term === null ? '' : `, term ${cell.term}`;
-  return `${what}${term}, ${stateOf(cell)}${cell.isInSnapshot ? ', in the snapshot' : ''}`;
+  const state = cell.isCommitted === false ? 'not known to be committed' : stateOf(cell);
+  return `${what}${term}, ${state}${cell.isInSnapshot ? ', in the snapshot' : ''}`;
 }

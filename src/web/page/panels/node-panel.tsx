@@ -28,7 +28,7 @@ export function NodePanel(props: NodePanelProps): ReactNode {
     <section className="node-panel" aria-label={`Node ${node.id}`}>
       <h2 data-term={termColour(report?.term ?? 0)}>
         {node.id}
-        <small>{phaseText(phaseOf(node))}</small>
+        <small data-state={node.state}>{phaseText(phaseOf(node))}</small>
       </h2>
       {node.error !== null && <p className="fault">{node.error}</p>}
       {report && (

@@ -15,6 +15,8 @@ export interface Spot extends Box {
 /** The places on a lane that are tried, and how far beside it, in em. */
 const shares = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1];
 const sideways = [0, 0.7, -0.7];
+/** The end of a lane stays free, because its arrow tells where the message goes. */
+const arrowEms = 0.5;
 /** These agree with stage.css, in em. */
 const markEms = { char: 0.5, labelled: 1.9, bare: 1.1, height: 1.45 } as const;
 
@@ -42,6 +44,7 @@ export function spotsOf(
     });
     const taken = [...spots.values(), ...labels.values()];
     const isFree = (spot: Spot) =>
+      distanceToBox(lane.to, spot) > arrowEms * em &&
       taken.every((box) => !boxesMeet(spot, box)) &&
       [...places.values()].every((place) => distanceToBox(place, spot) > radius);
     const spot = tried.find(isFree) ?? tried.at(-1 - (number % points.length));

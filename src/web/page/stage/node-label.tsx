@@ -15,8 +15,9 @@ interface NodeLabelProps {
 export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const [box, place] = [layout.labels.get(node.id), layout.places.get(node.id)];
   if (!box || !place) return null;
-  const { labelLines, isCramped } = layout;
+  const { labelLines } = layout;
   const phase = phaseOf(node);
+  const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
   const votes = labelLines > 0 ? votesText(node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);
   const keys = lines > 0 ? shownKeys(view, node, lines) : null;

@@ -36,6 +36,10 @@ export interface StageLayout {
   readonly labelLines: number;
   /** Whether the labels are too narrow for words. */
   readonly isCramped: boolean;
+  /** Whether the labels are too narrow for the long words of a pre-candidate. */
+  readonly isNarrow: boolean;
+  /** Whether there are so many nodes that the words of one's messages would cover it. */
+  readonly isCrowded: boolean;
   readonly client: Box;
   readonly clientLines: number;
 }
@@ -65,10 +69,13 @@ const labelSizes = [
   { lines: 1, width: 5, apart: 3.8 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
+/** On a phone, wider labels would leave the ring no room for messages. In em. */
+const narrow = { stageMax: 33, label: 7 } as const;
 /** These agree with stage.css. */
 const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
 /** How far the ring may give way to labels, in shares of a label. */
 const insets = [0, 0.25, 0.5, 0.75, 1] as const;
+const sideInsets = Array.from({ length: 9 }, (_, at) => at / 8);
 /** The directions in which a label is tried, in degrees from straight outwards. */
 const turns = [0, 15, 30, 45, 60, 75, 90, 105].flatMap((turn) => (turn ? [turn, -turn] : [0]));
 
@@ -84,7 +91,8 @@ interface Ring {
 /** `seats` go clockwise from the top. Null keeps the place of a node that has left. */
 export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
   const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
-  const wanted = seats.length > crowdMin ? fitting * crowdScale : fitting;
+  const isCrowded = seats.length > crowdMin;
+  const wanted = isCrowded ? fitting * crowdScale : fitting;
   const em = Math.max(emRange.min, Math.min(emRange.max, wanted));
   const clientLines = size.height / em > 29 ? 3 : 2;
   const height = (clientLines * lineEms.client + 0.5) * em;
@@ -102,19 +110,25 @@ export function layoutStage(seats: readonly (string | null)[], size: PixelSize):
     new Map(all.flatMap((one, at) => (seats[at] ? [[seats[at], one] as const] : [])));
   const { radius, reach, middle, points } = ring;
   return {
-    ...{ size, em, radius, reach, middle, client, clientLines },
+    ...{ size, em, radius, reach, middle, client, clientLines, isCrowded },
     places: bySeat(points),
     labels: bySeat(boxes),
     labelLines: label.lines,
     isCramped: label.width < labelSizes[0].width,
+    isNarrow: isNarrow(room, em),
   };
+}
+
+function isNarrow(room: Box, em: number): boolean {
+  return room.width <= narrow.stageMax * em;
 }
 
 /** Returns the largest labels that fit, and the largest ring that leaves them room. */
 function arrange(count: number, room: Box, em: number) {
+  const widthMax = isNarrow(room, em) ? narrow.label : labelSizes[0].width;
   for (const label of labelSizes) {
     const size = {
-      width: label.width * em,
+      width: Math.min(label.width, widthMax) * em,
       height: (lineEms.role + label.lines * lineEms.key + 0.3) * em,
     };
     const rings = roomsWithin(room, size)
@@ -137,7 +151,7 @@ function roomsWithin(room: Box, label: PixelSize): Box[] {
       height: room.height - (top + bottom) * label.height,
     })),
   );
-  return insets.flatMap((side) =>
+  return sideInsets.flatMap((side) =>
     heights.map((part) => ({ ...part, x: room.x, width: room.width - 2 * side * label.width })),
   );
 }

@@ -11,7 +11,15 @@ import {
 import { messageWords, termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { type Flight, isDetailed } from './flights.js';
-import { crossingShare, endsOf, type Point, pointOn, type Segment } from './geometry.js';
+import {
+  crossingShare,
+  distance,
+  endsOf,
+  type Point,
+  pointOn,
+  type Segment,
+  towards,
+} from './geometry.js';
 import { MessageCard } from './message-card.js';
 import { MessageMark } from './message-mark.js';
 import type { Spot } from './message-spots.js';
@@ -51,9 +59,15 @@ export function StageMessages({
   };
   const openWaiting = waiting.find(({ number }) => number === open?.number);
   const [next] = view.held;
+  const courses = flights.map((flight) => ({ flight, ...courseOf(flight, view, layout, wall) }));
+  const lost = courses.filter(({ crossMs }) => crossMs !== null && view.speed === 0);
+  const arrows = [
+    ...lost.map(({ flight, way }) => ({ note: flight.note, end: way.to })),
+    ...waiting.map(({ message }) => ({ note: message, end: null })),
+  ];
   return (
     <>
-      <WaitingLanes layout={layout} notes={waiting.map(({ message }) => message)} />
+      <Lanes layout={layout} arrows={arrows} />
       {waiting.map(({ number, message, spot }) => (
         <WaitingMark
           key={number}
@@ -66,13 +80,12 @@ export function StageMessages({
         />
       ))}
       {/* The newest comes first, so that Tab leaves them behind instead of chasing new ones. */}
-      {[...flights].reverse().map((flight) => (
+      {[...courses].reverse().map((course) => (
         <TravellingMessage
-          key={flight.key}
-          flight={flight}
-          {...courseOf(flight, view, layout, wall)}
-          onOpen={() => setOpen({ note: flight.note, number: null })}
-          onLanded={() => land(flight.key)}
+          key={course.flight.key}
+          {...course}
+          onOpen={() => setOpen({ note: course.flight.note, number: null })}
+          onLanded={() => land(course.flight.key)}
         />
       ))}
       {open && (
@@ -102,21 +115,23 @@ function courseOf(
   const isDropped =
     waited && view.lastAct?.verb === verbLineOf({ type: 'lose', event: String(waited.number) });
   const crossings = wall.flatMap((piece) => crossingShare(lane, piece) ?? []);
+  // The cross is red as the wall is, so it keeps clear of it.
+  const clearance = (1.2 * layout.em) / (distance(lane.from, lane.to) || 1);
   const cut = pointOn(
     lane,
-    crossings.length > 0 ? Math.max(0, Math.min(...crossings) - 0.07) : 0.5,
+    crossings.length > 0 ? Math.max(0, Math.min(...crossings) - clearance) : 0.5,
   );
   const end = isDropped ? waited.spot : note.isLost ? cut : lane.to;
   const isLost = isDropped || note.isLost || isDead(view, note.to);
   return {
     way: { from: waited?.spot ?? lane.from, to: end },
     kind: messageWords(note).kind,
-    label: waited?.spot.label ?? flightLabel(note, view.speed),
+    label: waited?.spot.label ?? (layout.isCrowded ? '' : flightLabel(note, view.speed)),
     crossMs: isLost ? crossMs[view.speed === 0 ? 'stopped' : 'running'] : null,
   };
 }
 
-/** Words can be read only in slow motion, and heartbeats are too many for them. */
+/** Words can be read only in slow motion and among few nodes, and heartbeats are too many for them. */
 function flightLabel(note: MessageNote, speed: number): string {
   const { kind, short } = messageWords(note);
   const isRoutine = kind === 'yes' && note.type === 'AppendEntriesReply';
@@ -128,22 +143,24 @@ function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 
   return lane && pointOn(lane, 0.5).x < layout.size.width / 2 ? 'right' : 'left';
 }
 
-/** An arrow on each link on which a message waits tells where it is going. */
-function WaitingLanes({
-  layout,
-  notes,
-}: {
-  layout: StageLayout;
-  notes: readonly MessageNote[];
-}): ReactNode {
-  const byLink = new Map(notes.map((note) => [`${note.from} ${note.to}`, note]));
+interface LanesProps {
+  readonly layout: StageLayout;
+  /** `end` is where the message is lost, and null for one that waits. */
+  readonly arrows: readonly { readonly note: MessageNote; readonly end: Point | null }[];
+}
+
+/** While time is stopped, an arrow on each link with a message tells where it is going, and how far it gets. */
+function Lanes({ layout, arrows }: LanesProps): ReactNode {
+  const byLink = new Map(arrows.map((arrow) => [`${arrow.note.from} ${arrow.note.to}`, arrow]));
   return (
     <svg className="lanes" width={layout.size.width} height={layout.size.height} aria-hidden="true">
-      {[...byLink].map(([key, { from, to, term }]) => {
-        const lane = laneBetween(layout, from, to);
+      {[...byLink].map(([key, { note, end }]) => {
+        const whole = laneBetween(layout, note.from, note.to);
+        const lane =
+          whole && end ? { ...whole, to: towards(end, whole.from, layout.em / 2) } : whole;
         return (
           lane && (
-            <g key={key} data-term={termColour(term)}>
+            <g key={key} data-term={termColour(note.term)}>
               <line {...endsOf(lane)} />
               <ArrowHead line={lane} />
             </g>
