@@ -12,7 +12,7 @@ import {
   shortMessage,
   toErrorData,
 } from '../base/index.js';
-import { checkDashes, matchName, nodesMax } from '../control/index.js';
+import { matchName, nodesMax } from '../control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
 import {
   type Action,
@@ -30,6 +30,7 @@ import { firstExcess, lessonLimits } from './lesson-limits.js';
 import type { LessonScene } from './lesson-scene.js';
 import { nouns } from './nouns.js';
 import { type ActionLine, type Expectation, parseActionLine } from './parse-actions.js';
+import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
 /** The version of the language. A file without the item `version` has version 1. */
@@ -70,7 +71,6 @@ const repeatableKeys: readonly string[] = [
   'remember',
 ];
 
-const nodesDefault = 3;
 /** The number of mistakes that one message tells. */
 const mistakesShownMax = 10;
 const mistakeLengthMax = 500;
@@ -321,23 +321,13 @@ class LessonParser {
   };
 
   #settingsOf(items: readonly Item[]): LessonSettings {
-    const [nodes] = itemsWith(items, 'nodes');
-    const [cluster] = itemsWith(items, 'cluster');
-    const count = Number(nodes?.value ?? nodesDefault);
-    if (nodes && !(Number.isInteger(count) && count >= 1 && count <= nodesMax)) {
-      this.#complain(nodes.line, `nodes is ${nodes.value}; it must be from 1 to ${nodesMax}`);
-    }
-    const flags = cluster?.value.split(/\s+/) ?? [];
-    const unknown = flags.find((flag) => !Object.hasOwn(clusterFlags, flag));
-    if (cluster && unknown !== undefined) {
-      const known = Object.keys(clusterFlags);
-      this.#try(cluster, () => {
-        checkDashes(unknown, known);
-        throw badOption(`cluster can't be ${unknown || 'empty'}; use ${known.join(', ')}`);
-      });
-    }
-    const settings = flags.map((flag) => clusterFlags[flag] ?? {});
-    return Object.assign(nodes ? { nodes: count } : {}, ...settings);
+    const read = (key: Key, parse: (value: string) => LessonSettings) =>
+      itemsWith(items, key).flatMap((item) => this.#try(item, () => parse(item.value)));
+    return Object.assign(
+      {},
+      ...read('nodes', parseNodesItem),
+      ...read('cluster', parseClusterItem),
+    );
   }
 
   /** Returns the items with known keys, and complains of the others. */
@@ -369,22 +359,6 @@ class LessonParser {
     this.mistakes.push({ line, message });
   }
 }
-
-/** The options that a lesson can start its cluster with. `default` resets them. */
-const clusterFlags: Readonly<Record<string, LessonSettings>> = {
-  default: {
-    preVote: true,
-    checkQuorum: true,
-    oneEntryPerMessage: false,
-    logTail: true,
-    trustClocks: false,
-  },
-  '--no-pre-vote': { preVote: false },
-  '--no-check-quorum': { checkQuorum: false },
-  '--one-entry-per-message': { oneEntryPerMessage: true },
-  '--no-log-tail': { logTail: false },
-  '--trust-clocks': { trustClocks: true },
-};
 
 function itemsWith(items: readonly Item[], key: Key): readonly Item[] {
   return items.filter((item) => item.key === key);
