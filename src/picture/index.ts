@@ -30,6 +30,7 @@ export {
 } from './reply-lines.js';
 export { type RoleHistory, roleHistoryOf } from './role-history.js';
 export { roleTimeline } from './role-timeline.js';
+export { withRequestsAfter } from './shown-requests.js';
 export { spaceTimeFigure } from './space-time.js';
 export { isSameStanding, type Standing } from './standing.js';
 export { type Drawing, type Figure, type SvgPart, termColour } from './svg-part.js';

@@ -55,6 +55,7 @@ export function App(props: AppProps): ReactNode {
     playback,
     isGuided: props.guide !== undefined,
     look: step?.look ?? null,
+    hiddenOrder: guideText?.hiddenOrder,
   };
   const { columns, rows } = useExternalStore(size);
   const isScreenTooSmall = isTooSmall({ columns, rows });

@@ -18,6 +18,8 @@ export interface Scene {
   readonly isGuided?: boolean;
   /** What the guide is about at present. Null or absent for the logs. */
   readonly look?: GuideLook | null;
+  /** The answered requests up to this `order` are not the guide's subject. */
+  readonly hiddenOrder?: number | undefined;
 }
 
 export type GuideLook = 'logs' | 'messages' | 'events' | 'keys' | 'nodes';

@@ -20,6 +20,8 @@ export interface GuideText {
   readonly page: number;
   /** The keys of the guide, each followed by what it does: `H hint`. */
   readonly keys: readonly string[];
+  /** The answered requests up to this `order` only prepared the cluster, and are not shown. */
+  readonly hiddenOrder?: number | undefined;
 }
 
 export interface GuideParagraph {

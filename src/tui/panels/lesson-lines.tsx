@@ -7,7 +7,7 @@ import {
   serviceOf,
   toStatus,
 } from '../../control/index.js';
-import { messageWords } from '../../picture/index.js';
+import { messageWords, withRequestsAfter } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { cut, cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
@@ -99,8 +99,9 @@ interface SentRequest {
   readonly note: RequestNote;
 }
 
-function requestsIn({ view }: Scene): SentRequest[] {
-  return view.nodes
+function requestsIn({ view, hiddenOrder = 0 }: Scene): SentRequest[] {
+  const { nodes } = withRequestsAfter(view, hiddenOrder);
+  return nodes
     .flatMap(({ id, requests }) => (requests?.notes ?? []).map((note) => ({ node: id, note })))
     .sort((a, b) => a.note.order - b.note.order);
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../control/index.js';
-import { asReplayed } from '../../picture/index.js';
+import { asReplayed, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
 import { useStageInView } from './input/use-stage-in-view.js';
 import { BiographyPanel } from './panels/biography-panel.js';
@@ -15,7 +15,6 @@ import { NodePanel } from './panels/node-panel.js';
 import { Toolbar } from './panels/toolbar.js';
 import { Welcome } from './panels/welcome.js';
 import type { ShownWorld, TeachingWorld } from './sources/shown-world.js';
-import { withRequestsAfter } from './stage/client-lines.js';
 import { NodeStage } from './stage/node-stage.js';
 
 interface ClusterProps {

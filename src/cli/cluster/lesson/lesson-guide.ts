@@ -85,6 +85,7 @@ function toGuideText(card: LessonCard, page: number): GuideText {
     heading: step === '' ? title : `${title}  ${step}`,
     ...parts,
     page,
+    hiddenOrder: card.hiddenOrder,
     keys: [...choose, ...card.actions.map(({ key, text }) => `${key} ${text}`)],
   };
 }

@@ -35,13 +35,3 @@ export function chooseLines(requests: readonly ShownRequest[], linesMax: number)
   const chosen = [...new Set([...byAge.slice(0, 1), ...waiting, ...byAge])].slice(0, linesMax);
   return chosen.sort((a, b) => a.number - b.number);
 }
-
-/** Returns the view without the answered requests up to `order`. */
-export function withRequestsAfter(view: ClusterView, order: number): ClusterView {
-  if (order === 0) return view;
-  const nodes = view.nodes.map(({ requests, ...node }) => {
-    const notes = requests?.notes.filter((note) => note.state === 'waiting' || note.order > order);
-    return requests && notes ? { ...node, requests: { ...requests, notes } } : node;
-  });
-  return { ...view, nodes };
-}
