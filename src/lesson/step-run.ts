@@ -142,7 +142,9 @@ export class StepRun {
 
   #commandsIn(scene: LessonScene): string[] {
     const actions = this.#step.isFrame ? null : this.#actionsIn(scene);
-    return (actions ?? []).map((action) => shellCommandOf(action, scene.view));
+    const isLeft = (action: Action) =>
+      this.#step.play === null || !this.#student.hasDone(action, scene.view);
+    return (actions ?? []).filter(isLeft).map((action) => shellCommandOf(action, scene.view));
   }
 
   #actionsIn(scene: LessonScene) {
@@ -212,7 +214,10 @@ export class StepRun {
     const before = this.#obstacle;
     this.#obstacle = missing ?? null;
     const isNews = hasActed || (before !== null && before.text !== missing?.text);
-    if (missing && this.#playback === null) {
+    // A student who has typed the first of several commands has missed nothing.
+    const isHalfway =
+      this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);
+    if (missing && this.#playback === null && !isHalfway) {
       if (this.#isWaitLong()) this.#tellObstacle(this.#obstacleText());
       else if (isNews && !this.#options.isAuto)
         this.#ui.emit({ type: 'notYet', why: missing.text });

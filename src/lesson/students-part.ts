@@ -54,7 +54,11 @@ export class StudentsPart {
 
   /** True when the student has typed the first of these actions, or done exactly what it does. */
   isOnPath([first]: readonly Action[], view: ClusterView): boolean {
-    return !first || this.#commands.has(typedHere(shellCommandOf(first, view), view));
+    return !first || this.hasDone(first, view);
+  }
+
+  hasDone(action: Action, view: ClusterView): boolean {
+    return this.#commands.has(typedHere(shellCommandOf(action, view), view));
   }
 
   /** Returns the actions that the student has not done yet, and forgets the others. */

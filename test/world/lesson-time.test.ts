@@ -44,8 +44,12 @@ test('time runs once the student has done all actions of a step, and not before'
     talkMs: () => 60_000,
   });
   assert.match(evidence.join(), /^n3 leads term 2/);
-  const types = events.flatMap(({ type }) => (['did', 'playing'].includes(type) ? type : []));
+  const types = events.flatMap(({ type }) =>
+    ['did', 'notYet', 'playing'].includes(type) ? type : [],
+  );
   assert.deepEqual(types, ['did', 'did', 'playing']);
+  const left = events.flatMap((event) => (event.type === 'commands' ? event.commands : []));
+  assert.deepEqual(left, ['leto-cluster timeout n3']);
 });
 
 test('hidden steps are not shown, and frames and discussions have no evidence', async ({

@@ -13,6 +13,7 @@ import {
   runLesson,
   type TimedLessonEvent,
 } from '../../../lesson/index.js';
+import { pluralize } from '../../../picture/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
@@ -87,7 +88,7 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
   try {
     if (flags.report !== undefined) report = await OutputFile.open(flags.report, '--report');
     if (isOnScreen || (isOnPage && !flags.json))
-      print(`starting ${lesson.settings.nodes ?? nodesDefault} nodes ...`);
+      print(`starting ${pluralize(lesson.settings.nodes ?? nodesDefault, 'node')} ...`);
     await stage.renew(lesson.settings);
     const teaching = { lesson, stage, shutdown, flags, report };
     const teachIt = isOnPage ? teachInBrowser : isOnScreen ? teachOnScreen : teachInText;
