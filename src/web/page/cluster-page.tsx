@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { type ClusterView, keyTip } from '../../control/index.js';
 import { asReplayed, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
+import { useLogsInView } from './input/use-logs-in-view.js';
 import { useStageInView } from './input/use-stage-in-view.js';
 import { BiographyPanel } from './panels/biography-panel.js';
 import { Header } from './panels/header.js';
@@ -38,6 +39,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const { node, isHelpOpen, note } = chosen;
   const isRecorded = world.state().playback !== null;
   const card = world.state().lessons?.card;
+  useLogsInView(card);
   const openEntry = (index: number) => side.open({ type: 'entry', index });
   return (
     <main

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 
 /** The share of the stage's height that may be above the screen, as it is while somebody reads the logs. */
-const hiddenShareMax = 0.5;
+export const hiddenShareMax = 0.5;
 
 /** Scrolls back to the stage when a lesson goes on. */
 export function useStageInView(): void {
