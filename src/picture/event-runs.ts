@@ -16,7 +16,20 @@ export interface EventRun {
   readonly failures: readonly ClusterEvent[];
 }
 
-const sharedSources: ReadonlySet<string> = new Set(['links', 'members']);
+/** A change that several links or nodes undergo alike. */
+interface SharedChange extends Pick<Group, 'isSame'> {
+  readonly subject: string;
+  /** Where the sentence about the first one mentions the others. */
+  readonly othersAt: RegExp;
+}
+
+const sharedChanges = new Map<ClusterEvent['event'], SharedChange>([
+  ['linkChanged', { subject: 'link', othersAt: /$/, isSame: isSameChange }],
+  [
+    'configurationChanged',
+    { subject: 'node', othersAt: /(?=: |$)/, isSame: (one, other) => one.index === other.index },
+  ],
+]);
 
 /** Returns what a list of events shows: the news, or with a filter all events that match it. */
 export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
@@ -41,7 +54,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
     // Changes with other events in between stay apart: each may have had its own effects.
-    const isApart = sharedSources.has(source) && lastSource !== source;
+    const isApart = sharedChanges.has(event.event) && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
       if (run.failures.length > 0) run.failures.push(event);
       runs[previous.at] = { ...run, last: event, count: run.count + 1 };
@@ -70,12 +83,10 @@ interface RunWords {
 export function runWords({ first, last, count, failures }: EventRun): RunWords {
   if (count === 1) return { text: first.text, times: 1 };
   if (failures.length > 0) return { text: splitVoteText(failures), times: 1 };
-  if (first.event === 'linkChanged') {
-    return { text: `${first.text}; same for ${pluralize(count - 1, 'more link')}`, times: 1 };
-  }
-  if (first.event === 'configurationChanged') {
-    const others = `; same for ${pluralize(count - 1, 'more node')}`;
-    return { text: first.text.replace(/(?=: |$)/, others), times: 1 };
+  const shared = sharedChanges.get(first.event);
+  if (shared) {
+    const others = `; same for ${pluralize(count - 1, `more ${shared.subject}`)}`;
+    return { text: first.text.replace(shared.othersAt, others), times: 1 };
   }
   // Each commit is of another entry, and under load not every one is told.
   if (first.event === 'entryCommitted') {
@@ -99,10 +110,8 @@ interface Group {
 }
 
 function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
-  if (event.event === 'linkChanged') return { source: 'links', isSame: isSameChange };
-  if (event.event === 'configurationChanged') {
-    return { source: 'members', isSame: (one, other) => one.index === other.index };
-  }
+  const shared = sharedChanges.get(event.event);
+  if (shared) return { source: shared.subject, isSame: shared.isSame };
   if (event.event === 'electionFailed' && !wonTerms.has(event.term)) {
     return { source: `term ${event.term}`, isSame: () => true };
   }

@@ -14,32 +14,22 @@ interface MessageWords {
 
 /** Older recordings have no fields, only `details`. */
 export function messageWords({ type, details, fields }: MessageNote): MessageWords {
+  if (type === 'AppendEntries' && details.startsWith('heartbeat'))
+    return { kind: 'heartbeat', label: 'heartbeat', short: '' };
   const isYes = fields?.voteGranted ?? fields?.success ?? /^(granted|match)/.test(details);
   const answer = isYes ? 'yes' : 'no';
-  switch (type) {
-    case 'AppendEntries': {
-      if (details.startsWith('heartbeat'))
-        return { kind: 'heartbeat', label: 'heartbeat', short: '' };
-      const short = indexesText(fields);
-      return { kind: 'entries', label: `AppendEntries ${short}`.trim(), short };
-    }
-    case 'AppendEntriesReply': {
-      const label = isYes ? 'ok' : 'reject';
-      return { kind: answer, label, short: label };
-    }
-    case 'RequestVote':
-      return { kind: 'vote', label: type, short: 'vote?' };
-    case 'PreVote':
-      return { kind: 'vote', label: type, short: 'pre?' };
-    case 'RequestVoteReply':
-      return { kind: answer, label: `vote ${answer}`, short: answer };
-    case 'PreVoteReply':
-      return { kind: answer, label: `pre-vote ${answer}`, short: answer };
-    case 'InstallSnapshot':
-      return { kind: 'entries', label: type, short: 'snapshot' };
-    default:
-      return { kind: 'other', label: messageTitle(type), short: '' };
-  }
+  const indexes = indexesText(fields);
+  const reply = isYes ? 'ok' : 'reject';
+  const known = new Map<MessageNote['type'], MessageWords>([
+    ['AppendEntries', { kind: 'entries', label: `${type} ${indexes}`.trim(), short: indexes }],
+    ['AppendEntriesReply', { kind: answer, label: reply, short: reply }],
+    ['RequestVote', { kind: 'vote', label: type, short: 'vote?' }],
+    ['PreVote', { kind: 'vote', label: type, short: 'pre?' }],
+    ['RequestVoteReply', { kind: answer, label: `vote ${answer}`, short: answer }],
+    ['PreVoteReply', { kind: answer, label: `pre-vote ${answer}`, short: answer }],
+    ['InstallSnapshot', { kind: 'entries', label: type, short: 'snapshot' }],
+  ]);
+  return known.get(type) ?? { kind: 'other', label: messageTitle(type), short: '' };
 }
 
 export function messageTitle(type: MessageNote['type']): string {

@@ -246,3 +246,14 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
   await page.getByLabel(/ dead$/).waitFor();
   assert.deepEqual(await outOfSight(page, '.stage .node-id'), []);
 });
+
+test('on a low phone the logs come out from behind a long answer', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short');
+  await page.locator('.choice').first().waitFor();
+  await showOn(page, phones[1]);
+  await page.locator('.choice').first().click();
+  await page.locator('.lesson .go').click();
+  await page.locator('.lesson[data-phase="answered"]').waitFor();
+  await page.waitForFunction('scrollY > 0');
+  assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
+});
