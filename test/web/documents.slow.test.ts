@@ -1,7 +1,7 @@
 /** The pages that need no cluster: a report that plays its run, and a simulated world. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { afterEach, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
@@ -27,6 +27,11 @@ const pageBytesMax = 400_000;
 
 const end = fileEnding();
 let browser: Promise<Browser> | null = null;
+
+// An open page keeps simulating, which would slow every later test down.
+afterEach(async () => {
+  for (const context of (await browser)?.contexts() ?? []) await context.close();
+});
 
 async function openPage(
   document: ReturnType<typeof pageDocument>,
