@@ -24,7 +24,7 @@ test('attach shows a cluster of another process, and leaves it running', options
   const port = String(await reservePorts(3));
   assert.equal((await program.run('up', '-d', '-p', port)).code, 0);
   const terminal = attach(t);
-  await terminal.shows(/ready/);
+  await terminal.shows(/serving, 3 of 3 nodes/);
   await terminal.shows(/> n1/);
   assert.equal((await program.run('kill', 'n2')).code, 0);
   await terminal.shows(/n2 +✗ dead/);

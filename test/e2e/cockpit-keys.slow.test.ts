@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { rmSync, statSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { keyBindings } from '../../src/control/index.js';
+import { eventRuns, runWords } from '../../src/picture/index.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
@@ -291,12 +292,16 @@ test('/ filters events by words, and keys in the inspector by prefix', options, 
 });
 
 test('the scroll keys reach the oldest entries, and the newest again', options, async () => {
+  // On a busy machine the start may have been disturbed, and then all of it is listed.
+  const [run] = eventRuns(cockpit.view().events, '');
+  assert.ok(run);
+  const oldest = new RegExp(runWords(run).text.split(':')[0] ?? '');
   await cockpit.isSeen(/events, 1 back/, '5', 'k');
   await cockpit.isSeen(/events, 11 back/, 'PageUp');
   await cockpit.isSeen(/events, 1 back/, 'PageDown');
-  await cockpit.isSeen(/won the election of term 1:/, 'g');
+  await cockpit.isSeen(oldest, 'g');
   await cockpit.isSeen(/▶5 events ─/, 'G');
-  await cockpit.isSeen(/won the election of term 1:/, 'Home');
+  await cockpit.isSeen(oldest, 'Home');
   await cockpit.isSeen(/▶5 events ─/, 'End');
   await cockpit.isSeen(/2 log.*\[\d+\]/, '2', 'Left');
   await cockpit.isSeen(/▶2 log [^[\n]*\n/, 'Escape');
