@@ -73,6 +73,8 @@ const page = {
   target: 'es2022',
   format: 'esm',
   minify: true,
+  // `licensesIn` appends the licenses in full.
+  legalComments: 'none',
   packages: 'bundle',
   define: { 'process.env.NODE_ENV': '"production"' },
   jsx: 'automatic',

@@ -146,7 +146,7 @@ test('the page is served, and kills a node', async (t) => {
   const { origin, hash } = new URL(/page: (\S+)/.exec(output)[1]);
   // `fetch` sets a socket option that Wine lacks.
   const [response] = await once(get(origin, { agent: false }), 'response');
-  assert.match(await text(response), /<title>leto-cluster/);
+  assert.match(await text(response), /<title>Raft</);
   const socket = new WebSocket(origin.replace('http', 'ws'), { origin });
   t.after(() => socket.terminate());
   await once(socket, 'open');
