@@ -72,8 +72,11 @@ Restart the old leader.
 - answer: It follows.
 `;
 
-async function openWorld(t: TestContext, fragment: string): Promise<Page> {
-  const document = pageDocument({ short: lesson });
+/** An answer about the logs scrolls the page to them. This one leaves the page where it is. */
+const lessonAboutNodes = lesson.replace('- do: kill leader', '- look: nodes\n$&');
+
+async function openWorld(t: TestContext, fragment: string, short = lesson): Promise<Page> {
+  const document = pageDocument({ short });
   const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
   browser ??= openBrowser(end);
   const page = await endWithTest(t, newPage(await browser));
@@ -229,8 +232,7 @@ test('a projector shows a reply and the history of an entry whole', options, asy
 
 test('on a phone a lesson goes on while the stage is in view', options, async (t) => {
   const page = await openWorld(t, '#lesson=short');
-  const go = page.locator('.lesson .go');
-  await go.waitFor();
+  await page.locator('.lesson .go').waitFor();
   for (const screen of phones) {
     await showOn(page, screen);
     assert.deepEqual(await outOfSight(page, '.lesson .go, .choice, .stage .node-id'), []);
@@ -240,10 +242,18 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
     const small = targets.filter(({ top, bottom }) => bottom - top < touchSizeMin);
     assert.deepEqual(small, []);
   }
+});
+
+test('on a phone the button of a lesson brings the stage back into view', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short', lessonAboutNodes);
+  const go = page.locator('.lesson .go');
+  await go.waitFor();
+  await showOn(page, phones[1]);
   await button(page, 'Details').click();
   await go.evaluate((element: unknown) => (element as { scrollIntoView(): void }).scrollIntoView());
+  assert.deepEqual(await outOfSight(page, '.stage .node-id'), ['n1', 'n2', 'n3']);
   await go.click();
-  await page.getByLabel(/ dead$/).waitFor();
+  await page.locator('.lesson[data-phase="answered"]').waitFor();
   assert.deepEqual(await outOfSight(page, '.stage .node-id'), []);
 });
 
