@@ -1,6 +1,7 @@
 /** Formats the result of `bench` as text or JSON. The measuring itself is in src/check. */
 
 import type { BenchCell, BenchRun, CellResult } from '../../../check/index.js';
+import { pluralize } from '../../../picture/index.js';
 import { alignColumns } from '../verbs/status-table.js';
 
 /** The document of `bench --json`, and a line of the file of `bench --save`. */
@@ -41,7 +42,7 @@ export function benchText(report: BenchReport, before: BenchReport | null): stri
   const rows = throughput.map((cell) => compared.map(([, text]) => text(cell)));
   const refused = throughput.reduce((sum, cell) => sum + cell.refused, 0);
   return [
-    `${nodes} nodes over ${transport}, each write synced to every disk; requests go to the leader`,
+    `${pluralize(nodes, 'node')} over ${transport}, each write synced to every disk; requests go to the leader`,
     ...alignColumns([compared.map(([title]) => title), ...rows]),
     ...(refused === 0
       ? []

@@ -14,6 +14,7 @@ import {
   planCluster,
   type Status,
 } from '../../../control/index.js';
+import { pluralize } from '../../../picture/index.js';
 import type { WebServer } from '../../../web/index.js';
 import { exitCodeOf } from '../../shell/exit-codes.js';
 import { onOutputLost, print, printError, printJson } from '../../shell/output.js';
@@ -73,7 +74,7 @@ export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> 
 /** Data has its own number of nodes, which is not known before it is read. */
 function startingText(options: ClusterOptions): string {
   const { ids, dataDir } = planCluster(options);
-  return dataDir === null ? `starting ${ids.length} nodes ...` : `starting with ${dataDir} ...`;
+  return `starting ${dataDir === null ? pluralize(ids.length, 'node') : `with ${dataDir}`} ...`;
 }
 
 /** The flags that matter once the cluster runs. */
