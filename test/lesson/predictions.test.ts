@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { type TestContext, test } from 'node:test';
 import { ConsoleLessonUi } from '../../src/cli/cluster/lesson/console-lesson-ui.js';
 import { LessonGuide } from '../../src/cli/cluster/lesson/lesson-guide.js';
-import { lessonEventText } from '../../src/cli/cluster/lesson/lesson-text.js';
+import { lessonNarrator } from '../../src/cli/cluster/lesson/lesson-text.js';
 import { ClassVotes, votersMax } from '../../src/lesson/class-votes.js';
 import {
   type LessonCard,
@@ -170,8 +170,9 @@ test('the terminal takes digits only while a question is open, and Enter does no
 test('in plain text a number predicts and plays the step', async (t) => {
   const input = new PassThrough();
   const shown: string[] = [];
+  const textOf = lessonNarrator(false);
   const ui = new ConsoleLessonUi(input, (event) => {
-    shown.push(lessonEventText(event, false));
+    shown.push(textOf(event));
     if (event.type === 'step') input.write(event.number === 1 ? 'constructor\n3\n2\n' : '\n');
   });
   endWithTest(t, ui);
@@ -180,6 +181,11 @@ test('in plain text a number predicts and plays the step', async (t) => {
   assert.match(
     shown.join('\n'),
     /2\) Two\n[\s\S]*one of the numbers[\s\S]*You were right. You chose 2\) Two/,
+  );
+  // The sentence under the title would give the answers away.
+  assert.deepEqual(
+    shown.filter((text) => text.includes(quiz.teaches)),
+    shown.slice(-1),
   );
   assert.deepEqual(
     ui.events.flatMap((one) => (one.type === 'predicted' ? [[one.number, one.choice]] : [])),

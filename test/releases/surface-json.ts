@@ -25,7 +25,7 @@ const outputNames: Readonly<Record<string, string>> = {
   'http-answer statusAnswer': 'GET /status',
   'intent-verbs carryOut': 'verbs that act',
   'lesson listLessons': 'lesson list',
-  'lesson printEvent': 'lesson',
+  'lesson eventPrinter': 'lesson',
   'log event': 'log of leto',
   'log observe': 'log of leto',
   'log-verbs showLog': 'log',

@@ -28,14 +28,24 @@ export function lessonTable(lessons: readonly Lesson[]): string {
   return alignColumns([['LESSON', 'TRACK', 'SECTION', 'TITLE'], ...cells]).join('\n');
 }
 
-/** Returns what the student reads when the event happens. */
-export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
+/**
+ * Returns a function that gives the text of each event. `isAuto` leaves out how to run the commands of a
+ * step. What the lesson teaches comes at its end, because it would give the answers away.
+ */
+export function lessonNarrator(isAuto: boolean): (event: LessonEvent) => string {
+  let teaches = '';
+  return (event) => {
+    if (event.type === 'lesson') teaches = event.teaches;
+    return textOfEvent(event, isAuto, teaches);
+  };
+}
+
+function textOfEvent(event: LessonEvent, isAuto: boolean, teaches: string): string {
   switch (event.type) {
     case 'lesson': {
       const nodes = event.nodes.map(({ id, port }) => `${id} 127.0.0.1:${port}`).join(', ');
       const source = event.section === '' ? '' : ` (dissertation ${event.section})`;
-      const lines = wrapped(event.teaches + source, '');
-      return [event.title, ...lines, `nodes: ${nodes}`].join('\n');
+      return `${event.title}${source}\nnodes: ${nodes}`;
     }
     case 'step':
       return [...stepLines(event), ...(isAuto ? [] : instructionLines(event))].join('\n');
@@ -68,7 +78,7 @@ export function lessonEventText(event: LessonEvent, isAuto: boolean): string {
     case 'evidence':
       return answerLines(event).join('\n');
     case 'end':
-      return endText(event.outcome);
+      return endText(event.outcome, teaches);
     default:
       return unreachable(event);
   }
@@ -126,8 +136,8 @@ function itemLines(prefix: string, line: string): string[] {
   return [prefix + first.slice(prefix.length), ...rest];
 }
 
-function endText(outcome: LessonOutcome): string {
+function endText(outcome: LessonOutcome, teaches: string): string {
   if (outcome.type !== 'done') return '\nnot finished';
   const promises = outcome.promises.flatMap((promise) => wrapped(`= ${promise}`, '  '));
-  return ['\nWhat held throughout', ...promises, 'done'].join('\n');
+  return ['', ...textLines(teaches), '\nWhat held throughout', ...promises, 'done'].join('\n');
 }

@@ -26,7 +26,7 @@ import { LessonGuide } from './lesson-guide.js';
 import { teachOnPage } from './lesson-page.js';
 import { showLesson } from './lesson-screen.js';
 import { LessonStage } from './lesson-stage.js';
-import { lessonEventText, lessonTable } from './lesson-text.js';
+import { lessonNarrator, lessonTable } from './lesson-text.js';
 
 /** The options of `lesson` as they come from the command line. */
 export interface LessonFlags extends WebFlags {
@@ -134,7 +134,7 @@ interface Teaching {
 async function teachInText(teaching: Teaching): Promise<LessonOutcome> {
   const { json, auto, pace = 0 } = teaching.flags;
   const input = auto ? new LessonPace(pace) : process.stdin;
-  const ui = new ConsoleLessonUi(input, (event) => printEvent(event, json, auto));
+  const ui = new ConsoleLessonUi(input, eventPrinter(json, auto));
   try {
     return await teach(teaching, ui, teaching.shutdown.signal);
   } finally {
@@ -142,20 +142,23 @@ async function teachInText(teaching: Teaching): Promise<LessonOutcome> {
   }
 }
 
-/** `isAuto` leaves out how to run the commands of a step. */
-function printEvent(event: TimedLessonEvent, json: boolean, isAuto: boolean): void {
-  const text = json ? '' : lessonEventText(event, isAuto);
-  if (json) printJson(event);
-  else if (text !== '') print(text);
+function eventPrinter(json: boolean, isAuto: boolean): (event: TimedLessonEvent) => void {
+  const textOf = lessonNarrator(isAuto);
+  return (event) => {
+    const text = json ? '' : textOf(event);
+    if (json) printJson(event);
+    else if (text !== '') print(text);
+  };
 }
 
 /** Prints what happens on the page, so that the terminal keeps it. */
 async function teachInBrowser({ report, ...teaching }: Teaching): Promise<LessonOutcome> {
   const { auto, pace = screenPaceMs, json } = teaching.flags;
   const events: TimedLessonEvent[] = [];
+  const printEvent = eventPrinter(json, true);
   const onEvent = (event: TimedLessonEvent) => {
     events.push(event);
-    printEvent(event, json, true);
+    printEvent(event);
   };
   try {
     return await teachOnPage({ ...teaching, pace: auto ? new LessonPace(pace) : null, onEvent });
