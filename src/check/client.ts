@@ -5,8 +5,8 @@
 
 import type { Prng } from '../base/index.js';
 import type { Address } from '../control/index.js';
+import type { Operation } from '../linearizability/index.js';
 import type { HistoryRecorder } from './history-recorder.js';
-import type { Operation } from './operation.js';
 import { Requester } from './requester.js';
 import { type PlannedOperation, parseLeaderAddress } from './requests.js';
 import type { RespAddresses } from './resp-addresses.js';

@@ -4,7 +4,7 @@
  * while time runs slowly, expires afterwards.
  */
 
-import type { Expiry, Operation } from './operation.js';
+import type { Expiry, Operation } from '../linearizability/index.js';
 
 /** From `fromNs` on, the time of the cluster runs at `speed`. */
 export interface SpeedChange {

@@ -1,6 +1,6 @@
 /** Records what all clients of a run did, on one clock. */
 
-import type { Operation } from './operation.js';
+import type { Operation } from '../linearizability/index.js';
 
 /** The maximum number of operations in one history, to bound memory. */
 export const operationsMax = 2_000_000;

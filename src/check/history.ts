@@ -1,7 +1,7 @@
 /** Reads and writes history files: one operation a line, as JSON. */
 
 import { type ByteString, checkFormatVersion, LetoError } from '../base/index.js';
-import type { Expiry, Operation, OperationKind } from './operation.js';
+import type { Expiry, Operation, OperationKind } from '../linearizability/index.js';
 
 /** Lines of version 1 have no `formatVersion`; those of any later version must. */
 const historyVersion = 1;

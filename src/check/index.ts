@@ -1,4 +1,4 @@
-/** The public API of the load, the faults and the judge behind `check`, `stress` and `bench`. */
+/** The public API of the load and the faults behind `check`, `stress` and `bench`. */
 
 export type { BenchCell, CellResult } from './bench-cell.js';
 export { ClientConnection, ConnectionClosed, type RespReply } from './client-connection.js';
@@ -6,8 +6,6 @@ export type { ClusterUnderTest } from './cluster-under-test.js';
 export { defaultFaults, type FaultName, faultNames } from './faults.js';
 export { type HistoryRecord, readHistory, toHistoryLine, toHistoryRecord } from './history.js';
 export type { StressOptions } from './insert-entries.js';
-export { judge, type Verdict } from './judge.js';
-export type { Operation, OperationKind } from './operation.js';
 export { type BenchRun, runBench } from './run-bench.js';
 export {
   type CheckOptions,

@@ -4,9 +4,9 @@
  */
 
 import type { Address } from '../control/index.js';
+import type { Operation } from '../linearizability/index.js';
 import { ClientConnection } from './client-connection.js';
 import type { HistoryRecorder } from './history-recorder.js';
-import type { Operation } from './operation.js';
 import { commandOf, type OperationOutcome, outcomeOf, type PlannedOperation } from './requests.js';
 
 /** A process of the history, with one operation at a time. */

@@ -2,9 +2,9 @@
 
 import { type ByteString, unreachable } from '../base/index.js';
 import type { Address } from '../control/index.js';
+import type { Operation, OperationKind } from '../linearizability/index.js';
 import type { RespReply } from './client-connection.js';
 import { toSentValue, toShortValue } from './large-values.js';
-import type { Operation, OperationKind } from './operation.js';
 
 /** An operation before it is sent. */
 export interface PlannedOperation extends Pick<Operation, 'key' | 'value' | 'expected' | 'ttlMs'> {

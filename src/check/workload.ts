@@ -1,8 +1,8 @@
 /** The operations that the clients of a check run draw. */
 
 import type { ByteString, Prng } from '../base/index.js';
+import type { OperationKind } from '../linearizability/index.js';
 import { nameLargeValue } from './large-values.js';
-import type { OperationKind } from './operation.js';
 import type { PlannedOperation } from './requests.js';
 
 /** Some values are cut into several entries of the log, which hold up to 256 KiB of a command. */

@@ -3,7 +3,7 @@
  * and with its own model of Redis, so it suits only a handful of operations.
  */
 
-import type { Operation } from '../../src/check/index.js';
+import type { Operation } from '../../src/linearizability/index.js';
 
 type State = string | null;
 

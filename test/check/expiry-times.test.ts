@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type FaultChange, type SpeedChange, withExpiries } from '../../src/check/expiry-times.js';
-import type { Operation } from '../../src/check/index.js';
+import type { Operation } from '../../src/linearizability/index.js';
 import { set } from './operations.js';
 
 const msNs = 1e6;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { judge, type Operation } from '../../src/check/index.js';
+import { judge, type Operation } from '../../src/linearizability/index.js';
 import { append, cas, del, expiring, failed, get, incr, on, set, unknown } from './operations.js';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };

@@ -1,6 +1,6 @@
 /** Shorthand for operations in tests; times are in nanoseconds, from start to end. */
 
-import type { Operation } from '../../src/check/index.js';
+import type { Operation } from '../../src/linearizability/index.js';
 
 const nothing = { value: null, expected: null, result: null, key: 'k', ok: true, process: 0 };
 

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../src/base/prng.js';
-import { expiriesOf } from '../../src/check/expiries.js';
-import { judge, type Operation } from '../../src/check/index.js';
-import { searchWithOptional } from '../../src/check/search.js';
+import { expiriesOf } from '../../src/linearizability/expiries.js';
+import { judge, type Operation } from '../../src/linearizability/index.js';
+import { searchWithOptional } from '../../src/linearizability/search.js';
 import { hasOrder } from './brute-force.js';
 import {
   drawExpiringHistory,

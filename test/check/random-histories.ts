@@ -1,7 +1,7 @@
 /** Generates random histories that are linearizable, and mutations of them that may not be. */
 
 import type { Prng } from '../../src/base/prng.js';
-import type { Operation, OperationKind } from '../../src/check/index.js';
+import type { Operation, OperationKind } from '../../src/linearizability/index.js';
 import { simulate } from './brute-force.js';
 
 export interface HistorySettings {

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { HistoryRecorder } from '../../src/check/history-recorder.js';
-import type { OperationKind } from '../../src/check/index.js';
 import { Requester } from '../../src/check/requester.js';
 import { commandOf, parseLeaderAddress } from '../../src/check/requests.js';
 import {
@@ -14,6 +13,7 @@ import {
   okReply,
   type Reply,
 } from '../../src/kv/index.js';
+import type { OperationKind } from '../../src/linearizability/index.js';
 import { deadAddress, FakeNode, type Reaction } from './fake-node.js';
 
 const replyTimeoutMs = 10_000;

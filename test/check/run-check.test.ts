@@ -6,12 +6,12 @@ import { LetoError } from '../../src/base/errors.js';
 import {
   type CheckOptions,
   type ClusterUnderTest,
-  judge,
   longestGapNs,
   runCheck,
 } from '../../src/check/index.js';
 import { type ClusterEvent, toStatus } from '../../src/control/index.js';
 import { errorReply, findCommand, type Reply, StateMachine } from '../../src/kv/index.js';
+import { judge } from '../../src/linearizability/index.js';
 import { exampleClusterEvent } from '../control/example-events.js';
 import { clusterView, nodeView } from '../control/fixtures.js';
 import { FakeNode } from './fake-node.js';

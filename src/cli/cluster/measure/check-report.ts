@@ -10,8 +10,8 @@ import {
   type CheckRun,
   type HistoryRecord,
   toHistoryRecord,
-  type Verdict,
 } from '../../../check/index.js';
+import type { Verdict } from '../../../linearizability/index.js';
 
 /** The document of `check --json`. */
 export interface CheckReport {

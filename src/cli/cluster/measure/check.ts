@@ -10,10 +10,10 @@ import {
   type CheckRun,
   type ClusterUnderTest,
   type FaultName,
-  judge,
   runCheck,
   toHistoryLine,
 } from '../../../check/index.js';
+import { judge } from '../../../linearizability/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printJson, showProgress } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
