@@ -11,6 +11,8 @@ export const layers = {
   replica: ['base', 'raft', 'kv'],
   telemetry: ['base', 'raft', 'kv', 'control', 'replica'],
   world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
+  linearizability: ['base'],
+  lab: ['base', 'raft', 'control', 'linearizability'],
   codec: ['base', 'raft'],
   resp: ['base', 'kv'],
   platform: ['base'],
@@ -30,7 +32,7 @@ export const layers = {
   node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'storage', 'transport'],
   cluster: ['base', 'control', 'platform', 'recording'],
   library: ['base', 'raft', 'kv', 'control', 'replica', 'world', 'cluster'],
-  check: ['base', 'control', 'resp', 'platform'],
+  check: ['base', 'control', 'linearizability', 'resp', 'platform'],
   lesson: ['base', 'control'],
   picture: ['base', 'control'],
   recording: ['base', 'control', 'picture'],
@@ -39,6 +41,7 @@ export const layers = {
   cli: [
     'base',
     'control',
+    'linearizability',
     'platform',
     'cluster',
     'check',
@@ -54,7 +57,18 @@ export const layers = {
 /** Others enter a folder through its index.ts alone. */
 const doors = Object.keys(layers);
 
-const pure = ['base', 'raft', 'lua', 'kv', 'control', 'replica', 'telemetry', 'world'];
+const pure = [
+  'base',
+  'raft',
+  'lua',
+  'kv',
+  'control',
+  'replica',
+  'telemetry',
+  'world',
+  'linearizability',
+  'lab',
+];
 
 export const homes = {
   'redis-parser': ['resp'],

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { root, sourceFiles } from './source-files.js';
 
-const pureFolders = [...['base', 'raft', 'lua', 'kv', 'control', 'replica', 'telemetry', 'world']];
+const pureFolders = [
+  ...['base', 'raft', 'lua', 'kv', 'control', 'replica', 'telemetry', 'world'],
+  ...['linearizability', 'lab'],
+];
 
 const banned: readonly { readonly word: RegExp; readonly instead: string }[] = [
   { word: /\bDate\b(?!\(\w|\.parse\(\w)/, instead: 'take the time from the `clock` input' },

@@ -1,0 +1,54 @@
+/** The messages between the nodes of the lab. Each waits until a step delivers or drops it. */
+
+import type { Envelope, PeerBody } from './protocol.js';
+import type { WaitingMessage } from './state.js';
+import type { MessageName } from './steps.js';
+
+/** A link that holds more loses its oldest message, as Raft allows. */
+const waitingPerLinkMax = 64;
+
+function fitting(
+  messages: readonly WaitingMessage[],
+  { from, to, message }: Omit<MessageName, 'position'>,
+): WaitingMessage[] {
+  return messages.filter(
+    ({ src, dest, body }) => src === from && dest === to && body.type === message,
+  );
+}
+
+export function messageNamed(
+  messages: readonly WaitingMessage[],
+  name: MessageName,
+): WaitingMessage | null {
+  return fitting(messages, name).at(name.position) ?? null;
+}
+
+/** The newest is named as such, because that stays true when earlier steps are left out. */
+export function nameOfMessage(
+  messages: readonly WaitingMessage[],
+  waiting: WaitingMessage,
+): MessageName {
+  const kind = { from: waiting.src, to: waiting.dest, message: waiting.body.type };
+  const alike = fitting(messages, kind);
+  return { ...kind, position: alike.at(-1) === waiting ? -1 : alike.indexOf(waiting) };
+}
+
+export class LabNetwork {
+  #messages: readonly WaitingMessage[] = [];
+  #sent = 0;
+
+  get messages(): readonly WaitingMessage[] {
+    return this.#messages;
+  }
+
+  add({ src, dest, body }: Envelope<PeerBody>, sentAtMs: number): void {
+    const onLink = this.#messages.filter((other) => other.src === src && other.dest === dest);
+    if (onLink[0] && onLink.length >= waitingPerLinkMax) this.remove(onLink[0]);
+    this.#sent += 1;
+    this.#messages = [...this.#messages, { src, dest, body, number: this.#sent, sentAtMs }];
+  }
+
+  remove(message: WaitingMessage): void {
+    this.#messages = this.#messages.filter((other) => other !== message);
+  }
+}

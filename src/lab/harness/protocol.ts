@@ -1,0 +1,148 @@
+/**
+ * What a node of the lab and the harness say to each other: one JSON message per line. The names are those of
+ * Figure 2 of the Raft paper. docs/reference/lab-protocol.md specifies it for those who write a node.
+ */
+
+/** The `src` of timers and of `Init`, and the `dest` of `Done`. */
+export const harnessName = 'lab';
+
+export interface Envelope<Body = PeerBody | ClientBody> {
+  readonly src: string;
+  readonly dest: string;
+  readonly body: Body;
+}
+
+/** Each command comes from a new client, which sends it once. So a node needs no sessions. */
+export type LabCommand =
+  | { readonly client: string; readonly op: 'set'; readonly key: string; readonly value: string }
+  | { readonly client: string; readonly op: 'get'; readonly key: string };
+
+export interface LabEntry {
+  readonly term: number;
+  /** Null is a no-op. */
+  readonly command: LabCommand | null;
+}
+
+/** The persistent state of Figure 2. The first entry of `log` has index 1. */
+export interface LabDisk {
+  readonly currentTerm: number;
+  readonly votedFor: string | null;
+  readonly log: readonly LabEntry[];
+}
+
+export interface RequestVoteBody {
+  readonly type: 'RequestVote';
+  readonly term: number;
+  readonly candidateId: string;
+  readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
+}
+
+export interface RequestVoteReplyBody {
+  readonly type: 'RequestVoteReply';
+  readonly term: number;
+  readonly voteGranted: boolean;
+}
+
+export interface AppendEntriesBody {
+  readonly type: 'AppendEntries';
+  readonly term: number;
+  readonly leaderId: string;
+  readonly prevLogIndex: number;
+  readonly prevLogTerm: number;
+  /** The network may deliver only the first of them. */
+  readonly entries: readonly LabEntry[];
+  readonly leaderCommit: number;
+}
+
+export interface AppendEntriesReplyBody {
+  readonly type: 'AppendEntriesReply';
+  readonly term: number;
+  readonly success: boolean;
+  /**
+   * With `success`: `prevLogIndex` plus the number of entries that arrived. Figure 2 has no such field, because
+   * the reply to an RPC is known to belong to its request.
+   */
+  readonly matchIndex?: number;
+}
+
+/** A node may add fields of its own, which arrive unchanged. */
+export type PeerBody =
+  | RequestVoteBody
+  | RequestVoteReplyBody
+  | AppendEntriesBody
+  | AppendEntriesReplyBody;
+
+export type ClientReplyBody =
+  /** `value` is the answer to a `get`: null for a key that was never set. */
+  | { readonly type: 'ClientReply'; readonly ok: true; readonly value?: string | null }
+  /** It promises nothing: the command may still take effect. */
+  | { readonly type: 'ClientReply'; readonly ok: false; readonly leaderId?: string | null };
+
+type ClientBody =
+  | { readonly type: 'ClientRequest'; readonly command: LabCommand }
+  | ClientReplyBody;
+
+/** Starts a node, or restarts it: it forgets everything, and continues from what it had persisted. */
+export interface InitBody extends LabDisk {
+  readonly type: 'Init';
+  readonly nodeId: string;
+  readonly nodeIds: readonly string[];
+}
+
+export type InputBody =
+  | InitBody
+  | { readonly type: 'ElectionTimeout' }
+  | { readonly type: 'HeartbeatTimeout' }
+  | { readonly type: 'ClientRequest'; readonly command: LabCommand }
+  | PeerBody;
+
+/** One line to a node. */
+export interface LabInput extends Envelope<InputBody> {
+  /** In [0, 1). It is the node's only source of chance, so that a run can be repeated. */
+  readonly random: number;
+}
+
+export type LabRole = 'follower' | 'candidate' | 'leader';
+
+/** The body of the line that closes a node's answer. */
+export interface DoneBody {
+  readonly type: 'Done';
+  readonly role: LabRole;
+  readonly currentTerm: number;
+  readonly votedFor: string | null;
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+  /** Only when the log has changed: from index `from` on, it now holds `entries` and nothing more. */
+  readonly log?: { readonly from: number; readonly entries: readonly LabEntry[] };
+  /** What is written to disk, as it is now, before the messages of this answer leave. */
+  readonly persist?: readonly (keyof LabDisk)[];
+  /** Restarts the election timer, which then fires at this interval unless the node leads. */
+  readonly electionTimerMs?: number;
+  /** These three are optional, and only shown. */
+  readonly leaderId?: string | null;
+  readonly nextIndex?: Readonly<Record<string, number>>;
+  readonly matchIndex?: Readonly<Record<string, number>>;
+}
+
+/** All that a node says to one input. */
+export interface LabAnswer {
+  readonly messages: readonly Envelope<PeerBody | ClientReplyBody>[];
+  readonly done: DoneBody;
+  /** What it wrote to stderr meanwhile. */
+  readonly stderr: string;
+}
+
+/** A program that gave no answer that the harness can use. */
+export interface ProgramFault {
+  readonly fault: 'crash' | 'hang' | 'garbage' | 'flood' | 'protocol' | 'nondeterminism';
+  /** What the node did, and what to do about it, as whole sentences. */
+  readonly text: string;
+  readonly stderr: string;
+}
+
+/**
+ * Work that needs answers from nodes. It yields each input and is resumed with the answer, so the same pure code
+ * drives objects in a tab and processes behind pipes.
+ */
+export type LabTask<Result> = Generator<LabInput, Result, LabAnswer | ProgramFault>;

@@ -1,0 +1,42 @@
+/** What happens next when time runs. */
+
+import { nameOfMessage } from './network.js';
+import type { LabMoment, WaitingMessage } from './state.js';
+import type { PlainStep } from './steps.js';
+
+/** The time that a message takes on a healthy link. */
+export const labLatencyMs = 5;
+
+export interface DueStep {
+  readonly atMs: number;
+  readonly step: PlainStep;
+}
+
+/**
+ * Returns the earliest message or timer, or null when nothing will ever happen. A message goes before a timer of the
+ * same instant. `latencyOf` returns null for a message that is lost, as is one for a dead node.
+ */
+export function nextDueStep(
+  { nodes, messages }: LabMoment,
+  latencyOf: (message: WaitingMessage) => number | null = () => labLatencyMs,
+): DueStep | null {
+  let first: WaitingMessage | null = null;
+  let firstAtMs = Number.POSITIVE_INFINITY;
+  for (const message of messages) {
+    const atMs = message.sentAtMs + (latencyOf(message) ?? 0);
+    if (atMs < firstAtMs) [first, firstAtMs] = [message, atMs];
+  }
+  let timer: DueStep | null = null;
+  for (const { id, role, timerDueMs } of nodes) {
+    if (timerDueMs === null || timerDueMs >= (timer?.atMs ?? firstAtMs)) continue;
+    timer = {
+      atMs: timerDueMs,
+      step: { type: role === 'leader' ? 'heartbeat' : 'timeout', node: id },
+    };
+  }
+  if (timer || !first) return timer;
+  const { dest } = first;
+  const arrives = latencyOf(first) !== null && nodes.some((n) => n.id === dest && n.isRunning);
+  const step = { type: arrives ? 'deliver' : 'drop', ...nameOfMessage(messages, first) } as const;
+  return { atMs: firstAtMs, step };
+}

@@ -1,0 +1,25 @@
+/** The public interface of the lab: a harness that runs, judges and shrinks any Raft node that speaks its protocol. */
+
+export { LabCluster, type StepEffect } from './harness/lab-cluster.js';
+export { messageNamed, nameOfMessage } from './harness/network.js';
+export { labHeartbeatMs } from './harness/node-state.js';
+export type * from './harness/protocol.js';
+export { labLatencyMs, nextDueStep } from './harness/schedule.js';
+export type * from './harness/state.js';
+export type * from './harness/steps.js';
+export { labLeaderOf } from './judge/calm-goal.js';
+export { labCommandText } from './judge/entries.js';
+export {
+  type Guarantee,
+  guarantees,
+  type Harm,
+  type LabFailure,
+  type LikelyCause,
+  type StepRecord,
+} from './judge/harm.js';
+export { JudgedRun, replayTrace } from './judge/judged-run.js';
+export { SafetyJudge } from './judge/safety-judge.js';
+export { type RemovedRule, raftWithout } from './paper/broken-rules.js';
+export { PaperRaft } from './paper/paper-raft.js';
+export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
+export { type LabStage, labStages } from './search/stages.js';

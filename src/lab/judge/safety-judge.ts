@@ -1,0 +1,121 @@
+/** Judges the safety properties of Figure 3 from what the nodes report, and from what they tell their clients. */
+
+import type { LabEntry } from '../harness/protocol.js';
+import type { LabMoment, LabNodeState, LabTurn } from '../harness/state.js';
+import { isSameCommand, isSameLabEntry, labCommandText } from './entries.js';
+import type { Harm } from './harm.js';
+
+export type Finding = Omit<Harm, 'step'>;
+
+/** An entry that a node has committed, applied or acknowledged. */
+interface Decision {
+  readonly index: number;
+  readonly entry: LabEntry;
+  readonly by: string;
+  readonly inTerm: number;
+  isAcknowledged: boolean;
+}
+
+function told({ index, entry, by, isAcknowledged }: Decision): string {
+  const what = `${labCommandText(entry.command)} (index ${index}, term ${entry.term})`;
+  return `${what}, which ${by} had ${isAcknowledged ? 'acknowledged to its client' : 'committed'}`;
+}
+
+function holds(node: LabNodeState, { index, entry }: Decision): boolean {
+  return isSameLabEntry(node.log[index - 1], entry);
+}
+
+function hasChanged({ before, after, input, sent }: LabTurn): boolean {
+  return (
+    before.log !== after.log ||
+    before.role !== after.role ||
+    before.currentTerm !== after.currentTerm ||
+    before.commitIndex !== after.commitIndex ||
+    before.lastApplied !== after.lastApplied ||
+    input.body.type === 'Init' ||
+    sent.some(({ body }) => body.type === 'ClientReply')
+  );
+}
+
+export class SafetyJudge {
+  readonly #leaders = new Map<number, string>();
+  readonly #decisions = new Map<number, Decision>();
+
+  /** Takes the turns of one plain step, and the moment after it. A finding is repeated while it holds. */
+  judge(turns: readonly LabTurn[], moment: LabMoment): Finding[] {
+    // A kill has no turn, and may lose what was not persisted.
+    if (turns.length > 0 && !turns.some(hasChanged)) return [];
+    const findings = turns.flatMap((turn) => [
+      ...this.#secondLeader(turn.after),
+      ...this.#otherDecisions(turn),
+      ...this.#takenBack(turn),
+    ]);
+    for (const decision of this.#decisions.values()) findings.push(...lossOf(decision, moment));
+    return findings;
+  }
+
+  #secondLeader({ id, role, currentTerm }: LabNodeState): Finding[] {
+    if (role !== 'leader') return [];
+    const first = this.#leaders.get(currentTerm) ?? id;
+    this.#leaders.set(currentTerm, first);
+    if (first === id) return [];
+    const text = `${first} and ${id} both became leader of term ${currentTerm}.`;
+    return [{ guarantee: 'election-safety', text, losesWrite: false }];
+  }
+
+  #otherDecisions({ after, sent }: LabTurn): Finding[] {
+    const acknowledged = sent.flatMap(({ dest, body }) =>
+      body.type === 'ClientReply' && body.ok ? [dest] : [],
+    );
+    const decidedTo = Math.max(after.commitIndex, after.lastApplied);
+    const findings: Finding[] = [];
+    for (const [at, entry] of after.log.entries()) {
+      const index = at + 1;
+      const isAcknowledged =
+        entry.command?.op === 'set' && acknowledged.includes(entry.command.client);
+      if (index > decidedTo && !isAcknowledged) continue;
+      const made = { index, entry, by: after.id, inTerm: after.currentTerm, isAcknowledged };
+      const first = this.#decisions.get(index) ?? made;
+      this.#decisions.set(index, first);
+      if (isSameLabEntry(first.entry, entry)) first.isAcknowledged ||= isAcknowledged;
+      else findings.push(disagreement(first, made, index <= after.lastApplied));
+    }
+    return findings;
+  }
+
+  /** The entry may survive elsewhere, so no write is lost yet. */
+  #takenBack({ before, after, fault }: LabTurn): Finding[] {
+    if (fault || before.log === after.log) return [];
+    const at = before.log
+      .slice(0, before.commitIndex)
+      .findIndex((entry, place) => !isSameLabEntry(entry, after.log[place]));
+    const entry = before.log[at];
+    if (!entry) return [];
+    const text = `${after.id} removed ${labCommandText(entry.command)} from index ${at + 1} of its log, after it had committed it.`;
+    return [{ guarantee: 'durability', text, losesWrite: false }];
+  }
+}
+
+function disagreement(first: Decision, other: Decision, isApplied: boolean): Finding {
+  const differs = !isSameCommand(first.entry.command, other.entry.command);
+  const what = `${labCommandText(other.entry.command)} (term ${other.entry.term})`;
+  return {
+    guarantee: isApplied && differs ? 'state-machine-safety' : 'durability',
+    text: `${other.by} ${isApplied ? 'applied' : 'committed'} ${what} in place of ${told(first)}.`,
+    losesWrite: first.isAcknowledged && differs,
+  };
+}
+
+function lossOf(decision: Decision, { nodes }: LabMoment): Finding[] {
+  const losesWrite = decision.isAcknowledged;
+  if (!nodes.some((node) => holds(node, decision))) {
+    return [{ guarantee: 'durability', text: `No log has ${told(decision)}.`, losesWrite }];
+  }
+  const leader = nodes.find(
+    (node) =>
+      node.role === 'leader' && node.currentTerm >= decision.inTerm && !holds(node, decision),
+  );
+  if (!leader) return [];
+  const text = `${leader.id} leads term ${leader.currentTerm} without ${told(decision)}.`;
+  return [{ guarantee: 'leader-completeness', text, losesWrite }];
+}
