@@ -23,3 +23,6 @@ export { type RemovedRule, raftWithout } from './paper/broken-rules.js';
 export { PaperRaft } from './paper/paper-raft.js';
 export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
 export { type LabStage, labStages } from './search/stages.js';
+export { failureLines } from './tell/failure-lines.js';
+export { likelyCause } from './tell/likely-cause.js';
+export { stepSentence, stepSentences } from './tell/step-sentence.js';
