@@ -26,3 +26,4 @@ export { type LabStage, labStages } from './search/stages.js';
 export { failureLines } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
 export { stepSentence, stepSentences } from './tell/step-sentence.js';
+export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';

@@ -21,6 +21,7 @@ export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
 export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
+export { type ProgramTree, startProgramTree } from './program-tree.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
 export { codeOrMessageOf, isDescriptorShortage, isMissing, pathExists } from './system-errors.js';

@@ -31,6 +31,7 @@ export const layers = {
   ],
   node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'storage', 'transport'],
   cluster: ['base', 'control', 'platform', 'recording'],
+  grader: ['base', 'lab', 'platform'],
   library: ['base', 'raft', 'kv', 'control', 'replica', 'world', 'cluster'],
   check: ['base', 'control', 'linearizability', 'resp', 'platform'],
   lesson: ['base', 'control'],

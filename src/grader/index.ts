@@ -1,0 +1,3 @@
+/** The public interface of the grader, which runs a student's program as the nodes of the lab. */
+
+export { NodePrograms } from './node-programs.js';

@@ -1,0 +1,112 @@
+/** Starts a user's program so that it ends together with all processes that it starts, and never outlives this one. */
+
+import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { delimiter, extname, join, resolve } from 'node:path';
+import { isWindows } from './system.js';
+
+export interface ProgramTree {
+  readonly child: ChildProcess;
+  /** Kills the program and its descendants. It may be called again. */
+  kill(): void;
+}
+
+type TreeOptions = Pick<SpawnOptions, 'env' | 'stdio'> & { readonly cwd: string };
+
+/** A program that cannot be started throws, or its `child` emits `error`, as with `spawn`. */
+export function startProgramTree(command: readonly string[], options: TreeOptions): ProgramTree {
+  const [program = '', ...words] = command;
+  return (isWindows ? startOnWindows : startInGroup)(program, words, options);
+}
+
+/**
+ * The program leads a new process group. A shell beside it waits for the end of a pipe from this process, and then
+ * kills the group. That needs no signal handlers in a host program, and also works after SIGKILL.
+ */
+function startInGroup(program: string, words: string[], options: TreeOptions): ProgramTree {
+  const child = spawn(program, words, { ...options, detached: true });
+  const { pid } = child;
+  if (pid === undefined) return { child, kill: () => {} };
+  const guard = spawn('/bin/sh', ['-c', `read line; kill -s KILL -- -${pid}`], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  }).on('error', () => {});
+  let isKilled = false;
+  const kill = () => {
+    // Later, the number may belong to another group.
+    if (isKilled) return;
+    isKilled = true;
+    try {
+      process.kill(-pid, 'SIGKILL');
+    } catch {
+      // The whole group has exited.
+    }
+    guard.kill('SIGKILL');
+  };
+  return { child: child.once('exit', kill), kill };
+}
+
+const windowsKills = new Set<() => void>();
+const taskkillMsMax = 10_000;
+
+function killAllOnWindows(): void {
+  for (const kill of windowsKills) kill();
+}
+
+/** Windows ends the children of Node with it, but not their children. Ctrl-C reaches all through the console. */
+function startOnWindows(program: string, words: string[], options: TreeOptions): ProgramTree {
+  const batchFile = batchFileNamed(program, options.cwd);
+  const child = batchFile
+    ? spawn(systemProgram('cmd.exe'), ['/d', '/s', '/c', batchLine([batchFile, ...words])], {
+        ...options,
+        windowsVerbatimArguments: true,
+      })
+    : spawn(program, words, options);
+  const forget = () => {
+    windowsKills.delete(kill);
+    if (windowsKills.size === 0) process.off('exit', killAllOnWindows);
+  };
+  const kill = () => {
+    if (!windowsKills.has(kill)) return;
+    forget();
+    const flags = ['/pid', String(child.pid), '/t', '/f'];
+    spawnSync(systemProgram('taskkill.exe'), flags, { stdio: 'ignore', timeout: taskkillMsMax });
+    child.kill();
+  };
+  if (child.pid === undefined) return { child, kill };
+  if (windowsKills.size === 0) process.on('exit', killAllOnWindows);
+  windowsKills.add(kill);
+  return { child: child.once('exit', forget), kill };
+}
+
+function systemProgram(name: string): string {
+  return join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', name);
+}
+
+/** Looks for a program as cmd.exe does. Returns its path if it is a batch file, such as npm, which Node cannot start. */
+function batchFileNamed(program: string, cwd: string): string | null {
+  const folders = /[\\/]/.test(program) ? [] : (process.env.PATH ?? '').split(delimiter);
+  const extensions = ['.com', '.exe', '.bat', '.cmd'];
+  const hasExtension = extensions.includes(extname(program).toLowerCase());
+  const names = hasExtension ? [program] : extensions.map((extension) => program + extension);
+  const path = [cwd, ...folders]
+    .flatMap((folder) => names.map((name) => resolve(cwd, folder.replaceAll('"', ''), name)))
+    .find(isFile);
+  return path !== undefined && /\.(bat|cmd)$/i.test(path) ? path : null;
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** Within quotes, cmd.exe gives a meaning only to the quote and the percent sign. */
+function batchLine(words: readonly string[]): string {
+  const quoted = words.map((word) =>
+    /^[\w./:\\-]+$/.test(word) ? word : `"${word.replaceAll('"', '""').replaceAll('%', '"^%"')}"`,
+  );
+  return `"${quoted.join(' ')}"`;
+}
