@@ -47,7 +47,7 @@ test('a node reports only what changed in its log', () => {
   const changes: unknown[] = [];
   class Watched extends PaperRaft {
     override answer(input: LabInput) {
-      const answer = super.answer(input: LabInput);
+      const answer = super.answer(input);
       if (answer.done.log) changes.push([answer.done.log.from, answer.done.log.entries.length]);
       return answer;
     }

@@ -96,7 +96,7 @@ test('a failure is told step by step, with stderr as text', () => {
   class Talks extends raftWithout['conflict-truncation'] {
     override answer(input: LabInput) {
       const isLate = input.body.type === 'AppendEntries' && input.body.entries.length === 0;
-      return { ...super.answer(input: LabInput), stderr: isLate ? 'cut \x1b[2J\r\n' : '' };
+      return { ...super.answer(input), stderr: isLate ? 'cut \x1b[2J\r\n' : '' };
     }
   }
   const steps = [...written, sendAppend('n1', 'n2'), timeoutAt('n2'), askVote('n2', 'n3')];
