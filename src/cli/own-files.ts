@@ -12,6 +12,9 @@ export const diskWorker = new URL('../storage/disk-worker.js', import.meta.url);
 /** The lessons that come with the program. */
 export const lessonsFolder = new URL('../../../lessons/', import.meta.url);
 
+/** What `lab init` writes. */
+export const startersFolder = new URL('../../../starters/', import.meta.url);
+
 const packageFile = new URL('../../../package.json', import.meta.url);
 
 /** The version of this package. */

@@ -37,6 +37,7 @@ export {
   typedFileBytesMax,
   unreadableError,
 } from './text-file.js';
+export { isOnPath, npmProgramName, pythonName, shellWord } from './typed-commands.js';
 export {
   choosePath,
   expandHome,

@@ -59,6 +59,28 @@ ${sections.join('\n\n')}
 function verbSection(verb: Verb, command: Command): string {
   const isShellOnly = verb.type === 'shell';
   const usage = isShellOnly ? shellUsageOf(command) : usageOfVerb(verb);
+  return [
+    `### ${verb.name}`,
+    `\`${usage}\`${isShellOnly ? ' · *Shell only*' : ''}`,
+    [sentence(verb.summary), ...(verb.details ? [plain(verb.details)] : [])].join(' '),
+    ...(verb.name === 'up' ? ['See [the options of `up`](up-options.md).'] : fieldTable(command)),
+    codeBlock('text', verb.examples.map((example) => `leto-cluster ${example}`).join('\n')),
+    ...command.commands.flatMap((inner) => innerSection(verb, inner)),
+  ].join('\n\n');
+}
+
+/** For a verb that has verbs of its own, such as `lab init`. */
+function innerSection({ name }: Verb, command: Command): string[] {
+  const [summary = '', ...details] = command.description().split('\n\n');
+  return [
+    `#### ${name} ${command.name()}`,
+    `\`${name} ${shellUsageOf(command)}\``,
+    [sentence(summary), ...details.map(plain)].join(' '),
+    ...fieldTable(command),
+  ];
+}
+
+function fieldTable(command: Command): string[] {
   const args = command
     .createHelp()
     .visibleArguments(command)
@@ -66,20 +88,12 @@ function verbSection(verb: Verb, command: Command): string {
       const [text, fallback] = withoutDefault(argument.description);
       return [`\`${argument.name()}\``, fallback ?? '', sentence(text)];
     });
-  const hasOwnPage = verb.name === 'up';
-  const options = hasOwnPage ? [] : ownOptionsOf(command).map(optionCells);
+  const options = ownOptionsOf(command).map(optionCells);
   const kinds = [
     ...(args.length > 0 ? ['argument'] : []),
     ...(options.length > 0 ? ['option'] : []),
   ];
-  return [
-    `### ${verb.name}`,
-    `\`${usage}\`${isShellOnly ? ' · *Shell only*' : ''}`,
-    [sentence(verb.summary), ...(verb.details ? [plain(verb.details)] : [])].join(' '),
-    ...(hasOwnPage ? ['See [the options of `up`](up-options.md).'] : []),
-    ...(kinds.length === 0 ? [] : [optionTable([...args, ...options], kinds.join(' or '))]),
-    codeBlock('text', verb.examples.map((example) => `leto-cluster ${example}`).join('\n')),
-  ].join('\n\n');
+  return kinds.length === 0 ? [] : [optionTable([...args, ...options], kinds.join(' or '))];
 }
 
 function shellUsageOf(command: Command): string {

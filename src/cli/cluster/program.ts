@@ -11,6 +11,7 @@ import {
 } from '../../control/index.js';
 import { version } from '../own-files.js';
 import { printError } from '../shell/output.js';
+import { defineLab } from './lab/lab-command.js';
 import { defineLesson } from './lesson/lesson-verb.js';
 import { defineBench } from './measure/bench-verb.js';
 import { defineCheck } from './measure/check-verb.js';
@@ -55,6 +56,7 @@ const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[])
   report: defineReport,
   lesson: defineLesson,
   world: defineWorld,
+  lab: defineLab,
   check: defineCheck,
   stress: defineStress,
   bench: defineBench,

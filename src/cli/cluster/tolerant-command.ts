@@ -1,7 +1,7 @@
 /** Prepares a command line that was typed by hand or copied from a slide, before commander parses it. */
 
 import { existsSync } from 'node:fs';
-import { Command, type ParseOptionsResult } from 'commander';
+import { Command, type Option, type ParseOptionsResult } from 'commander';
 import { checkDashes, withUnitsJoined } from '../../control/index.js';
 import { takesUnit } from './option-values.js';
 
@@ -9,7 +9,7 @@ import { takesUnit } from './option-values.js';
 export class TolerantCommand extends Command {
   /** @throws {LetoError} LETO_BAD_OPTION for a flag with a typographic dash */
   override parseOptions(words: string[]): ParseOptionsResult {
-    const options = [this, ...this.commands].flatMap((command) => command.options);
+    const options = optionsFrom(this);
     const flags = options.flatMap(({ short, long }) => [short ?? [], long ?? []].flat());
     const end = words.includes('--') ? words.indexOf('--') : words.length;
     for (const word of words.slice(0, end)) checkDashes(word, [...flags, '--help', '-h']);
@@ -20,4 +20,8 @@ export class TolerantCommand extends Command {
     const mayJoin = (at: number) => isValue(at) && !existsSync(words[at + 1] ?? '');
     return super.parseOptions(withUnitsJoined(words, mayJoin));
   }
+}
+
+function optionsFrom({ options, commands }: Command): Option[] {
+  return [...options, ...commands.flatMap(optionsFrom)];
 }

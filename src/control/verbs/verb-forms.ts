@@ -9,7 +9,7 @@ export const verbGroups = {
   break: 'inject faults and repair them',
   time: 'slow down, stop and step through time',
   look: 'see what the cluster does and why',
-  teach: 'guided lessons and a simulated cluster',
+  teach: 'guided lessons, a simulated cluster and the lab',
   measure: 'test correctness and speed',
 } as const;
 

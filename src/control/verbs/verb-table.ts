@@ -431,6 +431,11 @@ const table = [
     details: 'You can go back in time, and share any moment as a link.',
     examples: ['world', 'world --open', 'world --out world.html'],
   }),
+  shellVerb('lab', {
+    group: 'teach',
+    summary: 'lets you write your own Raft, and grades it',
+    examples: ['lab init my-raft', 'lab init my-raft --lang python'],
+  }),
 
   shellVerb('check', {
     group: 'measure',

@@ -1,0 +1,25 @@
+/** The verb `lab`, which has verbs of its own. */
+
+import type { Command } from 'commander';
+import { expandPaths } from '../path-options.js';
+import { addGlobalOptions } from '../verbs/verb.js';
+import { defineLabInit } from './init-verb.js';
+
+/**
+ * In the order of the help. Each adds its description, arguments, options and action. The first paragraph of a
+ * description is the summary. The examples are in the table of verbs.
+ */
+const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void> = {
+  init: defineLabInit,
+};
+
+export function defineLab(lab: Command, argv: readonly string[]): void {
+  lab.usage('<verb>').helpCommand(false);
+  for (const [name, define] of Object.entries(labVerbs)) {
+    const verb = lab.command(name);
+    define(verb, argv);
+    verb.summary(verb.description().split('\n')[0] ?? '');
+    expandPaths(verb);
+    addGlobalOptions(verb);
+  }
+}

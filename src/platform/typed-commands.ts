@@ -1,0 +1,28 @@
+/** How a command that we print for the user to type is spelled on this system. */
+
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { isWindows } from './system.js';
+
+/** Quotes a word where needed: for cmd and PowerShell on Windows, and for sh elsewhere. */
+export function shellWord(word: string, onWindows = isWindows): string {
+  if (onWindows) return /^[\p{L}\p{N}_.:/\\-]+$/u.test(word) ? word : `"${word}"`;
+  return /^[\p{L}\p{N}_.:/-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}
+
+/** The folders that npm and npx add do not count, because the user's shell does not have them. */
+export function isOnPath(file: string): boolean {
+  return (process.env.PATH ?? '')
+    .split(delimiter)
+    .some((folder) => !folder.includes('node_modules') && existsSync(join(folder, file)));
+}
+
+/** Without the ending, PowerShell takes npm's script for it, which may be forbidden and loses `--`. */
+export function npmProgramName(name: string): string {
+  return isWindows ? `${name}.cmd` : name;
+}
+
+export function pythonName(): string {
+  if (!isWindows) return 'python3';
+  return isOnPath('py.exe') ? 'py' : 'python';
+}

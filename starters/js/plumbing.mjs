@@ -1,0 +1,277 @@
+// All of a node that is not Raft. You need not read or change this file: README.md says what it
+// gives you. It reads one message per line, calls a handler, and writes the answer.
+
+import { Console } from 'node:console';
+import { readSync, writeSync } from 'node:fs';
+import { Writable } from 'node:stream';
+import { StringDecoder } from 'node:string_decoder';
+import { isatty } from 'node:tty';
+
+const persistentNames = ['currentTerm', 'votedFor', 'log'];
+const requiredFields = new Map([
+  ['RequestVote', ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']],
+  ['RequestVoteReply', ['term', 'voteGranted']],
+  ['AppendEntries', ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']],
+  ['AppendEntriesReply', ['term', 'success']],
+  ['ClientReply', ['ok']],
+]);
+
+/** What the handler that runs has asked for so far. */
+let answer = null;
+/** A copy of the log as the lab knows it. */
+let reportedLog = [];
+
+export class LabNode {
+  id;
+  peers;
+  majority;
+
+  currentTerm;
+  votedFor;
+  /** `log[0]` is a placeholder of term 0, so that `log[i]` is the entry at index i. */
+  log;
+
+  role = 'follower';
+  leaderId = null;
+  commitIndex = 0;
+  lastApplied = 0;
+  nextIndex = {};
+  matchIndex = {};
+
+  /** In [0, 1), and new with each input. */
+  random = 0;
+
+  constructor({ nodeId, nodeIds, currentTerm, votedFor, log }) {
+    this.id = nodeId;
+    this.peers = nodeIds.filter((id) => id !== nodeId);
+    this.majority = Math.floor(nodeIds.length / 2) + 1;
+    this.currentTerm = currentTerm;
+    this.votedFor = votedFor;
+    this.log = [{ term: 0, command: null }, ...log];
+    reportedLog = this.log.map(copyOf);
+  }
+
+  get lastLogIndex() {
+    return this.log.length - 1;
+  }
+
+  /** Sends a copy of `body` to a peer or a client, when the handler has returned. */
+  send(dest, body) {
+    const fields = requiredFields.get(body?.type);
+    if (!fields) {
+      const types = [...requiredFields.keys()].join(', ');
+      throw new Error(`send(dest, body) takes a body whose type is one of ${types}.`);
+    }
+    const missing = fields.find((field) => !(field in body) || body[field] === undefined);
+    if (missing) throw new Error(`This ${body.type} has no ${missing}.`);
+    if (body.type !== 'ClientReply' && !this.peers.includes(dest)) {
+      throw new Error(
+        `${dest} is not a peer of ${this.id}. Send ${body.type} to one of this.peers.`,
+      );
+    }
+    answer.lines += `${JSON.stringify({ src: this.id, dest, body })}\n`;
+  }
+
+  /** Has these written to disk, as they are when the handler returns. */
+  persist(...names) {
+    if (names.length === 0 || !names.every((name) => persistentNames.includes(name))) {
+      throw new Error(
+        "persist takes one or more of the names 'currentTerm', 'votedFor' and 'log'.",
+      );
+    }
+    for (const name of names) if (!answer.persist.includes(name)) answer.persist.push(name);
+  }
+
+  /** Restarts the election timer. */
+  setElectionTimer(ms) {
+    if (!(Number.isFinite(ms) && ms > 0)) {
+      throw new Error(`setElectionTimer takes a positive number of milliseconds, not ${ms}.`);
+    }
+    answer.electionTimerMs = ms;
+  }
+}
+
+/** Answers the lab with objects of your class, a new one for each start and restart. */
+export function run(NodeClass) {
+  if (isatty(0)) stop('The lab starts this program for you. README.md has the command.');
+  let node = null;
+  for (const line of inputLines()) {
+    const { src, body, random } = JSON.parse(line);
+    answer = { lines: '', persist: [], electionTimerMs: undefined, starts: body.type === 'Init' };
+    try {
+      if (answer.starts) node = new NodeClass(body);
+      node.random = random;
+      if (handle(node, src, body) instanceof Promise) throw new Error('A handler cannot be async.');
+      const done = JSON.stringify({ src: node.id, dest: 'lab', body: doneOf(node) });
+      write(1, `${answer.lines}${done}\n`);
+    } catch (error) {
+      stop(withOwnFrames(error));
+    }
+  }
+}
+
+function handle(node, src, body) {
+  if (body.type === 'Init') return node.onStart();
+  if (body.type === 'ClientRequest') return node.onClientRequest(body.command);
+  if (src === 'lab') return node[`on${body.type}`]();
+  return node[`on${body.type}`](src, Object.setPrototypeOf(body, strictMessage));
+}
+
+function doneOf(node) {
+  const { role, currentTerm, votedFor, commitIndex, lastApplied, leaderId } = node;
+  const leads = role === 'leader';
+  return {
+    type: 'Done',
+    role,
+    currentTerm,
+    votedFor,
+    commitIndex,
+    lastApplied,
+    leaderId,
+    log: logChange(node.log),
+    persist: answer.persist.length > 0 ? answer.persist : undefined,
+    electionTimerMs: answer.electionTimerMs,
+    nextIndex: leads ? byPeer(node.nextIndex) : undefined,
+    matchIndex: leads ? byPeer(node.matchIndex) : undefined,
+  };
+}
+
+function byPeer(indexes) {
+  return indexes instanceof Map ? Object.fromEntries(indexes) : indexes;
+}
+
+// The log
+
+function logChange(log) {
+  if (log?.[0]?.term !== 0) {
+    throw new Error(
+      'this.log has lost log[0], the placeholder of term 0. Keep it when you truncate.',
+    );
+  }
+  const shared = Math.min(log.length, reportedLog.length);
+  let from = 1;
+  while (from < shared && isUnchanged(log[from], reportedLog[from])) from += 1;
+  if (from === log.length && from === reportedLog.length) return undefined;
+  reportedLog.length = from;
+  for (let index = from; index < log.length; index += 1) {
+    if (typeof log[index]?.term !== 'number' || log[index].command === undefined) {
+      throw new Error(
+        `this.log[${index}] is ${JSON.stringify(log[index])}, not { term, command }.`,
+      );
+    }
+    reportedLog.push(copyOf(log[index]));
+  }
+  return { from, entries: log.slice(from) };
+}
+
+function copyOf({ term, command }) {
+  return { term, command: command && { ...command } };
+}
+
+function isUnchanged(entry, { term, command: was }) {
+  if (entry?.term !== term) return false;
+  const now = entry.command;
+  if (!now || !was) return now === was;
+  return (
+    now.client === was.client && now.op === was.op && now.key === was.key && now.value === was.value
+  );
+}
+
+// Slips that JavaScript would pass over in silence
+
+/** JSON.stringify and console.log look for these on any object. */
+const probedNames = ['toJSON', 'href'];
+
+/** Returns a prototype on which reading an unknown name throws, unless the name is optional. */
+function strictPrototype(optional, explain, traps = {}) {
+  const get = (target, name, owner) => {
+    if (typeof name === 'symbol' || name in target) return Reflect.get(target, name, owner);
+    if (probedNames.includes(name) || optional.includes(name)) return undefined;
+    throw new Error(explain(name, owner));
+  };
+  return new Proxy({}, { get, ...traps });
+}
+
+const strictMessage = strictPrototype(
+  ['matchIndex'],
+  (name, body) => `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}.`,
+);
+
+function noSuchField(name, node) {
+  const fields = Object.keys(node).join(', ');
+  return `this.${name} does not exist. Check its spelling, or create it in onStart. The fields are ${fields}.`;
+}
+
+Object.setPrototypeOf(
+  LabNode.prototype,
+  strictPrototype([], noSuchField, {
+    set(target, name, value, node) {
+      if (node instanceof LabNode && answer && !answer.starts)
+        throw new Error(noSuchField(name, node));
+      return Reflect.set(target, name, value, node);
+    },
+  }),
+);
+
+for (const name of ['setTimeout', 'setInterval', 'setImmediate']) {
+  globalThis[name] = () => {
+    throw new Error(
+      `${name} would never fire, because the lab owns time. Use this.setElectionTimer.`,
+    );
+  };
+}
+
+function withOwnFrames(error) {
+  const isForeign = (line) => /^ +at .*(plumbing\.mjs|node:|<anonymous>\))/.test(line);
+  const lines = String(error?.stack ?? error).split('\n');
+  const folder = new URL('.', import.meta.url).href;
+  return lines
+    .filter((line) => !isForeign(line))
+    .join('\n')
+    .replaceAll(folder, '');
+}
+
+// Input and output. Both block, which is faster than streams, and keeps a print beside its step.
+
+function* inputLines() {
+  const buffer = Buffer.alloc(65_536);
+  const decoder = new StringDecoder('utf8');
+  let rest = '';
+  for (;;) {
+    const length = whenReady(() => readSync(0, buffer));
+    if (length === 0) return;
+    const lines = decoder.write(buffer.subarray(0, length)).split('\n');
+    lines[0] = rest + lines[0];
+    rest = lines.pop();
+    yield* lines;
+  }
+}
+
+function write(descriptor, text) {
+  const bytes = Buffer.from(text);
+  let written = 0;
+  while (written < bytes.length) written += whenReady(() => writeSync(descriptor, bytes, written));
+}
+
+function whenReady(transfer) {
+  for (;;) {
+    try {
+      return transfer();
+    } catch (error) {
+      // The lab has closed the pipe.
+      if (error.code === 'EOF' || error.code === 'EPIPE') process.exit(0);
+      if (error.code !== 'EAGAIN') throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    }
+  }
+}
+
+function stop(text) {
+  write(2, `${text}\n`);
+  process.exit(1);
+}
+
+// stdout belongs to the protocol, so console.log goes to stderr. A plain `write` spares the stream
+// its callbacks, which would wait for an event loop that never runs.
+const prints = Object.assign(new Writable(), { write: (text) => write(2, text) });
+globalThis.console = new Console({ stdout: prints, ignoreErrors: false, colorMode: false });

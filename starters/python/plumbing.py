@@ -1,0 +1,204 @@
+"""All of a node that is not Raft.
+
+You need not read or change this file: README.md says what it gives you. It reads one message per
+line, calls a handler, and writes the answer.
+"""
+
+import json
+import math
+import sys
+import traceback
+
+_PERSISTENT_NAMES = {"current_term": "currentTerm", "voted_for": "votedFor", "log": "log"}
+_REQUIRED_FIELDS = {
+    "RequestVote": ("term", "candidateId", "lastLogIndex", "lastLogTerm"),
+    "RequestVoteReply": ("term", "voteGranted"),
+    "AppendEntries": ("term", "leaderId", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"),
+    "AppendEntriesReply": ("term", "success"),
+    "ClientReply": ("ok",),
+}
+_PEER_HANDLERS = {
+    "RequestVote": "on_request_vote",
+    "RequestVoteReply": "on_request_vote_reply",
+    "AppendEntries": "on_append_entries",
+    "AppendEntriesReply": "on_append_entries_reply",
+}
+
+_encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
+
+# stdout belongs to the protocol, so print goes to stderr. Both are UTF-8, also on Windows.
+_output = sys.stdout.buffer
+sys.stderr.reconfigure(encoding="utf-8", errors="backslashreplace")
+sys.stdout = sys.stderr
+
+
+class _Answer:
+    """What the handler that runs has asked for so far."""
+
+    def __init__(self, starts):
+        self.starts = starts
+        self.lines = []
+        self.done = {"type": "Done"}
+
+
+_answer = _Answer(starts=True)
+
+
+class LabNode:
+    def __init__(self, init):
+        self.id = init["nodeId"]
+        self.peers = [peer for peer in init["nodeIds"] if peer != self.id]
+        self.majority = len(init["nodeIds"]) // 2 + 1
+
+        self.current_term = init["currentTerm"]
+        self.voted_for = init["votedFor"]
+        # log[0] is a placeholder of term 0, so that log[i] is the entry at index i.
+        self.log = [{"term": 0, "command": None}] + init["log"]
+
+        self.role = "follower"
+        self.leader_id = None
+        self.commit_index = 0
+        self.last_applied = 0
+        self.next_index = {}
+        self.match_index = {}
+
+        # In [0, 1), and new with each input.
+        self.random = 0
+
+        self._reported_log = [_copy_of(entry) for entry in self.log]
+
+    @property
+    def last_log_index(self):
+        return len(self.log) - 1
+
+    def send(self, dest, body):
+        """Sends a copy of body to a peer or a client, when the handler has returned."""
+        kind = body.get("type") if isinstance(body, dict) else None
+        if kind not in _REQUIRED_FIELDS:
+            kinds = ", ".join(_REQUIRED_FIELDS)
+            raise ValueError(f'send(dest, body) takes a dict whose "type" is one of {kinds}.')
+        for field in _REQUIRED_FIELDS[kind]:
+            if field not in body:
+                raise ValueError(f"This {kind} has no {field}.")
+        if kind != "ClientReply" and dest not in self.peers:
+            raise ValueError(f"{dest} is not a peer of {self.id}. Send {kind} to one of self.peers.")
+        _answer.lines.append(_encode({"src": self.id, "dest": dest, "body": body}))
+
+    def persist(self, *names):
+        """Has these written to disk, as they are when the handler returns."""
+        if not names or not all(isinstance(n, str) and n in _PERSISTENT_NAMES for n in names):
+            raise ValueError(
+                'persist takes one or more of the names "current_term", "voted_for" and "log".'
+            )
+        persisted = _answer.done.setdefault("persist", [])
+        for name in names:
+            if _PERSISTENT_NAMES[name] not in persisted:
+                persisted.append(_PERSISTENT_NAMES[name])
+
+    def set_election_timer(self, ms):
+        """Restarts the election timer."""
+        if not (isinstance(ms, (int, float)) and 0 < ms < math.inf):
+            raise ValueError(
+                f"set_election_timer takes a positive number of milliseconds, not {ms!r}."
+            )
+        _answer.done["electionTimerMs"] = ms
+
+    def __setattr__(self, name, value):
+        """Refuses a mistyped name, for which Python would create a field in silence."""
+        if not (_answer.starts or hasattr(self, name)):
+            fields = ", ".join(field for field in vars(self) if not field.startswith("_"))
+            raise AttributeError(
+                f"self.{name} does not exist. Check its spelling, or create it in on_start. "
+                f"The fields are {fields}."
+            )
+        if name == "last_log_index":
+            raise AttributeError("self.last_log_index follows self.log, and cannot be set.")
+        object.__setattr__(self, name, value)
+
+
+def run(node_class):
+    """Answers the lab with objects of your class, a new one for each start and restart."""
+    global _answer
+    if sys.stdin.isatty():
+        sys.exit("The lab starts this program for you. README.md has the command.")
+    node = None
+    for line in sys.stdin.buffer:
+        message = json.loads(line.decode("utf-8"))
+        body = message["body"]
+        _answer = _Answer(starts=body["type"] == "Init")
+        try:
+            if _answer.starts:
+                node = node_class(body)
+            node.random = message["random"]
+            if hasattr(_handle(node, message["src"], body), "__await__"):
+                raise TypeError("A handler cannot be async.")
+            _answer.lines.append(_encode({"src": node.id, "dest": "lab", "body": _done_of(node)}))
+        except Exception as error:
+            sys.exit(_with_own_frames(error))
+        # First, so that a print appears beside its step.
+        sys.stderr.flush()
+        _output.write(("\n".join(_answer.lines) + "\n").encode("utf-8"))
+        _output.flush()
+
+
+def _handle(node, src, body):
+    kind = body["type"]
+    if kind == "Init":
+        return node.on_start()
+    if kind == "ElectionTimeout":
+        return node.on_election_timeout()
+    if kind == "HeartbeatTimeout":
+        return node.on_heartbeat_timeout()
+    if kind == "ClientRequest":
+        return node.on_client_request(body["command"])
+    return getattr(node, _PEER_HANDLERS[kind])(src, body)
+
+
+def _done_of(node):
+    done = _answer.done
+    done["role"] = node.role
+    done["currentTerm"] = node.current_term
+    done["votedFor"] = node.voted_for
+    done["commitIndex"] = node.commit_index
+    done["lastApplied"] = node.last_applied
+    done["leaderId"] = node.leader_id
+    if node.log != node._reported_log:
+        done["log"] = _log_change(node.log, node._reported_log)
+    if node.role == "leader":
+        done["nextIndex"] = node.next_index
+        done["matchIndex"] = node.match_index
+    return done
+
+
+def _log_change(log, reported):
+    """Returns how log differs from the copy that the lab knows, and updates that copy."""
+    if log[:1] != reported[:1]:
+        raise ValueError(
+            "self.log has lost log[0], the placeholder of term 0. Keep it when you truncate."
+        )
+    start = min(len(log), len(reported))
+    if log[:start] != reported[:start]:
+        start = next(index for index in range(start) if log[index] != reported[index])
+    del reported[start:]
+    for index, entry in enumerate(log[start:], start):
+        if not (isinstance(entry, dict) and "term" in entry and "command" in entry):
+            raise ValueError(f'self.log[{index}] is {entry!r}, not {{"term": ..., "command": ...}}.')
+        reported.append(_copy_of(entry))
+    return {"from": start, "entries": log[start:]}
+
+
+def _copy_of(entry):
+    command = entry["command"]
+    return {**entry, "command": dict(command) if isinstance(command, dict) else command}
+
+
+def _with_own_frames(error):
+    """Returns the traceback without this file and what it calls, so it ends at your line."""
+    frames = traceback.extract_tb(error.__traceback__)
+    while frames and frames[0].filename == __file__:
+        del frames[0]
+    files = [frame.filename for frame in frames]
+    frames = frames[: files.index(__file__)] if __file__ in files else frames
+    heading = ["Traceback (most recent call last):\n"] if frames else []
+    lines = traceback.format_list(frames) + traceback.format_exception_only(type(error), error)
+    return "".join(heading + lines).rstrip()
