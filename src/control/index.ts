@@ -8,6 +8,7 @@ export {
   type ReadMode,
 } from '../raft/index.js';
 export { describeEvent, toClusterEvent } from './events/describe-event.js';
+export { logEndsText } from './events/describe-reason.js';
 export type { DiskFault } from './events/disk-fault.js';
 export { checkDiskIntent, type DiskIntent, describeDisk } from './events/disk-intent.js';
 export {
@@ -176,6 +177,7 @@ export {
 } from './view/node-report.js';
 export { describeLeader, serviceOf } from './view/service.js';
 export { type NodeStatus, type Status, toNodeStatus, toStatus } from './view/status.js';
+export { type Capability, checkSupported, isSupported, unsupportedText } from './view/support.js';
 export {
   type Act,
   type ClusterView,

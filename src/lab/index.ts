@@ -27,3 +27,6 @@ export { failureLines } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
 export { stepSentence, stepSentences } from './tell/step-sentence.js';
 export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';
+export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';
+export { labSupport } from './view/lab-support.js';
+export { LabWatcher } from './view/lab-watcher.js';

@@ -20,11 +20,12 @@ import type { Biography } from '../why/biography.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type NodeReport, withRow } from './node-report.js';
+import type { Supporting } from './support.js';
 
 export type NodeState = 'starting' | 'running' | 'paused' | 'dead';
 
 /** The observable state of a cluster. The TUI, `status` and the library all read this. */
-export interface ClusterView {
+export interface ClusterView extends Supporting {
   readonly cluster: string;
   readonly speed: number;
   readonly nodes: readonly NodeView[];
@@ -75,6 +76,11 @@ export interface NodeView extends ClientSide {
   readonly startedAtMs: number | null;
   /** The latest report. Null until the node has reported since its last start. */
   readonly report: NodeReport | null;
+  /**
+   * The commands of the last entries of its log, oldest first. Only a node that may break the rules of Raft has
+   * them, because an index and a term then do not identify an entry.
+   */
+  readonly lastCommands?: readonly string[];
 }
 
 /** A change of the view. */

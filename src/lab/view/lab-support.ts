@@ -1,0 +1,19 @@
+/** What each use of the lab supports. The screens hide the rest. */
+
+import type { Capability } from '../../control/index.js';
+
+const questions = ['log', 'lines', 'keys'] as const;
+const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;
+
+export const labSupport = {
+  /** A student's nodes, paced in real time. */
+  live: [
+    ...questions,
+    ...steps,
+    ...(['stop', 'pause', 'resume', 'undo', 'speed', 'step', 'delay'] as const),
+    ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
+  ],
+  challenge: [...questions, ...steps],
+  /** A failure that is played. */
+  failure: questions,
+} as const satisfies Record<string, readonly Capability[]>;
