@@ -174,7 +174,8 @@ export class LabWatcher {
   /** A message on a cut link was shown as lost when it was sent, and one for a dead node just does not arrive. */
   #lose(message: WaitingMessage, atMs: number): void {
     const { src, dest } = message;
-    if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning) return;
+    if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)
+      return;
     this.#traffic(this.#node(src), [noteOfMessage(message, true)], atMs);
   }
 
