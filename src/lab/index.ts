@@ -26,7 +26,7 @@ export { type LabStage, labStages } from './search/stages.js';
 export { failureLines } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
 export { stepSentence, stepSentences } from './tell/step-sentence.js';
-export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';
 export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';
 export { labSupport } from './view/lab-support.js';
 export { LabWatcher } from './view/lab-watcher.js';
+export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';
