@@ -1,6 +1,6 @@
 /**
  * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay outside, and are
- * listed under "dependencies" in package.json. Only the page for browsers includes its packages, with their
+ * listed under "dependencies" in package.json. Only the pages for browsers include their packages, with their
  * licenses. Run by `npm run bundle`.
  */
 
@@ -81,6 +81,9 @@ const page = {
   outdir: 'dist/app/web',
 };
 
+/** A second page, so that neither pays for the code of the other. */
+const labPage = { ...page, entryPoints: ['src/web/page/lab/lab.tsx', 'src/web/page/lab/lab.css'] };
+
 function licenseOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
@@ -103,9 +106,9 @@ function licensesIn({ inputs }) {
 async function write(options) {
   const { outputFiles, metafile } = await build(options);
   for (const { path, text } of outputFiles) {
-    const isPageScript = options === page && path.endsWith('.js');
+    const isPageScript = options.platform === 'browser' && path.endsWith('.js');
     writeIfChanged(path, isPageScript ? text + licensesIn(metafile) : text);
   }
 }
 
-await Promise.all([...threads, modules, library, page].map(write));
+await Promise.all([...threads, modules, library, page, labPage].map(write));

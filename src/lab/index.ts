@@ -23,7 +23,7 @@ export { type RemovedRule, raftWithout } from './paper/broken-rules.js';
 export { PaperRaft } from './paper/paper-raft.js';
 export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
 export { type LabStage, labStages } from './search/stages.js';
-export { failureLines } from './tell/failure-lines.js';
+export { failureLines, stderrOfStep } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
 export { stepSentence, stepSentences } from './tell/step-sentence.js';
 export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';

@@ -38,7 +38,7 @@ export const layers = {
   picture: ['base', 'control'],
   recording: ['base', 'control', 'picture'],
   tui: ['base', 'control', 'platform', 'picture'],
-  web: ['base', 'control', 'platform', 'lesson', 'picture', 'recording', 'world'],
+  web: ['base', 'control', 'platform', 'lesson', 'picture', 'recording', 'world', 'lab'],
   cli: [
     'base',
     'control',
@@ -124,6 +124,13 @@ const forbidden = [
     severity: 'error',
     from: { path: `^src/(${pure.join('|')})/` },
     to: { dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'] },
+  },
+  {
+    name: 'page-without-lab',
+    comment: 'The main page is at its size limit: what needs the lab belongs in src/web/page/lab.',
+    severity: 'error',
+    from: { path: '^src/web/page/', pathNot: '^src/web/page/lab/' },
+    to: { path: '^src/(lab|web/page/lab)/' },
   },
   {
     name: 'src-without-test',

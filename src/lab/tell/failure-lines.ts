@@ -10,29 +10,26 @@ const faultLinesMax = 30;
 const stderrLineLengthMax = 300;
 const indent = '     ';
 
-function stderrLines({ turns }: StepRecord): string[] {
+/** What the nodes wrote to stderr in a step, each line after the name of its node. */
+export function stderrOfStep({ turns }: StepRecord): string[] {
   const lines = turns.flatMap(({ input, stderr }) =>
     stderr
       .split(/\r?\n/)
       .filter((line) => line.trim() !== '')
       .map(
-        (line) =>
-          `${indent}${input.dest} | ${shortened(line.replaceAll('\t', '  '), stderrLineLengthMax)}`,
+        (line) => `${input.dest} | ${shortened(line.replaceAll('\t', '  '), stderrLineLengthMax)}`,
       ),
   );
   const shownMax = turns.some(({ fault }) => fault) ? faultLinesMax : stderrLinesMax;
   if (lines.length <= shownMax) return lines;
-  return [
-    `${indent}(${lines.length - shownMax} earlier lines of stderr)`,
-    ...lines.slice(-shownMax),
-  ];
+  return [`(${lines.length - shownMax} earlier lines of stderr)`, ...lines.slice(-shownMax)];
 }
 
 function stepLines({ records, cause }: LabFailure): string[] {
   const sentences = stepSentences(records);
   return records.flatMap((record, at) => [
     `${cause?.step === at ? '>' : ' '}${String(at).padStart(2)}. ${sentences[at]}`,
-    ...stderrLines(record),
+    ...stderrOfStep(record).map((line) => indent + line),
   ]);
 }
 

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { RecordedWorld } from './sources/recorded-world.js';
+import { unpackedText } from './sources/unpacked-text.js';
 import { Playing } from './time/playing.js';
 
 /** The element in which a report holds its recording, compressed and in base64. */
@@ -9,7 +10,8 @@ export const recordingId = 'recording';
 
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
   const [world, setWorld] = useState<RecordedWorld | null>(null);
-  const play = () => void unpack(recording.textContent).then((text) => setWorld(openReport(text)));
+  const play = () =>
+    void unpackedText(recording.textContent).then((text) => setWorld(openReport(text)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the address asks for it once.
   useEffect(() => {
     if (location.hash === '#play') play();
@@ -35,10 +37,4 @@ function showReport(isShown: boolean): void {
   }
   const text = document.querySelector<HTMLElement>('body > main');
   if (text) text.hidden = !isShown;
-}
-
-async function unpack(base64: string): Promise<string> {
-  const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
-  const text = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(text).text();
 }

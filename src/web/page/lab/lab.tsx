@@ -1,0 +1,26 @@
+/** The start of the lab's page, which plays the failure that its document holds. */
+
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { playbackId, playbackOfTable } from '../../lab-playback.js';
+import { freeKeysAfterClicks } from '../input/use-keys.js';
+import { unpackedText } from '../sources/unpacked-text.js';
+import { showControlsIn } from '../visible-controls.js';
+import { FailurePage } from './failure-page.js';
+
+async function contents(): Promise<ReactNode> {
+  const packed = document.getElementById(playbackId);
+  try {
+    const table = await unpackedText(JSON.parse(packed?.textContent ?? ''));
+    return <FailurePage {...playbackOfTable(JSON.parse(table))} />;
+  } catch {
+    return <p className="waiting">This file is damaged. Run leto-cluster lab check again.</p>;
+  }
+}
+
+freeKeysAfterClicks();
+const place = document.getElementById('page');
+if (place) {
+  showControlsIn(place);
+  createRoot(place).render(await contents());
+}
