@@ -55,6 +55,10 @@ export class LabNode {
     return this.log.length - 1;
   }
 
+  set lastLogIndex(_) {
+    throw new Error('this.lastLogIndex follows this.log, and cannot be set.');
+  }
+
   /** Sends a copy of `body` to a peer or a client, when the handler has returned. */
   send(dest, body) {
     const fields = requiredFields.get(body?.type);
@@ -194,7 +198,7 @@ function strictPrototype(optional, explain, traps = {}) {
 
 const strictMessage = strictPrototype(
   ['matchIndex'],
-  (name, body) => `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}.`,
+  (name, body) => `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}. If you send it only sometimes, first test whether it is there, with \`in\`.`,
 );
 
 function noSuchField(name, node) {

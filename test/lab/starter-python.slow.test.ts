@@ -1,0 +1,31 @@
+import { spawnSync } from 'node:child_process';
+import { testStarter } from './starter-tests.js';
+
+// Windows has a python3 that only offers to install Python, and fails.
+const runner = ['python3', 'python', 'py'].find((name) => spawnSync(name, ['--version']).status === 0);
+
+testStarter({
+  language: 'python',
+  runner: runner ?? '',
+  skip: runner === undefined && 'Python is not installed',
+  withLine: (source, line) => source.replace('pass', line),
+  changesInPlace: `print("é ✓")
+        body = {"type": "ClientReply", "ok": True}
+        self.send("c1", body)
+        body["ok"] = False
+        if self.log[2]["term"] == 1:
+            self.log[2]["term"] = 2
+        else:
+            self.log[3]["command"]["key"] = "z"`,
+  slips: [
+    ['self.log[9]', /raft\.py", line \d+, in on_election_timeout.*IndexError/s],
+    ['self.commitIndex = 1', /raft\.py", line.*self\.commitIndex does not exist.*commit_index/s],
+    ['self.last_log_index = 1', /last_log_index follows self\.log/],
+    ['self.persist("votedFor")', /raft\.py", line.*persist takes .*"voted_for"/s],
+    ['self.persist(self.log)', /persist takes/],
+    ['self.send("n2", {"type": "RequestVoteReply", "term": 1})', /has no voteGranted/],
+    ['self.send("n1", {"type": "RequestVoteReply", "term": 1, "voteGranted": True})', /not a peer/],
+    ['self.log = self.log[1:]', /has lost log\[0\]/],
+    ['self.log.append(self.log[1:])', /self\.log\[4\] is \[/],
+  ],
+});
