@@ -198,7 +198,8 @@ function strictPrototype(optional, explain, traps = {}) {
 
 const strictMessage = strictPrototype(
   ['matchIndex'],
-  (name, body) => `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}. If you send it only sometimes, first test whether it is there, with \`in\`.`,
+  (name, body) =>
+    `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}. If you send it only sometimes, first test whether it is there, with \`in\`.`,
 );
 
 function noSuchField(name, node) {

@@ -36,7 +36,10 @@ test('a folder may hold other files, but none is overwritten', async () => {
 
 test('a write that fails leaves neither files nor folders', async () => {
   const files = new Map(['first', 'no/second'].map((name) => [name, '']));
-  await assert.rejects(writeNewFiles(join(program.home, 'half/done'), files), /nothing was written/);
+  await assert.rejects(
+    writeNewFiles(join(program.home, 'half/done'), files),
+    /nothing was written/,
+  );
   assert.equal(existsSync(join(program.home, 'half')), false);
 });
 
@@ -48,7 +51,10 @@ test('each README has every stage, and names only what its starter has', () => {
     for (const stage of labStages) assert.ok(readme.includes(`--stage ${stage} -- ${command}\n`));
     const names = [...readme.matchAll(/`([a-z]+(?:[A-Z_]\w+))[`(]/g)].map(([, name = '']) => name);
     assert.ok(names.length > 30);
-    assert.deepEqual(names.filter((name) => !code.join('').includes(name)), []);
+    assert.deepEqual(
+      names.filter((name) => !code.join('').includes(name)),
+      [],
+    );
   }
 });
 

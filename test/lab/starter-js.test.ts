@@ -3,7 +3,8 @@ import { testStarter } from './starter-tests.js';
 testStarter({
   language: 'js',
   runner: process.execPath,
-  withLine: (source, line) => source.replace('onElectionTimeout() {}', `onElectionTimeout() { ${line} }`),
+  withLine: (source, line) =>
+    source.replace('onElectionTimeout() {}', `onElectionTimeout() { ${line} }`),
   changesInPlace: `
     console.log('é ✓', this, JSON.stringify(this));
     const body = { type: 'ClientReply', ok: true };

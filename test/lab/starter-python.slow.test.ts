@@ -2,7 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { testStarter } from './starter-tests.js';
 
 // Windows has a python3 that only offers to install Python, and fails.
-const runner = ['python3', 'python', 'py'].find((name) => spawnSync(name, ['--version']).status === 0);
+const runner = ['python3', 'python', 'py'].find(
+  (name) => spawnSync(name, ['--version']).status === 0,
+);
 
 testStarter({
   language: 'python',

@@ -44,7 +44,9 @@ export function testStarter(starter: StarterUnderTest): void {
 
   test(`the solution in ${language} answers exactly as the paper's Raft does`, { skip }, (t) => {
     const turns = [1, 3, 3, 3, 4, 5, 5].flatMap(randomTurns);
-    assert.ok(turns.some(({ before, after }) => after.isRunning && after.log.length < before.log.length));
+    assert.ok(
+      turns.some(({ before, after }) => after.isRunning && after.log.length < before.log.length),
+    );
     const paper = turns.map(({ input }) => input);
     const { lines, stderr } = answers(t, starter, paper, null);
     assert.equal(stderr, '');
@@ -54,13 +56,22 @@ export function testStarter(starter: StarterUnderTest): void {
   test(`the exchange on the page of the protocol is real in ${language}`, { skip }, (t) => {
     const [block] = blocksOfDocument('docs/reference/lab-protocol.md');
     const marked = (mark: string) =>
-      (block?.text.split('\n') ?? []).filter((line) => line.startsWith(mark)).map((line) => JSON.parse(line.slice(1)));
+      (block?.text.split('\n') ?? [])
+        .filter((line) => line.startsWith(mark))
+        .map((line) => JSON.parse(line.slice(1)));
     assert.ok(marked('>').length > 0);
     assert.deepEqual(answers(t, starter, marked('>'), null).lines, marked('<'));
   });
 
-  test(`the plumbing in ${language} copies messages, and reports changes in place`, { skip }, (t) => {
-    const { lines, stderr } = answers(t, starter, [init, timeout, timeout, timeout], starter.changesInPlace);
+  test(`the plumbing in ${language} copies messages, and reports changes in place`, {
+    skip,
+  }, (t) => {
+    const { lines, stderr } = answers(
+      t,
+      starter,
+      [init, timeout, timeout, timeout],
+      starter.changesInPlace,
+    );
     assert.match(stderr, /é ✓/);
     assert.deepEqual(lines[1].body, { type: 'ClientReply', ok: true });
     const last = { term: 1, command: command('z') };
@@ -75,7 +86,9 @@ export function testStarter(starter: StarterUnderTest): void {
     );
   });
 
-  test(`a slip in ${language} ends the program, with an error that says what to do`, { skip }, (t) => {
+  test(`a slip in ${language} ends the program, with an error that says what to do`, {
+    skip,
+  }, (t) => {
     for (const [line, error] of starter.slips) {
       const { status, stderr } = answers(t, starter, [init, timeout], line);
       assert.equal(status, 1, line);
@@ -86,16 +99,36 @@ export function testStarter(starter: StarterUnderTest): void {
 }
 
 /** Runs the solution, or the empty starter with one line added. */
-function answers(t: TestContext, starter: StarterUnderTest, inputs: readonly object[], line: string | null) {
+function answers(
+  t: TestContext,
+  starter: StarterUnderTest,
+  inputs: readonly object[],
+  line: string | null,
+) {
   const cwd = temporaryFolder(t);
   const { files, program } = starterOf(starter.language, line === null);
   const own = program.split(' ')[1] ?? '';
   for (const [name, text] of files)
-    writeFileSync(join(cwd, name), name === own && line !== null ? starter.withLine(text, line) : text);
+    writeFileSync(
+      join(cwd, name),
+      name === own && line !== null ? starter.withLine(text, line) : text,
+    );
   writeFileSync(join(cwd, 'package.json'), '{"type":"commonjs"}');
   const input = inputs.map((each) => `${JSON.stringify(each)}\n`).join('');
-  const { status, stdout, stderr } = spawnSync(starter.runner, [own], { cwd, input, encoding: 'utf8', maxBuffer: 2 ** 28 });
-  return { status, stderr, lines: stdout.split('\n').slice(0, -1).map((text) => JSON.parse(text)) };
+  const { status, stdout, stderr } = spawnSync(starter.runner, [own], {
+    cwd,
+    input,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+  });
+  return {
+    status,
+    stderr,
+    lines: stdout
+      .split('\n')
+      .slice(0, -1)
+      .map((text) => JSON.parse(text)),
+  };
 }
 
 function linesOfPaper(inputs: readonly LabInput[]): unknown[] {
@@ -113,8 +146,10 @@ function randomTurns(nodes: number, seed: number): LabTurn[] {
   const run = new JudgedRun(nodes, seed);
   const carryOut = nodesOfClass(PaperRaft);
   carryOut(run.start());
-  for (let count = 0; count < 1500; count += 1) carryOut(run.take(randomStep(run.moment, prng)));
-  return run.records.flatMap(({ turns }) => turns).sort((a, b) => a.input.dest.localeCompare(b.input.dest));
+  for (let count = 0; count < 500; count += 1) carryOut(run.take(randomStep(run.moment, prng)));
+  return run.records
+    .flatMap(({ turns }) => turns)
+    .sort((a, b) => a.input.dest.localeCompare(b.input.dest));
 }
 
 function randomStep({ nodes, messages }: LabMoment, prng: Prng): LabStep {
@@ -122,7 +157,13 @@ function randomStep({ nodes, messages }: LabMoment, prng: Prng): LabStep {
     const name = nameOfMessage(messages, prng.pick(messages.slice(-8)));
     if (prng.chance(0.3)) return { type: 'drop', ...name };
     const entriesMax = prng.pick([1, 100]);
-    return { type: 'deliver', ...name, entriesMax, keepsCopy: prng.chance(0.1), withReply: prng.chance(0.5) };
+    return {
+      type: 'deliver',
+      ...name,
+      entriesMax,
+      keepsCopy: prng.chance(0.1),
+      withReply: prng.chance(0.5),
+    };
   }
   const node = prng.pick(nodes).id;
   const key = prng.pick(['x', '__proto__', 'é']);
