@@ -20,5 +20,6 @@ export {
   readHomeRecord,
   stoppedDataDirOf,
 } from './socket/home.js';
+export type { ServedCluster } from './socket/served-cluster.js';
 export { DiskHandle } from './threads/disk-handle.js';
 export { processOptions } from './threads/node-options.js';

@@ -6,8 +6,8 @@
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType } from 'vscode-jsonrpc/node';
 import type { Telemetry } from '../../control/index.js';
-import type { LocalCluster } from '../local-cluster.js';
 import { methods } from './control-protocol.js';
+import type { ServedCluster } from './served-cluster.js';
 
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;
@@ -31,7 +31,7 @@ export class ControlFeed {
     });
   }
 
-  streamEvents(cluster: LocalCluster): void {
+  streamEvents(cluster: ServedCluster): void {
     this.#subscribe(
       'events',
       cluster.onEvent((event) => this.#send(methods().event, event, 1)),
@@ -39,7 +39,7 @@ export class ControlFeed {
   }
 
   /** @throws {LetoError} LETO_NO_SUCH_NODE */
-  streamLines(cluster: LocalCluster, node: string): void {
+  streamLines(cluster: ServedCluster, node: string): void {
     this.#subscribe(
       'lines',
       cluster.onLines(node, (lines) => this.#send(methods().newLines, lines, lines.length)),
@@ -47,7 +47,7 @@ export class ControlFeed {
   }
 
   /** The first batch is sent after a delay, and so after the answer that holds the view itself. */
-  streamChanges(cluster: LocalCluster): void {
+  streamChanges(cluster: ServedCluster): void {
     let batch: Telemetry[] = [];
     let timer: NodeJS.Timeout | null = null;
     const flush = () => {

@@ -11,7 +11,6 @@ import { LetoError } from '../../base/index.js';
 import { commandLineFor } from '../../control/index.js';
 import { connectLocally, listenLocally } from '../../platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
-import type { LocalCluster } from '../local-cluster.js';
 import { ControlFeed } from './control-feed.js';
 import {
   controlVersion,
@@ -29,6 +28,7 @@ import {
   stoppedDataDirOf,
   writeHomeRecord,
 } from './home.js';
+import type { ServedCluster } from './served-cluster.js';
 
 /** The number of programs that may be connected to one cluster at once. */
 const connectionsMax = 64;
@@ -41,11 +41,11 @@ export class ControlServer {
   readonly #name: string;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  readonly #cluster: Promise<LocalCluster>;
+  readonly #cluster: Promise<ServedCluster>;
   readonly #onDown: () => void;
   /** Where the stopped cluster of this name keeps its data. Null when there is none. */
   #stoppedDataDir: string | null = null;
-  #resolveCluster: (cluster: LocalCluster) => void = () => {};
+  #resolveCluster: (cluster: ServedCluster) => void = () => {};
   #stopListening: () => void = () => {};
   #onSent: ((line: SentLine) => void) | null = null;
 
@@ -86,7 +86,7 @@ export class ControlServer {
   }
 
   /** Starts to answer requests. */
-  async serve(cluster: LocalCluster): Promise<void> {
+  async serve(cluster: ServedCluster): Promise<void> {
     const { dataDir, isTemporary } = cluster;
     const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
     await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
@@ -184,7 +184,7 @@ export class ControlServer {
     );
   }
 
-  async #respond<T>(handle: (cluster: LocalCluster) => T | Promise<T>) {
+  async #respond<T>(handle: (cluster: ServedCluster) => T | Promise<T>) {
     try {
       return await handle(await this.#cluster);
     } catch (error) {

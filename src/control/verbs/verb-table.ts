@@ -434,7 +434,11 @@ const table = [
   shellVerb('lab', {
     group: 'teach',
     summary: 'lets you write your own Raft, and grades it',
-    examples: ['lab init my-raft', 'lab init my-raft --lang python'],
+    examples: [
+      'lab init my-raft',
+      'lab init my-raft --lang python',
+      'lab up --web -- node raft.mjs',
+    ],
   }),
 
   shellVerb('check', {

@@ -12,6 +12,8 @@ export interface ArmedFaults {
   readonly alignArmed: boolean;
   /** Null while nothing is recorded. */
   readonly recording: OpenRecording | null;
+  /** @internal The first guarantee of Raft that the nodes of the lab have broken, as whole sentences. */
+  readonly harm?: string;
 }
 
 export type ArmedDisk = { readonly node: NodeId } & DiskFault;

@@ -38,12 +38,14 @@ interface WatcherOptions {
   readonly cluster: string;
   /** The date of the lab's time 0, in milliseconds. The clock of the view is this plus the lab's time. */
   readonly startDateMs: number;
+  /** Takes its place where the lab's time slows down and stops, and the date goes on. */
+  readonly dateOf?: (atMs: number) => number;
   /** One of `labSupport`: `live` unless given. */
   readonly supports?: readonly Capability[];
 }
 
 export class LabWatcher {
-  readonly #startDateMs: number;
+  readonly #dateOf: (atMs: number) => number;
   readonly #nodes = new Map<string, WatchedNode>();
   readonly #clients = new ClientNotes();
   #view: ClusterView;
@@ -51,8 +53,8 @@ export class LabWatcher {
   #order = 0;
 
   /** The view has no nodes until the first record is seen, and its speed is 1 until another is applied. */
-  constructor({ cluster, startDateMs, supports = labSupport.live }: WatcherOptions) {
-    this.#startDateMs = startDateMs;
+  constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
+    this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
     this.#view = { ...newClusterView(cluster, 1, []), supports };
   }
 
@@ -143,7 +145,7 @@ export class LabWatcher {
 
   #start(node: WatchedNode, { after, atMs }: LabTurn): void {
     const event = this.#viewOf(node).state === 'starting' ? 'started' : 'restarted';
-    this.#change(node, { state: 'running', error: null, startedAtMs: this.#startDateMs + atMs });
+    this.#change(node, { state: 'running', error: null, startedAtMs: this.#dateOf(atMs) });
     const text = `${node.id} ${event}`;
     this.#tell(node, { event, term: after.currentTerm, reason: { type: 'requested' }, text }, atMs);
   }
@@ -200,7 +202,7 @@ export class LabWatcher {
   }
 
   #place(node: NodeId | null, atMs: number) {
-    return { at: new Date(this.#startDateMs + atMs).toISOString(), node, order: this.#order + 1 };
+    return { at: new Date(this.#dateOf(atMs)).toISOString(), node, order: this.#order + 1 };
   }
 
   #change({ id }: WatchedNode, change: Partial<NodeView>): void {

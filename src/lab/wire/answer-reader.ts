@@ -72,6 +72,8 @@ export class AnswerReader {
       const read = readEnvelope(value, this.#sender);
       if ('type' in read) return { messages: this.#messages, done: read };
       this.#messages.push(read);
+      // A node that applies a long log after a restart may answer every client in it.
+      if (read.body.type === 'ClientReply') this.#lines -= 1;
       return null;
     } catch (error) {
       if (!(error instanceof WireMistake)) throw error;

@@ -15,7 +15,7 @@ import {
 import { asReplayed } from '../../picture/index.js';
 import type { BackgroundWrites, Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, cutLine, lengthOf, tintTerms } from '../text/format.js';
+import { cut, cutLine, lengthOf, oneLine, tintTerms, widthOf, wrap } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 
@@ -35,8 +35,26 @@ function TitleLine({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={titleLines(scene, columns)} columns={columns} rows={rows} />;
 }
 
-/** Returns one line, or two when faults and differing terms do not fit into the first. */
 export function titleLines(scene: Scene, columns: number): Line[] {
+  return [...stateLines(scene, columns), ...harmLines(scene.view.faults.harm, columns)];
+}
+
+const harmLinesMax = 3;
+
+/** A bar across the screen, which stays. */
+function harmLines(harm: string | undefined, columns: number): Line[] {
+  if (harm === undefined) return [];
+  return wrap(oneLine(harm), columns - 2, harmLinesMax).map((line) => [
+    {
+      text: ` ${line}${' '.repeat(columns - 1 - widthOf(line))}`,
+      tone: 'alert',
+      isHighlighted: true,
+    },
+  ]);
+}
+
+/** Returns one line, or two when faults and differing terms do not fit into the first. */
+function stateLines(scene: Scene, columns: number): Line[] {
   const facts = factsOf(scene);
   const more = moreOf(scene);
   const taken = lengthOf(facts) + lengthOf(more);

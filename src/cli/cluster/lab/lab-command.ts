@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { expandPaths } from '../path-options.js';
 import { addGlobalOptions } from '../verbs/verb.js';
 import { defineLabInit } from './init-verb.js';
+import { defineLabUp } from './up-verb.js';
 
 /**
  * In the order of the help. Each adds its description, arguments, options and action. The first paragraph of a
@@ -11,6 +12,7 @@ import { defineLabInit } from './init-verb.js';
  */
 const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void> = {
   init: defineLabInit,
+  up: defineLabUp,
 };
 
 export function defineLab(lab: Command, argv: readonly string[]): void {

@@ -1,7 +1,7 @@
 /** The options by which a verb also shows its cluster in browsers. The server is in src/web. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import type { LocalCluster } from '../../../cluster/index.js';
+import type { ServedCluster } from '../../../cluster/index.js';
 import type { ClientAccess } from '../../../control/index.js';
 import type { WebServer, WebSource } from '../../../web/index.js';
 import { print, printError } from '../../shell/output.js';
@@ -48,7 +48,7 @@ function readWebPort(text: string): number {
 }
 
 /** Returns a cluster of this process as the page needs it. `access` is what its clients need. */
-export function webSourceOf(cluster: LocalCluster, access: ClientAccess): WebSource {
+export function webSourceOf(cluster: ServedCluster, access: ClientAccess): WebSource {
   return {
     view: () => cluster.view(),
     nowMs: () => cluster.nowMs(),

@@ -21,13 +21,12 @@ import {
   readSize,
   type TypedSize,
 } from '../option-values.js';
-import { addScreenOptions, type ScreenFlags } from '../show/screen-options.js';
-import { addWebOptions, type WebFlags } from '../show/web-page.js';
+import { addDisplayOptions, type HostFlags } from './host-cluster.js';
 
 const waitSecondsMax = 86_400;
 
 /** The options of `up` as they come from the command line. */
-export interface UpFlags extends ScreenFlags, WebFlags {
+export interface UpFlags extends HostFlags {
   readonly nodes?: number;
   readonly port?: number;
   readonly raftPort?: number;
@@ -51,7 +50,6 @@ export interface UpFlags extends ScreenFlags, WebFlags {
   readonly waitTimeout: number;
   readonly readyFile?: string;
   readonly record?: string;
-  readonly headless?: boolean;
   readonly detach?: boolean;
 }
 
@@ -63,8 +61,7 @@ export function addUpOptions(command: Command): Command {
   addClusterOptions(command);
   addRaftOptions(command);
   addAccessOptions(command);
-  addWebOptions(addScreenOptions(command.optionsGroup('Display:')))
-    .option('--headless', 'print one line per event instead of showing the terminal UI')
+  addDisplayOptions(command)
     .option('--hide-values', 'show commands without their values, also in recordings')
     .option('--record <file>', 'record the run to a new file, for `replay` and `report`');
   return command
@@ -84,8 +81,19 @@ function choice(flags: string, help: string, choices: readonly string[], fallbac
   return new Option(flags, `${help} (default: ${fallback})`).choices(choices);
 }
 
+const ports = 'n2 gets the next port, and 0 takes free ports';
+
+export function portOption(): Option {
+  const help = `RESP port of n1; ${ports} (default: ${defaults.port})`;
+  return new Option('-p, --port <port>', help).argParser(readNumber);
+}
+
+export function speedOption(): Option {
+  const help = `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`;
+  return new Option('--speed <factor>', help).argParser(readRatio);
+}
+
 function addClusterOptions(command: Command): void {
-  const ports = 'n2 gets the next port, and 0 takes free ports';
   command
     .optionsGroup('Cluster:')
     .option(
@@ -97,11 +105,7 @@ function addClusterOptions(command: Command): void {
       '--data-dir <folder>',
       'folder for the data, kept when the cluster stops (default: a temporary folder)',
     )
-    .option(
-      '-p, --port <port>',
-      `RESP port of n1; ${ports} (default: ${defaults.port})`,
-      readNumber,
-    )
+    .addOption(portOption())
     .option('--http-port <port>', `HTTP port of n1; ${ports} (default: off)`, readNumber)
     .addOption(
       choice(
@@ -121,11 +125,7 @@ function addClusterOptions(command: Command): void {
       `limit for keys and values, as in 512mb or 1.5gb (default: ${defaults.maxMemoryBytes / 1024 ** 2}mb)`,
       readSize,
     )
-    .option(
-      '--speed <factor>',
-      `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`,
-      readRatio,
-    );
+    .addOption(speedOption());
 }
 
 function addRaftOptions(command: Command): void {

@@ -4,7 +4,7 @@
  */
 
 import { LetoError, toErrorData } from '../../../base/index.js';
-import { ControlServer, type LocalCluster, logPath } from '../../../cluster/index.js';
+import type { LocalCluster } from '../../../cluster/index.js';
 import {
   type ClusterOptions,
   commandLineFor,
@@ -15,16 +15,11 @@ import {
   type Status,
 } from '../../../control/index.js';
 import { pluralize } from '../../../picture/index.js';
-import type { WebServer } from '../../../web/index.js';
 import { exitCodeOf } from '../../shell/exit-codes.js';
-import { onOutputLost, print, printError, printJson } from '../../shell/output.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { type ScreenOptions, screenOptions } from '../show/screen-options.js';
-import { announcePage, showPageLine, startPage, webSourceOf } from '../show/web-page.js';
+import { print, printError } from '../../shell/output.js';
 import { startLocalCluster } from '../start-local-cluster.js';
-import { eventLine } from '../verbs/cluster-verbs.js';
 import type { GlobalOptions } from '../verbs/verb.js';
-import { BackgroundLog } from './background-log.js';
+import { hostCluster, showsTui } from './host-cluster.js';
 import { ReadyFile } from './ready-file.js';
 import { readClusterOptions, type UpFlags } from './up-options.js';
 
@@ -44,30 +39,24 @@ export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> 
   const { options, warnings } = readClusterOptions(flags, globals.name);
   planCluster(options);
   for (const warning of warnings) printError(warning);
-  const shutdown = new ProcessShutdown();
-  // A full disk below the log must not end the cluster.
-  onOutputLost((loss) => loss === 'readerGone' && shutdown.request());
-  const control = await ControlServer.claim(globals.name, () => shutdown.request());
-  let cluster: LocalCluster | null = null;
-  let readyFile: ReadyFile | null = null;
-  let page: WebServer | null = null;
+  const ready: { file: ReadyFile | null; hasStarted: boolean } = { file: null, hasStarted: false };
+  const start = async (whileLoading: () => void) => {
+    if (flags.readyFile !== undefined) ready.file = new ReadyFile(flags.readyFile);
+    if (showsTui(flags, globals)) print(startingText(options));
+    const cluster = await startLocalCluster(options, whileLoading);
+    ready.hasStarted = true;
+    return cluster;
+  };
+  const announce = (cluster: LocalCluster, pageLines: readonly string[]) =>
+    announceReady(
+      cluster,
+      { ...flags, readyFile: ready.file, pageLines },
+      !showsTui(flags, globals),
+    );
   try {
-    readyFile = flags.readyFile === undefined ? null : new ReadyFile(flags.readyFile);
-    const isTui = showsTui(flags, globals);
-    if (isTui) print(startingText(options));
-    cluster = await startLocalCluster(options, isTui ? preloadTui : undefined);
-    shutdown.setTarget(cluster);
-    await control.serve(cluster);
-    page = await startPage(flags, webSourceOf(cluster, options));
-    const pageLines = await announcePage(page, flags);
-    const running = { ...flags, ...options, readyFile, pageLines };
-    await stayUp(cluster, running, globals, shutdown);
+    await hostCluster({ start, announce, access: options }, flags, globals);
   } finally {
-    await page?.close();
-    await shutdown.stop();
-    await control.release(cluster !== null && !cluster.isTemporary);
-    readyFile?.end(cluster !== null);
-    shutdown.dispose();
+    ready.file?.end(ready.hasStarted);
   }
 }
 
@@ -78,50 +67,10 @@ function startingText(options: ClusterOptions): string {
 }
 
 /** The flags that matter once the cluster runs. */
-interface RunningFlags
-  extends Omit<UpFlags, 'readyFile'>,
-    Pick<ClusterOptions, 'password' | 'tls'> {
+interface RunningFlags extends Omit<UpFlags, 'readyFile'> {
   readonly readyFile: ReadyFile | null;
   /** Where browsers find the cluster. Empty without a page. */
   readonly pageLines: readonly string[];
-}
-
-async function stayUp(
-  cluster: LocalCluster,
-  flags: RunningFlags,
-  globals: GlobalOptions,
-  shutdown: ProcessShutdown,
-): Promise<void> {
-  const isTui = showsTui(flags, globals);
-  if (!isTui) {
-    printPageLines(flags.pageLines, globals);
-    showEvents(cluster, globals);
-  }
-  const announced = announceReady(cluster, flags, !isTui);
-  if (isTui) await showTui(cluster, flags, screenOptions(flags, globals), shutdown);
-  await Promise.race([shutdown.untilRequested(), announced]);
-  await shutdown.untilRequested();
-}
-
-function showsTui({ headless }: Pick<UpFlags, 'headless'>, { json }: GlobalOptions): boolean {
-  const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
-  return hasTerminal && !json && headless !== true;
-}
-
-/** In the background its parent prints them, since they hold a secret that no log may have. */
-function printPageLines(lines: readonly string[], globals: GlobalOptions): void {
-  if (!process.connected) for (const line of lines) showPageLine(line, globals);
-}
-
-function showEvents(cluster: LocalCluster, { name, json }: GlobalOptions): void {
-  const log = process.connected ? new BackgroundLog(logPath(name)) : null;
-  const show = (event: Parameters<typeof eventLine>[0]) => {
-    if (json) printJson(event);
-    else print(eventLine(event));
-    log?.lineWritten();
-  };
-  cluster.view().events.forEach(show);
-  cluster.onEvent(show);
 }
 
 /**
@@ -168,38 +117,6 @@ function describeFailedNodes(cluster: LocalCluster): string | null {
       `To replace it, run ${commandFor(`remove ${id}`)}, delete ${dataDir}, and run ${commandFor('add')}`,
   );
   return repairs.join('. ');
-}
-
-/** ink takes as long to load as the nodes take to start, so both happen together. `showTui` reports a failure. */
-function preloadTui(): void {
-  import('../../../tui/index.js').catch(() => {});
-}
-
-async function showTui(
-  cluster: LocalCluster,
-  flags: RunningFlags,
-  screen: ScreenOptions,
-  shutdown: ProcessShutdown,
-): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
-  const { runTui } = await import('../../../tui/index.js');
-  await runTui({
-    ...webSourceOf(cluster, flags),
-    source: {
-      view: () => cluster.view(),
-      subscribe: (listener) => cluster.watch(() => listener()),
-      nowMs: () => cluster.nowMs(),
-    },
-    greeting: flags.pageLines[0],
-    quitMode: cluster.isTemporary ? 'delete' : 'stop',
-    ...screen,
-    signal: shutdown.signal,
-  });
-  print(`stopping ${cluster.name} ...`);
-  cluster.onEvent((event) => {
-    if (event.event === 'warned' && event.node === null) printError(event.text);
-  });
-  await shutdown.stop();
 }
 
 /** Sends to the parent process; does nothing in the foreground, where there is no channel. */

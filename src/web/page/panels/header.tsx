@@ -47,6 +47,11 @@ export function Header(props: HeaderProps): ReactNode {
             {fault}
           </p>
         ))}
+        {view.faults.harm !== undefined && (
+          <p className="harm" role="alert">
+            {view.faults.harm}
+          </p>
+        )}
       </div>
       <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
       <div className="views">{children}</div>

@@ -1,0 +1,32 @@
+/** Turns real time into the virtual time that a run should have reached. Real time is passed in. */
+
+import { liveLimits } from './live-limits.js';
+
+export class PacedClock {
+  #virtualMs = 0;
+  #realMs = 0;
+  #speed = 0;
+
+  set(virtualMs: number, speed: number, realMs: number): void {
+    this.#virtualMs = virtualMs;
+    this.#speed = speed;
+    this.#realMs = realMs;
+  }
+
+  /** `dueAtMs` is the earliest work that is not done yet. Time that slow nodes have lost is never made up. */
+  read(realMs: number, dueAtMs: number): number {
+    const virtualMs = Math.min(this.#at(realMs), dueAtMs + liveLimits.lagMsMax);
+    this.set(virtualMs, this.#speed, realMs);
+    return virtualMs;
+  }
+
+  /** Returns the real time until a virtual one: Infinity while time is stopped short of it. */
+  waitMs(dueAtMs: number, realMs: number): number {
+    const leftMs = dueAtMs - this.#at(realMs);
+    return leftMs <= 0 ? 0 : leftMs / this.#speed;
+  }
+
+  #at(realMs: number): number {
+    return this.#virtualMs + (realMs - this.#realMs) * this.#speed;
+  }
+}
