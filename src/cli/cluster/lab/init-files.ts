@@ -1,10 +1,10 @@
 /** Writes a set of new files into a folder: all of them or none, and never over one that exists. */
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
-import { open, rmdir } from 'node:fs/promises';
+import { mkdir, open, rmdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { badOption, joinNames, LetoError } from '../../../base/index.js';
-import { codeOrMessageOf, createFolder, deleteFile } from '../../../platform/index.js';
+import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../platform/index.js';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE; LETO_BAD_OPTION for an empty path */
 export async function writeNewFiles(
@@ -16,7 +16,9 @@ export async function writeNewFiles(
   const newFiles: string[] = [];
   try {
     refuseClashes(folder, [...files.keys()]);
-    await createFolder(folder);
+    checkPathNames(folder);
+    // Not with `createFolder`: source code gets the user's usual permissions.
+    for (const missing of newFolders.toReversed()) await mkdir(missing);
     for (const [name, text] of files) {
       const file = await open(join(folder, name), 'wx');
       newFiles.push(join(folder, name));
