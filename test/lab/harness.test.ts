@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type JudgedRun, type LabInput, type LabNodeClass, PaperRaft, raftWithout } from '../../src/lab/index.js';
+import {
+  type JudgedRun,
+  type LabInput,
+  type LabNodeClass,
+  PaperRaft,
+  raftWithout,
+} from '../../src/lab/index.js';
 import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);

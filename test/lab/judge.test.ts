@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { failureLines, type LabCommand, type LabInput, likelyCause, PaperRaft, raftWithout } from '../../src/lab/index.js';
+import {
+  failureLines,
+  type LabCommand,
+  type LabInput,
+  likelyCause,
+  PaperRaft,
+  raftWithout,
+} from '../../src/lab/index.js';
 import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 
 const written = [...electWith('n1', 'n2'), setAt('n1', '1'), sendAppend('n1', 'n2')];
