@@ -1,0 +1,158 @@
+/** The changes that the shrinker tries. Each makes a draft shorter or plainer, and may well remove its harm. */
+
+import type { LabTurn } from '../harness/state.js';
+import type { DeliverStep, LabStep, PlainStep } from '../harness/steps.js';
+import type { StepRecord } from '../judge/harm.js';
+import type { Draft, DraftStep } from './draft.js';
+
+/** Returns the drafts to try in which the step at this position has changed. */
+export type Edit = (draft: Draft, at: number) => Draft[];
+
+const plainKeys = ['x', 'y', 'z'];
+
+function replaced(draft: Draft, at: number, count: number, ...steps: DraftStep[]): Draft {
+  return { ...draft, steps: draft.steps.toSpliced(at, count, ...steps) };
+}
+
+export function withoutSteps(count: number): Edit {
+  return (draft, at) => [replaced(draft, at, count)];
+}
+
+/** Removes a step with the deliveries of all that it caused. */
+export const withoutEffects: Edit = (draft, at) => {
+  const gone = new Set([draft.steps[at]?.id]);
+  for (const { id, sentBy } of draft.steps) if (sentBy && gone.has(sentBy)) gone.add(id);
+  return [{ ...draft, steps: draft.steps.filter(({ id }) => !gone.has(id)) }];
+};
+
+/** Some steps can only go together, such as two timeouts that keep two terms level. */
+export const withoutPair: Edit = (draft, at) => {
+  const rest = replaced(draft, at, 1);
+  return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
+};
+
+/** Makes one step of a request and its reply, at the place of either. */
+export const withReplyMerged: Edit = (draft, at) => {
+  const request = draft.steps[at];
+  if (request?.step.type !== 'deliver' || request.step.withReply) return [];
+  const replyType = `${request.step.message}Reply`;
+  const replyAt = draft.steps.findIndex(
+    ({ step, sentBy }) =>
+      sentBy === request.id && step.type === 'deliver' && step.message === replyType,
+  );
+  const reply = draft.steps[replyAt];
+  if (!reply) return [];
+  const merged = { ...request, step: { ...request.step, withReply: true } };
+  const steps = draft.steps.map((other) =>
+    other.sentBy === reply.id ? { ...other, sentBy: request.id } : other,
+  );
+  return [
+    replaced(replaced({ ...draft, steps }, replyAt, 1), at, 1, merged),
+    replaced(replaced({ ...draft, steps }, replyAt, 1, merged), at, 1),
+  ];
+};
+
+function plainerDeliveries(step: DeliverStep): DeliverStep[] {
+  const { keepsCopy, ...once } = step;
+  const { entriesMax, ...whole } = step;
+  const { withReply, ...oneWay } = step;
+  return [keepsCopy && once, entriesMax && whole, withReply && oneWay].flatMap((s) => s || []);
+}
+
+function plainerSteps(step: LabStep): LabStep[] {
+  if (step.type === 'deliver') return plainerDeliveries(step);
+  if (step.type !== 'calm' || step.goal === 'leader') return [];
+  return [{ type: 'calm', goal: step.goal === 'read' ? 'write' : 'leader' }];
+}
+
+export const withPlainerStep: Edit = (draft, at) => {
+  const drafted = draft.steps[at];
+  if (!drafted) return [];
+  const { step } = drafted;
+  const plainer = plainerSteps(step).map((other) => ({ ...drafted, step: other }));
+  const isOld = step.type === 'deliver' && step.position !== -1;
+  const newest = isOld ? [{ ...drafted, sentBy: undefined, step: { ...step, position: -1 } }] : [];
+  return [...plainer, ...newest].map((other) => replaced(draft, at, 1, other));
+};
+
+function stepOfTurn({ input: { src, dest: node, body } }: LabTurn): PlainStep {
+  if (body.type === 'Init') return { type: 'restart', node };
+  if (body.type === 'ElectionTimeout') return { type: 'timeout', node };
+  if (body.type === 'HeartbeatTimeout') return { type: 'heartbeat', node };
+  // A calm delivers in the order of sending.
+  if (body.type !== 'ClientRequest') {
+    return { type: 'deliver', from: src, to: node, message: body.type, position: 0 };
+  }
+  const { command } = body;
+  const { key } = command;
+  return command.op === 'set'
+    ? { type: 'set', node, key, value: command.value }
+    : { type: 'get', node, key };
+}
+
+/** Replaces the calms from this position on by the steps that they took. */
+export function withCalmsSpelledOut(
+  draft: Draft,
+  from: number,
+  records: readonly StepRecord[],
+): Draft {
+  const steps = draft.steps.flatMap((drafted, at): DraftStep | DraftStep[] => {
+    if (at < from || drafted.step.type !== 'calm') return drafted;
+    return (records[drafted.id ?? 0]?.turns ?? []).map((turn) => ({ step: stepOfTurn(turn) }));
+  });
+  return { ...draft, steps };
+}
+
+function nodesOfStep(step: LabStep): string[] {
+  if (step.type === 'calm') return [];
+  return 'node' in step ? [step.node] : [step.from, step.to];
+}
+
+/** The nodes in `order` become n1, n2 and so on. The steps of the others are left out. */
+function withNodes(draft: Draft, order: readonly string[], nodes: number): Draft {
+  const named = (id: string) => `n${order.indexOf(id) + 1}`;
+  const renamed = (step: LabStep): LabStep => {
+    if (step.type === 'calm') return step;
+    if ('node' in step) return { ...step, node: named(step.node) };
+    return { ...step, from: named(step.from), to: named(step.to) };
+  };
+  const steps = draft.steps
+    .filter(({ step }) => nodesOfStep(step).every((id) => order.includes(id)))
+    .map((drafted) => ({ ...drafted, step: renamed(drafted.step) }));
+  return { ...draft, nodes, steps };
+}
+
+function nodesByAppearance({ nodes, steps }: Draft): string[] {
+  const all = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
+  return [...new Set([...steps.flatMap(({ step }) => nodesOfStep(step)), ...all])];
+}
+
+/** Each way to leave out two nodes, if three remain. */
+export function withFewerNodes(draft: Draft): Draft[] {
+  const ids = nodesByAppearance(draft);
+  if (ids.length < 5) return [];
+  return ids
+    .flatMap((one, at) => ids.slice(0, at).map((other) => [one, other]))
+    .reverse()
+    .map((gone) => ids.filter((id) => !gone.includes(id)))
+    .map((order) => withNodes(draft, order, order.length));
+}
+
+export function withNodesInOrder(draft: Draft): Draft {
+  return withNodes(draft, nodesByAppearance(draft), draft.nodes);
+}
+
+/** The keys become x, y and z, and the values 1, 2, 3, as they appear. */
+export function withPlainRequests(draft: Draft): Draft {
+  const keys = [...new Set(draft.steps.flatMap(({ step }) => ('key' in step ? step.key : [])))];
+  let writes = 0;
+  const steps = draft.steps.map((drafted): DraftStep => {
+    const { step } = drafted;
+    if (!('key' in step)) return drafted;
+    const key = plainKeys[keys.indexOf(step.key)] ?? step.key;
+    if (step.type === 'get') return { ...drafted, step: { ...step, key } };
+    writes += 1;
+    return { ...drafted, step: { ...step, key, value: `${writes}` } };
+  });
+  return { ...draft, steps };
+}

@@ -1,0 +1,66 @@
+/** One run of the random search. Each has its own mix of moves, because a bug may hide behind any one of them. */
+
+import { Prng } from '../../base/index.js';
+import type { LabTask } from '../harness/protocol.js';
+import type { LabTrace } from '../harness/steps.js';
+import { labLeaderOf } from '../judge/calm-goal.js';
+import { Explorer, type HarmTest } from './explorer.js';
+import { changeLeader, kill, type Move, weightedMoves, write } from './moves.js';
+import { powersOfStage, type SearchPowers } from './stages.js';
+import { attackOnWeakSpot } from './weak-spots.js';
+
+/** Ends a run in which the moves do nothing. */
+const movesMax = 200;
+/** Elections alone have few states, so short runs reach them. */
+const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
+/** A calm costs as many inputs as the run before it. */
+const calmChance = 0.15;
+
+function mixOfMoves(prng: Prng): Move[] {
+  return weightedMoves.flatMap(([move, weight]) => {
+    const isBasic = move === changeLeader || move === write;
+    const factor = prng.pick(isBasic ? [3, 5, 10] : [0, 0, 5, 5, 15]);
+    return Array.from({ length: Math.round(weight * factor) }, () => move);
+  });
+}
+
+/** Continues a run that has been started. */
+export function* runAtRandom(explorer: Explorer, prng: Prng): LabTask<void> {
+  const { withWrites, withoutWrites } = inputsPerNodeMax;
+  const perNode = explorer.powers.writes ? withWrites : withoutWrites;
+  const inputsMax = explorer.inputs + perNode * explorer.moment.nodes.length;
+  const mix = mixOfMoves(prng);
+  const eagerness = prng.pick([0.3, 0.9, 0.9]);
+  explorer.keepsCopies = prng.chance(0.5);
+  let ledTerm = 0;
+  for (let count = 0; count < movesMax; count += 1) {
+    if (explorer.isOver || explorer.inputs >= inputsMax) break;
+    const leader = labLeaderOf(explorer.moment);
+    // A leader that writes nothing leaves no trace in the logs.
+    const isNew = leader !== null && leader.currentTerm > ledTerm;
+    ledTerm = leader?.currentTerm ?? ledTerm;
+    const move = !leader && prng.chance(0.5) ? changeLeader : prng.pick(mix);
+    yield* (isNew && prng.chance(eagerness) ? write : move)(explorer, prng);
+    yield* attackOnWeakSpot(explorer) ?? [];
+  }
+  if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
+}
+
+function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
+  if (prng.chance(0.3)) yield* kill(explorer, prng);
+  yield* explorer.calm();
+}
+
+/** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
+export function* searchOn(
+  trace: LabTrace,
+  isWanted: HarmTest,
+  seed: number,
+  powers: SearchPowers = powersOfStage.persistence,
+): LabTask<LabTrace | null> {
+  const explorer = new Explorer(trace, powers, isWanted);
+  yield* explorer.start();
+  for (const step of trace.steps) yield* explorer.take(step);
+  yield* runAtRandom(explorer, new Prng(seed));
+  return explorer.found;
+}

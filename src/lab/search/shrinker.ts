@@ -1,0 +1,135 @@
+/** Shrinks a run that does harm: it keeps each edit after which the harm is still done. */
+
+import type { LabTask } from '../harness/protocol.js';
+import type { LabTrace } from '../harness/steps.js';
+import type { JudgedRun } from '../judge/judged-run.js';
+import { type Draft, draftOfRun, draftOfTrace, runDraft } from './draft.js';
+import {
+  type Edit,
+  withCalmsSpelledOut,
+  withFewerNodes,
+  withNodesInOrder,
+  withoutEffects,
+  withoutPair,
+  withoutSteps,
+  withPlainerStep,
+  withPlainRequests,
+  withReplyMerged,
+} from './edits.js';
+import type { HarmTest } from './explorer.js';
+import { InputBudget } from './input-budget.js';
+
+const shrinkInputsMax = 30_000;
+const roundsMax = 10;
+/** The number of pairs grows with the square of the steps. */
+const pairedStepsMax = 30;
+/** A calm that cannot be told in fewer steps than this stays a calm. */
+const spelledOutStepsMax = 30;
+
+class Shrinker {
+  run: JudgedRun;
+  #draft: Draft;
+  readonly #isWanted: HarmTest;
+  readonly #keptSteps: number;
+  readonly #budget: InputBudget;
+  readonly #failed = new Set<string>();
+
+  constructor(run: JudgedRun, isWanted: HarmTest, keptSteps: number, budget: InputBudget) {
+    this.run = run;
+    this.#draft = draftOfRun(run, keptSteps);
+    this.#isWanted = isWanted;
+    this.#keptSteps = keptSteps;
+    this.#budget = budget;
+  }
+
+  *shrink(): LabTask<void> {
+    yield* this.#shorten();
+    yield* this.#spellOutCalms();
+    yield* this.#sweep(withPlainerStep);
+    if (this.#keptSteps === 0) {
+      yield* this.#try(withNodesInOrder(this.#draft), true);
+      yield* this.#try(withPlainRequests(this.#draft), true);
+    }
+    if (this.run.records.some(({ isSkipped }) => isSkipped)) yield* this.#try(this.#draft, true);
+  }
+
+  *#shorten(): LabTask<void> {
+    for (let count = this.#draft.steps.length >> 1; count > 1; count >>= 1) {
+      yield* this.#sweep(withoutSteps(count), count);
+    }
+    for (let round = 0; round < roundsMax; round += 1) {
+      const { nodes, steps } = this.#draft;
+      for (const edit of [withoutEffects, withoutSteps(1), withReplyMerged]) {
+        yield* this.#sweep(edit);
+      }
+      if (this.#keptSteps === 0) yield* this.#tryAny(withFewerNodes(this.#draft));
+      const isStuck = () =>
+        this.#draft.nodes === nodes && this.#draft.steps.length === steps.length;
+      for (let count = 2; count <= 6 && isStuck(); count += 1)
+        yield* this.#sweep(withoutSteps(count));
+      if (isStuck() && steps.length <= pairedStepsMax) yield* this.#sweep(withoutPair);
+      if (isStuck()) return;
+    }
+  }
+
+  /** A calm hides many messages behind one step. Only a lack of progress needs it. */
+  *#spellOutCalms(): LabTask<void> {
+    const { run } = this;
+    const draft = this.#draft;
+    if (run.harms.find(this.#isWanted)?.guarantee === 'progress') return;
+    if (!draft.steps.slice(this.#keptSteps).some(({ step }) => step.type === 'calm')) return;
+    if (!(yield* this.#try(withCalmsSpelledOut(draft, this.#keptSteps, run.records)))) return;
+    yield* this.#shorten();
+    if (this.#draft.steps.length <= Math.max(spelledOutStepsMax, draft.steps.length)) return;
+    this.run = run;
+    this.#draft = draft;
+  }
+
+  /** Goes from the last step to the first, because a step is needed only by later ones. */
+  *#sweep(edit: Edit, stride = 1): LabTask<void> {
+    for (let at = this.#draft.steps.length - 1; at >= this.#keptSteps; at -= stride) {
+      if (this.#budget.isSpent) return;
+      if (at < this.#draft.steps.length) yield* this.#tryAny(edit(this.#draft, at));
+    }
+  }
+
+  *#tryAny(drafts: readonly Draft[]): LabTask<void> {
+    for (const draft of drafts) if (yield* this.#try(draft)) return;
+  }
+
+  *#try(draft: Draft, isFree = false): LabTask<boolean> {
+    const key = JSON.stringify(draft);
+    if (this.#failed.has(key) || (this.#budget.isSpent && !isFree)) return false;
+    const run = yield* this.#budget.spendOn(runDraft(draft, this.#isWanted));
+    if (!run.harms.some(this.#isWanted)) {
+      this.#failed.add(key);
+      return false;
+    }
+    this.run = run;
+    this.#draft = draftOfRun(run, this.#keptSteps);
+    return true;
+  }
+}
+
+/** The run must end at a wanted harm, and so does the result. */
+export function* shrinkRun(
+  run: JudgedRun,
+  isWanted: HarmTest,
+  budget: InputBudget,
+  keptSteps = 0,
+): LabTask<JudgedRun> {
+  const shrinker = new Shrinker(run, isWanted, keptSteps, budget);
+  yield* shrinker.shrink();
+  return shrinker.run;
+}
+
+/** The first `keptSteps` stay as they are. A trace that does no wanted harm is returned unchanged. */
+export function* shrinkTrace(
+  trace: LabTrace,
+  isWanted: HarmTest,
+  keptSteps = 0,
+): LabTask<LabTrace> {
+  const run = yield* runDraft(draftOfTrace(trace), isWanted);
+  if (!run.harms.some(isWanted)) return trace;
+  return (yield* shrinkRun(run, isWanted, new InputBudget(shrinkInputsMax), keptSteps)).trace;
+}
