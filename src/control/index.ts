@@ -70,6 +70,7 @@ export {
   type KeyTopic,
   keyBindings,
   keyOf,
+  keyRefusal,
   keyTip,
   keyTopicTitles,
 } from './keys/key-table.js';
@@ -177,7 +178,13 @@ export {
 } from './view/node-report.js';
 export { describeLeader, serviceOf } from './view/service.js';
 export { type NodeStatus, type Status, toNodeStatus, toStatus } from './view/status.js';
-export { type Capability, checkSupported, isSupported, unsupportedText } from './view/support.js';
+export {
+  type Capability,
+  checkSupported,
+  isSupported,
+  type Supporting,
+  unsupportedText,
+} from './view/support.js';
 export {
   type Act,
   type ClusterView,

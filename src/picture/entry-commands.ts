@@ -1,9 +1,11 @@
 /**
  * Asks for the commands of the entries that a grid of logs shows, which a view does not hold. An entry is known
- * by its index and term, and never changes (3.5), so each is asked for once.
+ * by its index and term, and never changes (3.5), so each is asked for once. That does not hold for a node that
+ * may be faulty: its latest commands are in the view, and its others are kept apart from those of other nodes.
  */
 
-import type { AnswerTo, ClusterView, Question } from '../control/index.js';
+import type { AnswerTo, ClusterView, NodeView, Question } from '../control/index.js';
+import { reportedCommand } from './log-facts.js';
 import { isFold, type LogGrid, type LogRow } from './log-grid.js';
 import type { CommandOf } from './log-labels.js';
 
@@ -19,16 +21,21 @@ interface Wanted {
 }
 
 const keyOf = ({ index, term }: Wanted) => `${index} ${term}`;
+const ownKeyOf = (entry: Wanted, { id }: NodeView) => `${keyOf(entry)} ${id}`;
 
 /** Looks among the `known` commands, and then in the histories of dropped entries. */
 export function commandsIn(
   { dropped }: ClusterView,
   known: ReadonlyMap<string, string>,
 ): CommandOf {
-  return (index, term) =>
-    known.get(keyOf({ index, term })) ??
-    dropped.find((one) => one.index === index)?.entries.find((one) => one.term === term)?.command ??
-    null;
+  return (index, term, holder) => {
+    const entry = { index, term };
+    if (holder?.lastCommands) {
+      return reportedCommand(holder, index) ?? (known.get(ownKeyOf(entry, holder)) || null);
+    }
+    const told = dropped.find((one) => one.index === index)?.entries;
+    return known.get(keyOf(entry)) ?? told?.find((one) => one.term === term)?.command ?? null;
+  };
 }
 
 export class EntryCommands {
@@ -79,30 +86,36 @@ export class EntryCommands {
       const cell = cells[at];
       if (isFold(column) || cell?.type !== 'held' || cell.term === null) return [];
       const entry = { index: column.from, term: cell.term };
-      const key = keyOf(entry);
-      return this.#known.has(key) || this.#known.has(`${key} ${node.id}`) ? [] : [entry];
+      const isKnown = this.#isKnown(entry, node) || reportedCommand(node, entry.index) !== null;
+      return isKnown ? [] : [entry];
     });
+  }
+
+  #isKnown(entry: Wanted, node: NodeView): boolean {
+    return this.#known.has(keyOf(entry)) || this.#known.has(ownKeyOf(entry, node));
   }
 
   async #askNode({ node }: LogRow, wanted: readonly Wanted[]): Promise<void> {
     const isWanted = (index: number) => wanted.some((one) => one.index === index);
     for (const { index, term } of wanted) {
       if (!this.#grid) return;
-      if (node.state !== 'running') await this.#askLedger(node.id, index);
+      if (node.state !== 'running' && !node.lastCommands) await this.#askLedger(node.id, index);
       else if (!isWanted(index - 1)) {
         const to = wanted.find((one) => one.index >= index && !isWanted(one.index + 1))?.index;
-        await this.#askLog(node.id, index, to ?? index);
+        await this.#askLog(node, index, to ?? index);
       }
       // What a node no longer knows is not asked of it again.
-      const key = keyOf({ index, term });
-      if (!this.#known.has(key)) this.#keep(`${key} ${node.id}`, '');
+      if (!this.#isKnown({ index, term }, node)) this.#keep(ownKeyOf({ index, term }, node), '');
     }
     if (wanted.length > 0 && this.#grid) this.#onLearned();
   }
 
-  async #askLog(node: string, from: number, to: number): Promise<void> {
-    const { entries } = await this.#ask({ type: 'log', node, from, to });
-    for (const entry of entries) this.#keep(keyOf(entry), entry.change ?? entry.command);
+  async #askLog(node: NodeView, from: number, to: number): Promise<void> {
+    const { entries } = await this.#ask({ type: 'log', node: node.id, from, to });
+    for (const entry of entries) {
+      const key = node.lastCommands ? ownKeyOf(entry, node) : keyOf(entry);
+      this.#keep(key, entry.change ?? entry.command);
+    }
   }
 
   /** The ledger of a node outlives it, and has the commands of its latest entries. */

@@ -112,7 +112,7 @@ interface Group {
 function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
   const shared = sharedChanges.get(event.event);
   if (shared) return { source: shared.subject, isSame: shared.isSame };
-  if (event.event === 'electionFailed' && !wonTerms.has(event.term)) {
+  if (event.reason?.type === 'tooFewVotes' && !wonTerms.has(event.term)) {
     return { source: `term ${event.term}`, isSame: () => true };
   }
   return { source: event.node ?? '', isSame: isRepeatOf };

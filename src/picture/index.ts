@@ -7,6 +7,7 @@ export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
 export type { IndexRange } from './log-columns.js';
+export { termDigitsOf } from './log-facts.js';
 export {
   isFold,
   isInRange,

@@ -125,12 +125,12 @@ function cellOf(report: NodeReport | null, { from, to }: IndexRange): LogCell {
   const isInSnapshot = lastIndex <= report.snapshotIndex;
   // An entry that has left the memory before a snapshot covers it is still in the log on the disk.
   if (isInSnapshot && lastIndex < report.firstLogIndex) return { type: 'compacted' };
-  const term = reportedTerm(report, from);
+  const isMixed = report.logTerms.some((run) => from < run.from && run.from <= lastIndex);
   const isAlike = lastIndex === to && (to <= report.commitIndex || from > report.commitIndex);
   return {
     type: 'held',
     lastIndex,
-    term: term === reportedTerm(report, lastIndex) ? term : null,
+    term: isMixed ? null : reportedTerm(report, from),
     isCommitted: isAlike ? from <= report.commitIndex : null,
     isInSnapshot,
   };

@@ -1,9 +1,10 @@
 /** Shares the room that a grid of logs leaves among the commands of its entries. */
 
+import type { NodeView } from '../control/index.js';
 import { isFold, type LogGrid } from './log-grid.js';
 
 /** Returns the command of an entry, or the change that it makes to the members. Null while it is not known. */
-export type CommandOf = (index: number, term: number) => string | null;
+export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
 
 interface LogLabels {
   /** For each column, the characters that its cells need beside their terms, with a blank. 0 for none. */
@@ -43,10 +44,10 @@ function cutTo(text: string, charsMax: number): string {
 /** `charsSpare` is the width that is left when each column has room for a term. */
 export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: number): LogLabels {
   const commands = grid.columns.map((column, at) =>
-    grid.rows.map(({ cells }) => {
+    grid.rows.map(({ node, cells }) => {
       const cell = cells[at];
       if (isFold(column) || cell?.type !== 'held' || cell.term === null) return '';
-      return commandOf(column.from, cell.term);
+      return commandOf(column.from, cell.term, node);
     }),
   );
   const forms: (Form | undefined)[] = [];

@@ -68,13 +68,11 @@ function entriesText({
   entryTerms = [],
 }: MessageNote['fields'] = {}): string {
   if (entryCount === 0) return 'none (a heartbeat)';
-  const runs = [...new Set(entryTerms)].map((term) => {
-    const before = entryTerms.indexOf(term);
-    const run = {
-      prevLogIndex: prevLogIndex + before,
-      entryCount: entryTerms.lastIndexOf(term) + 1 - before,
-    };
-    return `${indexesText(run)} (term ${term})`;
+  const starts = [...entryTerms.keys()].filter((at) => entryTerms[at] !== entryTerms[at - 1]);
+  const runs = starts.map((start, nth) => {
+    const end = starts[nth + 1] ?? entryTerms.length;
+    const run = { prevLogIndex: prevLogIndex + start, entryCount: end - start };
+    return `${indexesText(run)} (term ${entryTerms[start]})`;
   });
   const more = entryCount - entryTerms.length;
   return [...runs, ...(more > 0 ? [`${more} more`] : [])].join(', ');

@@ -67,7 +67,9 @@ function knownAfter(known: Known, { event, node, term, learners }: ClusterEvent)
   const role = rolesAfter[event];
   // What a node reports may arrive after the news of its death.
   const isLate = known.role === 'dead' && event !== 'restarted' && event !== 'started';
-  if (!role || isLate) return known;
+  // A faulty node may vote for another one and stay what it is.
+  const isAside = event === 'votedFor' && ['leader', 'candidate'].includes(known.role);
+  if (!role || isLate || (isAside && term === known.term)) return known;
   const isPaused = known.isPaused && role !== 'dead';
   if (term === undefined) return { ...known, role, isPaused };
   // A PreVote asks about a term that has not begun.

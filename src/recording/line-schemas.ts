@@ -58,6 +58,7 @@ const node = v.object({
   dataDir: text,
   ...figures('respPort', 'raftPort', 'httpPort', 'startedAtMs'),
   report,
+  lastCommands: v.optional(v.array(text)),
   requests: v.nullish(v.object({ notes: v.array(request), waitingCount: number })),
   store: v.nullish(
     v.object({ pairs: v.array(v.object({ key: text, value: text })), count: number }),
@@ -129,6 +130,7 @@ const biography = v.object({ index: number, entries: v.array(entry), note: v.nul
 
 const view = v.object({
   cluster: name,
+  supports: v.optional(v.array(text)),
   speed: number,
   nodes: v.array(node),
   links,

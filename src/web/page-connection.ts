@@ -2,7 +2,7 @@
 
 import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../base/index.js';
-import { readClientLine } from '../control/index.js';
+import { checkSupported, readClientLine } from '../control/index.js';
 import { encode } from './broadcast.js';
 import type { Classroom } from './classroom.js';
 import {
@@ -116,8 +116,11 @@ export class PageConnection {
     }
     if (this.#right !== 'act') throw new LetoError('LETO_NODE_STATE', 'this page only looks');
     switch (request.type) {
-      case 'act':
-        return source.dispatch(readIntent(request.line));
+      case 'act': {
+        const intent = readIntent(request.line);
+        checkSupported(source.view(), intent.type);
+        return source.dispatch(intent);
+      }
       case 'command':
         return source.sendCommand(readClientLine(request.line, request.node, source.view()));
       case 'lesson':

@@ -4,7 +4,7 @@ import type { Intent } from '../intents/intents.js';
 import { fasterThan, slowerThan, speedText } from '../intents/speeds.js';
 import { isIsolated } from '../view/cut-links.js';
 import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
-import { type KeyAction, keyOf } from './key-table.js';
+import { type KeyAction, keyOf, keyRefusal } from './key-table.js';
 
 /** What a screen shows when a key is pressed. */
 export interface KeyContext {
@@ -55,7 +55,8 @@ export function isDirectAction(action: KeyAction): action is DirectAction {
 
 /** Returns null for an action on a node when none is selected. */
 export function keyOutcomeOf(action: DirectAction, context: KeyContext): KeyOutcome | null {
-  return outcomes[action](context);
+  const refusal = keyRefusal(action, context.view);
+  return refusal === null ? outcomes[action](context) : refuse(refusal);
 }
 
 function act(intent: Intent, selects?: NodeView['id']): KeyOutcome {

@@ -4,6 +4,7 @@
  */
 
 import { assert } from '../../base/index.js';
+import { type Capability, isSupported, type Supporting, unsupportedText } from '../view/support.js';
 
 export type KeyScreen = 'terminal' | 'page';
 
@@ -22,6 +23,8 @@ export interface KeyBinding<Action extends string = string> {
   /** The first one is named in hints and messages. */
   readonly keys: readonly [string, ...string[]];
   readonly action: Action;
+  /** A cluster that does not support this hides the key, and refuses it. */
+  readonly needs?: Capability;
   /** Absent outside the mode `cluster`: the other modes have few keys. */
   readonly topic?: KeyTopic;
   /** Absent for a key that both screens have. */
@@ -40,39 +43,39 @@ const keyTable = {
   cluster: [
     { keys: ['↑', 'k'], action: 'up', topic: 'selection', help: 'select or scroll up', detail: 'select the previous node' },
     { keys: ['↓', 'j'], action: 'down', topic: 'selection', help: 'select or scroll down', hint: '↑↓ select', detail: 'select the next node' },
-    { keys: ['x'], action: 'kill', topic: 'nodes', help: 'kill the selected node', hint: 'x kill', detail: 'kill the selected node, even in the middle of a write' },
-    { keys: ['r'], action: 'restart', topic: 'nodes', help: 'restart the selected node', hint: 'r restart', detail: 'restart the selected node on the same data' },
-    { keys: ['L'], action: 'killLeader', topic: 'nodes', help: 'kill the leader', hint: 'L kill leader', detail: 'kill the leader, and select it' },
-    { keys: ['p'], action: 'pauseOrResume', topic: 'nodes', help: 'pause or resume the node', hint: 'p pause', detail: 'freeze the node like a long garbage collection, or resume it' },
-    { keys: ['t'], action: 'transfer', topic: 'nodes', help: 'transfer leadership to it', detail: 'transfer leadership to the node' },
-    { keys: ['s'], action: 'snapshot', topic: 'nodes', help: 'make it take a snapshot', detail: 'make the node take a snapshot and compact its log' },
-    { keys: ['e'], action: 'timeout', topic: 'nodes', help: 'expire its election timer', detail: "make the node's election timer expire now" },
-    { keys: ['a'], action: 'add', topic: 'nodes', help: 'add a node', detail: 'add a node, which becomes a voter' },
-    { keys: ['A'], action: 'addLearner', topic: 'nodes', help: 'add a learner', detail: 'add a learner, which does not vote' },
-    { keys: ['V'], action: 'promote', topic: 'nodes', help: 'promote learner to voter', detail: 'promote the selected learner to a voter' },
-    { keys: ['d'], action: 'remove', topic: 'nodes', only: 'terminal', help: 'remove node (asks first)', detail: 'remove the node from the cluster, after a confirmation' },
-    { keys: ['D'], action: 'disk', topic: 'nodes', only: 'terminal', help: 'set or clear a disk fault' },
-    { keys: ['c'], action: 'cut', topic: 'links', only: 'terminal', help: 'cut or heal one link', hint: 'c cut' },
-    { keys: ['C'], action: 'cutOneWay', topic: 'links', only: 'terminal', help: 'cut one direction', detail: 'cut or heal one direction of a link' },
-    { keys: ['P'], action: 'partition', topic: 'links', only: 'terminal', help: 'partition by groups', hint: 'P partition', detail: 'partition the cluster into the groups that you type' },
-    { keys: ['l'], action: 'link', topic: 'links', only: 'terminal', help: 'lose or delay messages', detail: 'make a link lose or delay messages' },
-    { keys: ['i'], action: 'isolate', topic: 'links', help: 'isolate from all others', hint: 'i isolate', detail: 'cut all links of the selected node' },
-    { keys: ['h'], action: 'heal', topic: 'links', help: 'heal all links', hint: 'h heal' },
-    { keys: ['u'], action: 'undo', topic: 'links', help: 'undo the last fault', hint: 'u undo' },
+    { keys: ['x'], action: 'kill', needs: 'kill', topic: 'nodes', help: 'kill the selected node', hint: 'x kill', detail: 'kill the selected node, even in the middle of a write' },
+    { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart the selected node', hint: 'r restart', detail: 'restart the selected node on the same data' },
+    { keys: ['L'], action: 'killLeader', needs: 'kill', topic: 'nodes', help: 'kill the leader', hint: 'L kill leader', detail: 'kill the leader, and select it' },
+    { keys: ['p'], action: 'pauseOrResume', needs: 'pause', topic: 'nodes', help: 'pause or resume the node', hint: 'p pause', detail: 'freeze the node like a long garbage collection, or resume it' },
+    { keys: ['t'], action: 'transfer', needs: 'transfer', topic: 'nodes', help: 'transfer leadership to it', detail: 'transfer leadership to the node' },
+    { keys: ['s'], action: 'snapshot', needs: 'snapshot', topic: 'nodes', help: 'make it take a snapshot', detail: 'make the node take a snapshot and compact its log' },
+    { keys: ['e'], action: 'timeout', needs: 'timeout', topic: 'nodes', help: 'expire its election timer', detail: "make the node's election timer expire now" },
+    { keys: ['a'], action: 'add', needs: 'add', topic: 'nodes', help: 'add a node', detail: 'add a node, which becomes a voter' },
+    { keys: ['A'], action: 'addLearner', needs: 'add', topic: 'nodes', help: 'add a learner', detail: 'add a learner, which does not vote' },
+    { keys: ['V'], action: 'promote', needs: 'promote', topic: 'nodes', help: 'promote learner to voter', detail: 'promote the selected learner to a voter' },
+    { keys: ['d'], action: 'remove', needs: 'remove', topic: 'nodes', only: 'terminal', help: 'remove node (asks first)', detail: 'remove the node from the cluster, after a confirmation' },
+    { keys: ['D'], action: 'disk', needs: 'disk', topic: 'nodes', only: 'terminal', help: 'set or clear a disk fault' },
+    { keys: ['c'], action: 'cut', needs: 'cut', topic: 'links', only: 'terminal', help: 'cut or heal one link', hint: 'c cut' },
+    { keys: ['C'], action: 'cutOneWay', needs: 'cut', topic: 'links', only: 'terminal', help: 'cut one direction', detail: 'cut or heal one direction of a link' },
+    { keys: ['P'], action: 'partition', needs: 'partition', topic: 'links', only: 'terminal', help: 'partition by groups', hint: 'P partition', detail: 'partition the cluster into the groups that you type' },
+    { keys: ['l'], action: 'link', needs: 'link', topic: 'links', only: 'terminal', help: 'lose or delay messages', detail: 'make a link lose or delay messages' },
+    { keys: ['i'], action: 'isolate', needs: 'isolate', topic: 'links', help: 'isolate from all others', hint: 'i isolate', detail: 'cut all links of the selected node' },
+    { keys: ['h'], action: 'heal', needs: 'heal', topic: 'links', help: 'heal all links', hint: 'h heal' },
+    { keys: ['u'], action: 'undo', needs: 'undo', topic: 'links', help: 'undo the last fault', hint: 'u undo' },
     { keys: ['1', '2', '3', '4', '5', '6', '7'], action: 'jump', topic: 'screen', only: 'terminal', help: 'go to that panel' },
     { keys: ['Tab'], action: 'nextPanel', topic: 'screen', only: 'terminal', help: 'go to the next panel', hint: 'Tab next' },
     { keys: ['Shift-Tab'], action: 'previousPanel', topic: 'screen', only: 'terminal', help: 'go to the previous panel' },
     { keys: ['+', '_'], action: 'zoom', topic: 'screen', only: 'terminal', help: 'zoom this panel in or out', hint: '+ zoom' },
-    { keys: ['space'], action: 'stopTime', topic: 'time', help: 'stop or resume time', hint: 'space stop time' },
-    { keys: ['n'], action: 'step', topic: 'time', help: 'run the next held event', detail: 'run the next held event while time is stopped' },
-    { keys: ['['], action: 'slower', topic: 'time', help: 'slow time down' },
-    { keys: [']'], action: 'faster', topic: 'time', help: 'speed time up' },
-    { keys: ['T'], action: 'align', topic: 'time', help: 'align election timers', detail: 'make all election timers expire together, to split the vote' },
-    { keys: ['R'], action: 'record', topic: 'screen', help: 'start or stop recording' },
-    { keys: ['w'], action: 'backgroundWrites', topic: 'clients', help: 'background writes on/off', hint: 'w write', detail: 'start or stop background writes to the leader' },
+    { keys: ['space'], action: 'stopTime', needs: 'speed', topic: 'time', help: 'stop or resume time', hint: 'space stop time' },
+    { keys: ['n'], action: 'step', needs: 'step', topic: 'time', help: 'run the next held event', detail: 'run the next held event while time is stopped' },
+    { keys: ['['], action: 'slower', needs: 'speed', topic: 'time', help: 'slow time down' },
+    { keys: [']'], action: 'faster', needs: 'speed', topic: 'time', help: 'speed time up' },
+    { keys: ['T'], action: 'align', needs: 'align', topic: 'time', help: 'align election timers', detail: 'make all election timers expire together, to split the vote' },
+    { keys: ['R'], action: 'record', needs: 'record', topic: 'screen', help: 'start or stop recording' },
+    { keys: ['w'], action: 'backgroundWrites', needs: 'backgroundWrites', topic: 'clients', help: 'background writes on/off', hint: 'w write', detail: 'start or stop background writes to the leader' },
     { keys: [':'], action: 'command', topic: 'clients', help: 'a verb or Redis command', hint: ': command', detail: 'type a Redis command, or a verb such as kill leader' },
-    { keys: ['>'], action: 'nodeCommand', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
-    { keys: ['Enter'], action: 'explain', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },
+    { keys: ['>'], action: 'nodeCommand', needs: 'getAndSet', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
+    { keys: ['Enter'], action: 'explain', needs: 'why', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },
     { keys: ['←'], action: 'left', topic: 'log', only: 'terminal', help: 'choose an earlier entry' },
     { keys: ['→'], action: 'right', topic: 'log', only: 'terminal', help: 'choose a later entry' },
     { keys: ['/'], action: 'filter', topic: 'scrolling', only: 'terminal', help: 'filter (inspector: keys)', detail: 'filter the events; in the inspector, filter the keys by prefix' },
@@ -101,9 +104,9 @@ const keyTable = {
   ],
   /** While time is stopped and a held event is chosen. The actions are the types of intents. */
   held: [
-    { keys: ['Enter'], action: 'run', help: 'run the chosen event', hint: 'Enter run this', detail: 'deliver the chosen message, or let the chosen timer expire' },
-    { keys: ['Backspace'], action: 'lose', help: 'lose the chosen message', hint: 'Backspace lose' },
-    { keys: ['b'], action: 'delay', help: 'put it behind the others', hint: 'b behind', detail: 'put the chosen message behind the others' },
+    { keys: ['Enter'], action: 'run', needs: 'run', help: 'run the chosen event', hint: 'Enter run this', detail: 'deliver the chosen message, or let the chosen timer expire' },
+    { keys: ['Backspace'], action: 'lose', needs: 'lose', help: 'lose the chosen message', hint: 'Backspace lose' },
+    { keys: ['b'], action: 'delay', needs: 'delay', help: 'put it behind the others', hint: 'b behind', detail: 'put the chosen message behind the others' },
   ],
   /** During a lesson. */
   lesson: [
@@ -126,13 +129,18 @@ export type KeyMode = keyof typeof keyTable;
 
 export type KeyAction<Mode extends KeyMode = 'cluster'> = (typeof keyTable)[Mode][number]['action'];
 
-/** Returns the keys of a mode: those of one screen, or all. */
+/** Returns the keys of a mode: those of one screen, or all. With a view, only those that it supports. */
 export function keyBindings<Mode extends KeyMode>(
   mode: Mode,
   screen?: KeyScreen,
+  view: Supporting = {},
 ): KeyBinding<KeyAction<Mode>>[] {
   const all: readonly KeyBinding<KeyAction<Mode>>[] = keyTable[mode];
-  return all.filter(({ only }) => !screen || !only || only === screen);
+  if (mode === 'lesson' && !isSupported(view, 'lessons')) return [];
+  return all.filter(
+    ({ only, needs }) =>
+      (!screen || !only || only === screen) && (!needs || isSupported(view, needs)),
+  );
 }
 
 /** The names that terminals and browsers report, where the table has others. */
@@ -165,6 +173,12 @@ function bindingOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode): K
 /** Returns the key that texts name for an action. */
 export function keyOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode): string {
   return bindingOf(action, mode).keys[0];
+}
+
+/** Returns why the cluster does not support an action, or null when it does. Its button is then hidden. */
+export function keyRefusal(action: KeyAction, view: Supporting): string | null {
+  const { needs } = bindingOf(action, 'cluster');
+  return !needs || isSupported(view, needs) ? null : unsupportedText(needs);
 }
 
 /** Returns what an action does and its key, for the tooltip of a button. */

@@ -1,5 +1,6 @@
 /** Completes a verb line as it is typed, in the terminal UI and in the page. */
 
+import { isSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
 import { isOption, type VerbField } from './fields.js';
 import type { IntentVerb } from './verb-forms.js';
@@ -17,11 +18,12 @@ export function verbCompletions(
 ): string[] {
   const [name = '', ...words] = text.trimStart().split(/\s+/);
   if (name === '') return [];
-  const verb = intentVerbs.find((one) => one.name === name);
+  const offered = intentVerbs.filter((one) => isSupported(view, one.name));
+  const verb = offered.find((one) => one.name === name);
   const begun = begunWordOf(text);
   const isFit = (word: string) => word.startsWith(begun) && word !== begun;
   if (words.length > 0) return verb ? candidatesOf(verb, words, view).filter(isFit) : [];
-  return [...intentVerbs.map((one) => one.name), ...moreVerbs].sort().filter(isFit);
+  return [...offered.map((one) => one.name), ...moreVerbs].sort().filter(isFit);
 }
 
 /** Returns the text with its last word completed as far as all candidates agree. */

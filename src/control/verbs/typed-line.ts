@@ -6,6 +6,7 @@
 import { type ByteString, badOption } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { resolveNodeOrLeader } from '../intents/targets.js';
+import { checkSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
 import { isVerbLine } from './read-verb.js';
 import { readSendLine } from './send-line.js';
@@ -47,8 +48,13 @@ export function readClientLine(text: string, selected: string, view: ClusterView
   if (times === 0) throw badOption('send it at least once, as in: 5 x n1> incr a');
   const rest = line.slice(head.length).trimEnd();
   const commands = readSendLine(rest, times);
+  checkSupported(view, commands.every(isGetOrSet) ? 'getAndSet' : 'allCommands');
   const node = resolveNodeOrLeader(view, name === '' ? selected : name);
   return { node, text: clientLineText(node, rest, times), commands };
+}
+
+function isGetOrSet([name = '', ...args]: readonly ByteString[]): boolean {
+  return ['get 1', 'set 2'].includes(`${name.toLowerCase()} ${args.length}`);
 }
 
 /** Returns the line that sends commands, written as for `send`, to a node. */

@@ -1,6 +1,7 @@
 /** Says in words who leads, and whether clients are served. It never mixes what two nodes hold true. */
 
 import type { NodeStatus, Status } from './status.js';
+import { isSupported, type Supporting } from './support.js';
 
 type Seen = Pick<Status, 'nodes' | 'links' | 'leader' | 'speed'>;
 
@@ -12,7 +13,7 @@ export function describeLeader({ nodes, leader }: Seen): string {
   const current = nodes.find(({ id }) => id === leader);
   const term = current?.term ?? Math.max(0, ...nodes.map((node) => node.term));
   const others = nodes.flatMap((node) => {
-    const claim = node === current || node.term === term ? null : claimOf(node);
+    const claim = node === current ? null : claimOf(node, term);
     return claim === null ? [] : [`${node.id} ${claim} in term ${node.term}`];
   });
   return [
@@ -21,9 +22,11 @@ export function describeLeader({ nodes, leader }: Seen): string {
   ].join('; ');
 }
 
-/** What a running node makes of itself. Null when it follows, or asks before it campaigns. */
-function claimOf({ state, role }: NodeStatus): string | null {
+/** What a running node makes of itself beside the cluster's term. Null when that is no news. */
+function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string | null {
   if (state !== 'running') return null;
+  // Only a faulty node is a second leader.
+  if (term === currentTerm) return role === 'leader' ? 'also leads' : null;
   if (role === 'leader') return 'still leads';
   return role === 'candidate' ? 'is a candidate' : null;
 }
@@ -38,20 +41,29 @@ interface Service {
   readonly text: string;
 }
 
-/** Returns whether the cluster serves clients. Learners do not count (4.2.1). */
-export function serviceOf(seen: Seen): Service {
+/**
+ * Returns whether the cluster serves clients. Learners do not count (4.2.1). Of nodes that may be faulty it says only
+ * whom the leader reaches.
+ */
+export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   const { nodes, speed, leader } = seen;
   const voters = nodes.filter(({ voter }) => voter);
   const quorum = Math.floor(voters.length / 2) + 1;
-  const waiting = (why: string): Service => ({ isServing: false, text: `${why}: writes wait` });
+  const isSure = isSupported(view, 'guarantees');
+  const waiting = (why: string): Service => ({
+    isServing: false,
+    text: isSure ? `${why}: writes wait` : why,
+  });
   if (speed === 0) return waiting('time is stopped');
   if (leader === null) {
     const running = voters.filter(({ state }) => state === 'running').length;
-    return { isServing: false, text: `${running < quorum ? 'no quorum: ' : ''}writes fail` };
+    const outcome = isSure ? 'writes fail' : `${running} of ${voters.length} nodes running`;
+    return { isServing: false, text: `${running < quorum ? 'no quorum: ' : ''}${outcome}` };
   }
   const reached = voters.filter(({ id }) => isReached(seen, leader, id)).length;
   if (reached < quorum) return waiting('no quorum');
-  return { isServing: true, text: `serving, ${reached} of ${voters.length} nodes` };
+  const share = `${reached} of ${voters.length} nodes`;
+  return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${share}` };
 }
 
 /** True for the leader, and for a running node with which it exchanges messages. */

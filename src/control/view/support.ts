@@ -7,20 +7,20 @@ import { badOption } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
 import type { Question } from '../protocol/questions.js';
 
-/** The type of an intent or of a question, or a feature. */
-export type Capability =
-  | Intent['type']
-  | Question['type']
-  /** Clients can send GET and SET. */
-  | 'getAndSet'
-  /** Clients can send all other commands too. */
-  | 'allCommands'
-  | 'preVote'
-  | 'lessons'
-  /** The nodes measure their memory, clients, sessions and syncs, and report how they replicate to each peer. */
-  | 'statistics'
+/** What is neither an intent nor a question, as a refusal names it. */
+const features = {
+  getAndSet: 'commands',
+  allCommands: 'commands other than GET key and SET key value',
+  backgroundWrites: 'background writes',
+  lessons: 'lessons',
+  shell: 'verbs from a shell',
+  /** Memory, clients, sessions, syncs, the mode of each peer, the other ports and the data folder. */
+  internals: 'statistics',
   /** The nodes are known to keep the rules of Raft, so a screen may draw conclusions from them. */
-  | 'guarantees';
+  guarantees: 'the guarantees of Raft',
+} as const;
+
+export type Capability = Intent['type'] | Question['type'] | keyof typeof features;
 
 export interface Supporting {
   /** Absent when everything is supported. */
@@ -31,11 +31,13 @@ export function isSupported({ supports }: Supporting, capability: Capability): b
   return supports?.includes(capability) ?? true;
 }
 
-export function unsupportedText(what: string): string {
-  return `this cluster does not support ${what}`;
+const names: Partial<Record<Capability, string>> = { ...features, why: 'the history of an entry' };
+
+export function unsupportedText(capability: Capability): string {
+  return `this cluster does not support ${names[capability] ?? capability}`;
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION */
-export function checkSupported(view: Supporting, { type }: Intent | Question): void {
-  if (!isSupported(view, type)) throw badOption(unsupportedText(type));
+export function checkSupported(view: Supporting, capability: Capability): void {
+  if (!isSupported(view, capability)) throw badOption(unsupportedText(capability));
 }

@@ -4,7 +4,13 @@
  */
 
 import { LetoError } from '../../base/index.js';
-import { type ClusterView, parseVerbLine, readClientLine, typedVerb } from '../../control/index.js';
+import {
+  type ClusterView,
+  checkSupported,
+  parseVerbLine,
+  readClientLine,
+  typedVerb,
+} from '../../control/index.js';
 import { showBelow } from '../layout/focus.js';
 import { historyLinesMax, selectedNode, type UiState } from '../scene.js';
 import { uiWords } from './complete.js';
@@ -27,7 +33,9 @@ export function decideCommand(text: string, before: UiState, view: ClusterView):
   if (uiWords.includes(line)) return quit(ui, view);
   try {
     if (isForNode(line)) return sendToNode(line, ui, view);
-    return dispatchIntent(ui, parseVerbLine(typedVerb(line) ?? line));
+    const intent = parseVerbLine(typedVerb(line) ?? line);
+    checkSupported(view, intent.type);
+    return dispatchIntent(ui, intent);
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;
     return refuse(ui, error.message);

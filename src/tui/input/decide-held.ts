@@ -3,7 +3,13 @@
  * one of the held events, which then runs, is lost or waits longer.
  */
 
-import { actionOf, type ClusterView, heldName } from '../../control/index.js';
+import {
+  actionOf,
+  type ClusterView,
+  heldName,
+  isSupported,
+  unsupportedText,
+} from '../../control/index.js';
 import type { UiState } from '../scene.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
@@ -32,6 +38,7 @@ export function decideHeld(key: string, ui: UiState, view: ClusterView): UiDecis
   const chosen = view.held[at];
   const type = actionOf(key, 'held', 'terminal');
   if (!chosen || !type) return null;
+  if (!isSupported(view, type)) return refuse(ui, unsupportedText(type));
   if (chosen.type === 'timer' && type !== 'run') {
     return refuse(ui, 'this is a timer: it can be run, but neither lost nor delayed');
   }

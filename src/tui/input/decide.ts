@@ -11,6 +11,7 @@ import {
   isDirectAction,
   type KeyAction,
   keyOutcomeOf,
+  keyRefusal,
   type NodeView,
 } from '../../control/index.js';
 import { diskChoices } from '../../picture/index.js';
@@ -30,6 +31,8 @@ export function decide(key: string, ui: UiState, view: ClusterView): UiDecision 
   const action = actionOf(key, 'cluster', 'terminal');
   if (action === null) return updateUi(ui, {});
   if (ui.isHelpOpen) return decisionsInHelp[action]?.(ui, view, key) ?? updateUi(ui, {});
+  const refusal = keyRefusal(action, view);
+  if (refusal !== null) return refuse(ui, refusal);
   return isDirectAction(action) ? decideDirect(action, ui, view) : decisions[action](ui, view, key);
 }
 

@@ -1,7 +1,12 @@
 /** The help: the keys of the focused panel, all other keys, and a legend. */
 
 import type { ReactNode } from 'react';
-import { type KeyBinding, type KeyTopic, keyBindings } from '../../control/index.js';
+import {
+  type KeyBinding,
+  type KeyTopic,
+  keyBindings,
+  type Supporting,
+} from '../../control/index.js';
 import { isViewOnly } from '../input/playback.js';
 import type { PanelName, QuitMode, Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
@@ -33,15 +38,15 @@ const panelDescriptions: Readonly<Record<PanelName, string>> = {
 
 /** Returns `rows` lines of the help, scrolled down by `helpTop`. */
 export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
-  const { ui, playback } = scene;
+  const { view, ui, playback } = scene;
   const keys =
     playback === undefined
       ? [
           ...keysInLesson(scene, columns),
-          ...keysOfPanel(ui.focus, columns),
-          ...generalKeys(ui.focus, columns),
+          ...keysOfPanel(ui.focus, view, columns),
+          ...generalKeys(ui.focus, view, columns),
         ]
-      : keysInPlayback(columns);
+      : keysInPlayback(view, columns);
   const lines = [...keys, ...legend(playback === undefined ? quitTexts[ui.quitMode] : '')];
   const top = Math.min(ui.helpTop, Math.max(0, lines.length - rows + 1));
   const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
@@ -66,7 +71,7 @@ export function isKeyOfPanel({ topic = 'screen' }: KeyBinding, panel: PanelName)
   return panelsOfTopics[topic].includes(panel);
 }
 
-const clusterKeys = keyBindings('cluster', 'terminal');
+const clusterKeys = (view: Supporting) => keyBindings('cluster', 'terminal', view);
 
 function keysInLesson({ isGuided }: Scene, columns: number): Line[] {
   if (!isGuided) return [];
@@ -74,24 +79,24 @@ function keysInLesson({ isGuided }: Scene, columns: number): Line[] {
   return [[{ text: 'in the lesson:', tone: 'strong' }], ...keys];
 }
 
-function keysOfPanel(panel: PanelName, columns: number): Line[] {
-  const own = clusterKeys.filter((binding) => isKeyOfPanel(binding, panel));
+function keysOfPanel(panel: PanelName, view: Supporting, columns: number): Line[] {
+  const own = clusterKeys(view).filter((binding) => isKeyOfPanel(binding, panel));
   return [
     [{ text: `${panel}: `, tone: 'strong' }, { text: panelDescriptions[panel] }],
     ...inColumns(
-      panel === 'messages' ? [...keyBindings('held', 'terminal'), ...own] : own,
+      panel === 'messages' ? [...keyBindings('held', 'terminal', view), ...own] : own,
       columns,
     ),
   ];
 }
 
-function generalKeys(panel: PanelName, columns: number): Line[] {
-  const others = clusterKeys.filter((binding) => !isKeyOfPanel(binding, panel));
+function generalKeys(panel: PanelName, view: Supporting, columns: number): Line[] {
+  const others = clusterKeys(view).filter((binding) => !isKeyOfPanel(binding, panel));
   return [[{ text: 'in any panel:', tone: 'strong' }], ...inColumns(others, columns)];
 }
 
-function keysInPlayback(columns: number): Line[] {
-  const viewing = clusterKeys.filter(({ action }) => isViewOnly(action));
+function keysInPlayback(view: Supporting, columns: number): Line[] {
+  const viewing = clusterKeys(view).filter(({ action }) => isViewOnly(action));
   return [
     [{ text: 'a recording: ', tone: 'strong' }, { text: 'it can be played but not changed' }],
     ...inColumns(keyBindings('replay', 'terminal'), columns),

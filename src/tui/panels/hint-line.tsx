@@ -1,7 +1,14 @@
 /** The bottom line: the keys that matter most in the current state. help.tsx lists all keys. */
 
 import type { ReactNode } from 'react';
-import { type KeyAction, type KeyMode, keyBindings, keyOf } from '../../control/index.js';
+import {
+  type KeyAction,
+  type KeyMode,
+  keyBindings,
+  keyOf,
+  keyRefusal,
+  type Supporting,
+} from '../../control/index.js';
 import { hasHeldCursor } from '../input/decide-held.js';
 import type { Prompt, Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
@@ -29,10 +36,10 @@ export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number
   const isEnterFree = !isGuided || ui.focus === 'log';
   const why = view.dropped.length > 0 && isEnterFree ? [keyHint('explain', 'why it vanished')] : [];
   if (playback !== undefined) return toLine([...why, ...hintsInPlayback], columns);
-  const hints = isGuided ? hintsInLesson : usualHints;
+  const hints = isGuided ? hintsInLesson : hintsOfMode('cluster', view);
   const usual = ui.focus === 'nodes' ? hints : [scrollHint, ...hints.slice(1)];
-  const stopped = view.speed === 0 && !isGuided ? hintsWhileTimeStopped : [];
-  const held = hasHeldCursor(ui, view) ? hintsOfHeld : [];
+  const stopped = view.speed === 0 && !isGuided ? hintsWhileTimeStopped(view) : [];
+  const held = hasHeldCursor(ui, view) ? hintsOfMode('held', view) : [];
   return toLine([...held, ...stopped, ...why, ...usual], columns);
 }
 
@@ -55,8 +62,14 @@ function keyHint(action: KeyAction, words: string): string {
   return `${keyOf(action, 'cluster')} ${words}`;
 }
 
-function hintsOfMode(mode: KeyMode): string[] {
-  return keyBindings(mode, 'terminal').flatMap((binding) => binding.hint ?? []);
+function hintsOfMode(mode: KeyMode, view: Supporting = {}): string[] {
+  return keyBindings(mode, 'terminal', view).flatMap((binding) => binding.hint ?? []);
+}
+
+function hintsWhileTimeStopped(view: Supporting): string[] {
+  const hint = (action: KeyAction, words: string) =>
+    keyRefusal(action, view) === null ? [keyHint(action, words)] : [];
+  return [...hint('step', 'step'), ...hint('stopTime', 'resume')];
 }
 
 const usualHints = hintsOfMode('cluster');
@@ -76,8 +89,6 @@ const hintsInStory = [
   keyHint('zoom', 'zoom'),
   ...helpAndQuit,
 ];
-const hintsOfHeld = hintsOfMode('held');
-const hintsWhileTimeStopped = [keyHint('step', 'step'), keyHint('stopTime', 'resume')];
 const hintsInPlayback = [...hintsOfMode('replay'), ...helpAndQuit];
 
 const gap = '  ';

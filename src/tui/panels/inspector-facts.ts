@@ -3,7 +3,14 @@
  * peers.
  */
 
-import type { ElectionTimer, NodeReport, NodeView, PeerReport } from '../../control/index.js';
+import {
+  type ElectionTimer,
+  isSupported,
+  type NodeReport,
+  type NodeView,
+  type PeerReport,
+  type Supporting,
+} from '../../control/index.js';
 import { phaseText, pluralize } from '../../picture/index.js';
 import type { Line } from '../terminal/paint.js';
 import { addressOf, noValue, oneLine, stateWord, tintTerms, wrap } from '../text/format.js';
@@ -18,8 +25,13 @@ type Fact = readonly [name: string, text: string];
 /**
  * Returns the facts about a node, one or more lines each. `nowMs` is on the clock of `startedAtMs`.
  */
-export function factLines(node: NodeView, nowMs: number, columns: number): Line[] {
-  return factsOf(node, nowMs).flatMap(([name, fact]) => {
+export function factLines(
+  node: NodeView,
+  nowMs: number,
+  columns: number,
+  view: Supporting = {},
+): Line[] {
+  return factsOf(node, nowMs, view).flatMap(([name, fact]) => {
     const texts = wrap(oneLine(fact), columns - nameColumns, factLinesMax);
     return texts.map((text, at): Line => {
       const first = { text: (at === 0 ? name : '').padEnd(nameColumns), tone: 'strong' } as const;
@@ -37,14 +49,15 @@ function isCurrent({ state }: NodeView): boolean {
   return state !== 'dead';
 }
 
-function factsOf(node: NodeView, nowMs: number): Fact[] {
+function factsOf(node: NodeView, nowMs: number, view: Supporting): Fact[] {
   const { report, error } = node;
+  const hasInternals = isSupported(view, 'internals');
   return [
     ['state', stateText(node, nowMs)],
     ...(error === null ? [] : [[errorName, error] as const]),
-    ['ports', portText(node)],
-    ...(report ? reportFacts(report) : []),
-    ['folder', node.dataDir],
+    ['ports', hasInternals ? portText(node) : `RESP ${addressOf(node)}`],
+    ...(report ? reportFacts(report, view) : []),
+    ...(hasInternals ? [['folder', node.dataDir] as const] : []),
   ];
 }
 
@@ -60,14 +73,22 @@ function portText(node: NodeView): string {
   return `RESP ${addressOf(node)}, Raft ${raftPort ?? noValue}, HTTP ${httpPort ?? noValue}`;
 }
 
-function reportFacts(report: NodeReport): Fact[] {
+function reportFacts(report: NodeReport, view: Supporting): Fact[] {
+  const hasInternals = isSupported(view, 'internals');
+  const snapshot = isSupported(view, 'snapshot') ? `, snapshot ${report.snapshotIndex}` : '';
+  const members = `voters ${listOf(report.voters)}; learners ${listOf(report.learners)}`;
   return [
     ['election', electionText(report)],
-    ['log', logText(report)],
-    ['members', `voters ${listOf(report.voters)}; learners ${listOf(report.learners)}`],
-    ['data', dataText(report)],
+    ['log', logText(report) + snapshot],
+    ...(isSupported(view, 'add') ? [['members', members] as const] : []),
+    ...(hasInternals ? [['data', dataText(report)] as const] : []),
     ...(report.electionTimer ? [['timer', timerText(report.electionTimer)] as const] : []),
-    ...report.peers.map((peer): Fact => [`to ${peer.id}`, peerText(peer, report.lastLogIndex)]),
+    ...report.peers.map(
+      (peer): Fact => [
+        `to ${peer.id}`,
+        peerText(peer, report.lastLogIndex) + (hasInternals ? `, ${peer.mode}` : ''),
+      ],
+    ),
   ];
 }
 
@@ -82,9 +103,9 @@ function timerText({ leftMs, timeoutMs }: ElectionTimer): string {
 }
 
 function logText(report: NodeReport): string {
-  const { firstLogIndex, lastLogIndex, commitIndex, lastApplied, snapshotIndex } = report;
+  const { firstLogIndex, lastLogIndex, commitIndex, lastApplied } = report;
   const range = firstLogIndex > lastLogIndex ? 'empty' : `${firstLogIndex} to ${lastLogIndex}`;
-  return `${range}; committed ${commitIndex}, applied ${lastApplied}, snapshot ${snapshotIndex}`;
+  return `${range}; committed ${commitIndex}, applied ${lastApplied}`;
 }
 
 function dataText({ keys, usedBytes, clients, sessions, syncMsP99 }: NodeReport): string {
@@ -95,9 +116,9 @@ function dataText({ keys, usedBytes, clients, sessions, syncMsP99 }: NodeReport)
 }
 
 /** Describes what the leader knows of a peer's log (Figure 3.1). */
-function peerText({ nextIndex, matchIndex, mode }: PeerReport, lastLogIndex: number): string {
+function peerText({ nextIndex, matchIndex }: PeerReport, lastLogIndex: number): string {
   const behind = Math.max(0, lastLogIndex - matchIndex);
-  return `nextIndex ${nextIndex}, matchIndex ${matchIndex}, ${behind} behind, ${mode}`;
+  return `nextIndex ${nextIndex}, matchIndex ${matchIndex}, ${behind} behind`;
 }
 
 function listOf(ids: readonly string[]): string {

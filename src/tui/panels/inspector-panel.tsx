@@ -4,7 +4,7 @@
  */
 
 import type { ReactNode } from 'react';
-import type { NodeView } from '../../control/index.js';
+import { isSupported, type NodeView, type Supporting } from '../../control/index.js';
 import { pluralize } from '../../picture/index.js';
 import { type Inspection, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
@@ -39,12 +39,13 @@ export function inspectorLines(scene: Scene, columns: number, rows: number): Lin
   const head = panelHead(ui, 'inspector', heading, columns);
   if (!node || rows < 2) return [head].slice(0, rows);
   const inspection = ui.inspection?.node === node.id ? ui.inspection : null;
-  const inspected = { node, inspection, back, nowMs: scene.nowMs };
+  const inspected = { view, node, inspection, back, nowMs: scene.nowMs };
   const arrange = columns < columnsForTwo ? stacked : sideBySide;
   return [head, ...arrange(inspected, columns, rows - 1)].slice(0, rows);
 }
 
 interface InspectedNode {
+  readonly view: Supporting;
   readonly node: NodeView;
   readonly inspection: Inspection | null;
   readonly back: number;
@@ -62,8 +63,8 @@ const sectionRowsMin = 2;
  * Keys and log lines share the rows below the facts. Rows that one does not need go to the other.
  */
 function stacked(inspected: InspectedNode, columns: number, rows: number): Line[] {
-  const { node, inspection, nowMs } = inspected;
-  const facts = factLines(node, nowMs, columns).slice(0, factRowsMax(rows));
+  const { view, node, inspection, nowMs } = inspected;
+  const facts = factLines(node, nowMs, columns, view).slice(0, factRowsMax(rows));
   const left = rows - facts.length;
   const half = Math.floor(left / 2);
   const lineRows = 1 + (inspection?.lines.length ?? 0);
@@ -87,9 +88,9 @@ const gap = ' │ ';
 
 /** Facts and keys side by side. The log lines are long and get the full width below. */
 function sideBySide(inspected: InspectedNode, columns: number, rows: number): Line[] {
-  const { node, inspection, nowMs } = inspected;
+  const { view, node, inspection, nowMs } = inspected;
   const width = Math.floor((columns - gap.length) / 2);
-  const facts = factLines(node, nowMs, width);
+  const facts = factLines(node, nowMs, width, view);
   const preferred = Math.max(facts.length, Math.floor(rows / 2));
   const upper = Math.min(
     factRowsMax(rows),
@@ -136,12 +137,13 @@ function pairLine({ key, value }: Pair, columns: number): Line {
 }
 
 function ownLogLines(
-  { node, inspection, back }: InspectedNode,
+  { view, node, inspection, back }: InspectedNode,
   columns: number,
   rows: number,
 ): Line[] {
   if (rows < 1) return [];
   const lines = visibleItems(inspection?.lines ?? [], rows - 1, back);
   const body = lines.map((line): Line => [{ text: cut(oneLine(line), columns) }]);
-  return [headLine(`log lines (leto-cluster logs ${node.id})`, columns), ...body];
+  const verb = isSupported(view, 'shell') ? ` (leto-cluster logs ${node.id})` : '';
+  return [headLine(`log lines${verb}`, columns), ...body];
 }

@@ -1,7 +1,7 @@
 /** The panel of the logs: a heading with the indexes, and one row per node. log-grid.ts computes the cells. */
 
 import type { ReactNode } from 'react';
-import { termOf } from '../../control/index.js';
+import { isSupported, type Supporting } from '../../control/index.js';
 import {
   commandsIn,
   isFold,
@@ -11,6 +11,7 @@ import {
   type LogRow,
   logGrid,
   logLabels,
+  termDigitsOf,
 } from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode, type UiState } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
@@ -67,7 +68,7 @@ const commandChars = 12;
 export function logLayoutOf({ view, ui, playback }: Scene, columns: number): LogLayout {
   const idColumns = Math.max(2, ...view.nodes.map(({ id }) => id.length));
   const indent = idColumns + 4;
-  const digits = String(termOf(view)).length;
+  const digits = termDigitsOf(view);
   const suffix = columns >= wholeNamesColumnsMin ? 'Index' : '';
   const headings = [`${glyphs.matchIndex}match${suffix}`, ` ${glyphs.nextIndex}next${suffix}`];
   const numbers = view.nodes.length > 1 ? headings : [];
@@ -91,7 +92,7 @@ export function logLines(scene: Scene, columns: number, rows: number): Line[] {
     withNumbers(nodeLine(scene, layout, row, layout.texts[at] ?? []), row, layout, columns),
   );
   const nodes = visibleNodeRows(body, selectedAt(scene), rows - 1);
-  const lines = [headOf(scene, layout, columns), ...nodes, legendOf(columns)];
+  const lines = [headOf(scene, layout, columns), ...nodes, legendOf(scene.view, columns)];
   return lines.slice(0, rows).map((line) => cutLine(line, columns));
 }
 
@@ -168,7 +169,7 @@ function nodeLine(
   const body = cells.flatMap((cell, at) => {
     const column = grid.columns[at];
     const term =
-      column && isFold(column) ? '…' : String((cell.type === 'held' && cell.term) || '?');
+      column && isFold(column) ? '…' : String((cell.type === 'held' ? cell.term : null) ?? '?');
     const room = chars[at] ?? 0;
     const command = room > 0 ? cut(` ${oneLine(texts[at] ?? '')}`, room) : '';
     const text =
@@ -222,7 +223,10 @@ const legends = [
   '▐▌ committed  () maybe not  ▒ snapshot  ≠ differ  × dropped',
 ];
 
-function legendOf(columns: number): Line {
-  const text = legends.find(({ length }) => length <= columns) ?? legends.at(-1) ?? '';
+function legendOf(view: Supporting, columns: number): Line {
+  const texts = isSupported(view, 'snapshot')
+    ? legends
+    : legends.map((text) => text.replace(/▒[a-z ]+ {2}/, ''));
+  const text = texts.find(({ length }) => length <= columns) ?? texts.at(-1) ?? '';
   return [{ text, tone: 'quiet' }];
 }

@@ -1,7 +1,13 @@
 /** The panel of nodes: a table whose columns depend on the width, or the reason for a crash. */
 
 import type { ReactNode } from 'react';
-import { type NodeReport, type NodeView, nodeFaultTexts } from '../../control/index.js';
+import {
+  type Capability,
+  isSupported,
+  type NodeReport,
+  type NodeView,
+  nodeFaultTexts,
+} from '../../control/index.js';
 import { phaseText } from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
@@ -66,7 +72,10 @@ export function nodeLines(
     faults: nodeFaultTexts(view, node.id),
   }));
   const hasFaults = rows.some((row) => row.faults.length > 0);
-  const layouts = hasFaults ? columnLayouts.flatMap(withFaults) : columnLayouts;
+  const offered = columnLayouts.map((layout) =>
+    layout.filter(({ needs }) => !needs || isSupported(view, needs)),
+  );
+  const layouts = hasFaults ? offered.flatMap(withFaults) : offered;
   const { head, body } = tableThatFits(layouts, rows, columns);
   const lines = rows.flatMap(({ node, isSelected }, at) => {
     const cells = body[at] ?? [];
@@ -83,7 +92,7 @@ interface Row {
   readonly faults: readonly string[];
 }
 
-type NodeColumn = Column<Row>;
+type NodeColumn = Column<Row> & { readonly needs?: Capability };
 
 /** The columns that a crashed node keeps: its id and its state. */
 const columnsKeptWithReason = 2;
@@ -157,9 +166,15 @@ const commit = (width: number) =>
   reportColumn('commit', width, 'right', (it) => String(it.commitIndex));
 const applied = (width: number) =>
   reportColumn('applied', width, 'right', (it) => String(it.lastApplied));
-const snapshot = reportColumn('snapshot', 8, 'right', ({ snapshotIndex }) => String(snapshotIndex));
+const snapshot: NodeColumn = {
+  ...reportColumn('snapshot', 8, 'right', ({ snapshotIndex }) => String(snapshotIndex)),
+  needs: 'snapshot',
+};
 const keys = reportColumn('keys', 7, 'right', (report) => String(report.keys));
-const clients = reportColumn('clients', 7, 'right', (report) => String(report.clients));
+const clients: NodeColumn = {
+  ...reportColumn('clients', 7, 'right', (report) => String(report.clients)),
+  needs: 'internals',
+};
 
 /** The time left on the election timer, which heartbeats reset. */
 const timer = (width: number): NodeColumn => ({

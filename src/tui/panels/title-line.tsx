@@ -69,7 +69,7 @@ function stateLines(scene: Scene, columns: number): Line[] {
 
 function factsOf({ view, ui, playback, nowMs }: Scene): Line {
   const status = toStatus(view, nowMs);
-  const { isServing, text } = serviceOf(status);
+  const { isServing, text } = serviceOf(status, view);
   const [leader = ''] = describeLeader(status).split('; ');
   return [
     ...(playback === undefined ? [] : [{ text: `  ${playback}`, tone: 'strong' as const }]),

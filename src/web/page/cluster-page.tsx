@@ -1,7 +1,7 @@
 /** One cluster on the page: it arranges the parts, and joins clicks and keys to the world that is shown. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, keyTip } from '../../control/index.js';
+import { type ClusterView, isSupported, keyTip } from '../../control/index.js';
 import { asReplayed, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
 import { useLogsInView } from './input/use-logs-in-view.js';
@@ -72,12 +72,16 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       <History view={view} world={world} onOpen={openEntry} mayAct={mayAct} act={act}>
         <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
           {note?.text ??
-            (mayAct ? 'Drag a line between nodes to partition them.' : 'Click a node.')}
+            (mayAct && isSupported(view, 'partition')
+              ? 'Drag a line between nodes to partition them.'
+              : 'Click a node.')}
         </p>
       </History>
       <SideColumn {...props} controls={controls} />
       {timeline}
-      {isHelpOpen && <Help isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />}
+      {isHelpOpen && (
+        <Help view={view} isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />
+      )}
     </main>
   );
 }
@@ -123,7 +127,7 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
       {content?.type === 'entry' && (
         <BiographyPanel key={course} world={world} index={content.index} onClose={side.close} />
       )}
-      {content?.type === 'legend' && <Legend onClose={side.close} />}
+      {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}
       <div className="details" hidden={content !== null && content.type !== 'details'}>
         {chosen.node && (

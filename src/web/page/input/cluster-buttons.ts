@@ -1,6 +1,12 @@
 /** The buttons for the whole cluster, and why one cannot be used at the moment. */
 
-import { type ClusterView, type DirectAction, leaderOf, nodesMax } from '../../../control/index.js';
+import {
+  type ClusterView,
+  type DirectAction,
+  keyRefusal,
+  leaderOf,
+  nodesMax,
+} from '../../../control/index.js';
 
 export interface ClusterButton {
   readonly label: string;
@@ -15,7 +21,7 @@ export function clusterButtons(view: ClusterView): ClusterButton[] {
   const noLeader = leaderOf(view) ? null : 'there is no leader';
   const noneDead = view.nodes.some(({ state }) => state === 'dead') ? null : 'no node is dead';
   const noneCut = view.links.length > 0 ? null : 'all links work';
-  return [
+  const buttons: ClusterButton[] = [
     { label: 'Kill leader', action: 'killLeader', obstacle: noLeader },
     { label: 'Split vote', action: 'align', obstacle: splitObstacle(view) },
     { label: 'Add node', action: 'add', obstacle: addObstacle(view) },
@@ -23,6 +29,9 @@ export function clusterButtons(view: ClusterView): ClusterButton[] {
     { label: 'Heal', action: 'heal', obstacle: noneCut },
     { label: 'Undo', action: 'undo', obstacle: isBroken(view) ? null : 'nothing is broken' },
   ];
+  return buttons.filter(
+    ({ action }) => keyRefusal(action === 'restartAll' ? 'restart' : action, view) === null,
+  );
 }
 
 function splitObstacle(view: ClusterView): string | null {

@@ -6,6 +6,7 @@ import {
   type KeyContext,
   type KeyOutcome,
   keyOutcomeOf,
+  keyRefusal,
 } from '../../../control/index.js';
 
 export type KeyDecision =
@@ -19,6 +20,8 @@ export function decideKey(key: string, context: KeyContext, mayAct: boolean): Ke
   if (action === 'help' || action === 'back') return { type: action };
   if (action === 'up' || action === 'down') return select(context, action === 'up' ? -1 : 1);
   if (action === null || !mayAct) return null;
+  const why = keyRefusal(action, context.view);
+  if (why !== null) return { type: 'refuse', why };
   if (action === 'backgroundWrites') return { type: action };
   return isDirectAction(action) ? keyOutcomeOf(action, context) : null;
 }

@@ -4,13 +4,18 @@ import {
   type ClusterView,
   type DirectAction,
   isIsolated,
+  keyRefusal,
   leaderOf,
   type NodeView,
 } from '../../../control/index.js';
 
 type NodeButton = readonly [label: string, action: DirectAction];
 
-export function nodeButtons(view: ClusterView, { id, state, report }: NodeView): NodeButton[] {
+export function nodeButtons(view: ClusterView, node: NodeView): NodeButton[] {
+  return fittingButtons(view, node).filter(([, action]) => keyRefusal(action, view) === null);
+}
+
+function fittingButtons(view: ClusterView, { id, state, report }: NodeView): NodeButton[] {
   if (state === 'dead') return [['Restart', 'restart']];
   const buttons: NodeButton[] = [['Kill', 'kill']];
   if (state === 'paused') return [...buttons, ['Resume', 'pauseOrResume']];

@@ -4,9 +4,11 @@ import { useState } from 'react';
 import { toErrorData } from '../../../base/index.js';
 import {
   commandLineOf,
-  defaultClusterName,
   type Intent,
+  isSupported,
   parseVerbLine,
+  unsupportedText,
+  verbLineOf,
 } from '../../../control/index.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 
@@ -33,8 +35,13 @@ export function useDeeds(world: ShownWorld): Deeds {
   const refuse = (why: string) => setNote({ text: why, isFailure: true });
   const fail = (error: unknown) => refuse(toErrorData(error).message);
   const act = (intent: Intent) => {
-    const text = commandLineOf(intent, world.state().view?.cluster ?? defaultClusterName);
-    world.act(intent).then(() => setNote({ text, isFailure: false }), fail);
+    const { view } = world.state();
+    if (!view) return;
+    const text = isSupported(view, 'shell')
+      ? commandLineOf(intent, view.cluster)
+      : verbLineOf(intent);
+    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type));
+    else world.act(intent).then(() => setNote({ text, isFailure: false }), fail);
   };
   const actOn = (line: string) => {
     try {

@@ -7,6 +7,7 @@ import {
   type DirectAction,
   defaultClusterName,
   describeLeader,
+  isSupported,
   serviceOf,
   toStatus,
 } from '../../../control/index.js';
@@ -27,7 +28,7 @@ export function Header(props: HeaderProps): ReactNode {
   const { view, nowMs, press, mayAct, isPlayed, children } = props;
   const status = toStatus(view, nowMs);
   // Stopped time is no fault, and the controls of time already show it.
-  const { isServing, text } = serviceOf({ ...status, speed: 1 });
+  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   const [leader = '', ...others] = describeLeader(status).split('; ');
   return (
     <header>
@@ -53,7 +54,9 @@ export function Header(props: HeaderProps): ReactNode {
           </p>
         )}
       </div>
-      <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
+      {isSupported(view, 'speed') && (
+        <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
+      )}
       <div className="views">{children}</div>
     </header>
   );

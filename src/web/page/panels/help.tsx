@@ -1,16 +1,22 @@
 /** The keys and the signs of the page, in a dialog. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { type KeyBinding, keyBindings, keyTopicTitles } from '../../../control/index.js';
+import {
+  type KeyBinding,
+  keyBindings,
+  keyTopicTitles,
+  type Supporting,
+} from '../../../control/index.js';
 
 interface HelpProps {
+  readonly view: Supporting;
   readonly isReplay: boolean;
   readonly onClose: () => void;
 }
 
 /** Returns the keys that apply, under their headings. */
-function sectionsOf(isReplay: boolean): KeysProps[] {
-  const all = keyBindings('cluster', 'page');
+function sectionsOf(view: Supporting, isReplay: boolean): KeysProps[] {
+  const all = keyBindings('cluster', 'page', view);
   const topics = Object.entries(keyTopicTitles).map(([topic, title]) => ({
     title,
     bindings: all.filter((binding) => binding.topic === topic),
@@ -23,13 +29,13 @@ function sectionsOf(isReplay: boolean): KeysProps[] {
     ];
   }
   return [
-    ...topics.filter(({ bindings }) => bindings.length > 0),
-    { title: 'A held message with the focus', bindings: keyBindings('held', 'page') },
-    { title: 'Lessons', bindings: keyBindings('lesson', 'page') },
-  ];
+    ...topics,
+    { title: 'A held message with the focus', bindings: keyBindings('held', 'page', view) },
+    { title: 'Lessons', bindings: keyBindings('lesson', 'page', view) },
+  ].filter(({ bindings }) => bindings.length > 0);
 }
 
-export function Help({ isReplay, onClose }: HelpProps): ReactNode {
+export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
@@ -40,7 +46,7 @@ export function Help({ isReplay, onClose }: HelpProps): ReactNode {
     <dialog ref={dialog} className="help" onClose={onClose} aria-label="Help">
       <h2>Keys</h2>
       <div className="columns">
-        {sectionsOf(isReplay).map((section) => (
+        {sectionsOf(view, isReplay).map((section) => (
           <Keys key={section.title} {...section} />
         ))}
       </div>

@@ -1,6 +1,7 @@
 /** What the colours and marks of the page mean. It takes the place of the details, so it covers nothing. */
 
 import type { ReactNode } from 'react';
+import { isSupported, type Supporting } from '../../../control/index.js';
 import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { StageLegend } from '../stage/stage-legend.js';
@@ -11,12 +12,18 @@ const logMarks = [
   { classes: 'uncommitted', meaning: 'not known to be committed' },
   { classes: 'committed matchIndex', meaning: 'matchIndex' },
   { classes: 'missing nextIndex', meaning: 'nextIndex' },
-  { classes: 'committed in-snapshot snapshot-end', meaning: 'in a snapshot' },
+  { classes: 'committed in-snapshot snapshot-end', meaning: 'in a snapshot', needs: 'snapshot' },
   { classes: 'uncommitted diverges', meaning: 'the logs differ' },
   { classes: 'committed dropped', meaning: 'an entry was dropped here' },
 ] as const;
 
-export function Legend({ onClose }: { readonly onClose: () => void }): ReactNode {
+interface LegendProps {
+  readonly view: Supporting;
+  readonly onClose: () => void;
+}
+
+export function Legend({ view, onClose }: LegendProps): ReactNode {
+  const marks = logMarks.filter((mark) => !('needs' in mark) || isSupported(view, mark.needs));
   return (
     <section className="legend" aria-label="Legend">
       <h2>
@@ -27,10 +34,10 @@ export function Legend({ onClose }: { readonly onClose: () => void }): ReactNode
       </h2>
       <div className="stories" {...scrolledByKeys}>
         <p>Red means a fault or a loss.</p>
-        <StageLegend />
+        <StageLegend view={view} />
         <h3>Log entries, with their terms</h3>
         <ul className="stage-legend" aria-label="The marks in the logs">
-          {logMarks.map(({ classes, meaning }) => (
+          {marks.map(({ classes, meaning }) => (
             <li key={classes}>
               <div className="sample">
                 <SampleCell classes={classes} />

@@ -7,7 +7,7 @@ import type { CommandOf, LogGrid } from '../../../picture/index.js';
 interface LogKeyProps {
   readonly grid: LogGrid;
   readonly commandOf: CommandOf;
-  readonly onOpen: (index: number) => void;
+  readonly onOpen: ((index: number) => void) | null;
   /** Goes back to the ends of the logs. Null while they are followed. */
   readonly onFollow: (() => void) | null;
 }
@@ -46,7 +46,13 @@ function LatestDrop({ grid, commandOf, onOpen }: Omit<LogKeyProps, 'onFollow'>):
   );
   const command = commandOf(from, terms[0] ?? 0);
   return (
-    <button type="button" className="dropped" title="Show why" onClick={() => onOpen(from)}>
+    <button
+      type="button"
+      className="dropped"
+      disabled={!onOpen}
+      title={onOpen ? 'Show why' : undefined}
+      onClick={() => onOpen?.(from)}
+    >
       <i className="drop-mark" />
       {joinNames(same.map(({ node }) => node).sort())} dropped{' '}
       {from < to ? `${from} to ${to}` : from}

@@ -1,12 +1,13 @@
 /** Shares the width of the table of logs among its columns. All widths are in em. */
 
-import { type ClusterView, termOf } from '../../../control/index.js';
+import type { ClusterView } from '../../../control/index.js';
 import {
   type CommandOf,
   type LogGrid,
   type LogRow,
   logGrid,
   logLabels,
+  termDigitsOf,
 } from '../../../picture/index.js';
 
 /** A column includes the gap in which its marks stand. `digit` and `char` follow from the fonts in logs.css. */
@@ -43,7 +44,7 @@ export function logTableLayout(
   const { name, numbers, column, roomyColumn, digit, char } = logWidths;
   const last = Math.max(0, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const narrowest = Math.max(
-    column + (String(termOf(view)).length - 1) * digit,
+    column + (termDigitsOf(view) - 1) * digit,
     String(last + 1).length * digit,
   );
   const hasPeers = view.nodes.length > 1;

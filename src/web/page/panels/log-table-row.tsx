@@ -23,7 +23,8 @@ interface RowProps {
   readonly commandOf: CommandOf;
   /** True when matchIndex and nextIndex have columns. */
   readonly hasNumbers: boolean;
-  readonly onOpen: (index: number) => void;
+  /** Null where entries have no history. */
+  readonly onOpen: ((index: number) => void) | null;
   readonly onUnfold: (fold: IndexRange) => void;
 }
 
@@ -57,7 +58,7 @@ function Cell(props: RowProps & LogBlock): ReactNode {
   const isFolded = cell.type !== 'compacted' && isFold(column);
   const term = cell.type === 'held' ? cell.term : null;
   const marks = row.marks.slice(at, at + span).flat();
-  const command = term === null || isFolded ? null : commandOf(column.from, term);
+  const command = term === null || isFolded ? null : commandOf(column.from, term, row.node);
   return (
     <td
       className={[...classesOf(grid, row, cell, column), ...marks].join(' ')}
@@ -69,7 +70,8 @@ function Cell(props: RowProps & LogBlock): ReactNode {
         // The keyboard has the button above the column.
         tabIndex={-1}
         title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
-        onClick={() => (isFolded ? onUnfold(column) : onOpen(column.to))}
+        disabled={!isFolded && !onOpen}
+        onClick={() => (isFolded ? onUnfold(column) : onOpen?.(column.to))}
       >
         {cell.type === 'held' && <b>{isFolded ? '⋯' : (term ?? '?')}</b>}
         <span>{props.isNamed ? 'snapshot' : props.texts[at]}</span>

@@ -1,7 +1,7 @@
 /** The logs of all nodes side by side. picture/log-grid.ts computes the cells. */
 
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useReducer } from 'react';
-import type { ClusterView } from '../../../control/index.js';
+import { type ClusterView, isSupported } from '../../../control/index.js';
 import {
   commandsIn,
   EntryCommands,
@@ -22,7 +22,8 @@ interface LogViewProps {
   readonly onOpen: (index: number) => void;
 }
 
-export function LogView({ view, world, onOpen }: LogViewProps): ReactNode {
+export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode {
+  const onOpen = isSupported(view, 'why') ? open : null;
   const [ref, size] = useSize<HTMLDivElement>();
   const em = ref.current ? Number.parseFloat(getComputedStyle(ref.current).fontSize) : 1;
   const scroll = useLogScroll(ref);
@@ -83,7 +84,8 @@ function useLearning(world: ShownWorld, grid: LogGrid): void {
   useEffect(() => () => commands.follow(null), [commands]);
 }
 
-interface HeadingProps extends Pick<LogViewProps, 'onOpen'> {
+interface HeadingProps {
+  readonly onOpen: LogViewProps['onOpen'] | null;
   readonly column: IndexRange;
   readonly onUnfold: (fold: IndexRange) => void;
 }
@@ -94,8 +96,9 @@ function Heading({ column, onOpen, onUnfold }: HeadingProps): ReactNode {
     return (
       <button
         type="button"
-        title={`Show what happened to entry ${from}`}
-        onClick={() => onOpen(from)}
+        disabled={!onOpen}
+        title={onOpen ? `Show what happened to entry ${from}` : undefined}
+        onClick={() => onOpen?.(from)}
       >
         {from}
       </button>

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import type { ClusterView, DirectAction, Intent, NodeView } from '../../../control/index.js';
-import { isIsolated, keyTip } from '../../../control/index.js';
+import { isIsolated, isSupported, keyTip } from '../../../control/index.js';
 import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import { nodeButtons } from '../input/node-buttons.js';
 import type { ShownWorld } from '../sources/shown-world.js';
@@ -56,11 +56,17 @@ export function NodePanel(props: NodePanelProps): ReactNode {
             </button>
           ))}
           {isIsolated(view, node.id) && <ReconnectButton view={view} node={node} act={act} />}
-          {view.nodes.length > 1 && <RemoveButton key={node.id} node={node} act={act} />}
-          {node.state !== 'dead' && <DiskChoice view={view} node={node} act={act} />}
+          {view.nodes.length > 1 && isSupported(view, 'remove') && (
+            <RemoveButton key={node.id} node={node} act={act} />
+          )}
+          {node.state !== 'dead' && isSupported(view, 'disk') && (
+            <DiskChoice view={view} node={node} act={act} />
+          )}
         </div>
       )}
-      {mayAct && <CommandLine node={node.id} world={world} actOn={actOn} />}
+      {mayAct && isSupported(view, 'getAndSet') && (
+        <CommandLine node={node.id} world={world} actOn={actOn} />
+      )}
     </section>
   );
 }

@@ -1,7 +1,7 @@
 /** The buttons that break and repair the whole cluster. Those of one node are in node-panel.tsx. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, keyTip } from '../../../control/index.js';
+import { type ClusterView, isSupported, keyTip } from '../../../control/index.js';
 import { type ClusterButton, clusterButtons } from '../input/cluster-buttons.js';
 import type { PageControls } from '../input/use-controls.js';
 
@@ -19,14 +19,16 @@ export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
   };
   return (
     <section className="toolbar" aria-label="Break and repair">
-      <button
-        type="button"
-        aria-pressed={chosen.isWriting}
-        title={keyTip('backgroundWrites', 'cluster')}
-        onClick={() => set.isWriting(!chosen.isWriting)}
-      >
-        Write
-      </button>
+      {isSupported(view, 'backgroundWrites') && (
+        <button
+          type="button"
+          aria-pressed={chosen.isWriting}
+          title={keyTip('backgroundWrites', 'cluster')}
+          onClick={() => set.isWriting(!chosen.isWriting)}
+        >
+          Write
+        </button>
+      )}
       {clusterButtons(view).map((button) => (
         <button
           key={button.action}

@@ -9,18 +9,20 @@ import {
   type HeldEvent,
   type HeldIntent,
   heldName,
+  isSupported,
   type MessageNote,
 } from '../../../control/index.js';
 import { messageWords, termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 
 interface WaitingListProps {
-  readonly view: Pick<ClusterView, 'held' | 'speed'>;
+  readonly view: Pick<ClusterView, 'held' | 'speed' | 'supports'>;
   readonly mayAct: boolean;
   readonly act: (intent: HeldIntent) => void;
 }
 
-export function WaitingList({ view: { held, speed }, mayAct, act }: WaitingListProps): ReactNode {
+export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode {
+  const { held, speed } = view;
   // It stays in the document while time runs, so that it stays folded or unfolded.
   return (
     <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
@@ -36,7 +38,7 @@ export function WaitingList({ view: { held, speed }, mayAct, act }: WaitingListP
         {held.map((event) => (
           <li key={heldName(event)}>
             <span>{textOf(event)}</span>
-            {mayAct && <Choices event={event} act={act} />}
+            {mayAct && <Choices view={view} event={event} act={act} />}
             {event.type === 'message' && <small>{detailsOf(event.message)}</small>}
           </li>
         ))}
@@ -68,8 +70,10 @@ function detailsOf({ term, details }: MessageNote): string {
   return details === '' ? `term ${term}` : `term ${term}, ${details}`;
 }
 
+type ChoicesProps = Omit<WaitingListProps, 'mayAct'> & { readonly event: HeldEvent };
+
 /** A timer can only be run. */
-function Choices({ event, act }: { event: HeldEvent; act: WaitingListProps['act'] }): ReactNode {
+function Choices({ view, event, act }: ChoicesProps): ReactNode {
   const change = (type: HeldIntent['type']) => () => act({ type, event: heldName(event) });
   if (event.type === 'timer') {
     return (
@@ -86,9 +90,11 @@ function Choices({ event, act }: { event: HeldEvent; act: WaitingListProps['act'
       <button type="button" onClick={change('lose')}>
         Lose
       </button>
-      <button type="button" title="puts it behind all others" onClick={change('delay')}>
-        Delay
-      </button>
+      {isSupported(view, 'delay') && (
+        <button type="button" title="puts it behind all others" onClick={change('delay')}>
+          Delay
+        </button>
+      )}
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** The stage: the nodes in a ring with their keys, their links and messages, and the client. */
 
 import { type ReactNode, useMemo, useRef } from 'react';
-import type { ClusterView, Intent } from '../../../control/index.js';
+import { type ClusterView, type Intent, isSupported } from '../../../control/index.js';
 import { useSize } from '../use-size.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
@@ -57,7 +57,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
   const timerSpeed = timersRun ? view.speed : 0;
   return (
     <div className={view.speed > 0 ? 'scene running' : 'scene'} style={{ fontSize: layout.em }}>
-      {mayAct && (
+      {mayAct && isSupported(view, 'partition') && (
         <PartitionLine
           layout={layout}
           onPartition={(groups) => act({ type: 'partition', groups })}

@@ -1,6 +1,7 @@
 /** What the marks on the stage mean. It draws them with the stage's own parts. */
 
 import type { ReactNode } from 'react';
+import { type Capability, isSupported, type Supporting } from '../../../control/index.js';
 import { type NodePhase, termColour } from '../../../picture/index.js';
 import { MessageMark } from './message-mark.js';
 import { KeyValues } from './node-label.js';
@@ -28,7 +29,7 @@ const terms = [1, 2, 3].map((term) => (
 ));
 const stale = { key: 'x', value: '1', isStale: true };
 
-const meanings: readonly (readonly [meaning: string, mark: ReactNode])[] = [
+const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Capability])[] = [
   ['each term has a colour', drawing(terms)],
   ['leader', node('leader')],
   ['follower', node('follower')],
@@ -44,20 +45,22 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode])[] = [
   ['ok, or a vote', <MessageMark key="" kind="yes" label="" />],
   ['rejected, or no vote', <MessageMark key="" kind="no" label="" />],
   ['lost message', <MessageMark key="" kind="lost" label="" />],
-  ['partition', drawing(<WallPiece line={line} />)],
-  ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />)],
+  ['partition', drawing(<WallPiece line={line} />), 'partition'],
+  ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />), 'cut'],
   [
     'slow or lossy link',
     drawing(<BrokenLink line={line} kind="faulty" isOneWay={false} words="" />),
+    'link',
   ],
   ['out-of-date value', <KeyValues key="" keys={[stale]} moreCount={0} hasMoreLine={false} />],
   ['reply to the client', <ClientReply key="" state="done" reply="OK" />],
 ];
 
-export function StageLegend(): ReactNode {
+export function StageLegend({ view }: { readonly view: Supporting }): ReactNode {
+  const shown = meanings.filter(([, , needs]) => !needs || isSupported(view, needs));
   return (
     <ul className="stage-legend" data-term={termColour(1)} aria-label="The marks on the stage">
-      {meanings.map(([meaning, mark]) => (
+      {shown.map(([meaning, mark]) => (
         <li key={meaning}>
           <div className="sample">{mark}</div>
           {meaning}
