@@ -1,6 +1,6 @@
 /** A recording is passed around, so its file leaves out the commands, replies and keys that the stage shows. */
 
-import type { ClientSide } from '../control/index.js';
+import type { NodeView } from '../control/index.js';
 import type { RecordingSource } from './recorder.js';
 
 export function withoutClients(source: RecordingSource): RecordingSource {
@@ -16,9 +16,10 @@ export function withoutClients(source: RecordingSource): RecordingSource {
   };
 }
 
-function withoutClientSide<T extends ClientSide>({
+function withoutClientSide<T extends Partial<NodeView>>({
   requests: _requests,
   store: _store,
+  lastCommands: _lastCommands,
   ...rest
 }: T) {
   return rest;

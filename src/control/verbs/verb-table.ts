@@ -489,7 +489,9 @@ export type ShellVerbName = Extract<TableEntry, { readonly type: 'shell' }>['nam
 
 export const verbs: readonly TableEntry[] = table;
 
-export const intentVerbs: readonly IntentVerb<Intent['type']>[] = table.filter((verb) => verb.type === 'intent');
+export const intentVerbs: readonly IntentVerb<Intent['type']>[] = table.filter(
+  (verb) => verb.type === 'intent',
+);
 
 export function findVerb(name: string): Verb | undefined {
   return verbs.find((verb) => verb.name === name);

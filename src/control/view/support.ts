@@ -31,10 +31,11 @@ export function isSupported({ supports }: Supporting, capability: Capability): b
   return supports?.includes(capability) ?? true;
 }
 
-const names: Partial<Record<Capability, string>> = { ...features, why: 'the history of an entry' };
+const names = new Map(Object.entries({ ...features, why: 'the history of an entry' }));
 
-export function unsupportedText(capability: Capability): string {
-  return `this cluster does not support ${names[capability] ?? capability}`;
+/** `what` is a capability, or any words. */
+export function unsupportedText(what: string): string {
+  return `this cluster does not support ${names.get(what) ?? what}`;
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION */

@@ -38,10 +38,11 @@ export function useFlights(view: ClusterView, layout: StageLayout, isPresent: bo
     const nowMs = performance.now();
     const notes = newNotes(before.view.notes, view.notes) ?? (isPresent ? view.notes : []);
     const released = releasedFlights(before.view, before.spots, view, nowMs);
+    const unshown = notes.filter((note) => !released.some((one) => isSameNote(note, one.note)));
     const sent =
       view.speed > 0
         ? flightsFor(begun.current, notes, nowMs, view.speed)
-        : lostFlights(view, notes, nowMs + (released.length > 0 ? hopMs : 0));
+        : lostFlights(view, unshown, nowMs + (released.length > 0 ? hopMs : 0));
     const firstKey = (begun.current.at(-1)?.key ?? 0) + 1;
     const added = [...released, ...sent].map((flight, at) => ({ ...flight, key: firstKey + at }));
     if (added.length === 0) return;
@@ -74,15 +75,27 @@ function releasedFlights(
   nowMs: number,
 ): Flight[] {
   const still = new Set(waitingIn(view).map(({ number }) => number));
+  const lost = lostCount(view) > lostCount(before) ? view.notes.at(-1) : undefined;
   return waitingIn(before).flatMap(({ number, message }) => {
     const spot = spots.get(number);
     const { from, to } = message;
     const isPaused = view.nodes.some(({ id, state }) => id === to && state === 'paused');
     if (still.has(number) || !spot || isPaused) return [];
-    const isLost = isCutFrom(view, from, to) && !isCutFrom(before, from, to);
+    const isLost =
+      (isCutFrom(view, from, to) && !isCutFrom(before, from, to)) || isSameNote(lost, message);
     const note = { ...message, isLost };
     return [{ note, startMs: nowMs, endMs: nowMs + hopMs, waited: { spot, number } }];
   });
+}
+
+function lostCount({ notes }: ClusterView): number {
+  return notes.filter(({ isLost }) => isLost).length;
+}
+
+/** The lab notes a waiting message again when it is lost. */
+function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
+  const fields = ['from', 'to', 'type', 'term', 'details'] as const;
+  return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
 }
 
 /** While time is stopped, a message that will not arrive does not wait either. One is shown for each link. */
