@@ -201,7 +201,10 @@ function checkScreens(view: ClusterView): void {
   }
   const { columnWidths } = logTableLayout(view, 20, null, commandsIn(view, new Map()));
   assert.ok(columnWidths.every((width) => width > 0));
-  const figure = spaceTimeFigure(['n1', 'n2', 'n3'], view.events, { columnsMax: 50, timeText: String });
+  const figure = spaceTimeFigure(['n1', 'n2', 'n3'], view.events, {
+    columnsMax: 50,
+    timeText: String,
+  });
   assert.doesNotMatch(JSON.stringify(figure), /undefined|NaN/);
 }
 

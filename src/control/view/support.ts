@@ -12,6 +12,7 @@ const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
+  preVote: 'PreVote',
   lessons: 'lessons',
   shell: 'verbs from a shell',
   /** Memory, clients, sessions, syncs, the mode of each peer, the other ports and the data folder. */

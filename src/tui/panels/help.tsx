@@ -47,7 +47,7 @@ export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
           ...generalKeys(ui.focus, view, columns),
         ]
       : keysInPlayback(view, columns);
-  const lines = [...keys, ...legend(playback === undefined ? quitTexts[ui.quitMode] : '')];
+  const lines = [...keys, ...legend(view, playback === undefined ? quitTexts[ui.quitMode] : '')];
   const top = Math.min(ui.helpTop, Math.max(0, lines.length - rows + 1));
   const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
   return [headLine(`help${more}`, columns), ...lines.slice(top, top + rows - 1)];
@@ -133,10 +133,10 @@ const quitTexts: Readonly<Record<QuitMode, string>> = {
   detach: 'q leaves the cluster running',
 };
 
-const legend = (quit: string): readonly Line[] => [
+const legend = (view: Supporting, quit: string): readonly Line[] => [
   [{ text: quit }],
   [{ text: '' }],
-  [{ text: glyphLegend() }],
+  [{ text: glyphLegend(view) }],
   [{ text: 'last, commit, applied: lastLogIndex, commitIndex, lastApplied' }],
   [{ text: 'nextIndex: next entry to send; matchIndex: last known match' }],
 ];

@@ -2,7 +2,7 @@
  * Turns values of a view into text and fits text into columns. quantities.ts formats numbers.
  */
 
-import type { NodeState, NodeView } from '../../control/index.js';
+import { type NodeState, type NodeView, isSupported, type Supporting } from '../../control/index.js';
 import { formatAddress } from '../../control/index.js';
 import { phaseGlyphs, phaseOf, phaseText } from '../../picture/index.js';
 import type { Line, Span } from '../terminal/paint.js';
@@ -20,8 +20,12 @@ export function nodeGlyph(node: NodeView): string {
 }
 
 /** Returns one line for the help: each role with its glyph. */
-export function glyphLegend(): string {
-  const roles = ['leader', 'follower', 'candidate', 'preCandidate', 'learner'] as const;
+export function glyphLegend(view: Supporting): string {
+  const roles = [
+    ...(['leader', 'follower', 'candidate'] as const),
+    ...(isSupported(view, 'preVote') ? (['preCandidate'] as const) : []),
+    ...(isSupported(view, 'add') ? (['learner'] as const) : []),
+  ];
   return roles.map(phaseText).join('  ');
 }
 
