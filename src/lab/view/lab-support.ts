@@ -10,7 +10,17 @@ export const labSupport = {
   live: [
     ...questions,
     ...steps,
-    ...(['stop', 'pause', 'resume', 'undo', 'speed', 'step', 'delay', 'backgroundWrites', 'shell'] as const),
+    ...([
+      'stop',
+      'pause',
+      'resume',
+      'undo',
+      'speed',
+      'step',
+      'delay',
+      'backgroundWrites',
+      'shell',
+    ] as const),
     ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
   ],
   challenge: [...questions, ...steps],

@@ -2,8 +2,13 @@
  * Turns values of a view into text and fits text into columns. quantities.ts formats numbers.
  */
 
-import { type NodeState, type NodeView, isSupported, type Supporting } from '../../control/index.js';
-import { formatAddress } from '../../control/index.js';
+import {
+  formatAddress,
+  isSupported,
+  type NodeState,
+  type NodeView,
+  type Supporting,
+} from '../../control/index.js';
 import { phaseGlyphs, phaseOf, phaseText } from '../../picture/index.js';
 import type { Line, Span } from '../terminal/paint.js';
 
