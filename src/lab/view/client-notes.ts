@@ -21,7 +21,7 @@ export function shownCommand(command: LabCommand | null): string {
   return withVisibleControls(labCommandText(command));
 }
 
-export function shownValue(text: string, charsMax: number): string {
+export function shownLabText(text: string, charsMax: number): string {
   return withVisibleControls(shortened(text, charsMax));
 }
 
@@ -69,7 +69,7 @@ export class ClientNotes {
       number: this.#order,
       order: this.#order,
       command: shownCommand(command),
-      subject: `${command.op} ${shownValue(command.key, replyCharsMax)}`,
+      subject: `${command.op} ${shownLabText(command.key, replyCharsMax)}`,
       isWrite: command.op === 'set',
       state: 'waiting',
       reply: '',
@@ -98,12 +98,12 @@ function endOf(
 ): [RequestNote['state'], string] {
   if (reply.ok) {
     const { value = null } = reply;
-    const read = value === null ? '(nil)' : `"${shownValue(value, replyCharsMax)}"`;
+    const read = value === null ? '(nil)' : `"${shownLabText(value, replyCharsMax)}"`;
     return ['done', `${note.isWrite ? 'OK' : read}${after.id === node ? '' : ` from ${after.id}`}`];
   }
   const isTurnedAway = input.src === client && after.log.at(-1)?.command?.client !== client;
   if (note.isWrite && !isTurnedAway) return ['uncertain', 'UNCERTAIN'];
   if (after.role === 'leader') return ['refused', 'refused'];
-  const hint = reply.leaderId ? `, try ${shownValue(reply.leaderId, replyCharsMax)}` : '';
+  const hint = reply.leaderId ? `, try ${shownLabText(reply.leaderId, replyCharsMax)}` : '';
   return ['refused', `not leader${hint}`];
 }

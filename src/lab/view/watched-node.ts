@@ -17,7 +17,7 @@ import {
 import type { LogIndex, Term } from '../../raft/index.js';
 import type { LabEntry } from '../harness/protocol.js';
 import type { LabNodeState } from '../harness/state.js';
-import { shownCommand, shownValue } from './client-notes.js';
+import { shownCommand, shownLabText } from './client-notes.js';
 import { sharedLength } from './log-events.js';
 import { SendingRate } from './message-notes.js';
 import { NodeWitness } from './node-witness.js';
@@ -132,8 +132,8 @@ export class WatchedNode {
 
   #pairs(keys: readonly string[], chars: number): KeysAnswer['pairs'] {
     return keys.map((key) => ({
-      key: shownValue(key, chars),
-      value: shownValue(this.#store.get(key) ?? '', chars),
+      key: shownLabText(key, chars),
+      value: shownLabText(this.#store.get(key) ?? '', chars),
     }));
   }
 
