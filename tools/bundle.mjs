@@ -30,11 +30,15 @@ const shared = {
   chunkNames: 'chunks/[name]-[hash]',
 };
 
+/** It starts processes, so it shares no file with the modules that a browser loads. */
+const labName = 'library/lab';
+const labModule = { ...shared, splitting: false, entryPoints: [`src/${labName}.ts`] };
+
 /** These are pure, and run in a browser too. */
 const modules = {
   ...shared,
   platform: 'neutral',
-  entryPoints: exportedModules.map((name) => `src/${name}.ts`),
+  entryPoints: exportedModules.filter((name) => name !== labName).map((name) => `src/${name}.ts`),
 };
 
 /** Each thread loads its code again, so each kind of thread has a separate build with only what it uses. */
@@ -111,4 +115,4 @@ async function write(options) {
   }
 }
 
-await Promise.all([...threads, modules, library, page, labPage].map(write));
+await Promise.all([...threads, modules, labModule, library, page, labPage].map(write));

@@ -81,11 +81,6 @@ export class NodeProcess {
     });
   }
 
-  /** The fault that has ended the process, if any. */
-  get fault(): ProgramFault | null {
-    return this.#fault;
-  }
-
   kill(): void {
     this.#fail({ fault: 'crash', text: `${this.#sender.nodeId} was stopped.` });
   }

@@ -1,5 +1,6 @@
 /** Carries out the tasks of the lab on a student's program, with one child process for each node. */
 
+import { setTimeout as pause } from 'node:timers/promises';
 import { assert, LetoError } from '../base/index.js';
 import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../lab/index.js';
 import { NodeProcess, type NodeProcessOptions } from './node-process.js';
@@ -12,16 +13,20 @@ export interface NodeProgramOptions {
   readonly cwd?: string | undefined;
   /** A node that takes longer for an answer hangs. */
   readonly answerMsMax?: number;
+  /** A wait before each input, in which late output shows as such and not as part of the next answer. */
+  readonly pauseMs?: number;
 }
 
 export class NodePrograms {
   readonly #options: NodeProcessOptions;
+  readonly #pauseMs: number;
   readonly #processes = new Map<string, NodeProcess>();
   readonly #endings = new Set<Promise<void>>();
   #lastRun: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  constructor({ command, cwd, answerMsMax = defaultAnswerMsMax }: NodeProgramOptions) {
+  constructor({ command, cwd, answerMsMax = defaultAnswerMsMax, pauseMs = 0 }: NodeProgramOptions) {
+    this.#pauseMs = pauseMs;
     this.#options = { command, cwd: cwd ?? process.cwd(), answerMsMax };
   }
 
@@ -43,10 +48,11 @@ export class NodePrograms {
   }
 
   async #carryOut<Result>(task: LabTask<Result>): Promise<Result> {
-    this.#checkOpen();
     let next = task.next();
     while (!next.done) {
       const input = next.value;
+      if (this.#pauseMs > 0) await pause(this.#pauseMs);
+      this.#checkOpen();
       const answer = await this.#ask(input);
       this.#checkOpen();
       if ('fault' in answer) this.#processes.delete(input.dest);

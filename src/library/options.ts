@@ -1,9 +1,9 @@
 /** The options of `startCluster` and the check of their names and types. Ranges are checked in src/control. */
 
-import { closest } from 'fastest-levenshtein';
 import * as v from 'valibot';
 import { LetoError } from '../base/index.js';
 import { type ClusterOptions, followerModes, type TlsSettings } from '../control/index.js';
+import { abortSignalOption, optionComplaint } from './option-checks.js';
 
 /** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
 export interface StartOptions extends ClusterOptions {
@@ -51,10 +51,7 @@ const checks = {
   ),
   hideValues: flag,
   record: text,
-  signal: v.custom<AbortSignal>(
-    (value) => value !== null && typeof value === 'object' && 'aborted' in value,
-    'an AbortSignal',
-  ),
+  signal: abortSignalOption,
 } satisfies Record<
   Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks'>,
   v.GenericSchema
@@ -68,15 +65,10 @@ const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]
  */
 export function checkOptions(options: StartOptions): StartOptions {
   const result = v.safeParse(schema, options);
-  if (!result.success) throw new LetoError('LETO_BAD_OPTION', complaintOf(result.issues[0]));
+  if (!result.success)
+    throw new LetoError('LETO_BAD_OPTION', optionComplaint(result.issues[0], Object.keys(checks)));
   const given = Object.entries(result.output).filter(
     ([, value]) => value !== undefined && value !== null,
   );
   return Object.fromEntries(given);
-}
-
-function complaintOf({ expected, message, path, received }: v.BaseIssue<unknown>): string {
-  const name = String(path?.[0]?.key ?? 'options');
-  if (expected !== 'never') return `${name} is ${received}; it must be ${message}`;
-  return `there is no option ${name}; the nearest is ${closest(name, Object.keys(checks))}`;
 }

@@ -46,3 +46,4 @@ export {
   type PathCare,
   userPath,
 } from './user-path.js';
+export { writeWhole } from './write-whole.js';

@@ -5,41 +5,12 @@ import * as v from 'valibot';
 import { checkFormatVersion, withVisibleControls } from '../base/index.js';
 import { type LabFailure, type LabTrace, stderrOfStep } from '../lab/index.js';
 import { playbackId, valueTableOf } from './lab-playback.js';
+import { labTraceSchema } from './lab-trace-schema.js';
 import { dataTagOf, documentOf, pageParts } from './page-html.js';
 
 const traceId = 'trace';
 const traceVersion = 1;
-const traceLimits = { nodesMax: 9, stepsMax: 10_000 } as const;
-
-const integer = v.pipe(v.number(), v.integer());
-const messageName = {
-  from: v.string(),
-  to: v.string(),
-  message: v.picklist(['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']),
-  position: integer,
-};
-const savedStep = v.variant('type', [
-  v.object({
-    type: v.literal('deliver'),
-    ...messageName,
-    withReply: v.exactOptional(v.boolean()),
-    entriesMax: v.exactOptional(v.pipe(integer, v.minValue(0))),
-    keepsCopy: v.exactOptional(v.boolean()),
-  }),
-  v.object({ type: v.literal('drop'), ...messageName }),
-  v.object({ type: v.picklist(['timeout', 'heartbeat', 'kill', 'restart']), node: v.string() }),
-  v.object({ type: v.literal('set'), node: v.string(), key: v.string(), value: v.string() }),
-  v.object({ type: v.literal('get'), node: v.string(), key: v.string() }),
-  v.object({ type: v.literal('calm'), goal: v.picklist(['leader', 'write', 'read']) }),
-]);
-const savedTrace = v.object({
-  version: v.literal(traceVersion),
-  trace: v.object({
-    nodes: v.pipe(integer, v.minValue(1), v.maxValue(traceLimits.nodesMax)),
-    seed: v.pipe(integer, v.minValue(0)),
-    steps: v.pipe(v.array(savedStep), v.maxLength(traceLimits.stepsMax)),
-  }),
-});
+const savedTrace = v.object({ version: v.literal(traceVersion), trace: labTraceSchema });
 
 /** Returns one HTML file that plays a failure. It needs neither a network nor the program that failed. */
 export function failureDocument(failure: LabFailure, title: string): string {

@@ -5,7 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { OutputFile, writeWhole } from '../../src/cli/shell/output-file.js';
+import { OutputFile } from '../../src/cli/shell/output-file.js';
+import { writeWhole } from '../../src/platform/index.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
 import { cannotMount, mount } from '../helpers/small-disk.js';
 

@@ -8,9 +8,10 @@ import { pageDocument } from '../../src/web/index.js';
 import { root } from '../style/source-files.js';
 import { declaredPackages } from './packed.js';
 
+const pureEntries = ['library/raft.js', 'library/replica.js', 'library/world.js'];
 const entries = [
   ...['cli/index.js', 'node/worker.js', 'storage/disk-worker.js'],
-  ...['library/index.cjs', 'library/raft.js', 'library/replica.js', 'library/world.js'],
+  ...['library/index.cjs', 'library/lab.js', ...pureEntries],
 ];
 
 /** `import` in its three forms, and `require`, also one made by `createRequire`. */
@@ -53,7 +54,7 @@ test('the bundles hold only our own code', () => {
 });
 
 test('the pure entry points import nothing of Node or npm, so a browser loads them', () => {
-  const pure = bundles(entries.filter((name) => /^library\/.*\.js$/.test(name)));
+  const pure = bundles(pureEntries);
   assert.deepEqual(
     pure.flatMap(importsOf).filter((name) => !name.startsWith('.')),
     [],

@@ -178,3 +178,27 @@ test('a port that is in use is named', async (t) => {
   const { output } = await new User(t).run('leto-cluster', 'up', '-n', 1, '--port', port);
   assert.match(output, new RegExp(`port ${port} is (in use|reserved).*choose another --port`));
 });
+
+test('lab check grades a node behind a script, saves its failure and leaves no process', async (t) => {
+  const user = new User(t);
+  const isWindows = process.platform === 'win32';
+  const inHome = (name) => join(user.home, name);
+  await user.verb('lab', 'init', '.', '--solution');
+  const script = isWindows ? '@"%~1" raft.mjs\r\n' : '#!/bin/sh\n"$1" raft.mjs\n';
+  writeFileSync(inHome(isWindows ? 'my run.cmd' : 'my run'), script, { mode: 0o755 });
+  const words = ['lab', 'check', '--stage', 'election', '--', './my run', process.execPath];
+  const solution = readFileSync(inHome('raft.mjs'), 'utf8');
+  writeFileSync(inHome('raft.mjs'), solution.replace('&& isFree &&', '&& !console.log("für") &&'));
+  const { code, output } = await user.run('leto-cluster', ...words);
+  assert.equal(code, 1, output);
+  assert.match(output, /n\d \| für.*Election Safety.*election\.html/s);
+  writeFileSync(inHome('raft.mjs'), solution);
+  assert.match(await user.verb(...words), /no longer happens.*election +passed/s);
+
+  const hangs = `import fs from 'node:fs'; fs.writeFileSync('pid', String(process.pid)); console.log('hello'); for (;;);`;
+  writeFileSync(inHome('raft.mjs'), hangs);
+  assert.match((await user.run('leto-cluster', ...words)).output, /print to stderr/);
+  const pid = Number(readFileSync(inHome('pid'), 'utf8'));
+  await until('the grandchild to end', () => assert.throws(() => process.kill(pid, 0)) ?? true);
+  assert.deepEqual(readdirSync(user.temporary), []);
+});

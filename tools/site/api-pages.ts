@@ -19,7 +19,7 @@ import { projectFolder } from './documents.js';
 import type { SitePage } from './site-page.js';
 
 /** What package.json exports, by the names of the files in src/library. */
-const entries = ['index', 'raft', 'replica', 'world'];
+const entries = ['index', 'raft', 'replica', 'world', 'lab'];
 
 /** The signature in code says it all: what is returned, and from which class a method comes. */
 class ShortContext extends MarkdownThemeContext {

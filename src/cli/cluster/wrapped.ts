@@ -1,9 +1,9 @@
 /** Breaks sentences into lines that every terminal has room for. */
 
-const columns = 80;
+const commonColumns = 80;
 
 /** Returns lines that begin with the indent. A longer word has a line of its own. */
-export function wrapped(text: string, indent: string): string[] {
+export function wrapped(text: string, indent: string, columns = commonColumns): string[] {
   const lines: string[] = [];
   let line = indent;
   for (const word of text.split(' ')) {

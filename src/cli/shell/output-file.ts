@@ -3,16 +3,15 @@
  * where an unwritable path costs nothing.
  */
 
-import { existsSync, statSync } from 'node:fs';
-import { appendFile, realpath, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { appendFile } from 'node:fs/promises';
 import { LetoError } from '../../base/index.js';
 import {
   checkPathNames,
   codeOrMessageOf,
   deleteFile,
   isDevice,
-  renamePath,
-  writeToDevice,
+  writeWhole,
 } from '../../platform/index.js';
 
 export class OutputFile {
@@ -62,24 +61,4 @@ export class OutputFile {
 async function touch(path: string): Promise<void> {
   checkPathNames(path);
   await appendFile(path, '');
-}
-
-/**
- * Writes a file completely or not at all, so that a full disk leaves what was there before. A device
- * or a pipe is written directly.
- */
-export async function writeWhole(path: string, text: string): Promise<void> {
-  if (isDevice(path)) return writeToDevice(path, text);
-  checkPathNames(path);
-  const target = existsSync(path) ? await realpath(path) : path;
-  // This fails immediately, and with EISDIR. A rename would say EPERM on Windows.
-  if (existsSync(target) && statSync(target).isDirectory()) return writeFile(target, text);
-  const unfinished = `${target}.new`;
-  try {
-    await writeFile(unfinished, text);
-    await renamePath(unfinished, target);
-  } catch (error) {
-    await deleteFile(unfinished);
-    throw error;
-  }
 }

@@ -437,6 +437,7 @@ const table = [
     examples: [
       'lab init my-raft',
       'lab init my-raft --lang python',
+      'lab check --stage election -- node raft.mjs',
       'lab up --web -- node raft.mjs',
     ],
   }),

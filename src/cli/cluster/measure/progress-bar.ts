@@ -29,6 +29,7 @@ export class ProgressBar {
   }
 
   end(): void {
+    this.#last = '';
     if (this.#output.isTTY) this.#output.write('\r\x1b[K');
   }
 

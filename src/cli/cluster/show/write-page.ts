@@ -2,9 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { LetoError } from '../../../base/index.js';
-import { codeOrMessageOf, isDevice } from '../../../platform/index.js';
+import { codeOrMessageOf, isDevice, writeWhole } from '../../../platform/index.js';
 import { print, printJson } from '../../shell/output.js';
-import { writeWhole } from '../../shell/output-file.js';
 import type { GlobalOptions } from '../verbs/verb.js';
 
 export interface PageFlags {

@@ -1,0 +1,26 @@
+/** Replaces a file in one step. */
+
+import { existsSync, statSync } from 'node:fs';
+import { realpath, writeFile } from 'node:fs/promises';
+import { deleteFile, renamePath } from './held-files.js';
+import { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
+
+/**
+ * Writes a file completely or not at all, so that a full disk leaves what was there before. A device
+ * or a pipe is written directly.
+ */
+export async function writeWhole(path: string, text: string): Promise<void> {
+  if (isDevice(path)) return writeToDevice(path, text);
+  checkPathNames(path);
+  const target = existsSync(path) ? await realpath(path) : path;
+  // This fails immediately, and with EISDIR. A rename would say EPERM on Windows.
+  if (existsSync(target) && statSync(target).isDirectory()) return writeFile(target, text);
+  const unfinished = `${target}.new`;
+  try {
+    await writeFile(unfinished, text);
+    await renamePath(unfinished, target);
+  } catch (error) {
+    await deleteFile(unfinished);
+    throw error;
+  }
+}

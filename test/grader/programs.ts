@@ -1,0 +1,14 @@
+/** Small programs that speak the protocol of the lab. */
+
+/** A follower that never acts. `code` runs before each answer, with `count`, the number of the input, and `done`. */
+export function idleNode(code: string): string[] {
+  const program = `let count = 0;
+    readline.createInterface({ input: process.stdin }).on('line', (line) => {
+      const { dest } = JSON.parse(line);
+      const done = { type: 'Done', role: 'follower', currentTerm: 0, commitIndex: 0, lastApplied: 0, electionTimerMs: 200 };
+      count += 1;
+      ${code};
+      console.log(JSON.stringify({ src: dest, dest: 'lab', body: done }));
+    });`;
+  return [process.execPath, '-e', program];
+}
