@@ -28,9 +28,14 @@ export function nameOfMessage(
   messages: readonly WaitingMessage[],
   waiting: WaitingMessage,
 ): MessageName {
-  const kind = { from: waiting.src, to: waiting.dest, message: waiting.body.type };
-  const alike = fitting(messages, kind);
-  return { ...kind, position: alike.at(-1) === waiting ? -1 : alike.indexOf(waiting) };
+  const { src: from, dest: to, body } = waiting;
+  const alike = fitting(messages, { from, to, message: body.type });
+  return {
+    from,
+    to,
+    message: body.type,
+    position: alike.at(-1) === waiting ? -1 : alike.indexOf(waiting),
+  };
 }
 
 export class LabNetwork {

@@ -49,6 +49,7 @@ export class SafetyJudge {
       ...this.#secondLeader(turn.after),
       ...this.#otherDecisions(turn),
       ...this.#takenBack(turn),
+      ...emptyPromises(turn, moment),
     ]);
     for (const decision of this.#decisions.values()) findings.push(...lossOf(decision, moment));
     return findings;
@@ -94,6 +95,18 @@ export class SafetyJudge {
     const text = `${after.id} removed ${labCommandText(entry.command)} from index ${at + 1} of its log, after it had committed it.`;
     return [{ guarantee: 'durability', text, losesWrite: false }];
   }
+}
+
+/** A write that is acknowledged without an entry has no index, so it is never a decision. */
+function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): Finding[] {
+  return sent.flatMap(({ dest, body }): Finding[] => {
+    if (body.type !== 'ClientReply' || !body.ok) return [];
+    const command = calls.find((call) => call.command.client === dest)?.command;
+    const isLogged = ({ log }: LabNodeState) => log.some((entry) => entry.command?.client === dest);
+    if (command?.op !== 'set' || isLogged(after) || nodes.some(isLogged)) return [];
+    const text = `${after.id} acknowledged ${labCommandText(command)} to its client, but no log has it.`;
+    return [{ guarantee: 'durability', text, losesWrite: true }];
+  });
 }
 
 function disagreement(first: Decision, other: Decision, isApplied: boolean): Finding {
