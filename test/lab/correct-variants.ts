@@ -3,7 +3,9 @@
 import {
   type AppendEntriesBody,
   type AppendEntriesReplyBody,
+  type LabAnswer,
   type LabCommand,
+  type LabInput,
   type LabNodeClass,
   type LabStage,
   PaperRaft,
@@ -85,6 +87,27 @@ export class ReadIndexRaft extends NoOpRaft {
   }
 }
 
+/** Its heartbeats have no entries. It sends those when a reply shows that they are missing. */
+export class EmptyHeartbeatRaft extends PaperRaft {
+  #isBeating = false;
+
+  override answer(input: LabInput): LabAnswer {
+    this.#isBeating = input.body.type === 'HeartbeatTimeout';
+    return super.answer(input);
+  }
+
+  override send(...[dest, body]: Sent): void {
+    const isHeartbeat = this.#isBeating && body.type === 'AppendEntries';
+    super.send(dest, isHeartbeat ? { ...body, entries: [] } : body);
+  }
+
+  override onAppendEntriesReply(from: string, reply: AppendEntriesReplyBody): void {
+    super.onAppendEntriesReply(from, reply);
+    const isBehind = reply.success && (this.matchIndex[from] ?? 0) < this.lastLogIndex;
+    if (this.role === 'leader' && isBehind) this.sendEntries(from);
+  }
+}
+
 class FastBacktrackingRaft extends PaperRaft {
   #conflictIndex = 1;
 
@@ -124,7 +147,7 @@ class OneEntryRaft extends PaperRaft {
 function sendingOnlyOnHeartbeats(Base: typeof PaperRaft): typeof PaperRaft {
   return class extends Base {
     #isBeating = false;
-    override answer(...[input]: Parameters<PaperRaft['answer']>) {
+    override answer(input: LabInput): LabAnswer {
       this.#isBeating = input.body.type === 'HeartbeatTimeout';
       return super.answer(input);
     }
@@ -155,6 +178,7 @@ const finishedNodes: Readonly<Record<string, LabNodeClass>> = {
   'one entry per message': OneEntryRaft,
   'sends only on heartbeats': sendingOnlyOnHeartbeats(PaperRaft),
   'one entry per heartbeat': sendingOnlyOnHeartbeats(OneEntryRaft),
+  'heartbeats without entries': EmptyHeartbeatRaft,
   'reads by ReadIndex': ReadIndexRaft,
   'timeouts of 100 to 130 ms': withTimeouts(100, 130),
   'timeouts of 1 to 2 s': withTimeouts(1000, 2000),

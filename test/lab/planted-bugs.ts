@@ -12,7 +12,7 @@ import {
   type RequestVoteReplyBody,
   raftWithout,
 } from '../../src/lab/index.js';
-import { NoOpRaft, ReadIndexRaft } from './correct-variants.js';
+import { EmptyHeartbeatRaft, NoOpRaft, ReadIndexRaft } from './correct-variants.js';
 
 type Bugs = Readonly<Record<string, LabNodeClass>>;
 
@@ -124,6 +124,12 @@ const replicationBugs: Bugs = {
     }
   },
   'no consistency check': raftWithout['consistency-check'],
+  'a heartbeat skips the consistency check': class extends EmptyHeartbeatRaft {
+    override hasPreviousEntry(request: AppendEntriesBody): boolean {
+      const isHeartbeat = request.entries.length === 0 && request.prevLogIndex <= this.lastLogIndex;
+      return isHeartbeat || super.hasPreviousEntry(request);
+    }
+  },
   'every AppendEntries truncates': raftWithout['conflict-truncation'],
   'a conflict does not truncate': class extends PaperRaft {
     override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
@@ -147,10 +153,11 @@ const replicationBugs: Bugs = {
       super.onAppendEntries(from, request);
       if (request.term !== this.currentTerm || !this.hasPreviousEntry(request)) return;
       this.commitIndex = Math.max(this.commitIndex, request.leaderCommit);
+      if (this.commitIndex > this.lastLogIndex) throw new RangeError('no such entry');
       this.applyCommitted();
     }
   },
-  'commitIndex is bounded by the whole log': class extends PaperRaft {
+  'commitIndex is bounded by the whole log': class extends EmptyHeartbeatRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       super.onAppendEntries(from, request);
       if (request.term !== this.currentTerm || !this.hasPreviousEntry(request)) return;

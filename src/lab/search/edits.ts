@@ -8,6 +8,7 @@ import type { Draft, DraftStep } from './draft.js';
 /** Returns the drafts to try in which the step at this position has changed. */
 export type Edit = (draft: Draft, at: number) => Draft[];
 
+const votesMovedMax = 2;
 const plainKeys = ['x', 'y', 'z'];
 
 function replaced(draft: Draft, at: number, count: number, ...steps: DraftStep[]): Draft {
@@ -50,6 +51,25 @@ export const withReplyMerged: Edit = (draft, at) => {
     replaced(replaced({ ...draft, steps }, replyAt, 1), at, 1, merged),
     replaced(replaced({ ...draft, steps }, replyAt, 1, merged), at, 1),
   ];
+};
+
+/** A step that only brings a node up to date is needless if the node took part in the election before it. */
+export const withOtherVoter: Edit = (draft, at) => {
+  const rest = replaced(draft, at, 1);
+  const gone = draft.steps[at];
+  const votes = rest.steps.flatMap(({ step, ...drafted }, place) =>
+    place < at && step.type === 'deliver' && step.message === 'RequestVote'
+      ? { step, drafted, place }
+      : [],
+  );
+  return (gone ? nodesOfStep(gone.step) : []).flatMap((to) =>
+    votes
+      .filter(({ step }) => step.from !== to && step.to !== to)
+      .slice(-votesMovedMax)
+      .map(({ step, drafted, place }) =>
+        replaced(rest, place, 1, { ...drafted, step: { ...step, to } }),
+      ),
+  );
 };
 
 function plainerDeliveries(step: DeliverStep): DeliverStep[] {

@@ -13,17 +13,22 @@ import { searchOn } from './random-run.js';
 import { shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
-const explainInputsMax = 38_000;
+const explainInputsMax = 36_000;
 /** A trace of more steps is hard to follow, so another is sought. */
 const clearStepsMax = 20;
-const retellingsMax = 100;
+const retellingsMax = 200;
+/** For a failure that could merely be clearer. */
+const briefRetellingsMax = 30;
+const stallInputsMax = 8000;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
 const losesWrite: HarmTest = (harm) => harm.losesWrite;
 
 /** One guarantee of safety may stand for another, but a stall or a crash is a different story. */
-function harmsLike({ guarantee }: Harm): HarmTest {
+function harmsLike(found: Harm): HarmTest {
+  const { guarantee } = found;
+  if (found.losesWrite) return losesWrite;
   return guarantee === 'progress' || guarantee === 'program'
     ? (harm) => harm.guarantee === guarantee
     : breaksSafety;
@@ -46,30 +51,55 @@ function isVivid({ harms }: JudgedRun): boolean {
   return harms.some((harm) => harm.losesWrite || harm.guarantee === 'election-safety');
 }
 
-/** Searches on from parts of the run, for one that is short enough and loses a write. */
+/** One try to reach a wanted harm from a part of the trace: every other time from its start. */
+function* searchAgain(
+  { nodes, seed, steps }: LabTrace,
+  isWanted: HarmTest,
+  attempt: number,
+  powers: SearchPowers,
+): LabTask<JudgedRun | null> {
+  const kept = attempt % 2 === 0 ? steps.length - 1 - ((attempt / 2) % steps.length) : 0;
+  const part = { nodes, seed, steps: steps.slice(0, kept) };
+  const found = yield* searchOn(part, isWanted, attempt, powers);
+  const run = found && (yield* runDraft(draftOfTrace(found), isWanted));
+  return run?.harms.some(isWanted) ? run : null;
+}
+
+/** Looks for another run that is short enough and loses a write. */
 function* retold(first: JudgedRun, powers: SearchPowers, budget: InputBudget): LabTask<JudgedRun> {
   let best = first;
-  for (let seed = 0; seed < retellingsMax && !budget.isSpent; seed += 1) {
+  for (let attempt = 0; attempt < retellingsMax && !budget.isSpent; attempt += 1) {
     const isShort = stepsOf(best) <= clearStepsMax;
-    if (isShort && (isVivid(best) || !powers.writes)) break;
+    if (isShort && (isVivid(best) || !powers.writes || attempt >= briefRetellingsMax)) break;
     const isWanted = isShort ? losesWrite : breaksSafety;
-    const { trace } = best;
-    const steps = trace.steps.slice(0, trace.steps.length - (seed % trace.steps.length));
-    const found = yield* budget.spendOn(searchOn({ ...trace, steps }, isWanted, seed, powers));
-    if (!found) continue;
-    const run = yield* budget.spendOn(runDraft(draftOfTrace(found), isWanted));
-    if (!run.harms.some(isWanted)) continue;
-    const other = yield* shrinkRun(run, isWanted, budget);
-    if (stepsOf(other) <= Math.max(clearStepsMax, stepsOf(best))) best = other;
+    const run = yield* budget.spendOn(searchAgain(best.trace, isWanted, attempt, powers));
+    const other = run && (yield* shrinkRun(run, isWanted, budget));
+    if (other && stepsOf(other) <= Math.max(clearStepsMax, stepsOf(best))) best = other;
   }
   return best;
+}
+
+/** A stall that takes many steps often comes from a mistake that can also lose data, which is easier to follow. */
+function* unsafeInstead(stalled: JudgedRun, powers: SearchPowers): LabTask<JudgedRun | null> {
+  const budget = new InputBudget(stallInputsMax);
+  if (stepsOf(stalled) <= clearStepsMax) return null;
+  for (let attempt = 0; attempt < briefRetellingsMax && !budget.isSpent; attempt += 1) {
+    const run = yield* budget.spendOn(searchAgain(stalled.trace, breaksSafety, attempt, powers));
+    if (run) return run;
+  }
+  return null;
 }
 
 function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<JudgedRun> {
   const fault = found.records[harm.step]?.turns.find((turn) => turn.fault)?.fault;
   if (budget.isSpent || fault?.fault === 'nondeterminism') return found;
-  const run = yield* shrinkRun(found, harm.losesWrite ? losesWrite : harmsLike(harm), budget);
-  return breaksSafety(harm) ? yield* retold(run, powersUsedIn(found.trace), budget) : run;
+  const powers = powersUsedIn(found.trace);
+  const instead =
+    harm.guarantee === 'progress' ? yield* budget.spendOn(unsafeInstead(found, powers)) : null;
+  const start = instead ?? found;
+  const startHarm = finalHarm(start) ?? harm;
+  const run = yield* shrinkRun(start, harmsLike(startHarm), budget);
+  return breaksSafety(startHarm) ? yield* retold(run, powers, budget) : run;
 }
 
 /** The harm of the last step, and of several the one that loses a write. */

@@ -79,6 +79,12 @@ export class Explorer {
     return this.take({ type: 'calm', goal: reads ? 'read' : goal });
   }
 
+  /** Delivers the message, and leaves a copy of it. */
+  *deliverCopy(message: WaitingMessage): LabTask<void> {
+    const name = nameOfMessage(this.moment.messages, message);
+    yield* this.take({ type: 'deliver', ...name, keepsCopy: true });
+  }
+
   /** Each write has a new value, so that a read shows which one it saw. */
   write(node: string, key: string): LabTask<void> {
     return this.take({ type: 'set', node, key, value: `${this.moment.calls.length + 1}` });

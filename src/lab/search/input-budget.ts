@@ -4,10 +4,10 @@ import type { LabTask, ProgramFault } from '../harness/protocol.js';
 
 /** A fault counts as the inputs that would take as long: a new process must start, or a time limit must pass. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {
-  crash: 800,
-  garbage: 800,
-  protocol: 800,
-  nondeterminism: 800,
+  crash: 400,
+  garbage: 400,
+  protocol: 400,
+  nondeterminism: 400,
   hang: 40_000,
   flood: 40_000,
 };

@@ -20,10 +20,10 @@ export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 /** The old messages that one move delivers. */
 const echoesMax = 3;
 /** Keeps a calm short for a node that repairs one entry per heartbeat. */
-const callsMax = 12;
+export const callsMax = 12;
 
 /** Picks from the first list that has items, but now and then goes on to the next. */
-function preferring<Item>(prng: Prng, ...lists: (readonly Item[])[]): Item | undefined {
+export function preferring<Item>(prng: Prng, ...lists: (readonly Item[])[]): Item | undefined {
   const filled = lists.filter((list) => list.length > 0);
   const list = filled.find(() => prng.chance(0.8)) ?? filled.at(-1);
   return list && prng.pick(list);
@@ -85,17 +85,41 @@ const rival: Move = function* (explorer, prng) {
 
 /** An election begins, and gets no further than one voter. */
 const stand: Move = function* (explorer, prng) {
-  const others = explorer.running.filter(({ role }) => role !== 'leader');
+  const able = explorer.running.filter(({ role }) => role !== 'leader');
   const node = preferring(
     prng,
-    others.filter(({ role }) => role === 'candidate'),
-    others,
+    able.filter(({ role }) => role === 'candidate'),
+    able,
   );
   if (!node) return;
   yield* explorer.take({ type: 'timeout', node: node.id });
   const voter = preferring(prng, explorer.peersOf(node.id));
   const request = voter && explorer.newest(node.id, voter, 'RequestVote');
-  if (request && prng.chance(0.7)) yield* explorer.deliver(request);
+  if (!request || prng.chance(0.2)) return;
+  yield* explorer.deliver(request);
+  const reply = explorer.newest(request.dest, node.id, 'RequestVoteReply');
+  if (!reply || prng.chance(0.3)) return;
+  // The reply comes late, or twice.
+  if (prng.chance(0.5)) yield* explorer.take({ type: 'timeout', node: node.id });
+  else yield* explorer.deliverCopy(reply);
+  yield* explorer.deliver(reply);
+  const others = explorer.peersOf(node.id).filter((id) => id !== voter);
+  yield* explorer.canvass(node.id, prng.shuffle(others).slice(0, explorer.majority - 2));
+};
+
+/** A voter learns the new term from a reply, before it is asked for its vote. */
+const crossRequests: Move = function* (explorer, prng) {
+  const crossing = deliverable(explorer).filter(({ dest, body }) => {
+    const node = explorer.node(dest);
+    return !body.type.endsWith('Reply') && node.role !== 'leader' && canWin(explorer, node);
+  });
+  const request = preferring(prng, crossing);
+  if (!request) return;
+  const { src, dest } = request;
+  yield* explorer.take({ type: 'timeout', node: dest });
+  yield* explorer.exchange(request);
+  const others = explorer.peersOf(dest).filter((id) => id !== src);
+  yield* explorer.canvass(dest, [src, ...prng.shuffle(others)]);
 };
 
 export const write: Move = function* (explorer, prng) {
@@ -119,8 +143,8 @@ const read: Move = function* (explorer, prng) {
   if (prng.chance(0.5)) yield* spread(explorer, prng, node.id, explorer.majority - 1);
 };
 
-/** Replicates to this many followers: all of the log, or only its older part. */
-function* spread(explorer: Explorer, prng: Prng, id: string, count: number): LabTask<void> {
+/** Replicates all of the log or its older part to this many followers, but stops as soon as the leader commits. */
+export function* spread(explorer: Explorer, prng: Prng, id: string, count: number): LabTask<void> {
   const leader = explorer.node(id);
   const older = leader.log.filter(({ term }) => term < leader.currentTerm).length;
   const part = older > 0 && prng.chance(0.7) ? older : prng.between(1, leader.log.length + 1);
@@ -129,7 +153,9 @@ function* spread(explorer: Explorer, prng: Prng, id: string, count: number): Lab
   const differs = (peer: string) => Number(haveConflict(explorer.node(peer), leader));
   if (prng.chance(0.4)) peers.sort((a, b) => differs(b) - differs(a));
   for (const peer of peers.slice(0, count)) {
-    if (explorer.node(id).role === 'leader') yield* explorer.replicate(id, peer, lastIndex);
+    const { role, commitIndex } = explorer.node(id);
+    if (role !== 'leader' || commitIndex > leader.commitIndex) return;
+    yield* explorer.replicate(id, peer, lastIndex);
   }
 }
 
@@ -163,7 +189,7 @@ const deliverAny: Move = function* (explorer, prng) {
 };
 
 /** Delivers what has waited for a node: above all, the replies that say yes. */
-function* echoTo(explorer: Explorer, prng: Prng, id: string): LabTask<void> {
+export function* echoTo(explorer: Explorer, prng: Prng, id: string): LabTask<void> {
   const waiting = prng.shuffle(deliverable(explorer).filter(({ dest }) => dest === id));
   const agreeing = waiting.filter(
     ({ body }) =>
@@ -216,7 +242,8 @@ export const weightedMoves: readonly (readonly [Move, number])[] = [
   [changeLeader, 5],
   [usurp, 1],
   [rival, 1],
-  [stand, 1],
+  [stand, 2],
+  [crossRequests, 2],
   [write, 4],
   [read, 5],
   [replicateToOne, 4],

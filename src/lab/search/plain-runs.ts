@@ -25,6 +25,12 @@ const allStandAtOnce: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
+const twoStandAtOnce: PlainRun = function* (explorer) {
+  yield* explorer.take({ type: 'timeout', node: 'n2' });
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  yield* explorer.calm();
+};
+
 /** Commits a write that n3 does not hear of. */
 function* writeWithoutN3(explorer: Explorer): LabTask<void> {
   const others = explorer.peersOf('n1').filter((id) => id !== 'n3');
@@ -52,9 +58,21 @@ function restartOf(id: string | null): PlainRun {
   };
 }
 
+/** Reads at a leader that has just been elected, and at one that has been replaced. */
+const leaderIsCutOff: PlainRun = function* (explorer) {
+  yield* writeWithoutN3(explorer);
+  const others = explorer.peersOf('n2').filter((id) => id !== 'n1');
+  yield* explorer.elect('n2', others);
+  yield* explorer.take({ type: 'get', node: 'n2', key: 'x' });
+  yield* explorer.write('n2', 'x');
+  for (const id of others) yield* explorer.replicate('n2', id);
+  yield* explorer.take({ type: 'get', node: 'n1', key: 'x' });
+  yield* explorer.calm();
+};
+
 export const plainRuns: Readonly<Record<LabStage, readonly PlainRun[]>> = {
-  election: [noFault, oneIsDead, leaderDies, allStandAtOnce],
+  election: [noFault, oneIsDead, leaderDies, twoStandAtOnce, allStandAtOnce],
   replication: [noFault, oneIsDead, leaderDies, oneMissesAWrite],
-  persistence: [restartOf('n2'), restartOf('n1'), restartOf(null)],
-  kv: [noFault, oneMissesAWrite, restartOf(null)],
+  persistence: [restartOf(null), restartOf('n1'), restartOf('n2')],
+  kv: [noFault, oneMissesAWrite, leaderIsCutOff, restartOf(null)],
 };

@@ -4,17 +4,21 @@ import { Prng } from '../../base/index.js';
 import type { LabTask } from '../harness/protocol.js';
 import type { LabTrace } from '../harness/steps.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
+import { comeback } from './comeback.js';
 import { Explorer, type HarmTest } from './explorer.js';
 import { changeLeader, kill, type Move, weightedMoves, write } from './moves.js';
 import { powersOfStage, type SearchPowers } from './stages.js';
-import { attackOnWeakSpot } from './weak-spots.js';
+import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
 /** Ends a run in which the moves do nothing. */
 const movesMax = 200;
 /** Elections alone have few states, so short runs reach them. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
 /** A calm costs as many inputs as the run before it. */
-const calmChance = 0.15;
+const calmChance = 0.1;
+const comebackChance = 0.5;
+/** The chance that a run goes on after a comeback. */
+const wanderChance = 0.2;
 
 function mixOfMoves(prng: Prng): Move[] {
   return weightedMoves.flatMap(([move, weight]) => {
@@ -26,11 +30,21 @@ function mixOfMoves(prng: Prng): Move[] {
 
 /** Continues a run that has been started. */
 export function* runAtRandom(explorer: Explorer, prng: Prng): LabTask<void> {
+  if (explorer.powers.writes && prng.chance(comebackChance)) {
+    yield* comeback(explorer, prng);
+    yield* attackOnWeakSpot(explorer) ?? [];
+    if (prng.chance(wanderChance)) yield* wander(explorer, prng);
+  } else yield* wander(explorer, prng);
+  if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
+}
+
+function* wander(explorer: Explorer, prng: Prng): LabTask<void> {
   const { withWrites, withoutWrites } = inputsPerNodeMax;
   const perNode = explorer.powers.writes ? withWrites : withoutWrites;
   const inputsMax = explorer.inputs + perNode * explorer.moment.nodes.length;
   const mix = mixOfMoves(prng);
   const eagerness = prng.pick([0.3, 0.9, 0.9]);
+  const haste = prng.pick([0.2, 1]);
   explorer.keepsCopies = prng.chance(0.5);
   let ledTerm = 0;
   for (let count = 0; count < movesMax; count += 1) {
@@ -41,9 +55,14 @@ export function* runAtRandom(explorer: Explorer, prng: Prng): LabTask<void> {
     ledTerm = leader?.currentTerm ?? ledTerm;
     const move = !leader && prng.chance(0.5) ? changeLeader : prng.pick(mix);
     yield* (isNew && prng.chance(eagerness) ? write : move)(explorer, prng);
+    if (prng.chance(haste)) yield* restartUnsaved(explorer);
     yield* attackOnWeakSpot(explorer) ?? [];
   }
-  if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
+}
+
+function* restartUnsaved(explorer: Explorer): LabTask<void> {
+  if (!explorer.powers.restarts) return;
+  for (const { id } of nodesUnsaved(explorer)) yield* explorer.take({ type: 'restart', node: id });
 }
 
 function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {

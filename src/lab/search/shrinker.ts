@@ -9,6 +9,7 @@ import {
   withCalmsSpelledOut,
   withFewerNodes,
   withNodesInOrder,
+  withOtherVoter,
   withoutEffects,
   withoutPair,
   withoutSteps,
@@ -21,10 +22,15 @@ import { InputBudget } from './input-budget.js';
 
 const shrinkInputsMax = 30_000;
 const roundsMax = 10;
+/** A sweep takes one option from each step. */
+const optionsMax = 2;
 /** The number of pairs grows with the square of the steps. */
 const pairedStepsMax = 30;
 /** A calm that cannot be told in fewer steps than this stays a calm. */
 const spelledOutStepsMax = 30;
+
+const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
+const costlyEdits = [withOtherVoter, ...[2, 3, 4, 5].map(withoutSteps)];
 
 class Shrinker {
   run: JudgedRun;
@@ -45,7 +51,7 @@ class Shrinker {
   *shrink(): LabTask<void> {
     yield* this.#shorten();
     yield* this.#spellOutCalms();
-    yield* this.#sweep(withPlainerStep);
+    for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
     if (this.#keptSteps === 0) {
       yield* this.#try(withNodesInOrder(this.#draft), true);
       yield* this.#try(withPlainRequests(this.#draft), true);
@@ -58,18 +64,22 @@ class Shrinker {
       yield* this.#sweep(withoutSteps(count), count);
     }
     for (let round = 0; round < roundsMax; round += 1) {
-      const { nodes, steps } = this.#draft;
-      for (const edit of [withoutEffects, withoutSteps(1), withReplyMerged]) {
-        yield* this.#sweep(edit);
-      }
-      if (this.#keptSteps === 0) yield* this.#tryAny(withFewerNodes(this.#draft));
-      const isStuck = () =>
-        this.#draft.nodes === nodes && this.#draft.steps.length === steps.length;
-      for (let count = 2; count <= 6 && isStuck(); count += 1)
-        yield* this.#sweep(withoutSteps(count));
-      if (isStuck() && steps.length <= pairedStepsMax) yield* this.#sweep(withoutPair);
-      if (isStuck()) return;
+      if (!(yield* this.#shortenOnce())) return;
     }
+  }
+
+  /** Tries the costly edits only when the cheap ones gain nothing. Returns whether any has. */
+  *#shortenOnce(): LabTask<boolean> {
+    const { nodes, steps } = this.#draft;
+    const hasGained = () => this.#draft.nodes < nodes || this.#draft.steps.length < steps.length;
+    for (const edit of cheapEdits) yield* this.#sweep(edit);
+    if (this.#keptSteps === 0) yield* this.#tryAny(withFewerNodes(this.#draft));
+    for (const edit of steps.length <= pairedStepsMax
+      ? [...costlyEdits, withoutPair]
+      : costlyEdits) {
+      if (!hasGained()) yield* this.#sweep(edit);
+    }
+    return hasGained();
   }
 
   /** A calm hides many messages behind one step. Only a lack of progress needs it. */

@@ -17,9 +17,9 @@ const trialInputs = 1000;
 /** The number of random trials, by the size of the cluster. Three nodes go first, because their traces are shorter. */
 const randomTrials: Readonly<Record<LabStage, Readonly<Record<3 | 5, number>>>> = {
   election: { 3: 5, 5: 5 },
-  replication: { 3: 35, 5: 35 },
-  persistence: { 3: 18, 5: 6 },
-  kv: { 3: 16, 5: 4 },
+  replication: { 3: 30, 5: 35 },
+  persistence: { 3: 20, 5: 6 },
+  kv: { 3: 14, 5: 5 },
 };
 
 function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer> {
