@@ -20,13 +20,15 @@ import type { Biography } from '../why/biography.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type NodeReport, withRow } from './node-report.js';
-import type { Supporting } from './support.js';
+import type { Capability } from './support.js';
 
 export type NodeState = 'starting' | 'running' | 'paused' | 'dead';
 
 /** The observable state of a cluster. The TUI, `status` and the library all read this. */
-export interface ClusterView extends Supporting {
+export interface ClusterView {
   readonly cluster: string;
+  /** @internal Absent when everything is supported. */
+  readonly supports?: readonly Capability[];
   readonly speed: number;
   readonly nodes: readonly NodeView[];
   /** The links that have a fault. */
@@ -77,8 +79,8 @@ export interface NodeView extends ClientSide {
   /** The latest report. Null until the node has reported since its last start. */
   readonly report: NodeReport | null;
   /**
-   * The commands of the last entries of its log, oldest first. Only a node that may break the rules of Raft has
-   * them, because an index and a term then do not identify an entry.
+   * @internal The commands of the last entries of its log, oldest first. Only a node that may break the rules of
+   * Raft has them, because an index and a term then do not identify an entry.
    */
   readonly lastCommands?: readonly string[];
 }

@@ -34,6 +34,9 @@ import { noteOfMessage } from './message-notes.js';
 import type { Sighting } from './sighting.js';
 import { WatchedNode } from './watched-node.js';
 
+/** In the time of whoever watches. */
+const timerToldEveryMs = 50;
+
 interface WatcherOptions {
   readonly cluster: string;
   /** The date of the lab's time 0, in milliseconds. The clock of the view is this plus the lab's time. */
@@ -92,7 +95,7 @@ export class LabWatcher {
     return change;
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE */
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE, LETO_NODE_STATE */
   answer<Q extends Question>(question: Q): AnswerTo<Q> {
     return this.#answer(question) as AnswerTo<Q>;
   }
@@ -184,7 +187,11 @@ export class LabWatcher {
   #refresh(node: WatchedNode, nowMs: number): void {
     const requests = this.#clients.takeSample(node.id);
     const isPaused = this.#viewOf(node).state === 'paused';
-    const change = { ...(!isPaused && node.takeChange(nowMs)), ...(requests && { requests }) };
+    const quietMs = timerToldEveryMs * this.#view.speed;
+    const change = {
+      ...(!isPaused && node.takeChange(nowMs, quietMs)),
+      ...(requests && { requests }),
+    };
     if (Object.keys(change).length > 0) this.#change(node, change);
     if (node.rate.hasDriedUp(nowMs)) this.#traffic(node, [], nowMs);
   }

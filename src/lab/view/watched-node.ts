@@ -1,6 +1,6 @@
 /** One node of the lab for its watchers: its report, its keys and what it wrote to stderr. */
 
-import { withVisibleControls } from '../../base/index.js';
+import { LetoError, withVisibleControls } from '../../base/index.js';
 import {
   entriesAskedMax,
   type KeysAnswer,
@@ -26,6 +26,14 @@ const lastCommandsMax = 40;
 const sampledKeysMax = 8;
 const charsMax = { sampled: 32, asked: 64, line: 500 } as const;
 
+/** The last change that was taken. */
+interface Told {
+  readonly log: readonly LabEntry[] | null;
+  readonly logTerms: readonly TermRun[];
+  readonly report: string;
+  readonly atMs: number;
+}
+
 export class WatchedNode {
   readonly id: NodeId;
   readonly witness: NodeWitness;
@@ -36,9 +44,8 @@ export class WatchedNode {
   readonly #store = new Map<string, string>();
   #hasNewKeys = true;
   #lines: readonly string[] = [];
-  #told: { log?: readonly LabEntry[]; logTerms: readonly TermRun[]; report?: string } = {
-    logTerms: [],
-  };
+  #told: Told = { log: null, logTerms: [], report: '', atMs: 0 };
+  #hasMoved = true;
 
   constructor(state: LabNodeState, ids: readonly string[]) {
     this.id = nodeId(state.id);
@@ -65,6 +72,7 @@ export class WatchedNode {
   /** A dead node shows its disk, and how much of that it had committed and applied. */
   become(after: LabNodeState): void {
     const before = this.#state;
+    this.#hasMoved = true;
     if (!after.isRunning) {
       const kept = sharedLength(before.log, after.log);
       const commitIndex = Math.min(before.commitIndex, kept);
@@ -85,8 +93,10 @@ export class WatchedNode {
     }
   }
 
-  /** Returns what has changed since the last call. */
-  takeChange(nowMs: number): Partial<NodeView> {
+  /** Returns what has changed since the last call. A timer that only runs down is told at most once per `quietMs`. */
+  takeChange(nowMs: number, quietMs: number): Partial<NodeView> {
+    if (!this.#hasMoved && nowMs < this.#told.atMs + quietMs) return {};
+    this.#hasMoved = false;
     const { log, isRunning } = this.#state;
     const hasNewLog = log !== this.#told.log;
     const logTerms = hasNewLog ? termRunsOf(log) : this.#told.logTerms;
@@ -99,7 +109,7 @@ export class WatchedNode {
       ...(lastCommands && { lastCommands }),
       ...(isRunning && this.#hasNewKeys && { store: this.#storeSample() }),
     };
-    this.#told = { log, logTerms, report: text };
+    this.#told = { log, logTerms, report: text, atMs: nowMs };
     this.#hasNewKeys = false;
     return change;
   }
@@ -120,7 +130,11 @@ export class WatchedNode {
     return { node: this.id, firstLogIndex: 1 as LogIndex, entries };
   }
 
+  /** @throws {LetoError} LETO_NODE_STATE */
   keys(prefix: string, max: number): KeysAnswer {
+    if (!this.#state.isRunning) {
+      throw new LetoError('LETO_NODE_STATE', `${this.id} is dead; restart it`);
+    }
     const keys = [...this.#store.keys()].filter((key) => key.startsWith(prefix)).sort();
     return { pairs: this.#pairs(keys.slice(0, max), charsMax.asked), count: keys.length };
   }
