@@ -111,7 +111,7 @@ test('output that comes after Done is named as such, wherever it lands', async (
 
 test('the scripts of the manual grade a class and replay a scenario', async (t) => {
   const folder = writeNode(temporaryFolder(t), forgetsVote);
-  writeNode(join(folder, 'submissions', 'a'));
+  writeNode(join(folder, 'submissions', 'a'), ['ok: true', 'ok: false']);
   writeNode(join(folder, 'submissions', 'b'), votesTwice);
   mkdirSync(join(folder, 'submissions', 'c'));
   mkdirSync(join(folder, 'node_modules'));
@@ -119,7 +119,7 @@ test('the scripts of the manual grade a class and replay a scenario', async (t) 
   const blocks = blocksOfDocument('docs/teaching/lab-grading.md');
   const [grader = '', scenario = ''] = blocks.flatMap((b) => (b.language === 'js' ? b.text : []));
   const run = (code: string) => runNode(t, folder, '--input-type=module', '-e', code);
-  assert.match((await run(grader)).stdout, /^a: 50 points\nb: 0 points\n.*\nc: 0 points\n/s);
+  assert.match((await run(grader)).stdout, /^a: 25 points\n.*\nb: 0 points\n.*\nc: 0 points\n/s);
   assert.match((await run(scenario)).stdout, /n3.*leader/);
   assert.match(readFileSync(join(folder, 'forgotten-vote.html'), 'utf8'), /^<!doctype html>/);
 });
