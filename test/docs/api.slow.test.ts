@@ -16,6 +16,7 @@ import { createWorld, foldTelemetry, isReady, leaderOf, replayWorld, type Cluste
 import { startCluster, type Cluster, type ClusterNode } from 'leto-cluster';
 import { newMemoryDisk, nodeId, Raft, type Entry, type LogIndex, type MemoryDisk, type Message, type NodeId, type Persist, type RaftOptions, type Ready } from 'leto-cluster/raft';
 import { findCommand, machineOn, Replica, type CommandSpec, type ReplicaOptions, type StateMachine } from 'leto-cluster/replica';
+import { checkLab, replayLab } from 'leto-cluster/lab';
 declare const cluster: Cluster, node: ClusterNode, old: ClusterNode, world: World, before: ClusterView;
 declare const t: { after(end: () => Promise<void>): void };
 declare const raft: Raft, disk: MemoryDisk, options: RaftOptions & ReplicaOptions, ready: Ready, persist: Persist;

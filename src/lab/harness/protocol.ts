@@ -63,7 +63,7 @@ export interface AppendEntriesReplyBody {
    * With `success`: `prevLogIndex` plus the number of entries that arrived. Figure 2 has no such field, because
    * the reply to an RPC is known to belong to its request.
    */
-  readonly matchIndex?: number;
+  readonly matchIndex?: number | null;
 }
 
 /** A node may add fields of its own, which arrive unchanged. */

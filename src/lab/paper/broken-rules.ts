@@ -4,7 +4,15 @@ import type { LabEntry } from '../harness/protocol.js';
 import { PaperRaft } from './paper-raft.js';
 import type { LabNodeClass } from './plumbing.js';
 
-export const raftWithout = {
+export type RemovedRule =
+  | 'vote-restriction'
+  | 'own-term-commit'
+  | 'persistent-vote'
+  | 'consistency-check'
+  | 'conflict-truncation'
+  | 'random-timeouts';
+
+export const raftWithout: Readonly<Record<RemovedRule, LabNodeClass>> = {
   'vote-restriction': class extends PaperRaft {
     override isUpToDate(): boolean {
       return true;
@@ -37,6 +45,4 @@ export const raftWithout = {
       this.setElectionTimer(200);
     }
   },
-} as const satisfies Record<string, LabNodeClass>;
-
-export type RemovedRule = keyof typeof raftWithout;
+};

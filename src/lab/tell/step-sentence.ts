@@ -28,7 +28,7 @@ function messageText(body: PeerBody): string {
       return `AppendEntries (term ${body.term}, ${load}${place})`;
     }
     case 'AppendEntriesReply': {
-      const match = body.matchIndex === undefined ? '' : `, matchIndex ${body.matchIndex}`;
+      const match = typeof body.matchIndex === 'number' ? `, matchIndex ${body.matchIndex}` : '';
       return `AppendEntriesReply (term ${body.term}, ${body.success ? `success${match}` : 'refused'})`;
     }
     default:

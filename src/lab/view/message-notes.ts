@@ -44,7 +44,7 @@ function described(body: PeerBody): [details: string, fields: MessageFields] {
     }
     case 'AppendEntriesReply': {
       const { success, matchIndex } = body;
-      if (success && matchIndex !== undefined)
+      if (success && typeof matchIndex === 'number')
         return [`match ${matchIndex}`, { success, matchIndex }];
       return [success ? 'accepted' : 'rejected', { success }];
     }
