@@ -12,6 +12,8 @@ const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
+  /** Time passes by itself, and not only in jumps between steps. */
+  clock: 'a clock',
   preVote: 'PreVote',
   lessons: 'lessons',
   shell: 'verbs from a shell',

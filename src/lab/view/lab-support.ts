@@ -20,6 +20,7 @@ export const labSupport = {
       'delay',
       'backgroundWrites',
       'shell',
+      'clock',
     ] as const),
     ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
   ],

@@ -4,7 +4,7 @@
  */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import type { ClusterView, Intent } from '../../../control/index.js';
+import { type ClusterView, type Intent, isSupported } from '../../../control/index.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 import { RolesView, SpaceTimeView } from './figure-views.js';
 import { LogView } from './log-view.js';
@@ -28,6 +28,8 @@ export function History(props: HistoryProps): ReactNode {
   const { view, world, onOpen, mayAct, act, children } = props;
   const [chosen, setChosen] = useState<Tab>('Logs');
   const { lessons } = world.state();
+  // The roles are drawn to scale, which needs time to pass.
+  const offered = tabs.filter((tab) => tab !== 'Roles' || isSupported(view, 'clock'));
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
   // A step that says where to look was written for the page as it opens.
   useEffect(() => {
@@ -37,7 +39,7 @@ export function History(props: HistoryProps): ReactNode {
     <section className="history" aria-label={chosen}>
       <div className="above">
         <div className="tabs" role="tablist">
-          {tabs.map((tab) => (
+          {offered.map((tab) => (
             <button
               key={tab}
               type="button"

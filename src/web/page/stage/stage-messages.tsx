@@ -5,6 +5,7 @@ import {
   actionOf,
   type ClusterView,
   type HeldIntent,
+  isSupported,
   type MessageNote,
   verbLineOf,
 } from '../../../control/index.js';
@@ -73,7 +74,7 @@ export function StageMessages({
           key={number}
           {...{ number, message, spot }}
           start={laneBetween(layout, message.from, message.to)?.from ?? spot}
-          isNext={next?.type === 'message' && next.number === number}
+          isNext={isSupported(view, 'step') && next?.type === 'message' && next.number === number}
           isOpen={number === open?.number}
           onOpen={() => setOpen({ note: message, number })}
           onChange={changeOf(number)}
