@@ -28,13 +28,14 @@ export function defineLabInit(verb: Command, argv: readonly string[]): void {
       const { files, program } = starterOf(lang, solution);
       await writeNewFiles(dir, files);
       const names = [...files.keys()];
-      if (globalOptionsOf(command).json) return printJson({ dir: resolve(dir), files: names });
+      const path: string = resolve(dir);
+      if (globalOptionsOf(command).json) return printJson({ dir: path, files: names });
       const stage = solution ? '' : ' --stage election';
       const commands = [
-        ...(resolve(dir) === process.cwd() ? [] : [`cd ${folderWord(dir)}`]),
+        ...(path === process.cwd() ? [] : [`cd ${folderWord(dir)}`]),
         `${ownCommand(argv)} lab check${stage} -- ${program}`,
       ];
-      print(`Wrote ${joinNames(names)} to ${resolve(dir)}.`);
+      print(`Wrote ${joinNames(names)} to ${path}.`);
       print(`Read README.md, then run:\n\n${commands.map((line) => `  ${line}`).join('\n')}`);
     });
 }
