@@ -186,18 +186,18 @@ function isUnchanged(entry, { term, command: was }) {
 /** JSON.stringify and console.log look for these on any object. */
 const probedNames = ['toJSON', 'href'];
 
-/** Returns a prototype on which reading an unknown name throws, unless the name is optional. */
-function strictPrototype(optional, explain, traps = {}) {
+/** Returns a prototype on which reading an unknown name throws, unless `isOptional` allows it. */
+function strictPrototype(isOptional, explain, traps = {}) {
   const get = (target, name, owner) => {
     if (typeof name === 'symbol' || name in target) return Reflect.get(target, name, owner);
-    if (probedNames.includes(name) || optional.includes(name)) return undefined;
+    if (probedNames.includes(name) || isOptional(name, owner)) return undefined;
     throw new Error(explain(name, owner));
   };
   return new Proxy({}, { get, ...traps });
 }
 
 const strictMessage = strictPrototype(
-  ['matchIndex'],
+  (name, body) => name === 'matchIndex' && body.type === 'AppendEntriesReply' && !body.success,
   (name, body) =>
     `This ${body.type} has no ${name}. It has ${Object.keys(body).join(', ')}. If you send it only sometimes, first test whether it is there, with \`in\`.`,
 );
@@ -209,7 +209,7 @@ function noSuchField(name, node) {
 
 Object.setPrototypeOf(
   LabNode.prototype,
-  strictPrototype([], noSuchField, {
+  strictPrototype(() => false, noSuchField, {
     set(target, name, value, node) {
       if (node instanceof LabNode && answer && !answer.starts)
         throw new Error(noSuchField(name, node));
