@@ -72,7 +72,7 @@ export function testStarter(starter: StarterUnderTest): void {
       [init, timeout, timeout, timeout],
       starter.changesInPlace,
     );
-    assert.match(stderr, /é ✓/);
+    assert.match(stderr, /^Begin in on_?start in raft.*é ✓/is);
     assert.deepEqual(lines[1].body, { type: 'ClientReply', ok: true });
     const last = { term: 1, command: command('z') };
     assert.deepEqual(
