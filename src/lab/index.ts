@@ -1,5 +1,11 @@
 /** The public interface of the lab: a harness that runs, judges and shrinks any Raft node that speaks its protocol. */
 
+export { type ChallengeAttempt, playChallenge } from './challenges/attempt.js';
+export { type Challenge, challenges } from './challenges/challenges.js';
+export { letTimeRun, messageMoves, nodeMoves } from './challenges/moves.js';
+export { playRestored } from './challenges/restored-rule.js';
+export { type FoundSolution, SolutionSearch } from './challenges/solution-search.js';
+export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.js';
 export { LabCluster, type StepEffect } from './harness/lab-cluster.js';
 export { messageNamed, nameOfMessage } from './harness/network.js';
 export { labHeartbeatMs } from './harness/node-state.js';
@@ -29,7 +35,7 @@ export { type LabStage, labStages, stageDescriptions } from './search/stages.js'
 export { type LabTrial, trialsOf } from './search/trials.js';
 export { failureLines, stderrOfStep } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
-export { stepSentence, stepSentences } from './tell/step-sentence.js';
+export { labMessageText, stepSentence, stepSentences } from './tell/step-sentence.js';
 export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';
 export { labSupport } from './view/lab-support.js';
 export { LabWatcher } from './view/lab-watcher.js';

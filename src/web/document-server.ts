@@ -8,6 +8,8 @@ import type { PageDocument } from './page-html.js';
 
 interface DocumentServerOptions {
   readonly document: PageDocument;
+  /** The documents that it links to, by their relative addresses, which are queries: `?name`. */
+  readonly linked?: Readonly<Record<string, PageDocument>>;
   /** What the page is to show, as the fragment of its address. */
   readonly fragment: string;
   /** 0 takes a free port. */
@@ -28,9 +30,14 @@ export class DocumentServer {
   }
 
   /** @throws {LetoError} LETO_PORT_TAKEN */
-  static async start({ document, fragment, port }: DocumentServerOptions): Promise<DocumentServer> {
+  static async start({
+    document,
+    linked,
+    fragment,
+    port,
+  }: DocumentServerOptions): Promise<DocumentServer> {
     const path = `/${randomBytes(secretBytes).toString('base64url')}`;
-    const http = createServer(answerWith({ document, path, host }));
+    const http = createServer(answerWith({ document, linked, path, host }));
     const site = await listenOn(http, host, port);
     return new DocumentServer(http, `${site}${path}${fragment}`);
   }

@@ -1,4 +1,4 @@
-/** Answers GET with one document, and nothing else. What goes over a WebSocket is in web-server.ts. */
+/** Answers GET with a document, and nothing else. What goes over a WebSocket is in web-server.ts. */
 
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
@@ -12,19 +12,23 @@ import { isOwnRequest } from './web-guard.js';
 interface DocumentAt {
   readonly document: PageDocument;
   readonly path: string;
+  /** The documents that it links to, by their relative addresses, which are queries: `?name`. */
+  readonly linked?: Readonly<Record<string, PageDocument>> | undefined;
   /** The name or address at which the server listens. */
   readonly host: string;
 }
 
-export function answerWith({ document, path, host }: DocumentAt): RequestListener {
-  const { html, policy } = document;
+export function answerWith({ document, path, linked = {}, host }: DocumentAt): RequestListener {
+  const all = Object.entries({ ...linked, '': document });
+  const documents = new Map(all.map(([query, one]) => [path + query, one]));
   return (request, response) => {
-    const refusal = refusalOf(request, path, host);
-    if (refusal) {
-      response.writeHead(refusal.status, { 'content-type': 'text/plain', connection: 'close' });
-      response.end(refusal.text);
+    const answer = refusalOf(request, host) ?? documents.get(request.url ?? '') ?? notFound;
+    if ('status' in answer) {
+      response.writeHead(answer.status, { 'content-type': 'text/plain', connection: 'close' });
+      response.end(answer.text);
       return;
     }
+    const { html, policy } = answer;
     response.writeHead(200, {
       'content-type': 'text/html; charset=utf-8',
       'content-security-policy': `${policy}; frame-ancestors 'none'`,
@@ -45,13 +49,15 @@ interface Refusal {
   readonly text: string;
 }
 
-function refusalOf(request: IncomingMessage, path: string, host: string): Refusal | null {
+const notFound: Refusal = { status: 404, text: 'there is nothing at this address' };
+
+function refusalOf(request: IncomingMessage, host: string): Refusal | null {
   if (!isOwnRequest(request, host)) {
     return { status: 403, text: 'open the address that leto-cluster printed' };
   }
   if (request.method !== 'GET' && request.method !== 'HEAD')
     return { status: 405, text: 'use GET' };
-  return request.url === path ? null : { status: 404, text: 'there is nothing at this address' };
+  return null;
 }
 
 /**

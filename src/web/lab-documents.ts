@@ -6,11 +6,28 @@ import { checkFormatVersion, withVisibleControls } from '../base/index.js';
 import { type LabFailure, type LabTrace, stderrOfStep } from '../lab/index.js';
 import { playbackId, valueTableOf } from './lab-playback.js';
 import { labTraceSchema } from './lab-trace-schema.js';
-import { dataTagOf, documentOf, pageParts } from './page-html.js';
+import { baseUrlName } from './lessons-id.js';
+import { dataTagOf, documentOf, type PageDocument, pageParts } from './page-html.js';
+
+/** The file of the challenges in a site, beside the main page. */
+export const challengesFile = 'break-a-rule.html';
+
+const challengesTitle = 'Break a rule';
 
 const traceId = 'trace';
 const traceVersion = 1;
 const savedTrace = v.object({ version: v.literal(traceVersion), trace: labTraceSchema });
+
+/** Returns the page with the challenges. Links point to `baseUrl` while it has only a local address. */
+export function challengesDocument(baseUrl: string | null = null): PageDocument {
+  const meta = { [baseUrlName]: baseUrl };
+  return documentOf(pageParts('lab'), { title: challengesTitle, meta, data: {} });
+}
+
+/** True for that page as any release wrote it. */
+export function isChallengesDocument(html: string): boolean {
+  return html.includes(`<title>${challengesTitle}</title>`) && html.includes('\nleto-cluster ');
+}
 
 /** Returns one HTML file that plays a failure. It needs neither a network nor the program that failed. */
 export function failureDocument(failure: LabFailure, title: string): string {

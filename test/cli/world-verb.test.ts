@@ -1,7 +1,7 @@
 /** `world` writes a page with a teacher's own lessons, or says what is wrong and writes nothing. */
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
@@ -52,4 +52,25 @@ test('wrong lessons and addresses are explained, and nothing is written', async 
     assert.match(stderr, message);
     assert.equal(existsSync(site), false);
   }
+});
+
+test('a site gets the challenges beside its page, and no file of the user is replaced', async () => {
+  const site = folderWith('with-challenges', {});
+  const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
+  const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a/');
+  writeFileSync(challenges, 'mine');
+  assert.match((await write()).stderr, /break-a-rule\.html exists already/);
+  assert.equal(existsSync(page), false);
+  for (const removed of [challenges, page]) {
+    rmSync(removed);
+    assert.equal((await write()).code, 0);
+  }
+  assert.match(readFileSync(page, 'utf8'), /name="challenges-url" content="break-a-rule\.html"/);
+  assert.match(readFileSync(challenges, 'utf8'), /"https:\/\/example\.org\/a\/break-a-rule\.html"/);
+});
+
+test('lab break names the challenges when it does not know one', async () => {
+  const { code, stderr } = await program.run('lab', 'break', 'votes');
+  assert.notEqual(code, 0);
+  assert.match(stderr, /no challenge "votes"; the challenges are vote-restriction, /);
 });

@@ -43,6 +43,7 @@ export {
 } from '../../src/kv/store/function-libraries.js';
 export { scriptBytesMax, scriptsMax } from '../../src/kv/store/script-cache.js';
 export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
+export { challengeStepsMax } from '../../src/lab/index.js';
 export { votersMax } from '../../src/lesson/class-votes.js';
 export { lessonLimits } from '../../src/lesson/lesson-limits.js';
 export { unreadEventsMax } from '../../src/library/event-stream.js';

@@ -342,6 +342,11 @@ const foreign: readonly Row[] = [
     `${count(linkLimits.openedLengthMax)} characters, and as many bytes when unpacked`,
     'The page says why, and starts a new world.',
   ],
+  [
+    'Steps of a challenge',
+    count(limits.challengeStepsMax),
+    'The page says so, and neither takes a further step nor opens the link.',
+  ],
   ['Lessons that `world --lesson` adds', count(limits.ownLessonsMax), '`LETO_BAD_OPTION`'],
   ['Actions in a link or recipe', count(limits.actsMax), recipeRefused],
   ['JSON of its options, and of each action', shape(recipeShape), recipeRefused],

@@ -1,5 +1,6 @@
 /** All pages of the site, and its sidebar. */
 
+import { challengesFile } from '../../src/web/index.js';
 import { Api } from './api-pages.js';
 import { documentFiles, documentPage, placeOf, sourceFilesOf, sourcePage } from './documents.js';
 import { homePage } from './home-page.js';
@@ -30,7 +31,7 @@ interface Site {
 }
 
 export async function buildSite(): Promise<Site> {
-  const documents = documentFiles().map(documentPage);
+  const documents = documentFiles().map(documentPage).map(withChallengesLink);
   const links = documents.flatMap((page) => page.links);
   const api = await Api.read();
   const pages = [...inReadingOrder(documents), ...lessonPages(), ...(await api.pages())];
@@ -43,6 +44,13 @@ export async function buildSite(): Promise<Site> {
     })),
     images: [...new Set(links)].filter((file) => placeOf(file).startsWith('images/')),
   };
+}
+
+/** Only the site has the challenges themselves. With a target, VitePress leaves the link alone. */
+function withChallengesLink<Page extends SitePage>(page: Page): Page {
+  if (page.path !== 'teaching/challenges') return page;
+  const link = `<a href="../${challengesFile}" target="_self">Play the challenges here</a>.`;
+  return { ...page, text: page.text.replace(/^# .*\n/m, (title) => `${title}\n${link}\n`) };
 }
 
 /** The README comes first, then the pages in the order of the table that ends it, then all others. */

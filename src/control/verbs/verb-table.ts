@@ -435,6 +435,7 @@ const table = [
     group: 'teach',
     summary: 'lets you write your own Raft, and grades it',
     examples: [
+      'lab break --open',
       'lab init my-raft',
       'lab init my-raft --lang python',
       'lab check --stage election -- node raft.mjs',

@@ -16,7 +16,7 @@ function entriesText(entries: readonly LabEntry[]): string {
   return joinNames(entries.map(({ command }) => labCommandText(command)));
 }
 
-function messageText(body: PeerBody): string {
+export function labMessageText(body: PeerBody): string {
   switch (body.type) {
     case 'RequestVote':
       return `RequestVote (term ${body.term})`;
@@ -115,7 +115,7 @@ function delivery(
     body.type === 'AppendEntries' &&
     message.body.type === 'AppendEntries' &&
     body.entries.length < message.body.entries.length;
-  const what = messageText('term' in body ? body : message.body);
+  const what = labMessageText('term' in body ? body : message.body);
   const owner = step.keepsCopy ? `A copy of ${step.from}'s` : `${step.from}'s`;
   const arrival = `${owner} ${what}${sentIn === null ? '' : ` from step ${sentIn}`} reaches ${step.to}${isCut ? ', cut short' : ''}.`;
   const reply =

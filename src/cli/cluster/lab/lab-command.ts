@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { expandPaths } from '../path-options.js';
 import { addGlobalOptions } from '../verbs/verb.js';
+import { defineLabBreak } from './break-verb.js';
 import { defineLabCheck } from './check-verb.js';
 import { defineLabInit } from './init-verb.js';
 import { defineLabUp } from './up-verb.js';
@@ -12,6 +13,7 @@ import { defineLabUp } from './up-verb.js';
  * description is the summary. The examples are in the table of verbs.
  */
 const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void> = {
+  break: defineLabBreak,
   init: defineLabInit,
   check: defineLabCheck,
   up: defineLabUp,

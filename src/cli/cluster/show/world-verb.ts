@@ -1,79 +1,66 @@
 /** The verb `world`: a simulated cluster inside the page, which needs no node behind it. */
 
-import { existsSync, mkdirSync, statSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
-import { LetoError } from '../../../base/index.js';
-import { checkPathNames, codeOrMessageOf, isDevice } from '../../../platform/index.js';
-import { readPort } from '../option-values.js';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Command } from 'commander';
+import { print } from '../../shell/output.js';
 import { globalOptionsOf } from '../verbs/verb.js';
-import { openOption } from './open-page.js';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from './document-options.js';
 import { serveDocument } from './serve-document.js';
 import { worldLessons } from './world-lessons.js';
-import { type PageFlags, writePage } from './write-page.js';
+import { checkReplaceable, savePage, writePage } from './write-page.js';
 
-interface WorldFlags extends Partial<PageFlags> {
-  readonly port: number;
-  readonly open?: boolean;
+interface WorldFlags extends DocumentFlags {
   readonly lesson?: readonly string[];
-  readonly baseUrl?: string;
 }
 
+/** Where the server has the challenges, relative to the page. */
+const challengesQuery = '?break-a-rule';
+
 export function defineWorld(verb: Command): void {
-  verb
-    .option('-p, --port <port>', 'the port of the page; 0 takes any free one', readPort, 0)
-    .addOption(openOption().conflicts('out'))
-    .option('--out <page>', 'write the page to this file instead of serving it')
-    .option('--force', 'replace the file if it exists')
+  addDocumentOptions(verb)
     .option('--lesson <path>', 'add your own lesson, or a folder of them; can be repeated', added)
-    .option('--base-url <url>', 'where the page is published: copied links point there', readUrl)
-    .action(async (flags: WorldFlags, command: Command) => {
-      const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
-      // Loaded on demand: most verbs need no page.
-      const { pageDocument } = await import('../../../web/index.js');
-      const document = pageDocument(worldLessons(lesson), baseUrl);
-      const options = globalOptionsOf(command);
-      const served = { document, fragment: '#world', port };
-      if (out === undefined) await serveDocument(served, { json: options.json, open });
-      else await writePage(document.html, { out: preparedFile(out), force }, options);
-    });
+    .action(showWorld);
+}
+
+async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
+  const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
+  // Loaded on demand: most verbs need no page.
+  const web = await import('../../../web/index.js');
+  const { pageDocument, challengesDocument, challengesFile } = web;
+  const lessons = worldLessons(lesson);
+  const challenges = challengesDocument(baseUrl && new URL(challengesFile, baseUrl).href);
+  const options = globalOptionsOf(command);
+  if (out === undefined) {
+    const document = pageDocument(lessons, baseUrl, challengesQuery);
+    const served = {
+      document,
+      linked: { [challengesQuery]: challenges },
+      fragment: '#world',
+      port,
+    };
+    return serveDocument(served, { json: options.json, open });
+  }
+  const file = preparedFile(out);
+  // Only a site gets a second file. A page of another name may be passed on alone.
+  if (basename(file) !== 'index.html') {
+    return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
+  }
+  const beside = join(dirname(file), challengesFile);
+  checkReplaceable({ out: beside, force: force || web.isChallengesDocument(textOf(beside)) });
+  await writePage(
+    pageDocument(lessons, baseUrl, challengesFile).html,
+    { out: file, force },
+    options,
+  );
+  await savePage(challenges.html, beside);
+  if (!options.json) print(`wrote ${beside}`);
+}
+
+function textOf(file: string): string {
+  return existsSync(file) && statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
 }
 
 function added(path: string, earlier: readonly string[] = []): readonly string[] {
   return [...earlier, path];
-}
-
-function readUrl(text: string): string {
-  const url = /^https?:\/\//i.test(text) && URL.canParse(text) ? new URL(text) : null;
-  if (!url) {
-    throw new InvalidArgumentError(
-      'It must be an http or https address, as in https://example.org/raft/.',
-    );
-  }
-  // Commander's own error would repeat the value.
-  if (url.username !== '' || url.password !== '') {
-    const message = '--base-url has a user name or a password, which everybody could read; omit it';
-    throw new LetoError('LETO_BAD_OPTION', message);
-  }
-  url.hash = '';
-  return url.href;
-}
-
-/**
- * Returns the file that `--out` stands for, which is index.html for a folder, and creates the folders above it.
- * @throws {LetoError} LETO_DATA_UNWRITABLE
- */
-function preparedFile(out: string): string {
-  if (out === '-' || isDevice(out)) return out;
-  const endsAsFolder = out.endsWith('/') || out.endsWith(sep);
-  const isFolder = endsAsFolder || (existsSync(out) && statSync(out).isDirectory());
-  const file = isFolder ? join(out, 'index.html') : out;
-  try {
-    checkPathNames(file);
-    if (!existsSync(dirname(file))) mkdirSync(dirname(file), { recursive: true });
-  } catch (error) {
-    const message = `can't create the folder of ${file} (${codeOrMessageOf(error)}); choose another --out`;
-    throw new LetoError('LETO_DATA_UNWRITABLE', message);
-  }
-  return file;
 }

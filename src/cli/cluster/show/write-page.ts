@@ -16,22 +16,32 @@ export interface PageFlags {
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
 export async function writePage(
   page: string,
-  { out, force }: PageFlags,
+  flags: PageFlags,
   { json }: GlobalOptions,
 ): Promise<void> {
+  const { out } = flags;
   if (out === '-') {
     process.stdout.write(page);
     return;
   }
-  if (!force && existsSync(out) && !isDevice(out)) {
-    const message = `${out} exists already; choose another --out, or replace it with --force`;
-    throw new LetoError('LETO_DATA_UNWRITABLE', message);
-  }
+  checkReplaceable(flags);
+  await savePage(page, out);
+  if (json) printJson({ out });
+  else print(`wrote ${out}`);
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export function checkReplaceable({ out, force }: PageFlags): void {
+  if (force || !existsSync(out) || isDevice(out)) return;
+  const message = `${out} exists already; choose another --out, or replace it with --force`;
+  throw new LetoError('LETO_DATA_UNWRITABLE', message);
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export async function savePage(page: string, out: string): Promise<void> {
   await writeWhole(out, page).catch((error) => {
     throw unwritableError(out, error);
   });
-  if (json) printJson({ out });
-  else print(`wrote ${out}`);
 }
 
 function unwritableError(out: string, error: unknown): LetoError {

@@ -1,4 +1,4 @@
-/** The start of the lab's page, which plays the failure that its document holds. */
+/** The start of the lab's page, which plays the failure that its document holds, or else gives the challenges. */
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -6,12 +6,14 @@ import { playbackId, playbackOfTable } from '../../lab-playback.js';
 import { freeKeysAfterClicks } from '../input/use-keys.js';
 import { unpackedText } from '../sources/unpacked-text.js';
 import { showControlsIn } from '../visible-controls.js';
+import { ChallengesPage } from './challenges-page.js';
 import { FailurePage } from './failure-page.js';
 
 async function contents(): Promise<ReactNode> {
   const packed = document.getElementById(playbackId);
+  if (!packed) return <ChallengesPage />;
   try {
-    const table = await unpackedText(JSON.parse(packed?.textContent ?? ''));
+    const table = await unpackedText(JSON.parse(packed.textContent));
     return <FailurePage {...playbackOfTable(JSON.parse(table))} />;
   } catch {
     return <p className="waiting">This file is damaged. Run leto-cluster lab check again.</p>;

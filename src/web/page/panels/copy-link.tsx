@@ -3,13 +3,13 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/index.js';
 import { baseUrlName } from '../../lessons-id.js';
-import { fragmentOf } from '../sources/address-keeper.js';
 import { linkBaseOf } from '../sources/link-base.js';
 import { linkLimits } from '../sources/link-fields.js';
-import type { SimulatedWorld } from '../sources/simulated-world.js';
 
 interface CopyLinkProps {
-  readonly world: SimulatedWorld;
+  readonly title: string;
+  /** Resolves with the end of the address, from `#` on. */
+  readonly fragment: () => Promise<string>;
   readonly onProblem: (text: string) => void;
 }
 
@@ -23,7 +23,7 @@ interface MadeLink {
 /** How long to say that the link was copied. Then another moment can be. */
 const copiedMs = 2000;
 
-export function CopyLink({ world, onProblem }: CopyLinkProps): ReactNode {
+export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNode {
   const [isDone, setDone] = useState(false);
   const [doubtful, setDoubtful] = useState<MadeLink | null>(null);
   const tell = (made: MadeLink) => {
@@ -39,10 +39,8 @@ export function CopyLink({ world, onProblem }: CopyLinkProps): ReactNode {
     <>
       <button
         type="button"
-        title={
-          world.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
-        }
-        onClick={() => void copyLink(world).then(tell, refuse)}
+        title={title}
+        onClick={() => void copyLink(fragment()).then(tell, refuse)}
       >
         {isDone ? 'Copied' : 'Copy link'}
       </button>
@@ -51,10 +49,10 @@ export function CopyLink({ world, onProblem }: CopyLinkProps): ReactNode {
   );
 }
 
-async function copyLink(world: SimulatedWorld): Promise<MadeLink> {
+async function copyLink(fragment: Promise<string>): Promise<MadeLink> {
   const baseUrl = document.querySelector<HTMLMetaElement>(`meta[name=${baseUrlName}]`)?.content;
   const { address, isLocal } = linkBaseOf(location.href, baseUrl ?? null);
-  const making = fragmentOf(world).then((fragment) => address + fragment);
+  const making = fragment.then((end) => address + end);
   const [link, isCopied] = await Promise.all([making, toClipboard(making)]);
   return { link, isCopied, isLocal, isLong: link.length > linkLimits.mailedLengthMax };
 }

@@ -5,7 +5,7 @@ import { ClusterPage } from '../cluster-page.js';
 import { LessonAtPresent } from '../lesson/lesson-at-present.js';
 import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
-import { keepAddress } from '../sources/address-keeper.js';
+import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
 import type { SimulatedWorld } from '../sources/simulated-world.js';
 import { useRecording } from '../sources/use-recording.js';
 import { Playing } from '../time/playing.js';
@@ -83,7 +83,13 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
           </button>
         </>
       )}
-      <CopyLink world={world} onProblem={onProblem} />
+      <CopyLink
+        title={
+          world.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
+        }
+        fragment={() => fragmentOf(world)}
+        onProblem={onProblem}
+      />
       <LessonPicker world={world} />
     </Timeline>
   );

@@ -1,6 +1,7 @@
 /** The way into a new simulated cluster: what Raft is, and two things to try. */
 
 import type { ReactNode } from 'react';
+import { challengesUrlName } from '../../lessons-id.js';
 import type { TeachingWorld } from '../sources/shown-world.js';
 
 interface WelcomeProps {
@@ -10,6 +11,7 @@ interface WelcomeProps {
 
 export function Welcome({ world, onKillLeader }: WelcomeProps): ReactNode {
   const first = world.state().lessons?.lessons[0];
+  const challenges = document.querySelector<HTMLMetaElement>(`meta[name=${challengesUrlName}]`);
   return (
     <section className="welcome" aria-label="Welcome">
       <h1>Raft</h1>
@@ -29,6 +31,7 @@ export function Welcome({ world, onKillLeader }: WelcomeProps): ReactNode {
           Kill the leader
         </button>
       </div>
+      {challenges && <a href={challenges.content}>Know Raft already? Break a rule</a>}
     </section>
   );
 }

@@ -1,0 +1,73 @@
+/** Searches for a solution from a player's position, in slices between which a tab can answer its user. */
+
+import type { LabTask } from '../harness/protocol.js';
+import type { LabStep } from '../harness/steps.js';
+import type { Harm } from '../judge/harm.js';
+import { raftWithout } from '../paper/broken-rules.js';
+import { nodesOfClass } from '../paper/plumbing.js';
+import { searchOn } from '../search/random-run.js';
+import { shrinkTrace } from '../search/shrinker.js';
+import { challengeTrace, isGoalOf } from './attempt.js';
+import type { Challenge } from './challenges.js';
+
+/** From the player's position, and then again from the start. */
+const triesMax = { onward: 1500, anew: 10_000 } as const;
+const inputsPerSlice = 200;
+
+export interface FoundSolution {
+  /** All steps after the opening. */
+  readonly steps: readonly LabStep[];
+  /** How many of them are the player's. */
+  readonly keptSteps: number;
+}
+
+export class SolutionSearch {
+  tries = 0;
+  hasStartedOver = false;
+  readonly #challenge: Challenge;
+  readonly #run: ReturnType<typeof nodesOfClass>;
+  readonly #task: LabTask<FoundSolution | null>;
+  #next: ReturnType<LabTask<FoundSolution | null>['next']>;
+
+  constructor(challenge: Challenge, steps: readonly LabStep[]) {
+    this.#challenge = challenge;
+    this.#run = nodesOfClass(raftWithout[challenge.name]);
+    this.#task = this.#search(steps);
+    this.#next = this.#task.next();
+  }
+
+  /** Does a little of the work. Returns `searching` while more is left, and null when it found nothing. */
+  proceed(): FoundSolution | 'searching' | null {
+    this.#run(this.#slice());
+    return this.#next.done ? this.#next.value : 'searching';
+  }
+
+  *#slice(): LabTask<void> {
+    for (let count = 0; count < inputsPerSlice && !this.#next.done; count += 1) {
+      this.#next = this.#task.next(yield this.#next.value);
+    }
+  }
+
+  *#search(steps: readonly LabStep[]): LabTask<FoundSolution | null> {
+    if (steps.length > 0) {
+      const onward = yield* this.#searchFrom(steps, triesMax.onward);
+      if (onward) return onward;
+      this.hasStartedOver = true;
+    }
+    return yield* this.#searchFrom([], triesMax.anew);
+  }
+
+  *#searchFrom(steps: readonly LabStep[], tries: number): LabTask<FoundSolution | null> {
+    const trace = challengeTrace(this.#challenge, steps);
+    const isWanted = (harm: Harm) => isGoalOf(this.#challenge, harm);
+    for (let seed = 1; seed <= tries; seed += 1) {
+      this.tries += 1;
+      const found = yield* searchOn(trace, isWanted, seed);
+      if (!found) continue;
+      const shrunk = yield* shrinkTrace(found, isWanted, trace.steps.length);
+      const added = shrunk.steps.slice(trace.steps.length);
+      return { steps: [...steps, ...added], keptSteps: steps.length };
+    }
+    return null;
+  }
+}
