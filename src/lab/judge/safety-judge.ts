@@ -40,6 +40,8 @@ function hasChanged({ before, after, input, sent }: LabTurn): boolean {
 export class SafetyJudge {
   readonly #leaders = new Map<number, string>();
   readonly #decisions = new Map<number, Decision>();
+  /** By node: its log as last seen, and how many of its first entries are those decided. */
+  readonly #sound = new Map<string, { log: readonly LabEntry[]; length: number }>();
 
   /** Takes the turns of one plain step, and the moment after it. A finding is repeated while it holds. */
   judge(turns: readonly LabTurn[], moment: LabMoment): Finding[] {
@@ -51,8 +53,25 @@ export class SafetyJudge {
       ...this.#takenBack(turn),
       ...emptyPromises(turn, moment),
     ]);
-    for (const decision of this.#decisions.values()) findings.push(...lossOf(decision, moment));
+    const soundLengths = (nodes: readonly LabNodeState[]) => nodes.map((n) => this.#soundLength(n));
+    const leaders = moment.nodes.filter(({ role }) => role === 'leader');
+    const safeTo = Math.min(Math.max(...soundLengths(moment.nodes)), ...soundLengths(leaders));
+    for (const decision of this.#decisions.values()) {
+      if (decision.index > safeTo) findings.push(...lossOf(decision, moment));
+    }
     return findings;
+  }
+
+  /** No harm lies in that part of a log. To skip it keeps a long run fast. */
+  #soundLength({ id, log }: LabNodeState): number {
+    const known = this.#sound.get(id) ?? { log, length: 0 };
+    let length = known.log === log ? known.length : 0;
+    while (length < known.length && log[length] === known.log[length]) length += 1;
+    while (log[length] && isSameLabEntry(log[length], this.#decisions.get(length + 1)?.entry)) {
+      length += 1;
+    }
+    this.#sound.set(id, { log, length });
+    return length;
   }
 
   #secondLeader({ id, role, currentTerm }: LabNodeState): Finding[] {
@@ -70,11 +89,13 @@ export class SafetyJudge {
     );
     const decidedTo = Math.max(after.commitIndex, after.lastApplied);
     const findings: Finding[] = [];
-    for (const [at, entry] of after.log.entries()) {
-      const index = at + 1;
+    const soundTo = this.#soundLength(after);
+    const from = acknowledged.length > 0 ? 1 : soundTo + 1;
+    for (let index = from; index <= after.log.length; index += 1) {
+      const entry = after.log[index - 1] as LabEntry;
       const isAcknowledged =
         entry.command?.op === 'set' && acknowledged.includes(entry.command.client);
-      if (index > decidedTo && !isAcknowledged) continue;
+      if ((index <= soundTo || index > decidedTo) && !isAcknowledged) continue;
       const made = { index, entry, by: after.id, inTerm: after.currentTerm, isAcknowledged };
       const first = this.#decisions.get(index) ?? made;
       this.#decisions.set(index, first);
