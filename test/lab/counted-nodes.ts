@@ -2,13 +2,14 @@
 
 import { assertPresent, thrownMessage } from '../../src/base/index.js';
 import {
+  explainTrace,
   type LabAnswer,
+  type LabFailure,
   type LabInput,
   type LabNodeClass,
   type LabStage,
   type LabTask,
   type LabTrace,
-  labStages,
   type ProgramFault,
   trialsOf,
 } from '../../src/lab/index.js';
@@ -39,14 +40,29 @@ export class CountedNodes {
     }
   }
 
-  /** Runs the stages up to `last`, and returns the first trace that does harm. */
-  search(seed: number, last: LabStage = 'kv'): { stage: LabStage; trace: LabTrace } | null {
-    for (const stage of labStages.slice(0, labStages.indexOf(last) + 1)) {
-      for (const trial of trialsOf(stage, seed)) {
-        const trace = this.run(trial());
-        if (trace) return { stage, trace };
-      }
-    }
-    return null;
+}
+
+/** Returns the first trace of the stage that does harm. */
+export function* searchStage(stage: LabStage, seed: number): LabTask<LabTrace | null> {
+  for (const trial of trialsOf(stage, seed)) {
+    const trace = yield* trial();
+    if (trace) return trace;
   }
+  return null;
+}
+
+export interface Catch {
+  readonly failure: LabFailure;
+  readonly searchInputs: number;
+  readonly explainInputs: number;
+}
+
+/** Returns null when the node passes the stage. */
+export function caught(NodeClass: LabNodeClass, stage: LabStage, seed: number): Catch | null {
+  const nodes = new CountedNodes(NodeClass);
+  const trace = nodes.run(searchStage(stage, seed));
+  if (!trace) return null;
+  const searchInputs = nodes.inputs;
+  const failure = assertPresent(nodes.run(explainTrace(trace)), 'a class is deterministic');
+  return { failure, searchInputs, explainInputs: nodes.inputs - searchInputs };
 }

@@ -47,8 +47,8 @@ function* wander(explorer: Explorer, prng: Prng): LabTask<void> {
   const haste = prng.pick([0.2, 1]);
   explorer.keepsCopies = prng.chance(0.5);
   let ledTerm = 0;
-  for (let count = 0; count < movesMax; count += 1) {
-    if (explorer.isOver || explorer.inputs >= inputsMax) break;
+  const goesOn = () => !explorer.isOver && explorer.inputs < inputsMax;
+  for (let count = 0; count < movesMax && goesOn(); count += 1) {
     const leader = labLeaderOf(explorer.moment);
     // A leader that writes nothing leaves no trace in the logs.
     const isNew = leader !== null && leader.currentTerm > ledTerm;

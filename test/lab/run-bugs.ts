@@ -1,0 +1,83 @@
+/**
+ * Prints how soon each planted bug is caught in its stage, and in how many steps: the worst of ten seeds.
+ *
+ *     npm run lab:bugs -- [--seed <first>] [--seeds <count>] [--processes] [<part of a name>]
+ *
+ * `--processes` repeats the slowest seed through child processes, and adds its seconds. `--correct` runs the correct
+ * variants instead.
+ */
+
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { NodePrograms } from '../../src/grader/index.js';
+import { explainTrace, type LabNodeClass, type LabStage, labStages } from '../../src/lab/index.js';
+import { correctVariants } from './correct-variants.js';
+import { caught, searchStage } from './counted-nodes.js';
+import { plantedBugs } from './planted-bugs.js';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: 'string', default: '1' },
+    seeds: { type: 'string', default: '10' },
+    processes: { type: 'boolean', default: false },
+    correct: { type: 'boolean', default: false },
+  },
+});
+const seeds = Array.from({ length: Number(values.seeds) }, (_, at) => Number(values.seed) + at);
+const server = fileURLToPath(new URL('run-planted-node.js', import.meta.url));
+
+function printRow(cells: readonly (string | number)[]): void {
+  process.stdout.write(`| ${cells.join(' | ')} |\n`);
+}
+
+async function secondsInProcesses(name: string, stage: LabStage, seed: number): Promise<string> {
+  const programs = new NodePrograms({ command: [process.execPath, server, name] });
+  const startMs = performance.now();
+  try {
+    const trace = await programs.run(searchStage(stage, seed));
+    const failure = trace && (await programs.run(explainTrace(trace)));
+    return failure ? ((performance.now() - startMs) / 1000).toFixed(1) : 'missed';
+  } finally {
+    await programs.close();
+  }
+}
+
+async function printBug(name: string, NodeClass: LabNodeClass, stage: LabStage): Promise<void> {
+  const catches = seeds.flatMap((seed) => {
+    const result = caught(NodeClass, stage, seed);
+    return result ? { ...result, seed, inputs: result.searchInputs + result.explainInputs } : [];
+  });
+  if (catches.length < seeds.length) process.exitCode = 1;
+  const [slowest] = catches.sort((a, b) => b.inputs - a.inputs);
+  printRow([
+    name,
+    stage,
+    `${catches.length} of ${seeds.length}`,
+    Math.max(0, ...catches.map(({ searchInputs }) => searchInputs)),
+    Math.max(0, ...catches.map(({ explainInputs }) => explainInputs)),
+    Math.max(0, ...catches.map(({ failure }) => failure.trace.steps.length)),
+    [...new Set(catches.map(({ failure }) => failure.harm.guarantee))].join(', '),
+    ...(values.processes && slowest ? [await secondsInProcesses(name, stage, slowest.seed)] : []),
+  ]);
+}
+
+function printVariant(name: string, NodeClass: LabNodeClass, last: LabStage): void {
+  const stages = labStages.slice(0, labStages.indexOf(last) + 1);
+  const accused = seeds.filter((seed) => stages.some((stage) => caught(NodeClass, stage, seed)));
+  if (accused.length > 0) process.exitCode = 1;
+  printRow([name, last, accused.join(', ') || 'none']);
+}
+
+const bugHeads = ['Bug', 'Stage', 'Caught', 'Inputs to catch', 'Inputs to shrink', 'Steps', 'Harm'];
+const heads = values.correct
+  ? ['Correct node', 'Up to stage', 'Seeds that accuse it']
+  : [...bugHeads, ...(values.processes ? ['Seconds'] : [])];
+printRow(heads);
+printRow(heads.map(() => '---'));
+for (const stage of labStages) {
+  const nodes = Object.entries((values.correct ? correctVariants : plantedBugs)[stage]);
+  for (const [name, NodeClass] of nodes.filter(([name]) => name.includes(positionals[0] ?? ''))) {
+    await (values.correct ? printVariant : printBug)(name, NodeClass, stage);
+  }
+}
