@@ -39,7 +39,6 @@ export class CountedNodes {
       return { fault: 'crash', text: `${input.dest} crashed.`, stderr: thrownMessage(error) };
     }
   }
-
 }
 
 /** Returns the first trace of the stage that does harm. */

@@ -53,6 +53,31 @@ export const withReplyMerged: Edit = (draft, at) => {
   ];
 };
 
+/** Merges each reply that directly follows its request, and keeps a copy only where a later step delivers it. */
+export function tidied(draft: Draft, from: number): Draft {
+  const steps = draft.steps.map((drafted, at): DraftStep => {
+    const { step } = drafted;
+    const isUsed = draft.steps.slice(at + 1).some((later) => takeSameMessage(drafted, later));
+    if (at < from || step.type !== 'deliver' || isUsed) return drafted;
+    const { keepsCopy: _, ...once } = step;
+    return { ...drafted, step: once };
+  });
+  let tidy: Draft = { ...draft, steps };
+  for (let at = steps.length - 2; at >= from; at -= 1) {
+    const next = tidy.steps[at + 1];
+    const isLast = next?.step.type === 'deliver' && !next.step.keepsCopy;
+    if (isLast && next.sentBy === steps[at]?.id && next.step.message.endsWith('Reply')) {
+      tidy = withReplyMerged(tidy, at)[0] ?? tidy;
+    }
+  }
+  return tidy;
+}
+
+function takeSameMessage(a: DraftStep, b: DraftStep): boolean {
+  if (a.step.type !== 'deliver' || b.step.type !== 'deliver') return false;
+  return a.sentBy === b.sentBy && a.step.to === b.step.to && a.step.message === b.step.message;
+}
+
 /** A step that only brings a node up to date is needless if the node took part in the election before it. */
 export const withOtherVoter: Edit = (draft, at) => {
   const rest = replaced(draft, at, 1);

@@ -1,6 +1,6 @@
 /** Turns a trace that does harm into the shortest and clearest failure that the budget allows. */
 
-import { assertPresent } from '../../base/index.js';
+import { assertPresent, Prng } from '../../base/index.js';
 import type { LabTask } from '../harness/protocol.js';
 import type { LabTrace } from '../harness/steps.js';
 import type { Harm, LabFailure } from '../judge/harm.js';
@@ -9,7 +9,7 @@ import { likelyCause } from '../tell/likely-cause.js';
 import { draftOfTrace, runDraft } from './draft.js';
 import type { HarmTest } from './explorer.js';
 import { InputBudget } from './input-budget.js';
-import { searchOn } from './random-run.js';
+import { continueAtRandom } from './random-run.js';
 import { shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
@@ -19,7 +19,6 @@ const clearStepsMax = 20;
 const retellingsMax = 200;
 /** For a failure that could merely be clearer. */
 const briefRetellingsMax = 30;
-const stallInputsMax = 8000;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
@@ -60,7 +59,10 @@ function* searchAgain(
 ): LabTask<JudgedRun | null> {
   const kept = attempt % 2 === 0 ? steps.length - 1 - ((attempt / 2) % steps.length) : 0;
   const part = { nodes, seed, steps: steps.slice(0, kept) };
-  const found = yield* searchOn(part, isWanted, attempt, powers);
+  const found = yield* continueAtRandom(part, isWanted, new Prng(attempt), {
+    powers,
+    calmChance: 0,
+  });
   const run = found && (yield* runDraft(draftOfTrace(found), isWanted));
   return run?.harms.some(isWanted) ? run : null;
 }
@@ -79,27 +81,11 @@ function* retold(first: JudgedRun, powers: SearchPowers, budget: InputBudget): L
   return best;
 }
 
-/** A stall that takes many steps often comes from a mistake that can also lose data, which is easier to follow. */
-function* unsafeInstead(stalled: JudgedRun, powers: SearchPowers): LabTask<JudgedRun | null> {
-  const budget = new InputBudget(stallInputsMax);
-  if (stepsOf(stalled) <= clearStepsMax) return null;
-  for (let attempt = 0; attempt < briefRetellingsMax && !budget.isSpent; attempt += 1) {
-    const run = yield* budget.spendOn(searchAgain(stalled.trace, breaksSafety, attempt, powers));
-    if (run) return run;
-  }
-  return null;
-}
-
 function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<JudgedRun> {
   const fault = found.records[harm.step]?.turns.find((turn) => turn.fault)?.fault;
   if (budget.isSpent || fault?.fault === 'nondeterminism') return found;
-  const powers = powersUsedIn(found.trace);
-  const instead =
-    harm.guarantee === 'progress' ? yield* budget.spendOn(unsafeInstead(found, powers)) : null;
-  const start = instead ?? found;
-  const startHarm = finalHarm(start) ?? harm;
-  const run = yield* shrinkRun(start, harmsLike(startHarm), budget);
-  return breaksSafety(startHarm) ? yield* retold(run, powers, budget) : run;
+  const run = yield* shrinkRun(found, harmsLike(harm), budget);
+  return breaksSafety(harm) ? yield* retold(run, powersUsedIn(found.trace), budget) : run;
 }
 
 /** The harm of the last step, and of several the one that loses a write. */

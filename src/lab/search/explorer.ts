@@ -21,17 +21,17 @@ export class Explorer {
   inputs = 0;
   /** While true, each message that is delivered leaves a copy, which can arrive again much later. */
   keepsCopies = false;
-  readonly #run: JudgedRun;
+  readonly run: JudgedRun;
   readonly #isWanted: HarmTest;
 
   constructor({ nodes, seed }: Omit<LabTrace, 'steps'>, powers: SearchPowers, isWanted: HarmTest) {
     this.powers = powers;
-    this.#run = new JudgedRun(nodes, seed);
+    this.run = new JudgedRun(nodes, seed);
     this.#isWanted = isWanted;
   }
 
   get moment(): LabMoment {
-    return this.#run.moment;
+    return this.run.moment;
   }
 
   get running(): LabNodeState[] {
@@ -44,12 +44,12 @@ export class Explorer {
 
   /** The steps up to the wanted harm, once it is done. */
   get found(): LabTrace | null {
-    return this.#run.harms.some(this.#isWanted) ? this.#run.trace : null;
+    return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
   }
 
   /** No further step is taken then. */
   get isOver(): boolean {
-    return this.#run.isBroken || this.#run.harms.some(this.#isWanted);
+    return this.run.isBroken || this.run.harms.some(this.#isWanted);
   }
 
   node(id: string): LabNodeState {
@@ -63,12 +63,12 @@ export class Explorer {
   }
 
   *start(): LabTask<void> {
-    this.inputs += (yield* this.#run.start()).turns.length;
+    this.inputs += (yield* this.run.start()).turns.length;
   }
 
   *take(step: LabStep): LabTask<void> {
     if (this.isOver) return;
-    const { turns } = yield* this.#run.take(step);
+    const { turns } = yield* this.run.take(step);
     this.inputs += turns.length;
   }
 

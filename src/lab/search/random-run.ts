@@ -14,8 +14,6 @@ import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 const movesMax = 200;
 /** Elections alone have few states, so short runs reach them. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
-/** A calm costs as many inputs as the run before it. */
-const calmChance = 0.1;
 const comebackChance = 0.5;
 /** The chance that a run goes on after a comeback. */
 const wanderChance = 0.2;
@@ -28,8 +26,8 @@ function mixOfMoves(prng: Prng): Move[] {
   });
 }
 
-/** Continues a run that has been started. */
-export function* runAtRandom(explorer: Explorer, prng: Prng): LabTask<void> {
+/** Continues a run that has been started. Only a calm at its end can show a lack of progress. */
+export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number): LabTask<void> {
   if (explorer.powers.writes && prng.chance(comebackChance)) {
     yield* comeback(explorer, prng);
     yield* attackOnWeakSpot(explorer) ?? [];
@@ -70,16 +68,25 @@ function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
   yield* explorer.calm();
 }
 
-/** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
-export function* searchOn(
+export function* continueAtRandom(
   trace: LabTrace,
   isWanted: HarmTest,
-  seed: number,
-  powers: SearchPowers = powersOfStage.persistence,
+  prng: Prng,
+  { powers, calmChance }: { readonly powers: SearchPowers; readonly calmChance: number },
 ): LabTask<LabTrace | null> {
   const explorer = new Explorer(trace, powers, isWanted);
   yield* explorer.start();
   for (const step of trace.steps) yield* explorer.take(step);
-  yield* runAtRandom(explorer, new Prng(seed));
+  yield* runAtRandom(explorer, prng, calmChance);
   return explorer.found;
+}
+
+/** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
+export function searchOn(
+  trace: LabTrace,
+  isWanted: HarmTest,
+  seed: number,
+): LabTask<LabTrace | null> {
+  const options = { powers: powersOfStage.persistence, calmChance: 0.1 };
+  return continueAtRandom(trace, isWanted, new Prng(seed), options);
 }

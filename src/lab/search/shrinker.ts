@@ -6,6 +6,7 @@ import type { JudgedRun } from '../judge/judged-run.js';
 import { type Draft, draftOfRun, draftOfTrace, runDraft } from './draft.js';
 import {
   type Edit,
+  tidied,
   withCalmsSpelledOut,
   withFewerNodes,
   withNodesInOrder,
@@ -51,6 +52,7 @@ class Shrinker {
   *shrink(): LabTask<void> {
     yield* this.#shorten();
     yield* this.#spellOutCalms();
+    yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
     if (this.#keptSteps === 0) {
       yield* this.#try(withNodesInOrder(this.#draft), true);
@@ -60,6 +62,7 @@ class Shrinker {
   }
 
   *#shorten(): LabTask<void> {
+    yield* this.#try(tidied(this.#draft, this.#keptSteps));
     for (let count = this.#draft.steps.length >> 1; count > 1; count >>= 1) {
       yield* this.#sweep(withoutSteps(count), count);
     }
@@ -108,6 +111,8 @@ class Shrinker {
   }
 
   *#try(draft: Draft, isFree = false): LabTask<boolean> {
+    const kept = this.#draft.steps.slice(0, this.#keptSteps);
+    if (kept.some(({ step }, at) => step !== draft.steps[at]?.step)) return false;
     const key = JSON.stringify(draft);
     if (this.#failed.has(key) || (this.#budget.isSpent && !isFree)) return false;
     const run = yield* this.#budget.spendOn(runDraft(draft, this.#isWanted));

@@ -14,13 +14,22 @@ export type LabTrial = () => LabTask<LabTrace | null>;
 /** A random trial begins new runs until the nodes have had this many inputs. */
 const trialInputs = 1000;
 
-/** The number of random trials, by the size of the cluster. Three nodes go first, because their traces are shorter. */
-const randomTrials: Readonly<Record<LabStage, Readonly<Record<3 | 5, number>>>> = {
-  election: { 3: 5, 5: 5 },
-  replication: { 3: 30, 5: 35 },
-  persistence: { 3: 20, 5: 6 },
-  kv: { 3: 14, 5: 5 },
-};
+interface RandomTrials {
+  readonly nodes: number;
+  readonly calmChance: number;
+  readonly counts: Readonly<Record<LabStage, number>>;
+}
+
+/**
+ * A failure of three nodes is shorter than one of five. Calms come last, because a mistake that both loses data and
+ * stalls is better shown by the loss, which is also far cheaper to shrink.
+ */
+const randomTrials: readonly RandomTrials[] = [
+  { nodes: 3, calmChance: 0, counts: { election: 3, replication: 20, persistence: 14, kv: 9 } },
+  { nodes: 5, calmChance: 0, counts: { election: 4, replication: 28, persistence: 5, kv: 3 } },
+  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 8, persistence: 5, kv: 6 } },
+  { nodes: 5, calmChance: 1, counts: { election: 2, replication: 6, persistence: 2, kv: 2 } },
+];
 
 function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer> {
   const seed = prng.below(2 ** 31);
@@ -29,10 +38,14 @@ function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer>
   return explorer;
 }
 
-function* randomTrial(stage: LabStage, nodes: number, prng: Prng): LabTask<LabTrace | null> {
+function* randomTrial(
+  stage: LabStage,
+  { nodes, calmChance }: RandomTrials,
+  prng: Prng,
+): LabTask<LabTrace | null> {
   for (let inputs = 0; inputs < trialInputs; ) {
     const explorer = yield* started(stage, nodes, prng);
-    yield* runAtRandom(explorer, prng);
+    yield* runAtRandom(explorer, prng, calmChance);
     if (explorer.found) return explorer.found;
     inputs += explorer.inputs;
   }
@@ -46,16 +59,19 @@ export function trialsOf(stage: LabStage, seed: number): readonly LabTrial[] {
     const own = seeds.below(2 ** 32);
     return () => trial(new Prng(own));
   };
-  return ([3, 5] as const).flatMap((nodes) => [
-    ...plainRuns[stage].map((run) =>
+  const plain = [3, 5].flatMap((nodes) =>
+    plainRuns[stage].map((run) =>
       seeded(function* (prng) {
         const explorer = yield* started(stage, nodes, prng);
         yield* run(explorer);
         return explorer.found;
       }),
     ),
-    ...Array.from({ length: randomTrials[stage][nodes] }, () =>
-      seeded((prng) => randomTrial(stage, nodes, prng)),
+  );
+  const random = randomTrials.flatMap((kind) =>
+    Array.from({ length: kind.counts[stage] }, () =>
+      seeded((prng) => randomTrial(stage, kind, prng)),
     ),
-  ]);
+  );
+  return [...plain, ...random];
 }

@@ -45,6 +45,14 @@ function valueBefore({ log }: LabNodeState, index: number, key: string): string 
   return writes.at(-1) ?? null;
 }
 
+/** The clients that are told of success in this turn, although the node's log does not hold their commands. */
+function servedWithoutEntry({ sent, after }: LabTurn): string[] {
+  return sent
+    .filter(({ body }) => body.type === 'ClientReply' && body.ok)
+    .map(({ dest }) => dest)
+    .filter((client) => !after.log.some(({ command }) => command?.client === client));
+}
+
 const replyRule =
   'A leader answers a client after it has committed and applied the entry with its command.';
 const majorityRule =
@@ -130,6 +138,27 @@ export const leaderRules: readonly PaperRule[] = [
         ) &&
         `answered ${labCommandText(command)} without asking any other node`,
     ),
+  },
+  {
+    rule: `${replyRule} Another leader may have put a different entry at that index.`,
+    section: '5.3',
+    check: (turn, memory) => {
+      const lost = servedWithoutEntry(turn)
+        .map((client) => memory.commandOf(client))
+        .find((command) => command?.op === 'set');
+      return lost ? `acknowledged ${labCommandText(lost)}, which is not in its log` : null;
+    },
+  },
+  {
+    rule: 'A new leader does not know which entries are committed. It serves no read until it has committed an entry of its own term.',
+    section: '8',
+    check: (turn, memory) => {
+      const { role, log, commitIndex, currentTerm } = turn.after;
+      const [client] = servedWithoutEntry(turn);
+      const isUnsure = role === 'leader' && (log[commitIndex]?.term ?? currentTerm) < currentTerm;
+      if (!client || !isUnsure) return null;
+      return `answered ${labCommandText(memory.commandOf(client))} before it had committed anything in term ${currentTerm}`;
+    },
   },
   {
     rule: 'The state machine applies every entry once, in the order of the log, on followers too, and anew after a restart.',

@@ -1,5 +1,6 @@
 /** What the rules need to know about a run beyond one turn: its past, and which nodes will lose their memory. */
 
+import type { LabCommand } from '../../harness/protocol.js';
 import type { LabTurn } from '../../harness/state.js';
 
 export class RunMemory {
@@ -7,6 +8,7 @@ export class RunMemory {
   /** The number of the last turn in which each node was started. */
   readonly #lastStarts = new Map<string, number>();
   readonly #timeouts = new Set<number>();
+  readonly #commands = new Map<string, LabCommand>();
   /** These are keyed by node and term. */
   readonly #votesGiven = new Map<string, string>();
   readonly #votesGot = new Map<string, Set<string>>();
@@ -25,6 +27,7 @@ export class RunMemory {
 
   /** Takes what a node learns from its input. Call it before the checks of the turn. */
   hear({ input: { src, dest, body } }: LabTurn): void {
+    if (body.type === 'ClientRequest') this.#commands.set(src, body.command);
     if (body.type === 'RequestVoteReply' && body.voteGranted) {
       const key = `${dest} ${body.term}`;
       this.#votesGot.set(key, (this.#votesGot.get(key) ?? new Set<string>()).add(src));
@@ -58,6 +61,10 @@ export class RunMemory {
   /** The only length that any election timer had in the run, if there was only one. */
   get onlyTimeoutMs(): number | null {
     return this.#timeouts.size === 1 ? ([...this.#timeouts][0] ?? null) : null;
+  }
+
+  commandOf(client: string): LabCommand | null {
+    return this.#commands.get(client) ?? null;
   }
 
   voteOf(node: string, term: number): string | null {

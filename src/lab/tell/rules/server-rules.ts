@@ -59,10 +59,21 @@ export const serverRules: readonly PaperRule[] = [
     },
   },
   {
+    rule: 'commitIndex is not persistent. It starts at 0, because the log on disk may hold entries that were never committed.',
+    section: '5.3',
+    check: ({ input, after }, { majority }) =>
+      input.body.type === 'Init' &&
+      majority > 1 &&
+      after.commitIndex > 0 &&
+      `started with commitIndex ${after.commitIndex}`,
+  },
+  {
     rule: 'commitIndex only ever rises, as long as a node runs.',
     section: '5.3',
-    check: ({ before, after }) =>
+    check: ({ input: { body }, before, after }) =>
       after.commitIndex < before.commitIndex &&
+      // The formula of Figure 2 does that, without harm, when a request has only the first of its entries.
+      !(body.type === 'AppendEntries' && body.leaderCommit > before.commitIndex) &&
       `lowered its commitIndex from ${before.commitIndex} to ${after.commitIndex}`,
   },
   {
