@@ -27,11 +27,19 @@ export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
 
 /**
  * Returns the latest request or reply, then those that wait, then earlier replies, as far as there is
- * room. They are in the order in which they were sent, so that a reply moves no line.
+ * room. They are in the order in which they were sent, so that a reply moves no line. Where a write `mayBeLost`, the
+ * last one that was acknowledged comes second.
  */
-export function chooseLines(requests: readonly ShownRequest[], linesMax: number): ShownRequest[] {
+export function chooseLines(
+  requests: readonly ShownRequest[],
+  linesMax: number,
+  mayBeLost = false,
+): ShownRequest[] {
   const byAge = [...requests].sort((a, b) => b.order - a.order);
   const waiting = byAge.filter(({ state }) => state === 'waiting');
-  const chosen = [...new Set([...byAge.slice(0, 1), ...waiting, ...byAge])].slice(0, linesMax);
+  const promised = byAge.filter(({ state, isWrite }) => mayBeLost && isWrite && state === 'done');
+  const chosen = [
+    ...new Set([...byAge.slice(0, 1), ...promised.slice(0, 1), ...waiting, ...byAge]),
+  ].slice(0, linesMax);
   return chosen.sort((a, b) => a.number - b.number);
 }

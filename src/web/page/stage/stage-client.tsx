@@ -1,7 +1,7 @@
 /** The client below the ring: its latest requests with their replies, and an arrow to each node that it asked. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import type { ClusterView, RequestNote } from '../../../control/index.js';
+import { type ClusterView, isSupported, type RequestNote } from '../../../control/index.js';
 import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
 import { type Box, grown, sharesIn, towards } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
@@ -20,7 +20,7 @@ export function StageClient({ view, layout }: StageClientProps): ReactNode {
   const isRepeating = ({ state, isRepeat }: ShownRequest) => state === 'waiting' && isRepeat;
   const isStuck = useLasting(all.find(isRepeating)?.name ?? null);
   const requests = view.speed === 0 || isStuck ? all : all.filter((line) => !isRepeating(line));
-  const lines = chooseLines(requests, layout.clientLines);
+  const lines = chooseLines(requests, layout.clientLines, !isSupported(view, 'guarantees'));
   const waitingCount = view.nodes.reduce(
     (sum, node) => sum + (node.requests?.waitingCount ?? 0),
     0,
