@@ -9,7 +9,13 @@ import { liveLimits } from '../../src/grader/live/live-limits.js';
 import { LiveOperator } from '../../src/grader/live/live-operator.js';
 import { LiveRun } from '../../src/grader/live/live-run.js';
 import { PacedClock } from '../../src/grader/live/paced-clock.js';
-import { type LabNodeClass, nodesOfClass, PaperRaft, raftWithout } from '../../src/lab/index.js';
+import {
+  AnswerReader,
+  type LabNodeClass,
+  nodesOfClass,
+  PaperRaft,
+  raftWithout,
+} from '../../src/lab/index.js';
 import { encodeReply } from '../../src/resp/index.js';
 
 /** Returns a cluster of three in which n1 leads. */
@@ -76,7 +82,7 @@ test('when the leader dies, a write is uncertain and not sent again, and a read 
 });
 
 test('no request crosses a cut link, and none waits for ever', () => {
-  const { act, ask, logs } = liveLab();
+  const { act, ask, logs, board } = liveLab();
   act('isolate n3');
   assert.equal(ask('n3', 'set', 'a', '1'), '-CLUSTERDOWN no leader');
   assert.deepEqual(logs(), [0, 0, 0]);
@@ -85,6 +91,7 @@ test('no request crosses a cut link, and none waits for ever', () => {
   assert.match(ask('n1', 'get', 'a'), /^-CLUSTERDOWN/);
   act('pause n2');
   assert.equal(ask('n2', 'get', 'a'), '-CLUSTERDOWN n2 is paused');
+  assert.equal(board.view.nodes[0]?.requests?.waitingCount, 0);
 });
 
 test('a paused leader is replaced, and follows once the pause is undone', () => {
@@ -161,6 +168,13 @@ test('what the lab cannot do is refused with a reason', () => {
   act('pause n2');
   for (let count = 0; count < liveLimits.requestsMax; count += 1) send('n2', 'get', 'a');
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
+});
+
+test('a node may answer every client of a full log in one turn, as after a restart', () => {
+  const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
+  const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
+  const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
+  assert.equal(reader.take(replies), null);
 });
 
 test('the clock follows the speed, and waits for nodes that fall behind', () => {

@@ -19,6 +19,8 @@ export function readLabCommand(
   if (command === 'get' || command === 'set') return readRequest(node, command, args);
   if (command === 'ping')
     return first === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(first);
+  // `redis-cli --pipe` finds the last reply by it.
+  if (command === 'echo' && first !== undefined) return bulkReply(first);
   if (command === 'quit') return okReply;
   if (command === 'info') return bulkReply('# Persistence\r\nloading:0\r\n');
   if (command === 'select' && first === '0') return okReply;

@@ -14,6 +14,13 @@ export const labHost = '127.0.0.1';
 /** Wide enough that most commands which the lab refuses get a reply that says why. */
 const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
 
+const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;
+
+/** The decoder takes any lower limits for those of a client that has not logged in. */
+function protocolError(error: string): Reply {
+  return errorReply(error.includes('unauthenticated') ? tooLarge : error);
+}
+
 export class LabPort {
   readonly #node: string;
   readonly #ask: (request: RequestStep) => Promise<Reply>;
@@ -70,7 +77,7 @@ export class LabPort {
         await send(socket, 'node' in read ? await this.#ask(read) : read);
         if (request[0]?.toLowerCase() === 'quit') return;
       }
-      if (error !== null) return send(socket, errorReply(error));
+      if (error !== null) return send(socket, protocolError(error));
     }
   }
 }

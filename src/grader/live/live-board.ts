@@ -55,6 +55,10 @@ export class LiveBoard {
     }
   }
 
+  clientGaveUp(client: string): void {
+    this.#watcher.clientGaveUp(client);
+  }
+
   showAct(verb: string, nodes: readonly NodeId[]): void {
     this.publish({ type: 'act', act: { verb, nodes, atMs: this.#options.dateMs() } });
   }

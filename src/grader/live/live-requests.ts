@@ -39,8 +39,14 @@ const busy = errorReply(
 
 export class LiveRequests {
   readonly #waiting = new Set<Waiting>();
+  readonly #onLeft: (client: string) => void;
   /** Of all keys and values that nodes were given. No log holds more. */
   #sentBytes = 0;
+
+  /** `onLeft` gets each client of the nodes that no longer waits for them. */
+  constructor(onLeft: (client: string) => void) {
+    this.#onLeft = onLeft;
+  }
 
   add(asked: RequestStep, answer: (reply: Reply) => void): void {
     const request = { asked, answer, deadlineMs: null, notBeforeMs: 0, sent: null, reply: null };
@@ -81,8 +87,10 @@ export class LiveRequests {
   settle(turns: readonly LabTurn[], routes: Routes): void {
     for (const request of this.#waiting) {
       request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
-      request.reply ??= request.sent && replyTo(request.sent.client, turns);
+      const { sent } = request;
+      request.reply ??= sent && replyTo(sent.client, turns);
       const reply = decide(request, routes, routes.moment.nowMs >= request.deadlineMs);
+      if (sent && (reply || !request.sent)) this.#onLeft(sent.client);
       if (reply) this.#end(request, reply);
     }
   }

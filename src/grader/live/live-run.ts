@@ -37,7 +37,7 @@ export class LiveRun implements Routes {
   readonly #board: LiveBoard;
   readonly #cluster: LabCluster;
   readonly #links: LiveLinks;
-  readonly #requests = new LiveRequests();
+  readonly #requests = new LiveRequests((client) => this.#board.clientGaveUp(client));
   readonly #judge = new SafetyJudge();
   readonly #harms = new Map<string, string>();
 

@@ -53,6 +53,14 @@ export class ClientNotes {
     }
   }
 
+  gaveUp(client: string): void {
+    const asked = this.#open.get(client);
+    this.#open.delete(client);
+    if (asked?.note.state !== 'waiting') return;
+    if (asked.note.isWrite) this.#answer(asked, 'uncertain', 'UNCERTAIN');
+    else this.#answer(asked, 'refused', 'no answer');
+  }
+
   /** Returns null when nothing has changed since the last sample of this node. */
   takeSample(id: string): RequestSample | null {
     if (!this.#changed.delete(id)) return null;

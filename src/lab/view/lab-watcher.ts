@@ -85,6 +85,11 @@ export class LabWatcher {
     this.#view = foldTelemetry(this.#view, change);
   }
 
+  /** A client no longer waits for its reply. The next record shows that. */
+  clientGaveUp(client: string): void {
+    this.#clients.gaveUp(client);
+  }
+
   /** Applies an event of the driver, such as `paused`, at a time of the lab. Returns it as a change. */
   record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
     const change = {

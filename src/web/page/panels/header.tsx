@@ -48,16 +48,16 @@ export function Header(props: HeaderProps): ReactNode {
             {fault}
           </p>
         ))}
-        {view.faults.harm !== undefined && (
-          <p className="harm" role="alert">
-            {view.faults.harm}
-          </p>
-        )}
       </div>
       {isSupported(view, 'speed') && (
         <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
       )}
       <div className="views">{children}</div>
+      {view.faults.harm !== undefined && (
+        <p className="harm" role="alert">
+          {view.faults.harm}
+        </p>
+      )}
     </header>
   );
 }
