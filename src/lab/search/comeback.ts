@@ -8,7 +8,7 @@ import type { LabTask } from '../harness/protocol.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 import { callsMax, changeLeader, echoTo, preferring, spread } from './moves.js';
-import { canWin, mayVoteFor } from './weak-spots.js';
+import { attackOnWeakSpot, canWin, mayVoteFor } from './weak-spots.js';
 
 function* writeSome(explorer: Explorer, id: string, count: number): LabTask<void> {
   for (let left = count; left > 0 && explorer.moment.calls.length < callsMax; left -= 1) {
@@ -58,7 +58,8 @@ export function* comeback(explorer: Explorer, prng: Prng): LabTask<void> {
   const successor = yield* replace(explorer, prng, old);
   if (successor === null) return;
   if (prng.chance(0.6)) {
-    yield* explorer.take({ type: 'heartbeat', node: successor });
+    const hasNews = explorer.node(successor).commitIndex > explorer.node(old).commitIndex;
+    if (hasNews) yield* explorer.take({ type: 'heartbeat', node: successor });
     yield* explorer.replicate(successor, old);
   }
   const others = prng.shuffle(explorer.peersOf(old).filter((id) => id !== successor));
@@ -66,5 +67,8 @@ export function* comeback(explorer: Explorer, prng: Prng): LabTask<void> {
   if (explorer.node(old).role !== 'leader') return;
   yield* writeSome(explorer, old, prng.pick([0, 1, 1]));
   if (prng.chance(0.7)) yield* echoTo(explorer, prng, old);
+  if (prng.chance(0.3)) yield* explorer.replicate(old, successor);
+  yield* attackOnWeakSpot(explorer) ?? [];
   yield* spread(explorer, prng, old, explorer.majority - 1);
+  yield* attackOnWeakSpot(explorer) ?? [];
 }

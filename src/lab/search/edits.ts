@@ -9,6 +9,8 @@ import type { Draft, DraftStep } from './draft.js';
 export type Edit = (draft: Draft, at: number) => Draft[];
 
 const votesMovedMax = 2;
+/** The number of pairs grows with the square of the steps. */
+const pairedStepsMax = 30;
 const plainKeys = ['x', 'y', 'z'];
 
 function replaced(draft: Draft, at: number, count: number, ...steps: DraftStep[]): Draft {
@@ -28,6 +30,7 @@ export const withoutEffects: Edit = (draft, at) => {
 
 /** Some steps can only go together, such as two timeouts that keep two terms level. */
 export const withoutPair: Edit = (draft, at) => {
+  if (draft.steps.length > pairedStepsMax) return [];
   const rest = replaced(draft, at, 1);
   return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
 };
@@ -87,7 +90,7 @@ export const withOtherVoter: Edit = (draft, at) => {
       ? { step, drafted, place }
       : [],
   );
-  return (gone ? nodesOfStep(gone.step) : []).flatMap((to) =>
+  return (gone && !('key' in gone.step) ? nodesOfStep(gone.step).slice(0, 1) : []).flatMap((to) =>
     votes
       .filter(({ step }) => step.from !== to && step.to !== to)
       .slice(-votesMovedMax)

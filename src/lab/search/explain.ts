@@ -6,19 +6,25 @@ import type { LabTrace } from '../harness/steps.js';
 import type { Harm, LabFailure } from '../judge/harm.js';
 import type { JudgedRun } from '../judge/judged-run.js';
 import { likelyCause } from '../tell/likely-cause.js';
-import { draftOfTrace, runDraft } from './draft.js';
-import type { HarmTest } from './explorer.js';
+import { comeback } from './comeback.js';
+import { draftOfRun, draftOfTrace, runDraft } from './draft.js';
+import { tidied } from './edits.js';
+import { Explorer, type HarmTest } from './explorer.js';
 import { InputBudget } from './input-budget.js';
-import { continueAtRandom } from './random-run.js';
-import { shrinkRun } from './shrinker.js';
+import { runAtRandom } from './random-run.js';
+import { shrinkRoughly, shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
-const explainInputsMax = 36_000;
+const explainInputsMax = 33_000;
+/** Kept back for the run that is chosen in the end. */
+const finishInputsMax = 6000;
 /** A trace of more steps is hard to follow, so another is sought. */
 const clearStepsMax = 20;
-const retellingsMax = 200;
+const retellingsMax = 1000;
+const continuationEvery = 8;
+const needlessStepsMax = 3;
 /** For a failure that could merely be clearer. */
-const briefRetellingsMax = 30;
+const briefRetellingsMax = 150;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
@@ -50,21 +56,32 @@ function isVivid({ harms }: JudgedRun): boolean {
   return harms.some((harm) => harm.losesWrite || harm.guarantee === 'election-safety');
 }
 
-/** One try to reach a wanted harm from a part of the trace: every other time from its start. */
+/**
+ * One try to reach a wanted harm again. A long failure mostly needs several leaders, so most tries are a comeback
+ * alone, which is cheap. The others continue a part of the trace.
+ */
 function* searchAgain(
   { nodes, seed, steps }: LabTrace,
   isWanted: HarmTest,
   attempt: number,
   powers: SearchPowers,
 ): LabTask<JudgedRun | null> {
-  const kept = attempt % 2 === 0 ? steps.length - 1 - ((attempt / 2) % steps.length) : 0;
-  const part = { nodes, seed, steps: steps.slice(0, kept) };
-  const found = yield* continueAtRandom(part, isWanted, new Prng(attempt), {
-    powers,
-    calmChance: 0,
-  });
-  const run = found && (yield* runDraft(draftOfTrace(found), isWanted));
-  return run?.harms.some(isWanted) ? run : null;
+  const prng = new Prng(seed + attempt);
+  const explorer = new Explorer({ nodes, seed }, powers, isWanted);
+  yield* explorer.start();
+  if (powers.writes && attempt % continuationEvery !== 0) yield* comeback(explorer, prng);
+  else {
+    const kept = steps.length - (Math.floor(attempt / continuationEvery) % steps.length);
+    for (const step of steps.slice(0, kept)) yield* explorer.take(step);
+    yield* runAtRandom(explorer, prng, 0);
+  }
+  return explorer.found && explorer.run;
+}
+
+/** To shrink a run costs as much as a hundred tries, so only one that is nearly short enough is worth it. */
+function isPromising(run: JudgedRun, best: JudgedRun): boolean {
+  const { steps } = tidied(draftOfRun(run, 0), 0);
+  return steps.length <= Math.max(clearStepsMax, stepsOf(best)) + needlessStepsMax;
 }
 
 /** Looks for another run that is short enough and loses a write. */
@@ -75,7 +92,7 @@ function* retold(first: JudgedRun, powers: SearchPowers, budget: InputBudget): L
     if (isShort && (isVivid(best) || !powers.writes || attempt >= briefRetellingsMax)) break;
     const isWanted = isShort ? losesWrite : breaksSafety;
     const run = yield* budget.spendOn(searchAgain(best.trace, isWanted, attempt, powers));
-    const other = run && (yield* shrinkRun(run, isWanted, budget));
+    const other = run && isPromising(run, best) && (yield* shrinkRoughly(run, isWanted, budget));
     if (other && stepsOf(other) <= Math.max(clearStepsMax, stepsOf(best))) best = other;
   }
   return best;
@@ -84,8 +101,11 @@ function* retold(first: JudgedRun, powers: SearchPowers, budget: InputBudget): L
 function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<JudgedRun> {
   const fault = found.records[harm.step]?.turns.find((turn) => turn.fault)?.fault;
   if (budget.isSpent || fault?.fault === 'nondeterminism') return found;
-  const run = yield* shrinkRun(found, harmsLike(harm), budget);
-  return breaksSafety(harm) ? yield* retold(run, powersUsedIn(found.trace), budget) : run;
+  if (!breaksSafety(harm)) return yield* shrinkRun(found, harmsLike(harm), budget);
+  const rough = yield* shrinkRoughly(found, harmsLike(harm), budget);
+  const best = yield* retold(rough, powersUsedIn(found.trace), budget);
+  const isWanted = harmsLike(finalHarm(best) ?? harm);
+  return yield* shrinkRun(best, isWanted, new InputBudget(finishInputsMax));
 }
 
 /** The harm of the last step, and of several the one that loses a write. */

@@ -7,13 +7,14 @@ import { labLeaderOf } from '../judge/calm-goal.js';
 import { comeback } from './comeback.js';
 import { Explorer, type HarmTest } from './explorer.js';
 import { changeLeader, kill, type Move, weightedMoves, write } from './moves.js';
-import { powersOfStage, type SearchPowers } from './stages.js';
+import { powersOfStage } from './stages.js';
 import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
 /** Ends a run in which the moves do nothing. */
 const movesMax = 200;
 /** Elections alone have few states, so short runs reach them. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
+const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
 /** The chance that a run goes on after a comeback. */
 const wanderChance = 0.2;
@@ -30,7 +31,6 @@ function mixOfMoves(prng: Prng): Move[] {
 export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number): LabTask<void> {
   if (explorer.powers.writes && prng.chance(comebackChance)) {
     yield* comeback(explorer, prng);
-    yield* attackOnWeakSpot(explorer) ?? [];
     if (prng.chance(wanderChance)) yield* wander(explorer, prng);
   } else yield* wander(explorer, prng);
   if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
@@ -68,25 +68,15 @@ function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
   yield* explorer.calm();
 }
 
-export function* continueAtRandom(
-  trace: LabTrace,
-  isWanted: HarmTest,
-  prng: Prng,
-  { powers, calmChance }: { readonly powers: SearchPowers; readonly calmChance: number },
-): LabTask<LabTrace | null> {
-  const explorer = new Explorer(trace, powers, isWanted);
-  yield* explorer.start();
-  for (const step of trace.steps) yield* explorer.take(step);
-  yield* runAtRandom(explorer, prng, calmChance);
-  return explorer.found;
-}
-
 /** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
-export function searchOn(
+export function* searchOn(
   trace: LabTrace,
   isWanted: HarmTest,
   seed: number,
 ): LabTask<LabTrace | null> {
-  const options = { powers: powersOfStage.persistence, calmChance: 0.1 };
-  return continueAtRandom(trace, isWanted, new Prng(seed), options);
+  const explorer = new Explorer(trace, powersOfStage.persistence, isWanted);
+  yield* explorer.start();
+  for (const step of trace.steps) yield* explorer.take(step);
+  yield* runAtRandom(explorer, new Prng(seed), searchOnCalmChance);
+  return explorer.found;
 }

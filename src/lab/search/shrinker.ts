@@ -23,15 +23,16 @@ import { InputBudget } from './input-budget.js';
 
 const shrinkInputsMax = 30_000;
 const roundsMax = 10;
+/** A shorter draft seldom has a whole chunk to spare. */
+const unchunkedStepsMax = 25;
 /** A sweep takes one option from each step. */
 const optionsMax = 2;
-/** The number of pairs grows with the square of the steps. */
-const pairedStepsMax = 30;
 /** A calm that cannot be told in fewer steps than this stays a calm. */
 const spelledOutStepsMax = 30;
 
 const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
-const costlyEdits = [withOtherVoter, ...[2, 3, 4, 5].map(withoutSteps)];
+const quickLastResorts = [withOtherVoter];
+const allLastResorts = [withOtherVoter, ...[2, 3, 4, 5].map(withoutSteps), withoutPair];
 
 class Shrinker {
   run: JudgedRun;
@@ -49,9 +50,13 @@ class Shrinker {
     this.#budget = budget;
   }
 
-  *shrink(): LabTask<void> {
-    yield* this.#shorten();
-    yield* this.#spellOutCalms();
+  *shrink(lastResorts: readonly Edit[]): LabTask<void> {
+    yield* this.#shorten(lastResorts);
+    yield* this.#spellOutCalms(lastResorts);
+  }
+
+  /** Makes the steps plainer. What takes one replay is done even when the budget is spent. */
+  *polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
     if (this.#keptSteps === 0) {
@@ -61,38 +66,35 @@ class Shrinker {
     if (this.run.records.some(({ isSkipped }) => isSkipped)) yield* this.#try(this.#draft, true);
   }
 
-  *#shorten(): LabTask<void> {
+  *#shorten(lastResorts: readonly Edit[]): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps));
     for (let count = this.#draft.steps.length >> 1; count > 1; count >>= 1) {
+      if (this.#draft.steps.length <= unchunkedStepsMax) break;
       yield* this.#sweep(withoutSteps(count), count);
     }
     for (let round = 0; round < roundsMax; round += 1) {
-      if (!(yield* this.#shortenOnce())) return;
+      if (!(yield* this.#shortenOnce(lastResorts))) return;
     }
   }
 
-  /** Tries the costly edits only when the cheap ones gain nothing. Returns whether any has. */
-  *#shortenOnce(): LabTask<boolean> {
+  /** Returns whether it has gained anything. */
+  *#shortenOnce(lastResorts: readonly Edit[]): LabTask<boolean> {
     const { nodes, steps } = this.#draft;
     const hasGained = () => this.#draft.nodes < nodes || this.#draft.steps.length < steps.length;
     for (const edit of cheapEdits) yield* this.#sweep(edit);
     if (this.#keptSteps === 0) yield* this.#tryAny(withFewerNodes(this.#draft));
-    for (const edit of steps.length <= pairedStepsMax
-      ? [...costlyEdits, withoutPair]
-      : costlyEdits) {
-      if (!hasGained()) yield* this.#sweep(edit);
-    }
+    for (const edit of lastResorts) if (!hasGained()) yield* this.#sweep(edit);
     return hasGained();
   }
 
   /** A calm hides many messages behind one step. Only a lack of progress needs it. */
-  *#spellOutCalms(): LabTask<void> {
+  *#spellOutCalms(lastResorts: readonly Edit[]): LabTask<void> {
     const { run } = this;
     const draft = this.#draft;
     if (run.harms.find(this.#isWanted)?.guarantee === 'progress') return;
     if (!draft.steps.slice(this.#keptSteps).some(({ step }) => step.type === 'calm')) return;
     if (!(yield* this.#try(withCalmsSpelledOut(draft, this.#keptSteps, run.records)))) return;
-    yield* this.#shorten();
+    yield* this.#shorten(lastResorts);
     if (this.#draft.steps.length <= Math.max(spelledOutStepsMax, draft.steps.length)) return;
     this.run = run;
     this.#draft = draft;
@@ -134,7 +136,19 @@ export function* shrinkRun(
   keptSteps = 0,
 ): LabTask<JudgedRun> {
   const shrinker = new Shrinker(run, isWanted, keptSteps, budget);
-  yield* shrinker.shrink();
+  yield* shrinker.shrink(allLastResorts);
+  yield* shrinker.polish();
+  return shrinker.run;
+}
+
+/** Enough to compare the run with others, at a third of the cost. */
+export function* shrinkRoughly(
+  run: JudgedRun,
+  isWanted: HarmTest,
+  budget: InputBudget,
+): LabTask<JudgedRun> {
+  const shrinker = new Shrinker(run, isWanted, 0, budget);
+  yield* shrinker.shrink(quickLastResorts);
   return shrinker.run;
 }
 

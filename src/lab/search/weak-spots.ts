@@ -65,9 +65,10 @@ export function* standIn(
   yield* explorer.canvass(id, voters);
 }
 
-/** A node that lacks a committed entry could be elected. */
+/** A node that lacks a committed entry could be elected. The one with the latest term needs the fewest steps. */
 function unsafeCommit(explorer: Explorer): LabTask<void> | null {
-  const node = nodesBehind(explorer).find((behind) => canWin(explorer, behind));
+  const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
+  const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
   if (!node) return null;
   const voters = explorer.peersOf(node.id).filter((id) => mayVoteFor(explorer.node(id), node));
   return explorer.elect(node.id, voters);
