@@ -9,7 +9,7 @@ import type { Operation } from './operation.js';
 import { type SearchBounds, search } from './search.js';
 import { smallestViolation } from './smallest.js';
 
-export type Verdict =
+export type HistoryVerdict =
   | { readonly type: 'linearizable' }
   | {
       readonly type: 'NOT linearizable';
@@ -24,7 +24,7 @@ export type Verdict =
  * Judges a history key by key: it is linearizable if and only if its part on each key is (Herlihy
  * and Wing, 1990). All keys must be absent at the beginning, and expire as `Expiry` says. The bounds apply to each key.
  */
-export function judge(history: readonly Operation[], bounds: SearchBounds): Verdict {
+export function judge(history: readonly Operation[], bounds: SearchBounds): HistoryVerdict {
   const unknown: ByteString[] = [];
   for (const [key, performed] of byKey(history)) {
     const operations = [...performed, ...expiriesOf(performed)];

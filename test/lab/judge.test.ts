@@ -100,7 +100,8 @@ test('a calm without a majority does no harm', () => {
 });
 
 test('a failure is told step by step, with stderr as text', () => {
-  class Talks extends raftWithout['conflict-truncation'] {
+  class Talks extends PaperRaft {
+    override storeEntries = raftWithout['conflict-truncation'].prototype.storeEntries;
     override answer(input: LabInput) {
       const isLate = input.body.type === 'AppendEntries' && input.body.entries.length === 0;
       return { ...super.answer(input), stderr: isLate ? 'cut \x1b[2J\r\n' : '' };

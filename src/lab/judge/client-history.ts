@@ -4,7 +4,7 @@ import { joinNames, shortened } from '../../base/index.js';
 import { judge, type Operation } from '../../linearizability/index.js';
 import type { LabCall } from '../harness/state.js';
 import { labCommandText } from './entries.js';
-import type { Finding } from './safety-judge.js';
+import type { HarmSeen } from './safety-judge.js';
 
 const bounds = { configurationsMax: 20_000, isOverdue: () => false };
 const valueShownMax = 40;
@@ -36,7 +36,7 @@ function told({ command, node, reply }: LabCall): string {
 }
 
 /** `calls` must be all of a run. */
-export function judgeCalls(calls: readonly LabCall[]): Finding[] {
+export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
   const seen = calls.filter(({ command, reply }) => command.op === 'set' || reply?.ok);
   const verdict = judge(seen.map(operationOf), bounds);
   if (verdict.type !== 'NOT linearizable') return [];

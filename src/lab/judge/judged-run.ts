@@ -8,7 +8,7 @@ import type { CalmStep, LabStep, LabTrace, PlainStep } from '../harness/steps.js
 import { CalmGoal, longestTimeoutMs } from './calm-goal.js';
 import { judgeCalls } from './client-history.js';
 import type { Harm, StepRecord } from './harm.js';
-import { type Finding, SafetyJudge } from './safety-judge.js';
+import { type HarmSeen, SafetyJudge } from './safety-judge.js';
 
 /** A calm lasts this long at most, or so many of the longest election timeout if that is more. */
 const calmMs = 5000;
@@ -117,7 +117,7 @@ export class JudgedRun {
     if (hasRead) for (const finding of judgeCalls(moment.calls)) this.#note(finding);
   }
 
-  #note(finding: Finding): void {
+  #note(finding: HarmSeen): void {
     const isKnown = this.#harms.some(
       ({ guarantee, losesWrite }) =>
         guarantee === finding.guarantee && (losesWrite || !finding.losesWrite),

@@ -5,7 +5,7 @@ import type { LabMoment, LabNodeState, LabTurn } from '../harness/state.js';
 import { isSameCommand, isSameLabEntry, labCommandText } from './entries.js';
 import type { Harm } from './harm.js';
 
-export type Finding = Omit<Harm, 'step'>;
+export type HarmSeen = Omit<Harm, 'step'>;
 
 /** An entry that a node has committed, applied or acknowledged. */
 interface Decision {
@@ -44,7 +44,7 @@ export class SafetyJudge {
   readonly #sound = new Map<string, { log: readonly LabEntry[]; length: number }>();
 
   /** Takes the turns of one plain step, and the moment after it. A finding is repeated while it holds. */
-  judge(turns: readonly LabTurn[], moment: LabMoment): Finding[] {
+  judge(turns: readonly LabTurn[], moment: LabMoment): HarmSeen[] {
     // A kill has no turn, and may lose what was not persisted.
     if (turns.length > 0 && !turns.some(hasChanged)) return [];
     const findings = turns.flatMap((turn) => [
@@ -74,7 +74,7 @@ export class SafetyJudge {
     return length;
   }
 
-  #secondLeader({ id, role, currentTerm }: LabNodeState): Finding[] {
+  #secondLeader({ id, role, currentTerm }: LabNodeState): HarmSeen[] {
     if (role !== 'leader') return [];
     const first = this.#leaders.get(currentTerm) ?? id;
     this.#leaders.set(currentTerm, first);
@@ -83,12 +83,12 @@ export class SafetyJudge {
     return [{ guarantee: 'election-safety', text, losesWrite: false }];
   }
 
-  #otherDecisions({ after, sent }: LabTurn): Finding[] {
+  #otherDecisions({ after, sent }: LabTurn): HarmSeen[] {
     const acknowledged = sent.flatMap(({ dest, body }) =>
       body.type === 'ClientReply' && body.ok ? [dest] : [],
     );
     const decidedTo = Math.max(after.commitIndex, after.lastApplied);
-    const findings: Finding[] = [];
+    const findings: HarmSeen[] = [];
     const soundTo = this.#soundLength(after);
     const from = acknowledged.length > 0 ? 1 : soundTo + 1;
     for (let index = from; index <= after.log.length; index += 1) {
@@ -106,7 +106,7 @@ export class SafetyJudge {
   }
 
   /** The entry may survive elsewhere, so no write is lost yet. */
-  #takenBack({ before, after, fault }: LabTurn): Finding[] {
+  #takenBack({ before, after, fault }: LabTurn): HarmSeen[] {
     if (fault || before.log === after.log) return [];
     const at = before.log
       .slice(0, before.commitIndex)
@@ -119,8 +119,8 @@ export class SafetyJudge {
 }
 
 /** A write that is acknowledged without an entry has no index, so it is never a decision. */
-function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): Finding[] {
-  return sent.flatMap(({ dest, body }): Finding[] => {
+function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
+  return sent.flatMap(({ dest, body }): HarmSeen[] => {
     if (body.type !== 'ClientReply' || !body.ok) return [];
     const command = calls.find((call) => call.command.client === dest)?.command;
     const isLogged = ({ log }: LabNodeState) => log.some((entry) => entry.command?.client === dest);
@@ -130,7 +130,7 @@ function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): F
   });
 }
 
-function disagreement(first: Decision, other: Decision, isApplied: boolean): Finding {
+function disagreement(first: Decision, other: Decision, isApplied: boolean): HarmSeen {
   const differs = !isSameCommand(first.entry.command, other.entry.command);
   const what = `${labCommandText(other.entry.command)} (term ${other.entry.term})`;
   return {
@@ -140,7 +140,7 @@ function disagreement(first: Decision, other: Decision, isApplied: boolean): Fin
   };
 }
 
-function lossOf(decision: Decision, { nodes }: LabMoment): Finding[] {
+function lossOf(decision: Decision, { nodes }: LabMoment): HarmSeen[] {
   const losesWrite = decision.isAcknowledged;
   if (!nodes.some((node) => holds(node, decision))) {
     return [{ guarantee: 'durability', text: `No log has ${told(decision)}.`, losesWrite }];

@@ -11,7 +11,7 @@ import {
   type HistoryRecord,
   toHistoryRecord,
 } from '../../../check/index.js';
-import type { Verdict } from '../../../linearizability/index.js';
+import type { HistoryVerdict } from '../../../linearizability/index.js';
 
 /** The document of `check --json`. */
 export interface CheckReport {
@@ -22,7 +22,7 @@ export interface CheckReport {
   readonly faults: CheckProgress['faults'];
   readonly longestMsWithoutWrite: number;
   readonly crashes: readonly string[];
-  readonly verdict: Verdict['type'];
+  readonly verdict: HistoryVerdict['type'];
   /** Why the verdict is unknown; absent for the other verdicts. */
   readonly reason?: string;
   /** The smallest set of operations that is not linearizable; absent for the other verdicts. */
@@ -36,7 +36,7 @@ const shownCharsMax = 120;
 export function toCheckReport(
   run: CheckRun,
   { seed, seconds, clients }: CheckOptions,
-  verdict: Verdict,
+  verdict: HistoryVerdict,
 ): CheckReport {
   const { tally: operations, faults, crashes } = run;
   const longestMsWithoutWrite = Math.round(run.longestMsWithoutWrite);
@@ -52,7 +52,10 @@ export function toCheckReport(
 }
 
 /** A history without an acknowledged write, or without a final read of all keys, proves nothing. */
-function reasonForUnknown({ history, unreadKeys }: CheckRun, verdict: Verdict): string | null {
+function reasonForUnknown(
+  { history, unreadKeys }: CheckRun,
+  verdict: HistoryVerdict,
+): string | null {
   if (verdict.type === 'unknown') {
     return `the search for a valid order took too long for ${verdict.keys.join(', ')}; use fewer --seconds`;
   }
