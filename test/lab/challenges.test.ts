@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { assertPresent, Prng } from '../../src/base/index.js';
 import {
   type Challenge,
+  challengeStepsMax,
   challenges,
   type FoundSolution,
   type LabMoment,
@@ -82,6 +83,14 @@ for (const challenge of challenges) {
     assert.ok(playChallenge(challenge, stepsOfText(stepsAsText(steps))).win);
   });
 }
+
+test('the search starts over when an attempt has no steps left', () => {
+  const challenge = named('vote-restriction');
+  const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
+  const { steps, keptSteps } = searched(challenge, own);
+  assert.equal(keptSteps, 0);
+  assert.ok(playChallenge(challenge, steps).win);
+});
 
 test('the first difference is the step at which the rule acts', () => {
   const challenge = named('persistent-vote');

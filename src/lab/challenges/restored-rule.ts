@@ -15,6 +15,7 @@ export interface RestoredAttempt extends ChallengeAttempt {
 
 /** What is compared, the most telling first. Timers are left out, because random ones always differ. */
 const aspects: readonly ((node: LabNodeState) => string)[] = [
+  ({ role }) => (role === 'leader' ? 'is leader' : 'is not leader'),
   ({ isRunning, role }) => (isRunning ? `is ${role}` : 'is dead'),
   ({ log }) =>
     log.length === 0

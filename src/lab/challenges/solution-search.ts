@@ -9,9 +9,10 @@ import { searchOn } from '../search/random-run.js';
 import { shrinkTrace } from '../search/shrinker.js';
 import { challengeTrace, isGoalOf } from './attempt.js';
 import type { Challenge } from './challenges.js';
+import { challengeStepsMax } from './step-text.js';
 
-/** From the player's position, and then again from the start. */
-const triesMax = { onward: 1500, anew: 10_000 } as const;
+/** From the player's position, and then again from the start. Each try replays their steps, so tries are no measure. */
+const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
 const inputsPerSlice = 200;
 
 export interface FoundSolution {
@@ -24,6 +25,7 @@ export interface FoundSolution {
 export class SolutionSearch {
   tries = 0;
   hasStartedOver = false;
+  #inputs = 0;
   readonly #challenge: Challenge;
   readonly #run: ReturnType<typeof nodesOfClass>;
   readonly #task: LabTask<FoundSolution | null>;
@@ -44,28 +46,31 @@ export class SolutionSearch {
 
   *#slice(): LabTask<void> {
     for (let count = 0; count < inputsPerSlice && !this.#next.done; count += 1) {
+      this.#inputs += 1;
       this.#next = this.#task.next(yield this.#next.value);
     }
   }
 
   *#search(steps: readonly LabStep[]): LabTask<FoundSolution | null> {
     if (steps.length > 0) {
-      const onward = yield* this.#searchFrom(steps, triesMax.onward);
+      const onward = yield* this.#searchFrom(steps, inputsMax.onward);
       if (onward) return onward;
       this.hasStartedOver = true;
     }
-    return yield* this.#searchFrom([], triesMax.anew);
+    return yield* this.#searchFrom([], inputsMax.anew);
   }
 
-  *#searchFrom(steps: readonly LabStep[], tries: number): LabTask<FoundSolution | null> {
+  *#searchFrom(steps: readonly LabStep[], inputs: number): LabTask<FoundSolution | null> {
     const trace = challengeTrace(this.#challenge, steps);
     const isWanted = (harm: Harm) => isGoalOf(this.#challenge, harm);
-    for (let seed = 1; seed <= tries; seed += 1) {
+    const untilInputs = this.#inputs + inputs;
+    while (this.#inputs < untilInputs) {
       this.tries += 1;
-      const found = yield* searchOn(trace, isWanted, seed);
+      const found = yield* searchOn(trace, isWanted, this.tries);
       if (!found) continue;
       const shrunk = yield* shrinkTrace(found, isWanted, trace.steps.length);
       const added = shrunk.steps.slice(trace.steps.length);
+      if (steps.length + added.length > challengeStepsMax) return null;
       return { steps: [...steps, ...added], keptSteps: steps.length };
     }
     return null;

@@ -1,6 +1,6 @@
 /** The player's attempt: the picture after their last step, and what they can do next. */
 
-import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import type { Intent } from '../../../control/index.js';
 import {
   type Challenge,
@@ -13,6 +13,7 @@ import {
 } from '../../../lab/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
+import { useSize } from '../use-size.js';
 import { attemptSentences, stepCountText } from './attempt-text.js';
 import { type ChallengePosition, toChallengeLink } from './challenge-link.js';
 import { AttemptVerdict } from './harm-banner.js';
@@ -117,11 +118,11 @@ function Solved({ challenge, count, onRestore }: SolvedProps): ReactNode {
 }
 
 function TakenSteps({ sentences }: { sentences: readonly string[] }): ReactNode {
-  const ref = useRef<HTMLElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new step is a new end.
+  const [ref, { height }] = useSize<HTMLElement>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: both move the end.
   useEffect(() => {
     ref.current?.scrollTo(0, ref.current.scrollHeight);
-  }, [sentences]);
+  }, [sentences, height]);
   return (
     <section className="lab-card taken" aria-label="Your steps" ref={ref} {...scrolledByKeys}>
       <h2>Your steps</h2>

@@ -20,7 +20,6 @@ export function ChallengePage(props: ChallengePageProps): ReactNode {
   const [replay, setReplay] = useState<ChallengeReplay | null>(null);
   useEffect(() => {
     document.title = `${challenge.title} - Break a rule`;
-    scrollTo(0, 0);
   }, [challenge]);
   const showShortest = () =>
     setReplay({ type: 'shortest', steps: stepsOfText(challenge.solution), keptSteps: 0 });

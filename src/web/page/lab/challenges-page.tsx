@@ -26,7 +26,10 @@ function openAddress(visit: number): Opened {
 export function ChallengesPage(): ReactNode {
   const [opened, setOpened] = useState(() => openAddress(0));
   useEffect(() => {
-    const follow = () => setOpened(({ visit }) => openAddress(visit + 1));
+    const follow = () => {
+      scrollTo(0, 0);
+      setOpened(({ visit }) => openAddress(visit + 1));
+    };
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);

@@ -23,7 +23,7 @@ export function FailurePage({ title, failure, stderr }: FailurePlayback): ReactN
       )}
       {harm.step === step && (
         <p className="lab-note harm">
-          <b>Here, {guarantees[harm.guarantee].name} breaks.</b>
+          <b>Broken in this step: {guarantees[harm.guarantee].name}</b>
         </p>
       )}
     </>

@@ -33,7 +33,7 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
         ))}
       </ul>
       <div className="lab-buttons waiting-head">
-        <h2>Waiting messages {moment.messages.length > 1 && <small>newest first</small>}</h2>
+        <h2>Messages {moment.messages.length > 1 && <small>newest first</small>}</h2>
         <Move
           step={letTimeRun}
           onTake={onTake}
@@ -51,7 +51,7 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
           />
         ))}
         {moment.messages.length === 0 && (
-          <li className="none">None. A timeout, a heartbeat or a write sends some.</li>
+          <li className="none">None waits. A timeout, a heartbeat or a write sends some.</li>
         )}
       </ol>
     </>
