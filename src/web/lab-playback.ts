@@ -17,7 +17,7 @@ export interface FailurePlayback {
 }
 
 /** The members of an array or object are the positions of earlier rows. The last row is the whole. */
-export type ValueTable = readonly unknown[];
+type ValueTable = readonly unknown[];
 
 function withMembers(value: unknown, change: (member: unknown) => unknown): unknown {
   if (Array.isArray(value)) return value.map(change);

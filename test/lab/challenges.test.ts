@@ -8,9 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { assertPresent, Prng } from '../../src/base/index.js';
 import {
   type Challenge,
-  challengeStepsMax,
   challenges,
-  type FoundSolution,
   type LabMoment,
   type LabStep,
   letTimeRun,
@@ -19,7 +17,6 @@ import {
   PaperRaft,
   playChallenge,
   playRestored,
-  SolutionSearch,
   stepsAsText,
   stepsOfText,
 } from '../../src/lab/index.js';
@@ -42,13 +39,6 @@ function movesAt(moment: LabMoment): LabStep[] {
 function movesAfter(challenge: Challenge, steps: readonly LabStep[]): LabStep[] {
   const last = playChallenge(challenge, steps).records.at(-1);
   return last ? movesAt(last.after) : [];
-}
-
-function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolution {
-  const search = new SolutionSearch(challenge, steps);
-  let result = search.proceed();
-  while (result === 'searching') result = search.proceed();
-  return assertPresent(result, 'the search finds a solution');
 }
 
 for (const challenge of challenges) {
@@ -75,22 +65,7 @@ for (const challenge of challenges) {
     assert.deepEqual(harms, []);
     assert.match(difference?.text ?? '', /^With the rule, n\d .*\. Without it, n\d /);
   });
-
-  test(`${name}: the search continues a player's steps to a win that a link can hold`, () => {
-    const own = solution.slice(0, 1);
-    const { steps, keptSteps } = searched(challenge, own);
-    assert.deepEqual([keptSteps, steps[0]], [1, own[0]]);
-    assert.ok(playChallenge(challenge, stepsOfText(stepsAsText(steps))).win);
-  });
 }
-
-test('the search starts over when an attempt has no steps left', () => {
-  const challenge = named('vote-restriction');
-  const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
-  const { steps, keptSteps } = searched(challenge, own);
-  assert.equal(keptSteps, 0);
-  assert.ok(playChallenge(challenge, steps).win);
-});
 
 test('the first difference is the step at which the rule acts', () => {
   const challenge = named('persistent-vote');

@@ -5,7 +5,7 @@ import type { LabMoment, LabNodeState, WaitingMessage } from '../harness/state.j
 import type { CalmStep, LabStep } from '../harness/steps.js';
 
 /** Each move is null where it does not apply. */
-export type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;
+type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;
 
 export const letTimeRun: CalmStep = { type: 'calm', goal: 'leader' };
 

@@ -8,7 +8,7 @@ import { PaperRaft } from '../paper/paper-raft.js';
 import { type ChallengeAttempt, playChallenge } from './attempt.js';
 import type { Challenge } from './challenges.js';
 
-export interface RestoredAttempt extends ChallengeAttempt {
+interface RestoredAttempt extends ChallengeAttempt {
   /** `step` is a position in `records`. Null when the rule has not mattered yet. */
   readonly difference: { readonly step: number; readonly text: string } | null;
 }

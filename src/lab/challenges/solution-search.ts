@@ -13,6 +13,8 @@ import { challengeStepsMax } from './step-text.js';
 
 /** From the player's position, and then again from the start. Each try replays their steps, so tries are no measure. */
 const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
+/** After the first solution it goes on briefly, because shrinking does not remove every detour. */
+const inputsForShorter = 25_000;
 const inputsPerSlice = 200;
 
 export interface FoundSolution {
@@ -63,16 +65,19 @@ export class SolutionSearch {
   *#searchFrom(steps: readonly LabStep[], inputs: number): LabTask<FoundSolution | null> {
     const trace = challengeTrace(this.#challenge, steps);
     const isWanted = (harm: Harm) => isGoalOf(this.#challenge, harm);
-    const untilInputs = this.#inputs + inputs;
+    let untilInputs = this.#inputs + inputs;
+    let best: readonly LabStep[] | null = null;
     while (this.#inputs < untilInputs) {
       this.tries += 1;
       const found = yield* searchOn(trace, isWanted, this.tries);
       if (!found) continue;
       const shrunk = yield* shrinkTrace(found, isWanted, trace.steps.length);
-      const added = shrunk.steps.slice(trace.steps.length);
-      if (steps.length + added.length > challengeStepsMax) return null;
-      return { steps: [...steps, ...added], keptSteps: steps.length };
+      const all = [...steps, ...shrunk.steps.slice(trace.steps.length)];
+      if (!best || all.length < best.length) best = all;
+      untilInputs = Math.min(untilInputs, this.#inputs + inputsForShorter);
     }
-    return null;
+    return best && best.length <= challengeStepsMax
+      ? { steps: best, keptSteps: steps.length }
+      : null;
   }
 }

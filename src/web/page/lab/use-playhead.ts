@@ -15,7 +15,7 @@ export interface Playhead {
   readonly toggle: () => void;
 }
 
-export interface PlayheadStart {
+interface PlayheadStart {
   readonly at: number;
   readonly isPlaying: boolean;
 }
