@@ -29,7 +29,7 @@ export function toChallengeLink({ challenge, steps }: ChallengePosition): string
 export function fromChallengeLink(fragment: string): ChallengePosition | null {
   const fields = fieldsOfLink(fragment);
   if (fields.size === 0) return null;
-  const version = Number(fields.get('v') ?? linkVersion);
+  const version = Number(fields.get('v') ?? linkVersion) || 0;
   checkFormatVersion('it', version, linkVersion);
   const name = fields.get('challenge');
   if (!name || version !== linkVersion) throw damagedLinkError();
