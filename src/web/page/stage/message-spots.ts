@@ -5,7 +5,7 @@ import { messageWords } from '../../../picture/index.js';
 import { type Box, boxesMeet, distanceToBox, pointOn, shifted } from './geometry.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 
-export type HeldMessage = Extract<HeldEvent, { readonly type: 'message' }>;
+export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
 
 export interface Spot extends Box {
   /** As much of the message's label as there is room for. */
@@ -23,7 +23,7 @@ const markEms = { char: 0.5, labelled: 1.9, bare: 1.1, height: 1.45 } as const;
 /** Returns the spots by the numbers of the messages. A message that has one in `before` keeps it. */
 export function spotsOf(
   layout: StageLayout,
-  waiting: readonly HeldMessage[],
+  waiting: readonly MessageOnHold[],
   before: ReadonlyMap<number, Spot>,
 ): Map<number, Spot> {
   const spots = new Map(

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type ClusterView, isCutFrom, type MessageNote } from '../../../control/index.js';
 import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
-import { type HeldMessage, type Spot, spotsOf } from './message-spots.js';
+import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
 import type { StageLayout } from './stage-layout.js';
 
 /** How long a message takes to or from the place where it waits. Lessons step a few times a second. */
@@ -14,7 +14,7 @@ export interface NumberedFlight extends Flight {
 }
 
 interface Traffic {
-  readonly waiting: readonly (HeldMessage & { readonly spot: Spot })[];
+  readonly waiting: readonly (MessageOnHold & { readonly spot: Spot })[];
   readonly flights: readonly NumberedFlight[];
   /** Must be called when a flight is no longer to be seen. */
   readonly land: (key: number) => void;
@@ -63,7 +63,7 @@ export function prefersStillness(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
-function waitingIn({ held }: ClusterView): HeldMessage[] {
+function waitingIn({ held }: ClusterView): MessageOnHold[] {
   return held.filter((event) => event.type === 'message');
 }
 
