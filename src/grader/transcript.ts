@@ -17,7 +17,7 @@ export interface Exchange {
   readonly answer: LabAnswer | ProgramFault;
 }
 
-export interface Transcribed<Result> {
+interface Transcribed<Result> {
   readonly result: Result;
   readonly exchanges: readonly Exchange[];
 }
