@@ -37,7 +37,8 @@ test('the solution keeps its writes through a kill and a crash, and leaves no pr
   writeFileSync(join(folder, 'node.mjs'), wrapper);
   const labUp = (first: number, file: string) =>
     ['lab', 'up', '-p', String(first), '--', process.execPath, join(folder, file)] as const;
-  const raw = (bytes: string, at = port) => text(connect(at, '127.0.0.1').end(bytes));
+  const raw = (bytes: string, at = port) =>
+    text(endWithTest(t, connect(at, '127.0.0.1')).end(bytes));
 
   assert.match((await program.run(...labUp(port, 'missing.mjs'))).stderr, /n1 exited with code 1/);
   assert.match(
