@@ -11,7 +11,7 @@ import type {
 } from '../../control/index.js';
 import { type LabTurn, LabWatcher, type StepRecord } from '../../lab/index.js';
 
-export interface BoardOptions {
+interface BoardOptions {
   readonly cluster: string;
   /** Returns the date, in milliseconds. */
   readonly dateMs: () => number;
