@@ -230,3 +230,8 @@ test('the screens show random runs of faulty nodes as they are', () => {
     assert.deepEqual(folded, watcher.view);
   }
 });
+
+test('a cluster whose leader appends no no-op is ready once all nodes follow it', () => {
+  assert.equal(toStatus(watch(electWith('n1', 'n2')).view, 0).ready, false);
+  assert.equal(toStatus(watch([{ type: 'calm', goal: 'leader' }]).view, 0).ready, true);
+});

@@ -20,7 +20,7 @@ import type { Biography } from '../why/biography.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type NodeReport, withRow } from './node-report.js';
-import type { Capability } from './support.js';
+import { type Capability, isSupported } from './support.js';
 
 export type NodeState = 'starting' | 'running' | 'paused' | 'dead';
 
@@ -252,7 +252,9 @@ export function failedNodes({ nodes }: ClusterView): NodeView[] {
 function isReadyExcept(view: ClusterView, except: readonly NodeId[]): boolean {
   const leader = leaderOf(view)?.report;
   if (!leader) return false;
-  const { term, termStartIndex } = leader;
+  const { term } = leader;
+  // A node of the lab need not begin its term with a no-op.
+  const termStartIndex = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
   const members = [...leader.voters, ...leader.learners].filter((id) => !except.includes(id));
   if (termStartIndex === null || leader.commitIndex < termStartIndex) return false;
   return members.every((member) => {
