@@ -67,9 +67,12 @@ function* searchAgain(
   powers: SearchPowers,
 ): LabTask<JudgedRun | null> {
   const prng = new Prng(seed + attempt);
-  const explorer = new Explorer({ nodes, seed }, powers, isWanted);
+  const isComeback = powers.writes && attempt % continuationEvery !== 0;
+  // Of five nodes, a leader can reach one without committing, which may save whole elections.
+  const isWider = isComeback && steps.length > clearStepsMax && attempt % 2 === 1;
+  const explorer = new Explorer({ nodes: isWider ? 5 : nodes, seed }, powers, isWanted);
   yield* explorer.start();
-  if (powers.writes && attempt % continuationEvery !== 0) yield* comeback(explorer, prng);
+  if (isComeback) yield* comeback(explorer, prng);
   else {
     const kept = steps.length - (Math.floor(attempt / continuationEvery) % steps.length);
     for (const step of steps.slice(0, kept)) yield* explorer.take(step);
