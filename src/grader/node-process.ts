@@ -172,6 +172,6 @@ function exitFault(nodeId: string, code: number | null, signal: string | null): 
   const advice =
     code === 0
       ? 'A node must keep reading lines from stdin until stdin ends.'
-      : 'What it wrote to stderr may say why.';
+      : 'If it wrote why to stderr, that is shown with the step.';
   return { fault: 'crash', text: `${nodeId} ${how}. ${advice}` };
 }

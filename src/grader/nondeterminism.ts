@@ -17,7 +17,7 @@ const goalOfStage = {
 } as const;
 
 const chanceAdvice =
-  'The usual causes are random numbers of its own (use the random of each input), the clock, threads, and the order of a hash map or set.';
+  'The usual causes are random numbers of its own (use the `random` that comes with each input), the clock, threads, and the order of a hash map or set.';
 const leakAdvice =
   'New processes agree with each other, so the likely cause is state that survives Init, in a global, a class variable or a file. Init must start from nothing.';
 
@@ -53,6 +53,10 @@ export async function unsteadyExchanges(
   if (stray) return stray;
   const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
   const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
+  // The process did not outlive its last run, which new processes cannot show.
+  if (input.body.type === 'Init' && 'fault' in before && before.fault === 'crash') {
+    return first.slice(0, second.length);
+  }
   const text = [
     `${input.dest} is not deterministic: after the same inputs, it answered this ${input.body.type} in two ways.`,
     ...differenceLines(before, answer),

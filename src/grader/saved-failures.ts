@@ -14,8 +14,8 @@ const fileBytesMax = 64 * 2 ** 20;
 export class SavedFailures {
   readonly #folder: string;
   readonly #warn: (message: string) => void;
-  /** The stages whose file a newer release wrote. It is left untouched. */
-  readonly #newer = new Set<LabStage>();
+  /** The stages whose file could not be replayed. It may be a newer release's or the user's own, so it is left untouched. */
+  readonly #foreign = new Set<LabStage>();
 
   constructor(folder: string, warn: (message: string) => void) {
     this.#folder = folder;
@@ -33,23 +33,34 @@ export class SavedFailures {
       const html = stats.isFile() && stats.size <= fileBytesMax ? await readFile(file, 'utf8') : '';
       const { traceOfFailureDocument } = await import('../web/index.js');
       const trace = traceOfFailureDocument(html, file);
-      if (!trace) this.#warn(`${file} is damaged, and was not replayed; delete it`);
+      if (!trace)
+        this.#refuse(
+          stage,
+          `${file} is damaged or not a saved failure, and was not replayed; move or delete it`,
+        );
       return trace;
     } catch (error) {
       if (error instanceof LetoError) {
-        this.#newer.add(stage);
-        this.#warn(error.message);
+        this.#refuse(stage, error.message);
       } else if (!isMissing(error)) {
-        this.#warn(`can't read ${file} (${codeOrMessageOf(error)}), so it was not replayed`);
+        this.#refuse(
+          stage,
+          `can't read ${file} (${codeOrMessageOf(error)}), so it was not replayed`,
+        );
       }
       return null;
     }
   }
 
+  #refuse(stage: LabStage, message: string): void {
+    this.#foreign.add(stage);
+    this.#warn(message);
+  }
+
   /** Returns the file, or null when it was not written. */
   async save(stage: LabStage, failure: LabFailure): Promise<string | null> {
     const file = this.fileOf(stage);
-    if (this.#newer.has(stage)) {
+    if (this.#foreign.has(stage)) {
       this.#warn(`the failure was not saved; move or delete ${file}`);
       return null;
     }

@@ -7,7 +7,7 @@ export { playRestored } from './challenges/restored-rule.js';
 export { type FoundSolution, SolutionSearch } from './challenges/solution-search.js';
 export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.js';
 export { LabCluster, type StepEffect } from './harness/lab-cluster.js';
-export { messageNamed, nameOfMessage } from './harness/network.js';
+export { nameOfMessage } from './harness/network.js';
 export { labHeartbeatMs } from './harness/node-state.js';
 export type * from './harness/protocol.js';
 export { labLatencyMs, nextDueStep } from './harness/schedule.js';
@@ -25,7 +25,7 @@ export {
 } from './judge/harm.js';
 export { JudgedRun, replayTrace } from './judge/judged-run.js';
 export { SafetyJudge } from './judge/safety-judge.js';
-export { type RemovedRule, raftWithout } from './paper/broken-rules.js';
+export { raftWithout } from './paper/broken-rules.js';
 export { PaperRaft } from './paper/paper-raft.js';
 export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
 export { explainTrace } from './search/explain.js';
@@ -35,7 +35,7 @@ export { type LabStage, labStages, stageDescriptions } from './search/stages.js'
 export { type LabTrial, trialsOf } from './search/trials.js';
 export { failureLines, stderrOfStep } from './tell/failure-lines.js';
 export { likelyCause } from './tell/likely-cause.js';
-export { labMessageText, stepSentence, stepSentences } from './tell/step-sentence.js';
+export { labMessageText, stepSentences } from './tell/step-sentence.js';
 export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';
 export { labSupport } from './view/lab-support.js';
 export { LabWatcher } from './view/lab-watcher.js';

@@ -57,7 +57,7 @@ test('wrong lessons and addresses are explained, and nothing is written', async 
 test('a site gets the challenges beside its page, and no file of the user is replaced', async () => {
   const site = folderWith('with-challenges', {});
   const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
-  const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a/');
+  const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');
   writeFileSync(challenges, 'mine');
   assert.match((await write()).stderr, /break-a-rule\.html exists already/);
   assert.equal(existsSync(page), false);

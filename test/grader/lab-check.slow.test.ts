@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
@@ -79,7 +79,10 @@ test('a damaged or newer file, or a folder that cannot be written, changes no gr
     return grade.warnings.join('\n');
   };
   writeFileSync(file, '<html>');
-  assert.match(await warningsWith(cwd), /is damaged/);
+  assert.match(await warningsWith(cwd), /is damaged.*\n.*was not saved/);
+  assert.equal(readFileSync(file, 'utf8'), '<html>');
+  rmSync(file);
+  assert.equal(await warningsWith(cwd), '');
   const newer = readFileSync(file, 'utf8').replace('{"version":1,"trace"', '{"version":99,"trace"');
   writeFileSync(file, newer);
   assert.match(await warningsWith(cwd), /for a newer leto-cluster/);
@@ -101,6 +104,12 @@ test('non-determinism is named, with the field that differs and its likely cause
     'this.currentTerm += globalThis.hasRun ?? 0; globalThis.hasRun = 1;',
   ]);
   assert.match(leak, /Done\.currentTerm.*state that survives Init/s);
+});
+
+test('a program that answers one line and exits is told to keep reading', async () => {
+  const command = idleNode('setImmediate(() => process.exit(0))');
+  const { failure } = await checkLab({ command, stages: ['election'] });
+  assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
 test('output that comes after Done is named as such, wherever it lands', async () => {

@@ -99,6 +99,21 @@ test('a calm without a majority does no harm', () => {
   assert.ok(run.moment.nodes.every(({ role }) => role !== 'leader'));
 });
 
+test('a history that is too long to keep is not judged by what is left of it', () => {
+  const refused = Array.from(
+    { length: 1000 },
+    () => ({ type: 'get', node: 'n3', key: 'y' }) as const,
+  );
+  const run = runSteps([
+    ...written,
+    ...refused,
+    { type: 'get', node: 'n1', key: 'x' },
+    sendAppend('n1', 'n2'),
+  ]);
+  assert.deepEqual(run.moment.calls.at(-1)?.reply, { type: 'ClientReply', ok: true, value: '1' });
+  assert.deepEqual(run.harms, []);
+});
+
 test('a failure is told step by step, with stderr as text', () => {
   class Talks extends PaperRaft {
     override storeEntries = raftWithout['conflict-truncation'].prototype.storeEntries;

@@ -20,7 +20,11 @@ const files: readonly Row[] = [
   [
     ['TMPDIR', 'TMP', 'TEMP'],
     'The temporary directory: the first of these that is set, or `/tmp`. It holds the data of a cluster without ' +
-      '`--data-dir`, and scratch files for locking, checking data and `--open`.',
+      '`--data-dir`, and scratch files for locking, checking data, `--open` and the stderr of a node of the lab.',
+  ],
+  [
+    ['PATH', 'SystemRoot'],
+    'The lab finds the command of a node on the `PATH`. On Windows, it ends one with the `taskkill` under `SystemRoot`.',
   ],
 ];
 

@@ -16,7 +16,7 @@ import {
 import type { LabCall, LabMoment, LabNodeState, LabTurn, WaitingMessage } from './state.js';
 import type { DeliverStep, PlainStep, RequestStep } from './steps.js';
 
-/** Older requests are forgotten. No judged run makes as many. */
+/** Older requests are forgotten. */
 const callsKeptMax = 1000;
 
 const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {

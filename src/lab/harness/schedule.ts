@@ -7,7 +7,7 @@ import type { PlainStep } from './steps.js';
 /** The time that a message takes on a healthy link. */
 export const labLatencyMs = 5;
 
-export interface DueStep {
+interface DueStep {
   readonly atMs: number;
   readonly step: PlainStep;
 }

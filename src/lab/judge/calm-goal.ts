@@ -3,7 +3,6 @@
 import { joinNames } from '../../base/index.js';
 import type { LabCall, LabMoment, LabNodeState } from '../harness/state.js';
 import type { CalmStep, RequestStep } from '../harness/steps.js';
-import { labCommandText } from './entries.js';
 
 /** No other step writes this key, so the write of a calm hides no lost one. */
 const calmKey = 'calm';
@@ -71,7 +70,7 @@ export class CalmGoal {
       return `no leader stayed in office with all nodes following it, and the term has reached ${term}`;
     }
     const call = this.#call(moment);
-    if (call) return `${labCommandText(call.command)} at the leader ${call.node} did not succeed`;
+    if (call) return `the leader ${call.node} answered no ${call.command.op.toUpperCase()} with ok`;
     return `${joinNames(this.#behind(moment))} did not apply the log up to index ${this.#mustApply}`;
   }
 

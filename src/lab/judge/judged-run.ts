@@ -80,6 +80,7 @@ export class JudgedRun {
       const request = goal.request(moment);
       const due = request ? { atMs: moment.nowMs, step: request } : nextDueStep(moment);
       if (!due || due.atMs > startMs + lengthMs) {
+        this.#cluster.passTimeTo(startMs + lengthMs);
         this.#stalled(
           `In ${Math.round(lengthMs / 1000)} s without faults, ${goal.missing(moment)}.`,
         );

@@ -83,7 +83,7 @@ export class SafetyJudge {
     return [{ guarantee: 'election-safety', text, losesWrite: false }];
   }
 
-  #otherDecisions({ after, sent }: LabTurn): HarmSeen[] {
+  #otherDecisions({ before, after, sent }: LabTurn): HarmSeen[] {
     const acknowledged = sent.flatMap(({ dest, body }) =>
       body.type === 'ClientReply' && body.ok ? [dest] : [],
     );
@@ -100,7 +100,7 @@ export class SafetyJudge {
       const first = this.#decisions.get(index) ?? made;
       this.#decisions.set(index, first);
       if (isSameLabEntry(first.entry, entry)) first.isAcknowledged ||= isAcknowledged;
-      else findings.push(disagreement(first, made, index <= after.lastApplied));
+      else findings.push(disagreement(first, made, deedAt(index, before, after)));
     }
     return findings;
   }
@@ -130,12 +130,19 @@ function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): H
   });
 }
 
-function disagreement(first: Decision, other: Decision, isApplied: boolean): HarmSeen {
+/** What a node did in a turn with an entry that now counts as decided. */
+function deedAt(index: number, before: LabNodeState, after: LabNodeState) {
+  if (index > before.lastApplied && index <= after.lastApplied) return 'applied';
+  if (index > after.commitIndex) return 'acknowledged';
+  return index > before.commitIndex ? 'committed' : 'stored';
+}
+
+function disagreement(first: Decision, other: Decision, deed: ReturnType<typeof deedAt>): HarmSeen {
   const differs = !isSameCommand(first.entry.command, other.entry.command);
   const what = `${labCommandText(other.entry.command)} (term ${other.entry.term})`;
   return {
-    guarantee: isApplied && differs ? 'state-machine-safety' : 'durability',
-    text: `${other.by} ${isApplied ? 'applied' : 'committed'} ${what} in place of ${told(first)}.`,
+    guarantee: deed === 'applied' && differs ? 'state-machine-safety' : 'durability',
+    text: `${other.by} ${deed} ${what} in place of ${told(first)}.`,
     losesWrite: first.isAcknowledged && differs,
   };
 }

@@ -11,8 +11,6 @@ const paperRules = [...serverRules, ...electionRules, ...followerRules, ...leade
 
 /** `records` must come from a run in this thread, because a reply is known by its identity. */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
-  // The message of a crash says more than a rule could.
-  if (harm.guarantee === 'program') return null;
   const rules = paperRules.filter(
     ({ isForProgress }) => !isForProgress || harm.guarantee === 'progress',
   );
@@ -24,6 +22,8 @@ export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyC
     turns.map(({ turn }) => turn),
   );
   for (const { turn, step } of turns) {
+    // A crash has its own message, but may follow from an earlier mistake.
+    if (turn.fault) return null;
     memory.hear(turn);
     for (const { check, rule, section } of rules) {
       const deed = check(turn, memory);

@@ -72,6 +72,16 @@ function answers({ sent, input, before, after }: LabTurn): string[] {
   });
 }
 
+/** What a leader makes of a reply. A commit says enough by itself. */
+function progressChanges({ input, before, after }: LabTurn): string[] {
+  const isLeading = before.role === 'leader' && after.role === 'leader';
+  if (!isLeading || input.body.type !== 'AppendEntriesReply') return [];
+  if (after.commitIndex !== before.commitIndex) return [];
+  const name = input.body.success ? 'matchIndex' : 'nextIndex';
+  const index = after[name][input.src];
+  return index === before[name][input.src] ? [] : [`sets ${name}[${input.src}] to ${index}`];
+}
+
 /** Only a client's first reply counts, and a node may repeat it when it applies its log anew. */
 function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
   return calls.flatMap(({ command, reply, answeredInTurn }) => {
@@ -93,6 +103,7 @@ function deeds(turn: LabTurn, moment: LabMoment): string[] {
     ...roleChanges(turn),
     ...logChanges(turn),
     ...answers(turn),
+    ...progressChanges(turn),
     ...commits,
     ...clientReplies(turn, moment),
   ];
@@ -131,12 +142,14 @@ function diskText({ currentTerm, votedFor, log }: LabNodeState): string {
 
 function calmText({ turns, after }: StepRecord, before: LabMoment): string {
   const leader = labLeaderOf(after);
-  const requests = new Set(
-    after.calls
-      .slice(before.calls.length)
-      .map(({ command }) => (command.op === 'set' ? 'writes' : 'reads')),
-  );
-  const client = requests.size === 0 ? '' : `, and a client ${joinNames([...requests])}`;
+  const commands = after.calls
+    .filter(({ sentInTurn }) => sentInTurn >= (turns[0]?.number ?? Number.POSITIVE_INFINITY))
+    .map(({ command }) => labCommandText(command));
+  const named =
+    commands.length > entriesNamedMax
+      ? [...commands.slice(0, 1), `${commands.length - 1} more requests`]
+      : commands;
+  const client = named.length === 0 ? '' : `, and clients send ${joinNames(named)}`;
   const failed = turns.find(({ fault }) => fault);
   const state = leader ? `${leader.id} leads term ${leader.currentTerm}.` : 'nobody leads.';
   const end = failed ? `${failed.after.id} fails on ${failed.input.body.type}.` : state;
@@ -170,17 +183,13 @@ function request(step: LabStep): string {
 }
 
 /** `before` is the moment after the previous record. The text may hold a node's own, with control characters. */
-export function stepSentence(
-  record: StepRecord,
-  before: LabMoment,
-  sentIn: number | null = null,
-): string {
+function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | null): string {
   const { step, turns, after } = record;
   const [turn] = turns;
   if (!step) {
     const failed = turns.find(({ fault }) => fault);
     return failed
-      ? `${failed.after.id} fails to start.`
+      ? `${failed.after.id} ${failed.fault?.fault === 'nondeterminism' ? 'starts differently each time' : 'fails to start'}.`
       : `${joinNames(after.nodes.map(({ id }) => id))} start with empty disks.`;
   }
   if (record.isSkipped) return `${request(step)}: this does not apply now, and is skipped.`;

@@ -51,7 +51,7 @@ export class AnswerReader {
     if (this.#messages.length > 0) {
       return 'It sent messages, but no Done line. End every answer with Done, and flush stdout.';
     }
-    return 'Answer every input with a Done line, and flush stdout after it. If the node does that, look for a loop that never ends.';
+    return 'Look for a loop that never ends. If you wrote your own plumbing, answer every input with a Done line, and flush stdout after it.';
   }
 
   #takeLine(untrimmed: string): WireResult | null {

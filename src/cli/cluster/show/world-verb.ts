@@ -23,13 +23,20 @@ export function defineWorld(verb: Command): void {
     .action(showWorld);
 }
 
+/** The address of a page may name its file, or its folder with or without a slash. */
+function urlBeside(page: string, file: string): string {
+  const url = new URL(page);
+  if (!/(\/|\.html?)$/i.test(url.pathname)) url.pathname += '/';
+  return new URL(file, url).href;
+}
+
 async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
   const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
   // Loaded on demand: most verbs need no page.
   const web = await import('../../../web/index.js');
   const { pageDocument, challengesDocument, challengesFile } = web;
   const lessons = worldLessons(lesson);
-  const challenges = challengesDocument(baseUrl && new URL(challengesFile, baseUrl).href);
+  const challenges = challengesDocument(baseUrl && urlBeside(baseUrl, challengesFile));
   const options = globalOptionsOf(command);
   if (out === undefined) {
     const document = pageDocument(lessons, baseUrl, challengesQuery);

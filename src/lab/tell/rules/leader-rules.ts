@@ -85,7 +85,22 @@ export const leaderRules: readonly PaperRule[] = [
         return `sent AppendEntries as a ${after.role}`;
       const wrong = requests.find((request) => !fitsLog(request, after));
       if (!wrong) return null;
-      return `sent ${wrong.dest} an AppendEntries with prevLogIndex ${wrong.prevLogIndex} and prevLogTerm ${wrong.prevLogTerm} that does not fit its own log`;
+      const { dest, prevLogIndex, prevLogTerm } = wrong;
+      return termInLog(after, prevLogIndex) === prevLogTerm
+        ? `sent ${dest} entries that are not those after prevLogIndex ${prevLogIndex} in its own log`
+        : `sent ${dest} prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, but has no such entry in its own log`;
+    },
+  },
+  {
+    rule: "A follower's matchIndex starts at 0 in each term, and rises only to what that follower has confirmed in this term. A reply of an earlier term is ignored.",
+    section: '5.3',
+    check: ({ after: { id, role, currentTerm, matchIndex } }, memory) => {
+      if (role !== 'leader') return null;
+      const wrong = Object.entries(matchIndex).find(
+        ([peer, index]) => index > 0 && !memory.holdersOf(id, currentTerm, index).includes(peer),
+      );
+      if (!wrong) return null;
+      return `has matchIndex ${wrong[1]} for ${wrong[0]}, which ${wrong[0]} has not confirmed in term ${currentTerm}`;
     },
   },
   {
@@ -127,7 +142,7 @@ export const leaderRules: readonly PaperRule[] = [
     },
   },
   {
-    rule: 'A leader may have been replaced without knowing it. So a read goes through the log, or waits until a majority has confirmed the leader.',
+    rule: 'A leader may have been replaced without knowing it, or be too new to know what is committed. So a read goes through the log, or waits until a majority has confirmed the leader.',
     section: '8',
     check: onInput(
       'ClientRequest',
@@ -248,7 +263,7 @@ export const leaderRules: readonly PaperRule[] = [
       return (
         after.role === 'leader' &&
         silent !== undefined &&
-        `applied ${labCommandText(silent.command)}, and sent its client no ClientReply with ok`
+        `raised lastApplied to ${after.lastApplied}, and sent the client of ${labCommandText(silent.command)} no ClientReply with ok`
       );
     },
   },
