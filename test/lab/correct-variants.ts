@@ -137,6 +137,12 @@ class FastBacktrackingRaft extends PaperRaft {
   }
 }
 
+export class NoOpBacktrackingRaft extends FastBacktrackingRaft {
+  override onHeartbeatTimeout(): void {
+    NoOpRaft.prototype.onHeartbeatTimeout.call(this);
+  }
+}
+
 class OneEntryRaft extends PaperRaft {
   override send(...[dest, body]: Sent): void {
     const isAppend = body.type === 'AppendEntries';
@@ -175,6 +181,7 @@ const finishedNodes: Readonly<Record<string, LabNodeClass>> = {
   "the paper's Raft": PaperRaft,
   'fast backtracking': FastBacktrackingRaft,
   'a no-op on election': NoOpRaft,
+  'a no-op and fast backtracking': NoOpBacktrackingRaft,
   'one entry per message': OneEntryRaft,
   'sends only on heartbeats': sendingOnlyOnHeartbeats(PaperRaft),
   'one entry per heartbeat': sendingOnlyOnHeartbeats(OneEntryRaft),

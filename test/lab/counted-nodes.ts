@@ -50,7 +50,7 @@ export function* searchStage(stage: LabStage, seed: number): LabTask<LabTrace | 
   return null;
 }
 
-export interface Catch {
+interface Catch {
   readonly failure: LabFailure;
   readonly searchInputs: number;
   readonly explainInputs: number;

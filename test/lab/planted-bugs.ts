@@ -12,9 +12,52 @@ import {
   type RequestVoteReplyBody,
   raftWithout,
 } from '../../src/lab/index.js';
-import { EmptyHeartbeatRaft, NoOpRaft, ReadIndexRaft } from './correct-variants.js';
+import {
+  EmptyHeartbeatRaft,
+  NoOpBacktrackingRaft,
+  NoOpRaft,
+  ReadIndexRaft,
+} from './correct-variants.js';
 
 type Bugs = Readonly<Record<string, LabNodeClass>>;
+
+function committingWholeLog(Base: typeof PaperRaft): LabNodeClass {
+  return class extends Base {
+    override onAppendEntries(from: string, request: AppendEntriesBody): void {
+      super.onAppendEntries(from, request);
+      if (request.term !== this.currentTerm || !this.hasPreviousEntry(request)) return;
+      const known = Math.min(request.leaderCommit, this.lastLogIndex);
+      this.commitIndex = Math.max(this.commitIndex, known);
+      this.applyCommitted();
+    }
+  };
+}
+
+/** Lets a mistake change how the entries reach the store, and how a read is answered. */
+class StoreRaft extends PaperRaft {
+  override applyCommitted(): void {
+    for (const index of this.indexesToApply()) {
+      const command = this.log[index]?.command;
+      this.updateStore(index);
+      if (!command || this.role !== 'leader') continue;
+      this.send(command.client, { type: 'ClientReply', ok: true, value: this.read(command.key) });
+    }
+    this.lastApplied = this.commitIndex;
+  }
+
+  indexesToApply(): number[] {
+    return [...this.log.keys()].slice(this.lastApplied + 1, this.commitIndex + 1);
+  }
+
+  updateStore(index: number): void {
+    const command = this.log[index]?.command;
+    if (command?.op === 'set') this.store.set(command.key, command.value);
+  }
+
+  read(key: string): string | null {
+    return this.store.get(key) ?? null;
+  }
+}
 
 const electionBugs: Bugs = {
   'timeouts are not random': raftWithout['random-timeouts'],
@@ -157,13 +200,28 @@ const replicationBugs: Bugs = {
       this.applyCommitted();
     }
   },
-  'commitIndex is bounded by the whole log': class extends EmptyHeartbeatRaft {
-    override onAppendEntries(from: string, request: AppendEntriesBody): void {
-      super.onAppendEntries(from, request);
-      if (request.term !== this.currentTerm || !this.hasPreviousEntry(request)) return;
-      const known = Math.min(request.leaderCommit, this.lastLogIndex);
-      this.commitIndex = Math.max(this.commitIndex, known);
-      this.applyCommitted();
+  'commitIndex is bounded by the whole log': committingWholeLog(PaperRaft),
+  'commitIndex is bounded by the whole log, with empty heartbeats':
+    committingWholeLog(EmptyHeartbeatRaft),
+  'commitIndex is bounded by the whole log, with fast backtracking':
+    committingWholeLog(NoOpBacktrackingRaft),
+  'a conflict replaces one entry, and keeps the rest': class extends PaperRaft {
+    override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
+      this.log.splice(prevLogIndex + 1, entries.length, ...entries);
+      this.persist('log');
+    }
+  },
+  'only the first entry is checked for a conflict': class extends PaperRaft {
+    override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
+      super.storeEntries(prevLogIndex, entries.slice(0, 1));
+      this.log.push(...entries.slice(this.lastLogIndex - prevLogIndex));
+      this.persist('log');
+    }
+  },
+  'each reply adds one to matchIndex': class extends PaperRaft {
+    override onAppendEntriesReply(from: string, reply: AppendEntriesReplyBody): void {
+      const next = Math.min(this.nextIndex[from] ?? 1, this.lastLogIndex);
+      super.onAppendEntriesReply(from, { ...reply, matchIndex: reply.success ? next : 0 });
     }
   },
   "matchIndex is the leader's own log length": class extends PaperRaft {
@@ -266,6 +324,67 @@ const persistenceBugs: Bugs = {
 };
 
 const kvBugs: Bugs = {
+  'the store is updated when a leader appends': class extends StoreRaft {
+    override onClientRequest(command: LabCommand): void {
+      super.onClientRequest(command);
+      if (this.role === 'leader') this.updateStore(this.lastLogIndex);
+    }
+  },
+  'the store is read from the whole log': class extends StoreRaft {
+    override read(key: string): string | null {
+      const sets = this.log.flatMap(({ command }) => (command?.op === 'set' ? command : []));
+      return sets.findLast((command) => command.key === key)?.value ?? null;
+    }
+  },
+  'the store is one entry ahead': class extends StoreRaft {
+    override updateStore(index: number): void {
+      super.updateStore(index);
+      super.updateStore(index + 1);
+    }
+  },
+  'the store misses the first entry of a batch': class extends StoreRaft {
+    override updateStore(index: number): void {
+      if (index > this.lastApplied + 1 || index === this.commitIndex) super.updateStore(index);
+    }
+  },
+  'the store gets a batch in reverse order': class extends StoreRaft {
+    override indexesToApply(): number[] {
+      return super.indexesToApply().reverse();
+    }
+  },
+  'the store is updated only on the leader': class extends StoreRaft {
+    override updateStore(index: number): void {
+      if (this.role === 'leader') super.updateStore(index);
+    }
+  },
+  'the store is not rebuilt after a restart': class extends StoreRaft {
+    readonly #indexAtStart = this.lastLogIndex;
+    override updateStore(index: number): void {
+      if (index > this.#indexAtStart) super.updateStore(index);
+    }
+  },
+  'the store is rebuilt from the whole log': class extends StoreRaft {
+    override onStart(): void {
+      super.onStart();
+      for (const index of this.log.keys()) this.updateStore(index);
+    }
+  },
+  'the store keeps an entry that was truncated': class extends StoreRaft {
+    override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
+      const logBefore = [...this.log];
+      super.storeEntries(prevLogIndex, entries);
+      for (const [index, entry] of logBefore.entries()) {
+        const { command } = entry;
+        if (command?.op === 'set' && entry !== this.log[index])
+          this.store.set(command.key, command.value);
+      }
+    }
+  },
+  'the store keeps the first value of a key': class extends StoreRaft {
+    override updateStore(index: number): void {
+      if (!this.store.has(this.log[index]?.command?.key ?? '')) super.updateStore(index);
+    }
+  },
   'a leader reads its own state': class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;

@@ -1,11 +1,12 @@
 /** The moves of the random search. Each is a few steps with one aim, and does nothing when the state does not allow it. */
 
 import type { Prng } from '../../base/index.js';
-import type { LabTask } from '../harness/protocol.js';
+import type { LabEntry, LabTask } from '../harness/protocol.js';
 import type { LabNodeState, WaitingMessage } from '../harness/state.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import { isSameLabEntry } from '../judge/entries.js';
 import type { Explorer } from './explorer.js';
+import { readBeforeWrite, replicateWithOverlap } from './probes.js';
 import {
   canStandIn,
   canWin,
@@ -36,9 +37,9 @@ function someLeader(explorer: Explorer, prng: Prng): LabNodeState | undefined {
   return preferring(prng, latest ? [latest] : [], leaders);
 }
 
-function haveConflict(a: LabNodeState, b: LabNodeState): boolean {
-  const at = Math.min(a.log.length, b.log.length) - 1;
-  return !isSameLabEntry(a.log[at], b.log[at]);
+function haveConflict(a: readonly LabEntry[], b: readonly LabEntry[]): boolean {
+  const at = Math.min(a.length, b.length) - 1;
+  return !isSameLabEntry(a[at], b[at]);
 }
 
 function deliverable(explorer: Explorer): WaitingMessage[] {
@@ -138,6 +139,8 @@ const read: Move = function* (explorer, prng) {
   const stale = leaders.filter(({ lastApplied }) => lastApplied < applied);
   const node = preferring(prng, stale, leaders, running);
   if (!node) return;
+  if (node.role === 'leader' && prng.chance(0.2))
+    return yield* readBeforeWrite(explorer, node.id, key);
   yield* explorer.take({ type: 'get', node: node.id, key });
   if (prng.chance(0.5)) yield* echoTo(explorer, prng, node.id);
   if (prng.chance(0.5)) yield* spread(explorer, prng, node.id, explorer.majority - 1);
@@ -150,12 +153,16 @@ export function* spread(explorer: Explorer, prng: Prng, id: string, count: numbe
   const part = older > 0 && prng.chance(0.7) ? older : prng.between(1, leader.log.length + 1);
   const lastIndex = prng.chance(0.4) ? part : leader.log.length;
   const peers = prng.shuffle(explorer.peersOf(id));
-  const differs = (peer: string) => Number(haveConflict(explorer.node(peer), leader));
+  const differs = (peer: string) => Number(haveConflict(explorer.node(peer).log, leader.log));
   if (prng.chance(0.4)) peers.sort((a, b) => differs(b) - differs(a));
   for (const peer of peers.slice(0, count)) {
     const { role, commitIndex } = explorer.node(id);
     if (role !== 'leader' || commitIndex > leader.commitIndex) return;
-    yield* explorer.replicate(id, peer, lastIndex);
+    const committed = leader.log.slice(0, commitIndex);
+    const overlaps = haveConflict(explorer.node(peer).log, committed) && prng.chance(0.5);
+    yield* overlaps
+      ? replicateWithOverlap(explorer, id, peer, prng.pick([1, leader.log.length]))
+      : explorer.replicate(id, peer, lastIndex);
   }
 }
 

@@ -1,11 +1,12 @@
-/** The runs with which each stage begins: no fault, then one. A half-written node fails in the simplest of them. */
+/** The runs with which each stage begins: no fault, then a few. A half-written node fails in the simplest of them. */
 
 import type { LabTask } from '../harness/protocol.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
+import { readAtEach, readBeforeWrite, replicateWithOverlap } from './probes.js';
 import type { LabStage } from './stages.js';
 
-export type PlainRun = (explorer: Explorer) => LabTask<void>;
+type PlainRun = (explorer: Explorer) => LabTask<void>;
 
 const noFault: PlainRun = (explorer) => explorer.calm();
 
@@ -70,9 +71,65 @@ const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
+/** Elects the node and commits a write, neither of which n1 hears of. */
+function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<void> {
+  const others = explorer.peersOf(id).filter((peer) => peer !== 'n1');
+  yield* explorer.elect(id, others);
+  yield* explorer.write(id, key);
+  for (const peer of others) yield* explorer.replicate(id, peer);
+}
+
+/** The log of n1 begins like the leader's, and ends in entries that were lost. Only a third leader is refused by it. */
+function repairOfOldLeader(entriesMax: number): PlainRun {
+  return function* (explorer) {
+    yield* writeWithoutN3(explorer);
+    yield* explorer.write('n1', 'x');
+    yield* explorer.write('n1', 'x');
+    yield* leadWithoutN1(explorer, 'n2', 'x');
+    yield* leadWithoutN1(explorer, 'n3', 'x');
+    yield* replicateWithOverlap(explorer, 'n3', 'n1', entriesMax);
+    yield* explorer.calm();
+  };
+}
+
+/** Several writes are committed at once, and the store of each node is read. */
+const writesInABatch: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  for (const key of ['x', 'x', 'y']) yield* explorer.write('n1', key);
+  for (const id of explorer.peersOf('n1')) yield* explorer.replicate('n1', id);
+  yield* readAtEach(explorer, ['n1', 'n2', 'n3']);
+};
+
+/** No read may see a lost write: neither before it is lost, nor when its node leads again. */
+function writeIsLost(restarts: boolean): PlainRun {
+  return function* (explorer) {
+    yield* writeWithoutN3(explorer);
+    yield* readBeforeWrite(explorer, 'n1', 'x');
+    yield* explorer.write('n1', 'z');
+    if (restarts) yield* explorer.take({ type: 'restart', node: 'n1' });
+    yield* leadWithoutN1(explorer, 'n2', 'y');
+    yield* readAtEach(explorer, ['n2', 'n1', 'n2']);
+  };
+}
+
 export const plainRuns: Readonly<Record<LabStage, readonly PlainRun[]>> = {
   election: [noFault, oneIsDead, leaderDies, twoStandAtOnce, allStandAtOnce],
-  replication: [noFault, oneIsDead, leaderDies, oneMissesAWrite],
+  replication: [
+    noFault,
+    oneIsDead,
+    leaderDies,
+    oneMissesAWrite,
+    repairOfOldLeader(1),
+    repairOfOldLeader(Number.POSITIVE_INFINITY),
+  ],
   persistence: [restartOf(null), restartOf('n1'), restartOf('n2')],
-  kv: [noFault, oneMissesAWrite, leaderIsCutOff, restartOf(null)],
+  kv: [
+    noFault,
+    oneMissesAWrite,
+    leaderIsCutOff,
+    restartOf(null),
+    writesInABatch,
+    writeIsLost(false),
+    writeIsLost(true),
+  ],
 };

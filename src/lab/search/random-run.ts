@@ -7,6 +7,7 @@ import { labLeaderOf } from '../judge/calm-goal.js';
 import { comeback } from './comeback.js';
 import { Explorer, type HarmTest } from './explorer.js';
 import { changeLeader, kill, type Move, weightedMoves, write } from './moves.js';
+import { readAtEach } from './probes.js';
 import { powersOfStage } from './stages.js';
 import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
@@ -18,6 +19,8 @@ const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
 /** The chance that a run goes on after a comeback. */
 const wanderChance = 0.2;
+/** The chance that a run ends with reads at several nodes, and at how many. */
+const tour = { chance: 0.5, nodes: 3 };
 
 function mixOfMoves(prng: Prng): Move[] {
   return weightedMoves.flatMap(([move, weight]) => {
@@ -33,6 +36,10 @@ export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number)
     yield* comeback(explorer, prng);
     if (prng.chance(wanderChance)) yield* wander(explorer, prng);
   } else yield* wander(explorer, prng);
+  if (explorer.powers.reads && prng.chance(tour.chance)) {
+    const ids = prng.shuffle(explorer.running.map(({ id }) => id));
+    yield* readAtEach(explorer, ids.slice(0, tour.nodes));
+  }
   if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
 }
 

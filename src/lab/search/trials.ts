@@ -25,10 +25,10 @@ interface RandomTrials {
  * stalls is better shown by the loss, which is also far cheaper to shrink.
  */
 const randomTrials: readonly RandomTrials[] = [
-  { nodes: 3, calmChance: 0, counts: { election: 3, replication: 20, persistence: 14, kv: 9 } },
-  { nodes: 5, calmChance: 0, counts: { election: 4, replication: 28, persistence: 5, kv: 3 } },
-  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 8, persistence: 5, kv: 6 } },
-  { nodes: 5, calmChance: 1, counts: { election: 2, replication: 6, persistence: 2, kv: 2 } },
+  { nodes: 3, calmChance: 0, counts: { election: 3, replication: 20, persistence: 14, kv: 7 } },
+  { nodes: 5, calmChance: 0, counts: { election: 4, replication: 28, persistence: 5, kv: 2 } },
+  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 6, persistence: 5, kv: 3 } },
+  { nodes: 5, calmChance: 1, counts: { election: 2, replication: 5, persistence: 2, kv: 1 } },
 ];
 
 function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer> {
