@@ -97,6 +97,18 @@ export const followerRules: readonly PaperRule[] = [
     }),
   },
   {
+    rule: 'If an entry conflicts with a new one, a follower removes that entry and all that follow it.',
+    section: '5.3',
+    check: onInput('AppendEntries', (request, { before, after }) => {
+      const at = before.log.findIndex((entry, place) => !isSameLabEntry(entry, after.log[place]));
+      return (
+        at >= 0 &&
+        after.log.length > Math.max(at, lastNewIndex(request)) &&
+        `replaced its entry at index ${at + 1}, and kept its old entries after index ${lastNewIndex(request)}`
+      );
+    }),
+  },
+  {
     rule: 'A reply confirms only what the request has shown to match: matchIndex is prevLogIndex plus the number of entries that arrived.',
     section: '5.3',
     check: onInput('AppendEntries', (request, { sent }) => {
