@@ -42,6 +42,12 @@ function haveConflict(a: readonly LabEntry[], b: readonly LabEntry[]): boolean {
   return !isSameLabEntry(a[at], b[at]);
 }
 
+/** The follower's log begins with the leader's, and leaves it before the leader's commitIndex. */
+function forksFrom({ log }: LabNodeState, leader: LabNodeState): boolean {
+  const committed = leader.log.slice(0, leader.commitIndex);
+  return isSameLabEntry(log[0], committed[0]) && haveConflict(log, committed);
+}
+
 function deliverable(explorer: Explorer): WaitingMessage[] {
   return explorer.moment.messages.filter(({ dest }) => explorer.node(dest).isRunning);
 }
@@ -158,8 +164,7 @@ export function* spread(explorer: Explorer, prng: Prng, id: string, count: numbe
   for (const peer of peers.slice(0, count)) {
     const { role, commitIndex } = explorer.node(id);
     if (role !== 'leader' || commitIndex > leader.commitIndex) return;
-    const committed = leader.log.slice(0, commitIndex);
-    const overlaps = haveConflict(explorer.node(peer).log, committed) && prng.chance(0.5);
+    const overlaps = forksFrom(explorer.node(peer), leader) && prng.chance(0.5);
     yield* overlaps
       ? replicateWithOverlap(explorer, id, peer, prng.pick([1, leader.log.length]))
       : explorer.replicate(id, peer, lastIndex);

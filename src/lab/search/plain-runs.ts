@@ -5,6 +5,7 @@ import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 import { readAtEach, readBeforeWrite, replicateWithOverlap } from './probes.js';
 import type { LabStage } from './stages.js';
+import { attackOnWeakSpot } from './weak-spots.js';
 
 type PlainRun = (explorer: Explorer) => LabTask<void>;
 
@@ -79,6 +80,27 @@ function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<vo
   for (const peer of others) yield* explorer.replicate(id, peer);
 }
 
+/** A request arrives after a later one, whose entry has been committed. */
+const requestIsOvertaken: PlainRun = function* (explorer) {
+  yield* writeWithoutN3(explorer);
+  const early = explorer.moment.messages.find(
+    ({ dest, body }) => dest === 'n2' && body.type === 'AppendEntries',
+  );
+  if (early) yield* explorer.deliver(early);
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
+/** The leader's log ends before the lost entries of n1 do, and n3 misses its last entry. */
+const lostEntriesOutlast: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
+  yield* leadWithoutN1(explorer, 'n2', 'x');
+  yield* explorer.write('n2', 'x');
+  for (const id of explorer.peersOf('n2').filter((peer) => peer !== 'n3'))
+    yield* explorer.replicate('n2', id);
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
 /** The log of n1 begins like the leader's, and ends in entries that were lost. Only a third leader is refused by it. */
 function repairOfOldLeader(entriesMax: number): PlainRun {
   return function* (explorer) {
@@ -119,6 +141,8 @@ export const plainRuns: Readonly<Record<LabStage, readonly PlainRun[]>> = {
     oneIsDead,
     leaderDies,
     oneMissesAWrite,
+    requestIsOvertaken,
+    lostEntriesOutlast,
     repairOfOldLeader(1),
     repairOfOldLeader(Number.POSITIVE_INFINITY),
   ],
