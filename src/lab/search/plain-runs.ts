@@ -60,6 +60,13 @@ function restartOf(id: string | null): PlainRun {
   };
 }
 
+/** A voter that has forgotten its vote would elect a second leader. */
+const voterRestarts: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  yield* explorer.take({ type: 'restart', node: 'n2' });
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
 /** Reads at a leader that has just been elected, and at one that has been replaced. */
 const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
@@ -146,7 +153,7 @@ export const plainRuns: Readonly<Record<LabStage, readonly PlainRun[]>> = {
     repairOfOldLeader(1),
     repairOfOldLeader(Number.POSITIVE_INFINITY),
   ],
-  persistence: [restartOf(null), restartOf('n1'), restartOf('n2')],
+  persistence: [restartOf(null), restartOf('n1'), restartOf('n2'), voterRestarts],
   kv: [
     noFault,
     oneMissesAWrite,
