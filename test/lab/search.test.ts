@@ -40,7 +40,7 @@ test('no correct variant is blamed', () => {
 
 test('a trial gives the same trace whenever it runs', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
-  const trials = trialsOf('replication', 7).slice(8, 12);
+  const trials = trialsOf('replication', 7).slice(16, 20);
   const traces = trials.map((trial) => run(trial()));
   assert.ok(traces.some((trace) => trace !== null));
   const backwards = [...trials].reverse().map((trial) => run(trial()));
@@ -51,7 +51,10 @@ test('a shrunk trace loses a write, and has plain names', () => {
   const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
   assert.equal(failure?.harm.losesWrite, true);
   assert.equal(failure.trace.nodes, 3);
-  assert.deepEqual(failure.trace.steps.slice(0, 3), [...electWith('n1', 'n2'), setAt('n1', '1')]);
+  const { steps } = failure.trace;
+  assert.deepEqual([...new Set(JSON.stringify(steps).match(/n\d/g))], ['n1', 'n2', 'n3']);
+  const requests = steps.flatMap((step) => (step.type === 'set' ? [[step.key, step.value]] : []));
+  assert.deepEqual(requests, [['x', '1']]);
 });
 
 test('a calm gives way to the few steps that matter', () => {
