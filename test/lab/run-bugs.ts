@@ -3,16 +3,16 @@
  *
  *     npm run lab:bugs -- [--seed <first>] [--seeds <count>] [--processes] [<part of a name>]
  *
- * `--processes` repeats the slowest seed through child processes, and adds its seconds. `--correct` runs the correct
+ * `--processes` adds the seconds of a whole check through child processes, with the slowest seed. `--correct` runs the correct
  * variants instead.
  */
 
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { NodePrograms } from '../../src/grader/index.js';
-import { explainTrace, type LabNodeClass, type LabStage, labStages } from '../../src/lab/index.js';
+import { gradeProgram } from '../../src/grader/index.js';
+import { type LabNodeClass, type LabStage, labStages } from '../../src/lab/index.js';
 import { correctVariants } from './correct-variants.js';
-import { caught, searchStage } from './counted-nodes.js';
+import { caught } from './counted-nodes.js';
 import { plantedBugs } from './planted-bugs.js';
 
 const { values, positionals } = parseArgs({
@@ -31,16 +31,10 @@ function printRow(cells: readonly (string | number)[]): void {
   process.stdout.write(`| ${cells.join(' | ')} |\n`);
 }
 
-async function secondsInProcesses(name: string, stage: LabStage, seed: number): Promise<string> {
-  const programs = new NodePrograms({ command: [process.execPath, server, name] });
+async function secondsInProcesses(name: string, seed: number): Promise<string> {
   const startMs = performance.now();
-  try {
-    const trace = await programs.run(searchStage(stage, seed));
-    const failure = trace && (await programs.run(explainTrace(trace)));
-    return failure ? ((performance.now() - startMs) / 1000).toFixed(1) : 'missed';
-  } finally {
-    await programs.close();
-  }
+  const { passed } = await gradeProgram({ command: [process.execPath, server, name], seed });
+  return passed ? 'missed' : ((performance.now() - startMs) / 1000).toFixed(1);
 }
 
 async function printBug(name: string, NodeClass: LabNodeClass, stage: LabStage): Promise<void> {
@@ -58,7 +52,7 @@ async function printBug(name: string, NodeClass: LabNodeClass, stage: LabStage):
     Math.max(0, ...catches.map(({ explainInputs }) => explainInputs)),
     Math.max(0, ...catches.map(({ failure }) => failure.trace.steps.length)),
     [...new Set(catches.map(({ failure }) => failure.harm.guarantee))].join(', '),
-    ...(values.processes && slowest ? [await secondsInProcesses(name, stage, slowest.seed)] : []),
+    ...(values.processes && slowest ? [await secondsInProcesses(name, slowest.seed)] : []),
   ]);
 }
 

@@ -22,13 +22,14 @@ interface RandomTrials {
 
 /**
  * A failure of three nodes is shorter than one of five. Calms come last, because a mistake that both loses data and
- * stalls is better shown by the loss, which is also far cheaper to shrink.
+ * stalls is better shown by the loss, which is also far cheaper to shrink. The counts follow how rarely a trial finds
+ * the hardest planted bug of each stage, and their sum is what a correct node must sit through.
  */
 const randomTrials: readonly RandomTrials[] = [
-  { nodes: 3, calmChance: 0, counts: { election: 3, replication: 20, persistence: 14, kv: 7 } },
-  { nodes: 5, calmChance: 0, counts: { election: 4, replication: 28, persistence: 5, kv: 2 } },
-  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 6, persistence: 5, kv: 3 } },
-  { nodes: 5, calmChance: 1, counts: { election: 2, replication: 5, persistence: 2, kv: 1 } },
+  { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },
+  { nodes: 5, calmChance: 0, counts: { election: 2, replication: 16, persistence: 2, kv: 1 } },
+  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 3, persistence: 2, kv: 2 } },
+  { nodes: 5, calmChance: 1, counts: { election: 1, replication: 2, persistence: 1, kv: 1 } },
 ];
 
 function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer> {
