@@ -1,5 +1,6 @@
 /** The changes that the shrinker tries. Each makes a draft shorter or plainer, and may well remove its harm. */
 
+import { unreachable } from '../../base/index.js';
 import type { LabTurn } from '../harness/state.js';
 import type { DeliverStep, LabStep, PlainStep } from '../harness/steps.js';
 import type { StepRecord } from '../judge/harm.js';
@@ -124,18 +125,29 @@ export const withPlainerStep: Edit = (draft, at) => {
 };
 
 function stepOfTurn({ input: { src, dest: node, body } }: LabTurn): PlainStep {
-  if (body.type === 'Init') return { type: 'restart', node };
-  if (body.type === 'ElectionTimeout') return { type: 'timeout', node };
-  if (body.type === 'HeartbeatTimeout') return { type: 'heartbeat', node };
-  // A calm delivers in the order of sending.
-  if (body.type !== 'ClientRequest') {
-    return { type: 'deliver', from: src, to: node, message: body.type, position: 0 };
+  switch (body.type) {
+    case 'Init':
+      return { type: 'restart', node };
+    case 'ElectionTimeout':
+      return { type: 'timeout', node };
+    case 'HeartbeatTimeout':
+      return { type: 'heartbeat', node };
+    case 'ClientRequest': {
+      const { command } = body;
+      const { key } = command;
+      return command.op === 'set'
+        ? { type: 'set', node, key, value: command.value }
+        : { type: 'get', node, key };
+    }
+    case 'RequestVote':
+    case 'RequestVoteReply':
+    case 'AppendEntries':
+    case 'AppendEntriesReply':
+      // A calm delivers in the order of sending.
+      return { type: 'deliver', from: src, to: node, message: body.type, position: 0 };
+    default:
+      return unreachable(body);
   }
-  const { command } = body;
-  const { key } = command;
-  return command.op === 'set'
-    ? { type: 'set', node, key, value: command.value }
-    : { type: 'get', node, key };
 }
 
 /** Replaces the calms from this position on by the steps that they took. */

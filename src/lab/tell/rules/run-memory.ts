@@ -1,6 +1,6 @@
 /** What the rules need to know about a run beyond one turn: its past, and which nodes will lose their memory. */
 
-import type { LabCommand } from '../../harness/protocol.js';
+import type { Envelope, LabCommand, PeerBody } from '../../harness/protocol.js';
 import type { LabTurn } from '../../harness/state.js';
 
 export class RunMemory {
@@ -28,6 +28,10 @@ export class RunMemory {
   /** Takes what a node learns from its input. Call it before the checks of the turn. */
   hear({ input: { src, dest, body } }: LabTurn): void {
     if (body.type === 'ClientRequest') this.#commands.set(src, body.command);
+    else if ('term' in body) this.#hearPeer({ src, dest, body });
+  }
+
+  #hearPeer({ src, dest, body }: Envelope<PeerBody>): void {
     if (body.type === 'RequestVoteReply' && body.voteGranted) {
       const key = `${dest} ${body.term}`;
       this.#votesGot.set(key, (this.#votesGot.get(key) ?? new Set<string>()).add(src));
