@@ -4,6 +4,7 @@
  */
 
 import { LetoError, toErrorData } from '../base/index.js';
+import { heldName } from '../control/index.js';
 import type { ActionRunner } from './action-runner.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, Finding, Step } from './lesson.js';
@@ -312,7 +313,14 @@ export class StepRun {
       this.#isDue = false;
       this.#replies.push(...replies);
       if (isRepetition && this.#playback) await this.#wait();
-    } else await this.#wait();
+    } else if (!this.#hasNewMessages(scene)) await this.#wait();
+  }
+
+  /** A message that arrived while the scene was read may complete the step, so it must be seen before it is released. */
+  #hasNewMessages({ view }: LessonScene): boolean {
+    const seen = view.held.map(heldName);
+    const { held } = this.#reader.cluster.view();
+    return held.some((event) => event.type === 'message' && !seen.includes(heldName(event)));
   }
 
   async #wait(): Promise<void> {

@@ -43,7 +43,8 @@ function startLesson(...words: readonly string[]) {
     stdout += chunk;
   });
   const says = async (text: RegExp) => {
-    while (!text.test(stdout) && child.exitCode === null) await turn();
+    const mayCome = () => child.exitCode === null && !stdout.includes('"type":"trouble"');
+    while (!text.test(stdout) && mayCome()) await turn();
     assert.match(stdout, text);
   };
   return { child, closed: program.ended(child), says, output: () => stdout };

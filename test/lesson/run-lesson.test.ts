@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LetoError } from '../../src/base/errors.js';
+import type { ClusterView } from '../../src/control/index.js';
 import { type Lesson, runLesson } from '../../src/lesson/index.js';
 import type { Action, Step } from '../../src/lesson/lesson.js';
 import { leaderIn } from '../../src/lesson/lesson-scene.js';
@@ -381,4 +382,39 @@ test('new commands are shown when another node leads', async () => {
   await ui.says('commands: redis-cli -p 5381 set a 1');
   ui.press();
   assert.equal((await run).type, 'done');
+});
+
+test('a message that arrives while the scene is read is seen before it is released', async () => {
+  const cluster = new FakeCluster();
+  const node = nodeView('n3').id;
+  const message = {
+    from: node,
+    to: node,
+    type: 'appendEntries',
+    term: 1,
+    details: '',
+    isLost: false,
+  } as const;
+  const hold = (held: ClusterView['held']) => {
+    cluster.currentView = { ...cluster.currentView, speed: 0, held };
+  };
+  hold([]);
+  let isOnItsWay = false;
+  cluster.onCommand = () => {
+    isOnItsWay = true;
+    return 'OK';
+  };
+  const { readContents } = cluster;
+  cluster.readContents = () => {
+    if (isOnItsWay) hold([{ type: 'message', node, number: 1, message }]);
+    isOnItsWay = false;
+    return readContents.call(cluster);
+  };
+  cluster.onDispatch = () => hold([]);
+  const until: Step['until'] = [({ view }) => ({ holds: view.held.length > 0, text: 'held' })];
+  const lesson = lessonOf(setStep('a', '1', { play: 'fast', until }));
+  const ui = new FakeLessonUi(true);
+  await runLesson(lesson, cluster, ui, auto);
+  assert.ok(ui.lines().includes('program 1: held'), ui.lines().join('\n'));
+  assert.deepEqual(cluster.dispatched, []);
 });
