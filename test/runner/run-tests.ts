@@ -27,6 +27,9 @@ const preparations: Readonly<Record<string, RegExp>> = {
   'site:tools': /^docs\/(api|site)\.slow\.test\.ts$/,
 };
 
+/** These run last, one at a time: they blame every election on the product, and other tests can hold up a leader. */
+const filesAlone = ['e2e/long-commands.slow.test.ts'];
+
 const quickRules: FileRules = {
   msMax: 600_000,
   skipIsFailure: '`npm test` skips nothing: move the test to a file that ends in .slow.test.ts',
@@ -71,12 +74,13 @@ async function runTests(args: readonly string[]): Promise<number> {
       await started.get(name);
     }),
     ...checks.map((name) => () => script(name)),
-    ...groupsOf(files.filter((file) => !isPure(file))).map(jobOf),
+    ...groupsOf(files.filter((file) => !isPure(file) && !filesAlone.includes(file))).map(jobOf),
   ];
   const work = async () => {
     for (let job = jobs.shift(); job; job = jobs.shift()) await job();
   };
   await Promise.all(Array.from({ length: jobsAtOnce }, work));
+  for (const file of files.filter((name) => filesAlone.includes(name))) await jobOf([file])();
   report.printSummary();
   return report.hasFailed ? 1 : 0;
 }
