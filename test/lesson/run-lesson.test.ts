@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertPresent } from '../../src/base/assert.js';
 import { LetoError } from '../../src/base/errors.js';
 import type { ClusterView } from '../../src/control/index.js';
 import { type Lesson, runLesson } from '../../src/lesson/index.js';
@@ -387,11 +388,12 @@ test('new commands are shown when another node leads', async () => {
 test('a message that arrives while the scene is read is seen before it is released', async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
+  const { term } = assertPresent(nodeView('n3').report, 'a running node reports');
   const message = {
     from: node,
     to: node,
-    type: 'appendEntries',
-    term: 1,
+    type: 'AppendEntries',
+    term,
     details: '',
     isLost: false,
   } as const;
