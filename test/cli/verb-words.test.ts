@@ -43,6 +43,7 @@ for (const command of [program, ...program.commands]) command.configureOutput({ 
 for (const [at, { type }] of verbs.entries()) {
   if (type === 'shell') program.commands[at]?.action(() => {});
 }
+for (const nested of program.commands.flatMap(({ commands }) => commands)) nested.action(() => {});
 
 /** Returns undefined for a valid line of a verb that has no intent. */
 function inShell(words: readonly string[]): Outcome | undefined {
