@@ -4,8 +4,8 @@
  */
 
 import { type ByteString, LetoError, percentile } from '../base/index.js';
+import { ClientConnection, type RespReply } from '../client/index.js';
 import type { Address } from '../control/index.js';
-import { ClientConnection, type RespReply } from './client-connection.js';
 import { isTransient } from './requests.js';
 
 /** Finds the server to load; it is called again after a pipeline has failed. */

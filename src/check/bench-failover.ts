@@ -1,8 +1,8 @@
 /** Measures how long a cluster takes to acknowledge a write after its leader was killed. */
 
 import { LetoError } from '../base/index.js';
+import { ClientConnection } from '../client/index.js';
 import type { Address } from '../control/index.js';
-import { ClientConnection } from './client-connection.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 import { Inserter } from './inserter.js';
 import { sleep } from './sleep.js';

@@ -1,7 +1,6 @@
 /** The public API of the load and the faults behind `check`, `stress` and `bench`. */
 
 export type { BenchCell, CellResult } from './bench-cell.js';
-export { ClientConnection, ConnectionClosed, type RespReply } from './client-connection.js';
 export type { ClusterUnderTest } from './cluster-under-test.js';
 export { defaultFaults, type FaultName, faultNames } from './faults.js';
 export { type HistoryRecord, readHistory, toHistoryLine, toHistoryRecord } from './history.js';

@@ -4,8 +4,8 @@
  */
 
 import { LetoError } from '../base/index.js';
+import { ClientConnection, type RespReply } from '../client/index.js';
 import type { Address } from '../control/index.js';
-import { ClientConnection, type RespReply } from './client-connection.js';
 import { isTransient, parseLeaderAddress } from './requests.js';
 import { sleep } from './sleep.js';
 import type { StressEntry } from './stress-entries.js';

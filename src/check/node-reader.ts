@@ -5,8 +5,8 @@
 
 import { setTimeout as wait } from 'node:timers/promises';
 import { type ByteString, LetoError } from '../base/index.js';
+import { ClientConnection, type RespReply } from '../client/index.js';
 import type { Address } from '../control/index.js';
-import { ClientConnection, type RespReply } from './client-connection.js';
 import type { LoggedEntry, NodeLogSlice } from './compare-logs.js';
 import type { RaftStatus } from './compare-raft-statuses.js';
 import { isTransient } from './requests.js';

@@ -3,9 +3,9 @@
  * decides what to do and where.
  */
 
+import { ClientConnection } from '../client/index.js';
 import type { Address } from '../control/index.js';
 import type { Operation } from '../linearizability/index.js';
-import { ClientConnection } from './client-connection.js';
 import type { HistoryRecorder } from './history-recorder.js';
 import { commandOf, type OperationOutcome, outcomeOf, type PlannedOperation } from './requests.js';
 

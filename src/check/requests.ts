@@ -1,9 +1,9 @@
 /** Translates operations to Redis commands, and replies to outcomes. */
 
 import { type ByteString, unreachable } from '../base/index.js';
+import type { RespReply } from '../client/index.js';
 import type { Address } from '../control/index.js';
 import type { Operation, OperationKind } from '../linearizability/index.js';
-import type { RespReply } from './client-connection.js';
 import { toSentValue, toShortValue } from './large-values.js';
 
 /** An operation before it is sent. */

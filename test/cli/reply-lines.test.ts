@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { RespReply } from '../../src/check/index.js';
+import type { RespReply } from '../../src/client/index.js';
 import { isFailure, replyLines } from '../../src/picture/index.js';
 
 const bulk = (bytes: string): RespReply => ({ type: 'bulk', bytes });

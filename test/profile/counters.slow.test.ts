@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ClientConnection } from '../../src/check/index.js';
+import { ClientConnection } from '../../src/client/index.js';
 import { fileEnding } from '../helpers/resources.js';
 import { allocationTree, totalOf } from './call-tree.js';
 import type { Measurement, ThreadCounts } from './probe.js';

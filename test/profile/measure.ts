@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { type BenchCell, type CellResult, runCell } from '../../src/check/bench-cell.js';
-import { ClientConnection } from '../../src/check/index.js';
+import { ClientConnection } from '../../src/client/index.js';
 import type { Ending } from '../helpers/resources.js';
 import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
 import { beginSyscalls, type Syscalls } from './syscalls.js';

@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { request as requestWithTls } from 'node:https';
 import { badOption, LetoError } from '../../base/index.js';
+import type { Passwords } from '../../client/index.js';
 import {
   type Address,
   formatAddress,
@@ -14,7 +15,6 @@ import {
   type TlsSettings,
 } from '../../control/index.js';
 import { toTlsDialOptions } from '../../node/index.js';
-import type { Passwords } from '../shell/log-in.js';
 
 /** The address at which a member serves Redis or HTTP clients, and the means to get in. */
 export interface MemberEndpoint extends Address, Passwords {

@@ -5,7 +5,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { badOption, LetoError } from '../../base/index.js';
-import { ClientConnection, ConnectionClosed, type RespReply } from '../../check/index.js';
+import { ClientConnection, ConnectionClosed, logIn, type RespReply } from '../../client/index.js';
 import {
   type Address,
   formatAddress,
@@ -14,7 +14,6 @@ import {
   parseAddress,
 } from '../../control/index.js';
 import { isRaftPort, toTlsDialOptions } from '../../node/index.js';
-import { logIn } from '../shell/log-in.js';
 import { askForRespPort, type MemberEndpoint } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */

@@ -5,10 +5,9 @@
 
 import type { ConnectionOptions } from 'node:tls';
 import { type ByteString, LetoError } from '../../base/index.js';
-import { ClientConnection, type RespReply } from '../../check/index.js';
+import { ClientConnection, logIn, type Passwords, type RespReply } from '../../client/index.js';
 import { type Address, formatAddress } from '../../control/index.js';
 import type { BackupHeader, BackupWriter } from '../../node/index.js';
-import { logIn, type Passwords } from './log-in.js';
 
 /** How long a reply may take. A member answers SNAPSHOT within a minute. */
 const replyMsMax = 75_000;

@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { toUtf8 } from '../../../base/index.js';
-import { ClientConnection } from '../../../check/index.js';
+import { ClientConnection } from '../../../client/index.js';
 import type { LocalCluster } from '../../../cluster/index.js';
 import { keysAskedMax, type NodeId } from '../../../control/index.js';
 import type { LessonCluster, NodeContents, SentCommands } from '../../../lesson/index.js';

@@ -1,7 +1,7 @@
 /** The client behind the `:` line of the terminal UI and the command line of the page. */
 
 import { LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
-import { ClientConnection, type RespReply } from '../../../check/index.js';
+import { ClientConnection, type RespReply } from '../../../client/index.js';
 import type { ClientAccess, ClientLine, ClusterView } from '../../../control/index.js';
 import { type LineReply, lineReplyOf } from '../../../picture/index.js';
 

@@ -2,11 +2,10 @@
 
 import type { Command } from 'commander';
 import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../base/index.js';
-import { ClientConnection, type RespReply } from '../../../check/index.js';
+import { ClientConnection, logIn, type RespReply } from '../../../client/index.js';
 import { clientLineText, readSendLine } from '../../../control/index.js';
 import { isFailure, lastReplyText, replyLines } from '../../../picture/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
-import { logIn } from '../../shell/log-in.js';
 import { print, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';

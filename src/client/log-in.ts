@@ -1,8 +1,8 @@
-/** Logs in at a member with the contents of a password file, which may have two readings (secret-files.ts). */
+/** Logs in at a member with the contents of a password file, which may have two readings. */
 
-import { type ByteString, toUtf8 } from '../../base/index.js';
-import type { RespReply } from '../../check/index.js';
-import type { NodeSettings } from '../../control/index.js';
+import { type ByteString, toUtf8 } from '../base/index.js';
+import type { NodeSettings } from '../control/index.js';
+import type { RespReply } from './client-connection.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { getEventListeners, once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
-import { ClientConnection } from '../../src/check/index.js';
+import { ClientConnection } from '../../src/client/index.js';
 import { endWithTest } from '../helpers/resources.js';
 
 test('any number of connections share one listener on their signal, which closes them', async (t) => {
