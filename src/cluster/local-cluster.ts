@@ -1,6 +1,6 @@
 /**
  * A cluster in this process, for the programs and for src/library, which is what users import. It only
- * turns calls into intents and questions; the supervisor (supervisor.ts) runs the nodes.
+ * turns calls into intents and questions; an engine (engine.ts) runs the nodes.
  */
 
 import {
@@ -8,30 +8,26 @@ import {
   type Biography,
   type ClusterEvent,
   type ClusterOptions,
-  type ClusterPlan,
   type ClusterView,
+  checkQuestion,
+  checkSupported,
   type Intent,
   isReady,
   planCluster,
   type Question,
+  resolveNode,
   type Status,
   type Telemetry,
   toStatus,
   withExactNames,
 } from '../control/index.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
-import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
-import { deleteAbandonedFolders } from './data/temporary-folders.js';
-import { checkDescriptors, explainShortage } from './descriptor-need.js';
-import { Supervisor } from './supervisor.js';
+import type { Engine } from './engine.js';
+import { Operator } from './operator.js';
+import { startSupervisor } from './start-supervisor.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
-
-const defaultThreads: Threads = {
-  node: new URL('../node/worker.js', import.meta.url),
-  disk: new URL('../storage/disk-worker.js', import.meta.url),
-};
 
 const readyMsMaxDefault = 30_000;
 
@@ -48,18 +44,21 @@ interface DispatchedIntent {
  * Close it at the end, or declare it with `await using`.
  */
 export class LocalCluster extends ClusterVerbs {
-  readonly #plan: ClusterPlan;
-  readonly #folder: ClusterFolder;
-  readonly #supervisor: Supervisor;
+  readonly #engine: Engine;
+  readonly #operator: Operator;
   readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
   #closing: Promise<void> | null = null;
   #isForced = false;
 
-  private constructor(plan: ClusterPlan, folder: ClusterFolder, threads: Threads) {
+  private constructor(engine: Engine) {
     super();
-    this.#plan = plan;
-    this.#folder = folder;
-    this.#supervisor = new Supervisor(plan, folder, threads);
+    this.#engine = engine;
+    this.#operator = new Operator(engine);
+  }
+
+  /** Returns the cluster of an engine that runs. */
+  static on(engine: Engine): LocalCluster {
+    return new LocalCluster(engine);
   }
 
   /**
@@ -71,33 +70,15 @@ export class LocalCluster extends ClusterVerbs {
     options: ClusterOptions,
     threads: Partial<Threads> = {},
   ): Promise<LocalCluster> {
-    const plan = planCluster(options);
-    const folder = await openClusterFolder(plan).catch((error) => {
-      throw explainShortage(error, plan.ids.length);
-    });
-    let cluster: LocalCluster | null = null;
-    try {
-      checkDescriptors(folder.ids.length, plan.transport);
-      cluster = new LocalCluster(plan, folder, { ...defaultThreads, ...threads });
-      await Promise.all([cluster.#supervisor.start(), deleteAbandonedFolders()]);
-      return cluster;
-    } catch (error) {
-      try {
-        if (cluster) await cluster.#supervisor.close(true);
-        await folder.discardIfNew();
-      } finally {
-        await folder.close();
-      }
-      throw explainShortage(error, folder.ids.length);
-    }
+    return new LocalCluster(await startSupervisor(planCluster(options), threads));
   }
 
   get name(): string {
-    return this.#plan.name;
+    return this.view().cluster;
   }
 
   get dataDir(): string {
-    return this.#folder.path;
+    return this.#engine.dataDir;
   }
 
   /** True from the call of `close` on. */
@@ -107,17 +88,17 @@ export class LocalCluster extends ClusterVerbs {
 
   /** True when closing the cluster deletes its data. */
   get isTemporary(): boolean {
-    return this.#folder.isTemporary;
+    return this.#engine.isTemporary;
   }
 
   /** Returns the current view: everything that can be seen of the cluster. */
   view(): ClusterView {
-    return this.#supervisor.board.view;
+    return this.#engine.board.view;
   }
 
   /** Returns the document of `leto-cluster status --json`. */
   status(): Status {
-    this.#supervisor.board.refreshRows();
+    this.#engine.board.refreshRows();
     return toStatus(this.view(), this.nowMs());
   }
 
@@ -127,8 +108,8 @@ export class LocalCluster extends ClusterVerbs {
   }
 
   /** @internal For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
-  passTime(ms: number): Promise<void> {
-    return this.#supervisor.passTime(ms);
+  async passTime(ms: number): Promise<void> {
+    await this.#engine.passTime?.(ms);
   }
 
   /** Returns the RESP address of each node that has ever served clients. */
@@ -151,11 +132,11 @@ export class LocalCluster extends ClusterVerbs {
 
   /** Carries out an intent as `dispatch` does, and tells how to take its fault back. */
   async dispatchFault(given: Intent): Promise<DispatchedIntent> {
-    this.#supervisor.board.checkOpen();
+    this.#engine.board.checkOpen();
     const intent = withExactNames(this.view(), given);
-    const { nodes, fault } = await this.#supervisor.dispatch(intent);
+    const { nodes, fault } = await this.#operator.dispatch(intent);
     for (const listener of this.#intentListeners) listener(intent, given);
-    return { nodes, undo: fault && (() => this.#supervisor.undo(fault)) };
+    return { nodes, undo: fault && (() => this.#operator.undo(fault)) };
   }
 
   /**
@@ -173,7 +154,7 @@ export class LocalCluster extends ClusterVerbs {
 
   /** Calls `listener` whenever the view has changed. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
-    return this.#supervisor.board.onChange(listener);
+    return this.#engine.board.onChange(listener);
   }
 
   /**
@@ -181,7 +162,7 @@ export class LocalCluster extends ClusterVerbs {
    * one listener watches. Returns a function that unsubscribes.
    */
   watch(listener: (telemetry: Telemetry) => void): () => void {
-    return this.#supervisor.watch(listener);
+    return this.#engine.watch?.(listener) ?? this.#engine.board.onTelemetry(listener);
   }
 
   /**
@@ -191,8 +172,10 @@ export class LocalCluster extends ClusterVerbs {
    * LETO_BAD_OPTION, LETO_TIMED_OUT
    */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
-    this.#supervisor.board.checkOpen();
-    return this.#supervisor.ask(question);
+    this.#engine.board.checkOpen();
+    checkQuestion(question);
+    checkSupported(this.view(), question.type);
+    return (await this.#engine.answer(question)) as AnswerTo<Q>;
   }
 
   /**
@@ -210,12 +193,14 @@ export class LocalCluster extends ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE
    */
   onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
-    return this.#supervisor.onLines(node, listener);
+    checkSupported(this.view(), 'lines');
+    const id = resolveNode(this.view(), node);
+    return this.#engine.onLines?.(id, listener) ?? (() => {});
   }
 
   /** Calls `listener` with each event. Returns a function that unsubscribes. */
   onEvent(listener: (event: ClusterEvent) => void): () => void {
-    return this.#supervisor.board.onEvent(listener);
+    return this.#engine.board.onEvent(listener);
   }
 
   /**
@@ -239,7 +224,7 @@ export class LocalCluster extends ClusterVerbs {
     return waitUntil(
       {
         view: () => this.view(),
-        refresh: () => this.#supervisor.board.refreshRows(),
+        refresh: () => this.#engine.board.refreshRows(),
         onChange: (listener) => this.onChange(listener),
         isClosing: () => this.isClosed,
       },
@@ -251,14 +236,15 @@ export class LocalCluster extends ClusterVerbs {
 
   /** Stops all nodes gracefully, or at once with `force`, and deletes temporary data. */
   close({ force = false } = {}): Promise<void> {
-    if (force && !this.#isForced && this.#closing) void this.#supervisor.killAll();
+    if (force && !this.#isForced && this.#closing) this.#engine.close(true).catch(() => {});
     this.#isForced ||= force;
     this.#closing ??= this.#close();
     return this.#closing;
   }
 
   async #close(): Promise<void> {
-    await this.#supervisor.close(this.#isForced).finally(() => this.#folder.close());
+    this.#engine.board.close();
+    await this.#engine.close(this.#isForced);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * Runs the nodes of one cluster: creates their threads and disks, and sends each intent to the part
+ * Our own engine. It runs the nodes of one cluster: creates their threads and disks, and sends each intent to the part
  * that carries it out. What the nodes report is handled in node-event-router.ts.
  */
 
@@ -7,22 +7,16 @@ import { join } from 'node:path';
 import { LetoError, toErrorData } from '../base/index.js';
 import {
   type Answers,
-  type AnswerTo,
   ClusterCounters,
   type ClusterPlan,
   ClusterRows,
   checkDiskIntent,
-  checkQuestion,
   type DiskFault,
   type DiskIntent,
   disksWith,
-  type Fault,
-  FaultHistory,
-  type Intent,
   Ledger,
   lifeError,
   type MemberIntent,
-  mayLeaveNodesOpen,
   type NodeId,
   type NodeIntent,
   type NodeView,
@@ -32,11 +26,11 @@ import {
   resolveNode,
   resolveTarget,
   type Telemetry,
-  type Undo,
   unknownIntent,
-  verbLineOf,
 } from '../control/index.js';
+import { allDone } from './all-done.js';
 import type { ClusterFolder } from './data/cluster-folder.js';
+import type { Engine, EngineOrder } from './engine.js';
 import { LinkFaults } from './link-faults.js';
 import { changeMembers, type Members, untilLeader } from './members.js';
 import { DiskHandle } from './threads/disk-handle.js';
@@ -48,7 +42,7 @@ import type { Threads } from './threads/threads.js';
 import { StepRequests } from './time/step-requests.js';
 import { ClusterTime } from './time/time.js';
 import { Biographies } from './watch/biographies.js';
-import { Board, sharedNowMs } from './watch/board.js';
+import { Board } from './watch/board.js';
 import { NodeEventRouter } from './watch/node-event-router.js';
 import { NodeLines } from './watch/node-lines.js';
 import { RunRecording } from './watch/run-recording.js';
@@ -65,8 +59,10 @@ const lifeActions: {
   resume: (node) => node.resume(),
 };
 
-export class Supervisor {
+export class Supervisor implements Engine {
   readonly board: Board;
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
   readonly #plan: ClusterPlan;
   readonly #folder: ClusterFolder;
   readonly #pool: NodePool;
@@ -80,13 +76,15 @@ export class Supervisor {
   readonly #biographies: Biographies;
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
-  readonly #history = new FaultHistory();
   readonly #threads: Threads;
   #lastChange: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
 
   constructor(plan: ClusterPlan, folder: ClusterFolder, threads: Threads) {
     this.#plan = plan;
     this.#folder = folder;
+    this.dataDir = folder.path;
+    this.isTemporary = folder.isTemporary;
     const nodes = folder.ids.map((id) => this.#initialView(id));
     this.board = new Board(
       newClusterView(plan.name, plan.speed, nodes),
@@ -227,31 +225,6 @@ export class Supervisor {
     return disks.some(({ status }) => status === 'fulfilled');
   }
 
-  /**
-   * Carries out an intent. Resolves with the nodes that it named or met, and with the fault that it
-   * made, or null.
-   * @throws {LetoError} as `LocalCluster.dispatch` does
-   */
-  async dispatch(
-    intent: Intent,
-  ): Promise<{ readonly nodes: readonly NodeId[]; readonly fault: Fault | null }> {
-    const before = this.board.view;
-    const nodes = await this.#carryOut(intent);
-    const fault = this.#history.add(intent, before, nodes);
-    if (intent.type !== 'undo') {
-      this.#showAct(verbLineOf(intent), mayLeaveNodesOpen(intent) ? nodes : []);
-    }
-    await this.#afterChange();
-    return { nodes, fault };
-  }
-
-  /** Undoes one fault, whatever was done after it. Does nothing when it has no effect any more. */
-  async undo(fault: Fault): Promise<void> {
-    const undo = this.#history.take(fault, this.board.view);
-    if (undo) this.#showAct(`undo ${fault.verb}`, await this.#carryOutUndo(undo));
-    await this.#afterChange();
-  }
-
   /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#time.pass(ms);
@@ -259,31 +232,13 @@ export class Supervisor {
     this.board.refreshRows();
   }
 
-  async #afterChange(): Promise<void> {
+  async settle(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.faultsInForce()));
     await this.#time.refresh();
     await this.board.eventsComplete();
   }
 
-  #showAct(verb: string, nodes: readonly NodeId[]): void {
-    this.board.publish({ type: 'act', act: { verb, nodes, atMs: sharedNowMs() } });
-  }
-
-  async #undoLast(): Promise<NodeId[]> {
-    const { verb, undo } = this.#history.takeLast(this.board.view);
-    const nodes = await this.#carryOutUndo(undo);
-    this.#showAct(`undo ${verb}`, nodes);
-    return nodes;
-  }
-
-  async #carryOutUndo(undo: Undo): Promise<NodeId[]> {
-    if (undo.type === 'links') this.#linkFaults.become(undo.links);
-    if (undo.type === 'disarm') this.#time.disarm();
-    if (undo.type !== 'intents') return [];
-    return (await allDone(undo.intents.map((intent) => this.#carryOut(intent)))).flat();
-  }
-
-  async #carryOut(intent: Intent): Promise<NodeId[]> {
+  async carryOut(intent: EngineOrder): Promise<NodeId[]> {
     switch (intent.type) {
       case 'kill':
       case 'pause':
@@ -327,20 +282,18 @@ export class Supervisor {
       case 'record':
         await this.#recording.change(intent);
         return [];
-      case 'undo':
-        return this.#undoLast();
+      case 'links':
+        this.#linkFaults.become(intent.links);
+        return [];
+      case 'disarm':
+        this.#time.disarm();
+        return [];
       default:
         throw unknownIntent(intent);
     }
   }
 
-  /** @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT */
-  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
-    checkQuestion(question);
-    return (await this.#answerTo(question)) as AnswerTo<Q>;
-  }
-
-  async #answerTo(question: Question): Promise<Answers[Question['type']]> {
+  async answer(question: Question): Promise<Answers[Question['type']]> {
     if (question.type === 'why') return this.#biographies.tell(question);
     const id = resolveNode(this.board.view, question.node);
     if (question.type === 'lines') return { lines: this.#lines.of(id) };
@@ -352,12 +305,8 @@ export class Supervisor {
     return this.#watchers.add(listener);
   }
 
-  /**
-   * Calls `listener` with the new log lines of a node. Returns a function that unsubscribes.
-   * @throws {LetoError} LETO_NO_SUCH_NODE
-   */
-  onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
-    return this.#lines.onLines(resolveNode(this.board.view, node), listener);
+  onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {
+    return this.#lines.onLines(node, listener);
   }
 
   async #changeLives(intent: NodeIntent): Promise<NodeId[]> {
@@ -387,14 +336,14 @@ export class Supervisor {
     this.board.publish({ type: 'faults', change: { disks } });
   }
 
-  /** Kills all nodes, so that a `close` in progress ends at once. */
-  async killAll(): Promise<void> {
-    await this.dispatch({ type: 'kill', target: 'all' });
+  async close(isForced: boolean): Promise<void> {
+    if (this.#closing && isForced) await this.#changeLives({ type: 'kill', target: 'all' });
+    this.#closing ??= this.endNodes(isForced).finally(() => this.#folder.close());
+    await this.#closing;
   }
 
-  /** Stops all nodes, at once if `isForced`. Their disks are closed properly either way. */
-  async close(isForced: boolean): Promise<void> {
-    this.board.close();
+  /** Stops all nodes, immediately if `isForced`. Their disks are closed properly either way. */
+  async endNodes(isForced: boolean): Promise<void> {
     await this.#closeNodes(isForced);
     // A change of members may have added a node meanwhile, and writes to the cluster's folder.
     await this.#lastChange;
@@ -421,10 +370,4 @@ export class Supervisor {
     if (!view) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
     return view;
   }
-}
-
-/** Resolves with all results. Rejects with the first error, but only when nothing goes on any more. */
-async function allDone<T>(works: readonly Promise<T>[]): Promise<T[]> {
-  await Promise.allSettled(works);
-  return Promise.all(works);
 }

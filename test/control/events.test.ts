@@ -70,6 +70,7 @@ const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
       'the link from n1 to n2 is cut',
     ],
   ],
+  observed: [[{}, 'n1 is the master']],
   warned: [[{}, 'n1 warns: HTTP']],
   becamePreCandidate: [
     [{}, 'n1 asks for PreVotes for term 2: it heard no leader for 431 ms'],

@@ -41,6 +41,7 @@ const examples: { readonly [T in RawEvent['type']]: Extract<RawEvent, { readonly
   recordingStarted: { type: 'recordingStarted', file: '/a.jsonl' },
   recordingStopped: { type: 'recordingStopped', file: '/a.jsonl' },
   stopped: { type: 'stopped' },
+  observed: { type: 'observed', reason: { type: 'observation', message: 'n1 is the master' } },
   warned: { type: 'warned', reason: { type: 'warning', message: 'HTTP' } },
   becamePreCandidate: {
     type: 'becamePreCandidate',

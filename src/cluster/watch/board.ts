@@ -6,9 +6,9 @@
 import { EventEmitter } from 'node:events';
 import { LetoError } from '../../base/index.js';
 import {
-  type ClusterCounters,
+  ClusterCounters,
   type ClusterEvent,
-  type ClusterRows,
+  ClusterRows,
   type ClusterView,
   foldTelemetry,
   type NodeId,
@@ -56,7 +56,8 @@ export class Board {
     telemetry: [Telemetry];
   }>();
 
-  constructor(view: ClusterView, counters: ClusterCounters, rows: ClusterRows) {
+  /** Only nodes that run in threads of this process share counters and rows with the board. */
+  constructor(view: ClusterView, counters = new ClusterCounters(), rows = new ClusterRows()) {
     this.#view = view;
     this.#counters = counters;
     this.#rows = rows;

@@ -48,6 +48,8 @@ export function describeEvent(id: NodeId | null, event: RawEvent): string {
       return `${node} crashed: ${event.reason.message}`;
     case 'warned':
       return `${node} warns: ${event.reason.message}`;
+    case 'observed':
+      return event.reason.message;
     case 'removed':
       return `${node} was removed from the cluster; its data stays on disk, so it can rejoin`;
     case 'paused':

@@ -70,6 +70,11 @@ export type LifeEvent =
   | { readonly type: 'timersAligned' }
   | { readonly type: 'recordingStarted'; readonly file: string }
   | { readonly type: 'recordingStopped'; readonly file: string }
+  /** Seen from outside, of a node that does not report its own decisions. */
+  | {
+      readonly type: 'observed';
+      readonly reason: { readonly type: 'observation'; readonly message: string };
+    }
   | { readonly type: 'stopped' };
 
 /** Any event, before it has a place and a time. */

@@ -14,6 +14,8 @@ const features = {
   backgroundWrites: 'background writes',
   /** Time passes by itself, and not only in jumps between steps. */
   clock: 'a clock',
+  /** Without it a node is a Redis: its term is Sentinel's epoch, and its last index a replication offset. */
+  raft: 'terms, votes and a log',
   preVote: 'PreVote',
   lessons: 'lessons',
   shell: 'verbs from a shell',

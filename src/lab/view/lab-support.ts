@@ -2,13 +2,13 @@
 
 import type { Capability } from '../../control/index.js';
 
-const questions = ['log', 'lines', 'keys'] as const;
+const watching = ['raft', 'log', 'lines', 'keys'] as const;
 const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;
 
 export const labSupport = {
   /** A student's nodes, paced in real time. */
   live: [
-    ...questions,
+    ...watching,
     ...steps,
     ...([
       'stop',
@@ -24,7 +24,7 @@ export const labSupport = {
     ] as const),
     ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
   ],
-  challenge: [...questions, ...steps],
+  challenge: [...watching, ...steps],
   /** A failure that is played. */
-  failure: questions,
+  failure: watching,
 } as const satisfies Record<string, readonly Capability[]>;

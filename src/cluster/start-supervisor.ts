@@ -1,0 +1,39 @@
+/** Starts our own engine: opens the data folder and starts the nodes, or leaves nothing behind. */
+
+import type { ClusterPlan } from '../control/index.js';
+import { openClusterFolder } from './data/cluster-folder.js';
+import { deleteAbandonedFolders } from './data/temporary-folders.js';
+import { checkDescriptors, explainShortage } from './descriptor-need.js';
+import type { Engine } from './engine.js';
+import { Supervisor } from './supervisor.js';
+import type { Threads } from './threads/threads.js';
+
+const defaultThreads: Threads = {
+  node: new URL('../node/worker.js', import.meta.url),
+  disk: new URL('../storage/disk-worker.js', import.meta.url),
+};
+
+export async function startSupervisor(
+  plan: ClusterPlan,
+  threads: Partial<Threads>,
+): Promise<Engine> {
+  const folder = await openClusterFolder(plan).catch((error) => {
+    throw explainShortage(error, plan.ids.length);
+  });
+  let supervisor: Supervisor | null = null;
+  try {
+    checkDescriptors(folder.ids.length, plan.transport);
+    supervisor = new Supervisor(plan, folder, { ...defaultThreads, ...threads });
+    await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
+    return supervisor;
+  } catch (error) {
+    try {
+      supervisor?.board.close();
+      await supervisor?.endNodes(true);
+      await folder.discardIfNew();
+    } finally {
+      await folder.close();
+    }
+    throw explainShortage(error, folder.ids.length);
+  }
+}
