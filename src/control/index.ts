@@ -111,6 +111,7 @@ export {
   type ClientAccess,
   type ClusterOptions,
   type ClusterPlan,
+  checkMasterName,
   checkName,
   checkPair,
   clusterDefaults,

@@ -33,6 +33,7 @@ const checks = {
   transport: oneOf('message-port', 'tcp'),
   dataDir: v.nullable(text),
   follower: oneOf(...followerModes),
+  masterName: v.nullable(text),
   reads: oneOf('linearizable', 'lease', 'local'),
   electionTimeoutMs: v.custom<readonly [number, number]>(
     (value) => v.is(v.strictTuple([v.number(), v.number()]), value),

@@ -39,6 +39,7 @@ export const settings: NodeSettings = {
   portFlags: { resp: '--port', raft: '--raft-port', http: '--http-port' },
   advertised: null,
   follower: 'error',
+  masterName: null,
   reads: 'linearizable',
   electionTimeoutMsMin: defaultRaftOptions.electionTimeoutMsMin,
   electionTimeoutMsMax: defaultRaftOptions.electionTimeoutMsMax,

@@ -89,6 +89,11 @@ export const flags = [
     defaultValue: ':5379',
     help: 'listen address for Redis clients; with -cluster, a free port unless set',
   },
+  {
+    name: 'master-name',
+    argument: 'name',
+    help: 'name of the master for Sentinel clients, besides mymaster and leto; give every node the same',
+  },
   { name: 'node', argument: 'id', help: 'id of this node in the -cluster list' },
   {
     name: 'p',

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { LetoError } from '../../base/index.js';
 import {
   type Address,
+  checkMasterName,
   type FollowerMode,
   followerModes,
   formatAddress,
@@ -51,6 +52,8 @@ export interface LetoPlan {
   readonly join: Address | null;
   readonly protection: LetoProtection;
   readonly follower: FollowerMode;
+  /** Present when -master-name is given. */
+  readonly masterName?: string;
   readonly level: LogLevel;
   /** Sentences that are logged before the node starts. */
   readonly warnings: readonly string[];
@@ -102,6 +105,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
     protection,
     follower: followerOf(flags),
+    ...masterNameOf(flags),
     level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
     warnings: notes,
   };
@@ -240,6 +244,11 @@ function followerOf(flags: FlagValues): FollowerMode {
   throw badFlag('follower', `is "${text}"; it must be one of ${followerModes.join(', ')}`);
 }
 
+function masterNameOf(flags: FlagValues): Pick<LetoPlan, 'masterName'> {
+  const name = flags.get('master-name');
+  return name === undefined ? {} : { masterName: checkMasterName(name) };
+}
+
 function addressOf(flags: FlagValues, name: FlagName): Address {
   const text = flags.get(name) ?? defaultValueOf(name);
   const address = parseAddress(text);
@@ -293,6 +302,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
   const orPort = plan.usesPortFlag ? ' or -p' : '';
   return {
     ...planCluster({ follower }),
+    masterName: plan.masterName ?? null,
     id,
     cluster: 'leto',
     clusterId,

@@ -45,6 +45,7 @@ export function toNodeSettings(
     maxMemoryBytes: plan.maxMemoryBytes,
     password: plan.password,
     passwordAlias: plan.passwordAlias,
+    masterName: plan.masterName,
     hideValues: plan.hideValues,
     secret: null,
     tls: plan.tls,

@@ -42,6 +42,8 @@ export interface NodeSettings {
     readonly httpHost: string;
   } | null;
   readonly follower: FollowerMode;
+  /** One more name that Sentinel clients have for the master. Null for none. */
+  readonly masterName: string | null;
   readonly reads: ReadMode;
   readonly electionTimeoutMsMin: number;
   readonly electionTimeoutMsMax: number;

@@ -33,6 +33,8 @@ export interface ClusterOptions {
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
   readonly follower?: FollowerMode;
+  /** The name by which Sentinel clients ask for the master, if it is neither `mymaster` nor the cluster's name. */
+  readonly masterName?: string;
   readonly reads?: ReadMode;
   /** Each election timeout is drawn at random from [min, max), in milliseconds. */
   readonly electionTimeoutMs?: readonly [min: number, max: number];
@@ -82,6 +84,8 @@ export interface ClusterPlan {
   readonly transport: TransportKind;
   readonly dataDir: string | null;
   readonly follower: FollowerMode;
+  /** Null when the user chose none. */
+  readonly masterName: string | null;
   readonly reads: ReadMode;
   readonly electionTimeoutMsMin: number;
   readonly electionTimeoutMsMax: number;
@@ -119,6 +123,7 @@ export const clusterDefaults = {
   transport: 'message-port',
   dataDir: null,
   follower: 'error',
+  masterName: null,
   reads: 'linearizable',
   electionTimeoutMs: [300, 600],
   heartbeatMs: 50,
@@ -155,6 +160,7 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
     transport: checkOneOf('transport', all.transport, ['message-port', 'tcp']),
     dataDir: all.dataDir,
     follower: checkOneOf('follower', all.follower, followerModes),
+    masterName: all.masterName === null ? null : checkMasterName(all.masterName),
     reads: checkOneOf('reads', all.reads, ['linearizable', 'lease', 'local']),
     electionTimeoutMsMin: checkWholeNumber(
       'election timeout',
@@ -244,6 +250,17 @@ export function isValidName(text: string): boolean {
 export function checkName(name: string): void {
   if (isValidName(name)) return;
   throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
+}
+
+/**
+ * Allows the characters that Sentinel does. Its events separate their fields by blanks.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkMasterName(name: string): string {
+  if (/^[A-Za-z0-9._-]{1,64}$/.test(name)) return name;
+  throw badOption(
+    `the master name ${JSON.stringify(name)} must consist of 1 to 64 letters, digits, ., - and _`,
+  );
 }
 
 function checkTimeouts(plan: ClusterPlan): void {

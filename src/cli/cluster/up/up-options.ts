@@ -34,6 +34,7 @@ export interface UpFlags extends HostFlags {
   readonly transport?: 'message-port' | 'tcp';
   readonly dataDir?: string;
   readonly follower?: FollowerMode;
+  readonly masterName?: string;
   readonly reads?: 'linearizable' | 'lease' | 'local';
   readonly electionTimeout?: readonly [number, number];
   readonly heartbeat?: number;
@@ -172,6 +173,10 @@ function addAccessOptions(command: Command): void {
         defaults.reads,
       ),
     )
+    .option(
+      '--master-name <name>',
+      "name of the master for Sentinel clients, besides mymaster and the cluster's name",
+    )
     .option('--password-file <file>', 'file whose first line is the password for clients')
     .option('--tls-cert <file>', 'certificate of the nodes; turns on TLS on all ports')
     .option('--tls-key <file>', 'private key of the nodes')
@@ -187,6 +192,7 @@ export const flagsByOption = {
   transport: 'transport',
   dataDir: 'dataDir',
   follower: 'follower',
+  masterName: 'masterName',
   reads: 'reads',
   electionTimeoutMs: 'electionTimeout',
   heartbeatMs: 'heartbeat',
