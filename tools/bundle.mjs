@@ -42,9 +42,12 @@ const modules = {
 };
 
 /** Each thread loads its code again, so each kind of thread has a separate build with only what it uses. */
-const threads = ['src/cli/index.ts', 'src/node/worker.ts', 'src/storage/disk-worker.ts'].map(
-  (file) => ({ ...shared, entryPoints: [file] }),
-);
+const threads = [
+  'src/cli/index.ts',
+  'src/node/worker.ts',
+  'src/storage/disk-worker.ts',
+  'src/sentinel/index.ts',
+].map((file) => ({ ...shared, entryPoints: [file] }));
 
 /**
  * A cluster keeps real time while a test mocks the timers and the date, or sets them as a browser has them.

@@ -3,9 +3,9 @@
  * control socket.
  */
 
-import type { ClusterEvent, Intent, Status } from '../control/index.js';
+import type { ClusterEvent, Intent, Status, Supporting } from '../control/index.js';
 
-export interface ClusterUnderTest {
+export interface ClusterUnderTest extends Supporting {
   status(): Promise<Status>;
   /** @throws {LetoError} LETO_NODE_STATE, LETO_NO_SUCH_NODE when it cannot be done at present */
   dispatch(intent: Intent): Promise<unknown>;

@@ -15,7 +15,7 @@ const idleMsMaxPerKind = 1000;
 const faultMsMin = 200;
 const faultMsMax = 2500;
 
-type BreakableCluster = Pick<ClusterUnderTest, 'status' | 'dispatch'>;
+type BreakableCluster = Pick<ClusterUnderTest, 'status' | 'dispatch' | 'supports'>;
 
 /** Injects each kind of fault independently of the others. */
 export class FaultRunner {
@@ -51,7 +51,8 @@ export class FaultRunner {
     for (;;) {
       await this.#sleep(this.#prng.between(idleMsMin, idleMsMax), signal);
       if (signal.aborted) return;
-      const injection = faultGenerators[name](this.#prng, await this.#cluster.status());
+      const status = await this.#cluster.status();
+      const injection = faultGenerators[name](this.#prng, status, this.#cluster);
       if (injection === null) continue;
       const [first, ...others] = injection.intents;
       if (first === undefined || !(await this.#dispatch(first))) continue;

@@ -4,7 +4,13 @@
  */
 
 import type { Prng } from '../base/index.js';
-import type { Intent, Status } from '../control/index.js';
+import {
+  checkSupported,
+  type Intent,
+  isSupported,
+  type Status,
+  type Supporting,
+} from '../control/index.js';
 
 /** The intents of a fault, and the one that undoes it; null when the fault passes by itself. */
 interface FaultInjection {
@@ -13,7 +19,7 @@ interface FaultInjection {
 }
 
 /** Returns null when the fault is not possible in the current state of the cluster. */
-type FaultGenerator = (prng: Prng, status: Status) => FaultInjection | null;
+type FaultGenerator = (prng: Prng, status: Status, engine?: Supporting) => FaultInjection | null;
 
 export type FaultName =
   | 'kill'
@@ -57,8 +63,8 @@ export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
       ? null
       : injectionOf({ type: 'pause', target }, { type: 'resume', target });
   },
-  partition: (prng, status) => {
-    const intent = drawPartition(prng, status);
+  partition: (prng, status, engine = {}) => {
+    const intent = drawPartition(prng, status, engine);
     return intent === null ? null : injectionOf(intent, { type: 'heal' });
   },
   link: (prng, status) => {
@@ -123,6 +129,18 @@ export const faultNames = Object.keys(faultGenerators) as FaultName[];
 /** The faults of a run without `--faults`. */
 export const defaultFaults: readonly FaultName[] = ['kill', 'pause', 'partition', 'link'];
 
+/**
+ * Returns the faults that were asked for, or the default ones that the engine supports.
+ * @throws {LetoError} LETO_BAD_OPTION when it does not support one that was asked for
+ */
+export function faultsFor(engine: Supporting, asked: readonly FaultName[]): readonly FaultName[] {
+  const needOf = (name: FaultName) =>
+    name === 'partition' ? 'isolate' : name === 'member' ? 'add' : name;
+  if (asked === defaultFaults) return asked.filter((name) => isSupported(engine, needOf(name)));
+  for (const name of asked) checkSupported(engine, needOf(name));
+  return asked;
+}
+
 function injectionOf(intent: Intent, undo: Intent | null): FaultInjection {
   return { intents: [intent], undo };
 }
@@ -150,8 +168,9 @@ function drawEnds(prng: Prng, { nodes }: Status): { from: string; to: string } |
 }
 
 /** Draws an isolated node, a split into two groups, or one link cut one way. */
-function drawPartition(prng: Prng, status: Status): Intent | null {
-  const shape = prng.pick(['isolate', 'partition', 'cut'] as const);
+function drawPartition(prng: Prng, status: Status, engine: Supporting): Intent | null {
+  const shapes = ['isolate', 'partition', 'cut'] as const;
+  const shape = prng.pick(shapes.filter((type) => isSupported(engine, type)));
   const target = drawNode(prng, status);
   const ends = drawEnds(prng, status);
   if (target === null || ends === null) return null;

@@ -1,9 +1,12 @@
 /** The addresses at which nodes serve Redis clients, kept up to date while members change. */
 
-import type { Address } from '../control/index.js';
+import { type Address, isSupported } from '../control/index.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 
-/** The addresses of all members that have ever run, dead or alive. */
+/**
+ * The addresses of all members that have ever run, dead or alive. Nobody promises that a replica of Redis is up to
+ * date, so there it is only the address of the latest master, as a client of Sentinel knows it.
+ */
 export class RespAddresses {
   #all: readonly Address[] = [];
 
@@ -12,8 +15,10 @@ export class RespAddresses {
   }
 
   async refresh(cluster: ClusterUnderTest): Promise<void> {
-    const { nodes } = await cluster.status();
-    this.#all = nodes.flatMap(({ respPort }) =>
+    const { nodes, leader } = await cluster.status();
+    const used = isSupported(cluster, 'raft') ? nodes : nodes.filter(({ id }) => id === leader);
+    if (used.length === 0) return;
+    this.#all = used.flatMap(({ respPort }) =>
       respPort === null ? [] : [{ host: '127.0.0.1', port: respPort }],
     );
   }

@@ -12,7 +12,7 @@ import { Client } from './client.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 import { type FaultChange, type SpeedChange, withExpiries } from './expiry-times.js';
 import { FaultRunner } from './fault-runner.js';
-import type { FaultName } from './faults.js';
+import { type FaultName, faultsFor } from './faults.js';
 import { HistoryRecorder, type Tally } from './history-recorder.js';
 import { Requester } from './requester.js';
 import { RespAddresses } from './resp-addresses.js';
@@ -82,8 +82,8 @@ export async function runCheck(
     }
   };
   const runner = new FaultRunner(
-    { status: () => cluster.status(), dispatch },
-    faults,
+    { ...cluster, status: () => cluster.status(), dispatch },
+    faultsFor(cluster, faults),
     new Prng(seed),
   );
   const nodes = new RespAddresses();

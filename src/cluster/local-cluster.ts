@@ -24,10 +24,20 @@ import {
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { Engine } from './engine.js';
 import { Operator } from './operator.js';
+import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './start-supervisor.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
+
+const defaultThreads: Threads = {
+  node: new URL('../node/worker.js', import.meta.url),
+  disk: new URL('../storage/disk-worker.js', import.meta.url),
+  keeper: new URL('../sentinel/index.js', import.meta.url),
+};
+
+/** The only place that tells engines apart. */
+const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
 
 const readyMsMaxDefault = 30_000;
 
@@ -70,7 +80,9 @@ export class LocalCluster extends ClusterVerbs {
     options: ClusterOptions,
     threads: Partial<Threads> = {},
   ): Promise<LocalCluster> {
-    return new LocalCluster(await startSupervisor(planCluster(options), threads));
+    const plan = planCluster(options);
+    const start = engineStarts[plan.engine];
+    return new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
   }
 
   get name(): string {

@@ -8,22 +8,14 @@ import type { Engine } from './engine.js';
 import { Supervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
 
-const defaultThreads: Threads = {
-  node: new URL('../node/worker.js', import.meta.url),
-  disk: new URL('../storage/disk-worker.js', import.meta.url),
-};
-
-export async function startSupervisor(
-  plan: ClusterPlan,
-  threads: Partial<Threads>,
-): Promise<Engine> {
+export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<Engine> {
   const folder = await openClusterFolder(plan).catch((error) => {
     throw explainShortage(error, plan.ids.length);
   });
   let supervisor: Supervisor | null = null;
   try {
     checkDescriptors(folder.ids.length, plan.transport);
-    supervisor = new Supervisor(plan, folder, { ...defaultThreads, ...threads });
+    supervisor = new Supervisor(plan, folder, threads);
     await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
     return supervisor;
   } catch (error) {

@@ -75,6 +75,13 @@ export {
   keyTopicTitles,
 } from './keys/key-table.js';
 export { diskErrorTexts, diskFailedError } from './protocol/disk-error.js';
+export type {
+  FromKeeper,
+  KeeperNews,
+  KeeperOrder,
+  KeeperPlan,
+  ToKeeper,
+} from './protocol/keeper-messages.js';
 export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
 export {
   type Answers,
@@ -97,6 +104,7 @@ export type {
   StepReport,
 } from './protocol/step-report.js';
 export { formatAddress, isLoopback, isWildcard, parseAddress } from './setup/address.js';
+export { type EngineName, engineNames } from './setup/engines.js';
 export { memoryBudget } from './setup/memory-budget.js';
 export {
   type Address,
@@ -178,7 +186,13 @@ export {
   withRow,
 } from './view/node-report.js';
 export { describeLeader, serviceOf } from './view/service.js';
-export { type NodeStatus, type Status, toNodeStatus, toStatus } from './view/status.js';
+export {
+  emptyReport,
+  type NodeStatus,
+  type Status,
+  toNodeStatus,
+  toStatus,
+} from './view/status.js';
 export {
   type Capability,
   checkSupported,

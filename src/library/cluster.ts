@@ -114,6 +114,17 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
+   * Where a client finds the Sentinels, on either engine. The master is `mymaster`, or the option `masterName`.
+   * @example const client = new Redis({ sentinels: cluster.sentinels, name: 'mymaster' });
+   */
+  get sentinels(): { host: string; port: number }[] {
+    return this.view().nodes.map(({ host, sentinelPort, respPort }) => ({
+      host,
+      port: sentinelPort ?? respPort ?? 0,
+    }));
+  }
+
+  /**
    * The URL for a new client: that of the leader or, while there is no leader, of the first running node. A client
    * that uses it does not follow a failover by itself.
    */

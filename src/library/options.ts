@@ -2,7 +2,12 @@
 
 import * as v from 'valibot';
 import { LetoError } from '../base/index.js';
-import { type ClusterOptions, followerModes, type TlsSettings } from '../control/index.js';
+import {
+  type ClusterOptions,
+  engineNames,
+  followerModes,
+  type TlsSettings,
+} from '../control/index.js';
 import { abortSignalOption, optionComplaint } from './option-checks.js';
 
 /** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
@@ -26,6 +31,7 @@ function oneOf<const T extends readonly string[]>(...names: T) {
 /** The text of each check ends the sentence "<option> is <value>; it must be ...". */
 const checks = {
   name: text,
+  engine: oneOf(...engineNames),
   nodes: v.number('a number from 1 to 9'),
   port,
   raftPort: port,

@@ -37,7 +37,13 @@ export {
   typedFileBytesMax,
   unreadableError,
 } from './text-file.js';
-export { isOnPath, npmProgramName, pythonName, shellWord } from './typed-commands.js';
+export {
+  isOnPath,
+  npmProgramName,
+  pythonName,
+  redisInstallAdvice,
+  shellWord,
+} from './typed-commands.js';
 export {
   choosePath,
   expandHome,

@@ -2,6 +2,7 @@
 
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { delimiter, extname, join, resolve } from 'node:path';
 import { isWindows } from './system.js';
 
@@ -9,6 +10,8 @@ export interface ProgramTree {
   readonly child: ChildProcess;
   /** Kills the program and its descendants. It may be called again. */
   kill(): void;
+  /** Lets this process end while the program runs. */
+  unref(): void;
 }
 
 type TreeOptions = Pick<SpawnOptions, 'env' | 'stdio'> & { readonly cwd: string };
@@ -26,7 +29,7 @@ export function startProgramTree(command: readonly string[], options: TreeOption
 function startInGroup(program: string, words: string[], options: TreeOptions): ProgramTree {
   const child = spawn(program, words, { ...options, detached: true });
   const { pid } = child;
-  if (pid === undefined) return { child, kill: () => {} };
+  if (pid === undefined) return { child, kill: () => {}, unref: () => {} };
   const guard = spawn('/bin/sh', ['-c', `read line; kill -s KILL -- -${pid}`], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -43,7 +46,13 @@ function startInGroup(program: string, words: string[], options: TreeOptions): P
     }
     guard.kill('SIGKILL');
   };
-  return { child: child.once('exit', kill), kill };
+  return { child: child.once('exit', kill), kill, unref: () => [child, guard].forEach(unrefChild) };
+}
+
+function unrefChild(child: ChildProcess): void {
+  child.unref();
+  child.channel?.unref();
+  (child.stdin as Socket | null)?.unref();
 }
 
 const windowsKills = new Set<() => void>();
@@ -73,10 +82,11 @@ function startOnWindows(program: string, words: string[], options: TreeOptions):
     spawnSync(systemProgram('taskkill.exe'), flags, { stdio: 'ignore', timeout: taskkillMsMax });
     child.kill();
   };
-  if (child.pid === undefined) return { child, kill };
+  const unref = () => unrefChild(child);
+  if (child.pid === undefined) return { child, kill, unref };
   if (windowsKills.size === 0) process.on('exit', killAllOnWindows);
   windowsKills.add(kill);
-  return { child: child.once('exit', forget), kill };
+  return { child: child.once('exit', forget), kill, unref };
 }
 
 function systemProgram(name: string): string {

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { isWindows } from './system.js';
+import { isMacOs, isWindows } from './system.js';
 
 /** Quotes a word where needed: for cmd and PowerShell on Windows, and for sh elsewhere. */
 export function shellWord(word: string, onWindows = isWindows): string {
@@ -26,3 +26,7 @@ export function pythonName(): string {
   if (!isWindows) return 'python3';
   return isOnPath('py.exe') ? 'py' : 'python';
 }
+
+export const redisInstallAdvice = isWindows
+  ? 'Redis does not run on Windows, so run this in WSL after: sudo apt install redis-server'
+  : `install it with: ${isMacOs ? 'brew install redis' : 'sudo apt install redis-server, or dnf install valkey'}`;

@@ -10,7 +10,7 @@ import { declaredPackages } from './packed.js';
 
 const pureEntries = ['library/raft.js', 'library/replica.js', 'library/world.js'];
 const entries = [
-  ...['cli/index.js', 'node/worker.js', 'storage/disk-worker.js'],
+  ...['cli/index.js', 'node/worker.js', 'storage/disk-worker.js', 'sentinel/index.js'],
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],
 ];
 

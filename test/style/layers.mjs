@@ -31,6 +31,7 @@ export const layers = {
     'transport',
   ],
   node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'storage', 'transport'],
+  sentinel: ['base', 'control', 'client', 'transport'],
   cluster: ['base', 'control', 'platform', 'recording'],
   grader: ['base', 'kv', 'control', 'lab', 'resp', 'platform', 'transport', 'server', 'web'],
   library: ['base', 'raft', 'kv', 'control', 'replica', 'world', 'lab', 'cluster', 'grader', 'web'],

@@ -10,6 +10,9 @@ import { readDescriptorsMax } from '../../platform/index.js';
 import { loadPiscina } from '../load-packages.js';
 import { threadOptions } from './node-options.js';
 import type { Threads } from './threads.js';
+
+type PoolThreads = Omit<Threads, 'keeper'>;
+
 import { letProcessEndDespite } from './unref-pool.js';
 
 /** How many pools wait for a cluster at a time. */
@@ -32,7 +35,7 @@ export class NodePool {
   #loaded: Promise<void> = Promise.resolve();
   #idleTimer: NodeJS.Timeout | undefined;
 
-  private constructor(key: string, count: number, { resourceLimits }: Threads) {
+  private constructor(key: string, count: number, { resourceLimits }: PoolThreads) {
     this.#key = key;
     // Read once, for all threads.
     readDescriptorsMax();
@@ -52,7 +55,7 @@ export class NodePool {
   }
 
   /** Returns the pool of a closed cluster, or else a new one, for a cluster that starts `count` nodes. */
-  static take(count: number, threads: Threads): NodePool {
+  static take(count: number, threads: PoolThreads): NodePool {
     const key = JSON.stringify([threads.node.href, count, threads.resourceLimits]);
     const at = idlePools.findLastIndex((pool) => pool.#key === key);
     const [idle] = at < 0 ? [] : idlePools.splice(at, 1);

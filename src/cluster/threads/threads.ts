@@ -6,6 +6,8 @@ import type { ResourceLimits } from 'node:worker_threads';
 export interface Threads {
   readonly node: URL;
   readonly disk: URL;
+  /** The process that runs Redis for the engine `sentinel`. */
+  readonly keeper: URL;
   readonly resourceLimits?: ResourceLimits;
   /** True when the process may end while the cluster runs. The programs stay until they are told. */
   readonly letProcessEnd?: boolean;

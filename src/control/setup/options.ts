@@ -7,6 +7,7 @@ import { badOption } from '../../base/index.js';
 import { type NodeId, nodeId, type ReadMode } from '../../raft/index.js';
 import { defaultClusterName } from '../intents/intents.js';
 import { checkSpeed } from '../intents/time-intent.js';
+import { checkSentinelOptions, type EngineName, engineNames } from './engines.js';
 import {
   type FollowerMode,
   followerModes,
@@ -18,6 +19,11 @@ import {
 export interface ClusterOptions {
   /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. */
   readonly name?: string;
+  /**
+   * `sentinel` runs a real Redis or Valkey master, replicas and Sentinels instead of Raft nodes, with the `redis-server`
+   * or `valkey-server` on PATH.
+   */
+  readonly engine?: EngineName;
   /** The number of nodes, 1 to 9, called n1, n2, ... A folder with data keeps its own number. */
   readonly nodes?: number;
   /** The RESP port of n1; n2 has the next one, and so on. 0 uses free ports. */
@@ -70,6 +76,7 @@ export type ClientAccess = Pick<ClusterOptions, 'password' | 'tls'>;
 /** Checked options, with every default filled in. */
 export interface ClusterPlan {
   readonly name: string;
+  readonly engine: EngineName;
   /** The nodes of a new cluster. An existing data folder has its own list. */
   readonly ids: readonly NodeId[];
   /**
@@ -117,6 +124,7 @@ export const raftPortOffset = 10_000;
 
 export const clusterDefaults = {
   name: defaultClusterName,
+  engine: 'raft',
   nodes: 3,
   port: defaultPort,
   httpPort: null,
@@ -152,6 +160,7 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
   );
   const plan: ClusterPlan = {
     name: all.name,
+    engine: checkEngine(all.engine, given),
     ids: Array.from({ length: nodes }, (_, at) => nodeId(`n${at + 1}`)),
     isSizeGiven: options.nodes !== undefined,
     port: checkPort('port', all.port, nodes),
@@ -199,6 +208,13 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
   if (plan.dataDir === '') throw badOption('the data dir has an empty name; name a folder');
   if (plan.password === '') throw badOption('the password is empty');
   return plan;
+}
+
+function checkEngine(engine: EngineName, given: readonly [string, unknown][]): EngineName {
+  const defaults: Readonly<Record<string, unknown>> = clusterDefaults;
+  const changed = given.filter(([name, value]) => value !== defaults[name]);
+  if (engine === 'sentinel') checkSentinelOptions(changed);
+  return checkOneOf('engine', engine, engineNames);
 }
 
 function checkWholeNumber(name: string, value: number, min: number, max: number): number {

@@ -53,6 +53,8 @@ export interface NodeStatus {
   readonly uptimeMs: number;
   readonly dataDir: string;
   readonly peers: readonly PeerReport[];
+  /** The port of the node's Sentinel, on the engine `sentinel`. Our nodes answer as Sentinels on `respPort`. */
+  readonly sentinelPort?: number;
   /** True when RESP and HTTP are served over TLS. Absent when they are not. */
   readonly tls?: true;
   /** Why the node is dead. Absent while it is alive. */
@@ -111,6 +113,7 @@ export function toNodeStatus(node: NodeView, nowMs: number): NodeStatus {
     uptimeMs: node.startedAtMs === null ? 0 : Math.max(0, Math.round(nowMs - node.startedAtMs)),
     dataDir: node.dataDir,
     peers: isUp ? report.peers : [],
+    ...(node.sentinelPort !== undefined && { sentinelPort: node.sentinelPort }),
     ...(node.tls && { tls: node.tls }),
     ...(error === null ? {} : { error }),
   };
@@ -119,7 +122,7 @@ export function toNodeStatus(node: NodeView, nowMs: number): NodeStatus {
 /** Why a node is dead that has not crashed. */
 const endedOnRequest = 'killed or stopped on request; restart it';
 
-const emptyReport: NodeReport = {
+export const emptyReport: NodeReport = {
   role: 'follower',
   term: noTerm,
   votedFor: null,

@@ -71,6 +71,8 @@ export interface NodeView extends ClientSide {
   readonly respPort: number | null;
   readonly raftPort: number | null;
   readonly httpPort: number | null;
+  /** Absent on a node that answers as a Sentinel on its RESP port. */
+  readonly sentinelPort?: number;
   /** True when the ports of clients speak TLS. Absent when they do not. */
   readonly tls?: true;
   readonly dataDir: string;
@@ -260,6 +262,8 @@ function isReadyExcept(view: ClusterView, except: readonly NodeId[]): boolean {
   return members.every((member) => {
     const node = view.nodes.find(({ id }) => id === member);
     if (node?.state !== 'running' || node.report?.term !== term) return false;
-    return node.report.lastApplied >= termStartIndex;
+    return isSupported(view, 'raft')
+      ? node.report.lastApplied >= termStartIndex
+      : node.report.leader === leader.leader;
   });
 }

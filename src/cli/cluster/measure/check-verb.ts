@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { LetoError } from '../../../base/index.js';
 import { defaultFaults, type FaultName, faultNames } from '../../../check/index.js';
 import { readSeconds, readWhole } from '../option-values.js';
+import { engineOption } from '../up/up-options.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type CheckFlags, check, seedMax } from './check.js';
 
@@ -43,6 +44,7 @@ function addCheckOptions(command: Command): Command {
     .option('--history <file>', 'write one JSON object per operation to this file')
     .option('--probe', 'read each acknowledged write back immediately through another node')
     .option('--attach', 'check the running cluster of --name instead of starting one')
+    .addOption(engineOption())
     .option('-n, --nodes <count>', 'number of nodes, 1 to 9 (default: 3)', readWhole(1, 9))
     .addOption(
       new Option('--transport <kind>', 'transport between nodes (default: message-port)').choices([
@@ -69,9 +71,9 @@ function readFaults(text: string): readonly FaultName[] {
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION when --attach comes with options of a new cluster */
-function checkAttachFlags({ attach, nodes, transport, reads }: CheckFlags): void {
+function checkAttachFlags({ attach, engine, nodes, transport, reads }: CheckFlags): void {
   if (!attach) return;
-  const given = Object.entries({ nodes, transport, reads }).find(
+  const given = Object.entries({ engine, nodes, transport, reads }).find(
     ([, value]) => value !== undefined,
   );
   if (!given) return;

@@ -13,6 +13,7 @@ import {
   runCheck,
   toHistoryLine,
 } from '../../../check/index.js';
+import type { EngineName } from '../../../control/index.js';
 import { judge } from '../../../linearizability/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printJson, showProgress } from '../../shell/output.js';
@@ -33,6 +34,7 @@ export interface CheckFlags {
   readonly history?: string;
   readonly attach?: boolean;
   readonly probe?: boolean;
+  readonly engine?: EngineName;
   readonly nodes?: number;
   readonly transport?: 'message-port' | 'tcp';
   readonly reads?: 'linearizable' | 'lease' | 'local';
@@ -73,11 +75,11 @@ export async function check(flags: CheckFlags, globals: GlobalOptions): Promise<
 }
 
 async function runOnOwnCluster(
-  { nodes, transport, reads }: CheckFlags,
+  { engine, nodes, transport, reads }: CheckFlags,
   options: CheckOptions,
   shutdown: ProcessShutdown,
 ): Promise<CheckRun> {
-  const given = Object.entries({ nodes, transport, reads }).filter(([, value]) => value);
+  const given = Object.entries({ engine, nodes, transport, reads }).filter(([, value]) => value);
   const cluster = await startLocalCluster({
     name: 'check',
     port: 0,
@@ -90,15 +92,18 @@ async function runOnOwnCluster(
   return run;
 }
 
-function runOnExistingCluster(
+async function runOnExistingCluster(
   name: string,
   options: CheckOptions,
   signal: AbortSignal,
 ): Promise<CheckRun> {
+  // On a connection of its own, because the nodes report their messages for as long as somebody watches.
+  const { supports } = await withCluster(name, async (client) => (await client.watch()).view());
   return withCluster(name, async (client) => {
     let onEvent: Parameters<ClusterUnderTest['onEvent']>[0] = () => {};
     await client.events((event) => onEvent(event));
     const checked: ClusterUnderTest = {
+      ...(supports && { supports }),
       status: () => client.status(),
       dispatch: (intent) => client.dispatch(intent),
       onEvent: (listener) => {

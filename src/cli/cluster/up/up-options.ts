@@ -4,6 +4,8 @@ import { type Command, Option } from 'commander';
 import {
   type ClusterOptions,
   clusterDefaults as defaults,
+  type EngineName,
+  engineNames,
   type FollowerMode,
   followerModes,
   nodesMax,
@@ -27,6 +29,7 @@ const waitSecondsMax = 86_400;
 
 /** The options of `up` as they come from the command line. */
 export interface UpFlags extends HostFlags {
+  readonly engine?: EngineName;
   readonly nodes?: number;
   readonly port?: number;
   readonly raftPort?: number;
@@ -89,6 +92,11 @@ export function portOption(): Option {
   return new Option('-p, --port <port>', help).argParser(readNumber);
 }
 
+export function engineOption(): Option {
+  const help = 'sentinel runs a real Redis master, replicas and Sentinels';
+  return choice('--engine <name>', help, engineNames, defaults.engine);
+}
+
 export function speedOption(): Option {
   const help = `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`;
   return new Option('--speed <factor>', help).argParser(readRatio);
@@ -126,7 +134,8 @@ function addClusterOptions(command: Command): void {
       `limit for keys and values, as in 512mb or 1.5gb (default: ${defaults.maxMemoryBytes / 1024 ** 2}mb)`,
       readSize,
     )
-    .addOption(speedOption());
+    .addOption(speedOption())
+    .addOption(engineOption());
 }
 
 function addRaftOptions(command: Command): void {
@@ -185,6 +194,7 @@ function addAccessOptions(command: Command): void {
 
 /** The flag behind each option of `startCluster` that does not come from a file. */
 export const flagsByOption = {
+  engine: 'engine',
   nodes: 'nodes',
   port: 'port',
   raftPort: 'raftPort',

@@ -1,0 +1,202 @@
+/** The engine `sentinel`: real Redis, where each node is a server with its Sentinel. The keeper (src/sentinel) runs them. */
+
+import { join } from 'node:path';
+import { assert, unreachable } from '../../base/index.js';
+import {
+  type Answers,
+  type Capability,
+  type ClusterPlan,
+  diffLinks,
+  type FaultyLink,
+  faultyLinksAfter,
+  type KeeperNews,
+  type KeeperPlan,
+  lifeError,
+  type NodeId,
+  newClusterView,
+  newNodeView,
+  type Question,
+  resolveNode,
+  resolveTarget,
+} from '../../control/index.js';
+import { allDone } from '../all-done.js';
+import {
+  createTemporaryFolder,
+  deleteAbandonedFolders,
+  deleteTemporaryFolder,
+} from '../data/temporary-folders.js';
+import type { Engine, EngineOrder } from '../engine.js';
+import { untilLeader } from '../members.js';
+import { loopback } from '../threads/node-settings.js';
+import type { Threads } from '../threads/threads.js';
+import { Board } from '../watch/board.js';
+import { NodeLines } from '../watch/node-lines.js';
+import { KeeperProcess } from './keeper-process.js';
+import { findRedisProgram } from './redis-program.js';
+
+const lives = ['kill', 'restart', 'pause', 'resume'] as const;
+const orders = [...lives, 'transfer', 'isolate', 'heal'] as const;
+const supports: readonly Capability[] = [
+  ...orders,
+  ...(['undo', 'lines', 'clock', 'shell', 'getAndSet', 'allCommands', 'backgroundWrites'] as const),
+];
+
+type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[number] | 'links' }>;
+
+/** As Redis has its Sentinel on 26379. */
+const sentinelPortOffset = 20_000;
+const portMax = 65_535;
+
+export async function startSentinelEngine(plan: ClusterPlan, threads: Threads): Promise<Engine> {
+  const program = await findRedisProgram();
+  const engine = new SentinelEngine(plan, await createTemporaryFolder(), threads);
+  try {
+    threads.onLoading?.();
+    await Promise.all([engine.start(toKeeperPlan(plan, program)), deleteAbandonedFolders()]);
+    return engine;
+  } catch (error) {
+    await engine.close();
+    throw error;
+  }
+}
+
+/** Sentinels that wait equally long tend to split their votes, so they share out the range of election timeouts. */
+function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
+  const { ids, port, electionTimeoutMsMin: min, electionTimeoutMsMax: max } = plan;
+  const hasRoom = port !== 0 && port + sentinelPortOffset + ids.length - 1 <= portMax;
+  const nodes = ids.map((id, at) => ({
+    id,
+    port: port && port + at,
+    sentinelPort: hasRoom ? port + sentinelPortOffset + at : 0,
+    downAfterMs: Math.round(min + (at * (max - min)) / Math.max(1, ids.length - 1)),
+  }));
+  return { program, masterName: plan.masterName ?? 'mymaster', nodes };
+}
+
+class SentinelEngine implements Engine {
+  readonly board: Board;
+  readonly dataDir: string;
+  readonly isTemporary = true;
+  readonly #keeper: KeeperProcess;
+  readonly #lines = new NodeLines();
+  #lastLinkChange: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+
+  constructor({ name, ids }: ClusterPlan, folder: string, { keeper, letProcessEnd }: Threads) {
+    this.dataDir = folder;
+    const nodes = ids.map((id) => newNodeView(id, loopback, join(folder, id)));
+    this.board = new Board({ ...newClusterView(name, 1, nodes), supports });
+    this.#keeper = new KeeperProcess({
+      code: keeper,
+      folder,
+      onNews: (news) => this.#hear(news),
+      onEnd: () => this.#keeperEnded(),
+    });
+    if (letProcessEnd) this.#keeper.unref();
+  }
+
+  start(plan: KeeperPlan): Promise<void> {
+    return this.#keeper.order({ type: 'start', plan });
+  }
+
+  async carryOut(given: EngineOrder): Promise<readonly NodeId[]> {
+    const order = given as SentinelOrder;
+    switch (order.type) {
+      case 'kill':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+        return this.#changeLives(order);
+      case 'transfer': {
+        const id = resolveNode(this.board.view, order.target);
+        await untilLeader(this.board);
+        await this.#keeper.order({ type: 'transfer', id });
+        return [id];
+      }
+      case 'isolate': {
+        const ids = resolveTarget(this.board.view, order);
+        const exact = { ...order, target: ids[0] ?? order.target };
+        await this.#changeLinks(() => faultyLinksAfter(this.board.view, exact));
+        return ids;
+      }
+      case 'heal':
+        await this.#changeLinks(() => faultyLinksAfter(this.board.view, order));
+        return [];
+      case 'links':
+        await this.#changeLinks(() => order.links);
+        return [];
+      default:
+        return unreachable(order);
+    }
+  }
+
+  async answer(question: Question): Promise<Answers['lines']> {
+    assert(question.type === 'lines', 'an engine is only asked what it supports');
+    return { lines: this.#lines.of(resolveNode(this.board.view, question.node)) };
+  }
+
+  onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {
+    return this.#lines.onLines(node, listener);
+  }
+
+  /** The data is deleted, so there is no gentler way. */
+  close(): Promise<void> {
+    this.#closing ??= this.#keeper.close().then(() => {
+      this.board.record(null, { type: 'stopped' });
+      return deleteTemporaryFolder(this.dataDir);
+    });
+    return this.#closing;
+  }
+
+  async #changeLives(
+    order: Extract<SentinelOrder, { readonly type: (typeof lives)[number] }>,
+  ): Promise<NodeId[]> {
+    const { type, target } = order;
+    const isFit = (id: NodeId) => {
+      const state = this.board.node(id)?.state ?? 'dead';
+      return lifeError(type, id, state === 'starting' ? 'running' : state) === null;
+    };
+    const named = resolveTarget(this.board.view, order);
+    const ids = target === 'all' ? named.filter(isFit) : named;
+    await allDone(ids.map((id) => this.#keeper.order({ type, id })));
+    return ids;
+  }
+
+  /** One at a time, because each starts from the links that the one before has left. */
+  #changeLinks(linksAfter: () => readonly FaultyLink[]): Promise<void> {
+    const change = this.#lastLinkChange.then(async () => {
+      const links = linksAfter();
+      await this.#keeper.order({ type: 'links', links });
+      const changes = diffLinks(this.board.view.links, links);
+      this.board.publish({ type: 'links', links });
+      for (const each of changes) this.board.record(null, { type: 'linkChanged', ...each });
+    });
+    this.#lastLinkChange = change.catch(() => {});
+    return change;
+  }
+
+  #hear(news: KeeperNews): void {
+    switch (news.type) {
+      case 'node':
+        this.board.publish(news);
+        break;
+      case 'event':
+        this.board.record(news.id, news.event);
+        break;
+      case 'lines':
+        this.#lines.add(news.id, news.lines);
+        break;
+      default:
+        unreachable(news);
+    }
+  }
+
+  #keeperEnded(): void {
+    const error = this.#closing
+      ? null
+      : 'the process that ran Redis was ended; start a new cluster';
+    for (const { id } of this.board.view.nodes) {
+      this.board.change(id, { state: 'dead', startedAtMs: null, error });
+    }
+  }
+}

@@ -1,0 +1,45 @@
+/** The engines that a cluster can be started on, and the options that each takes. */
+
+import { badOption } from '../../base/index.js';
+
+export const engineNames = ['raft', 'sentinel'] as const;
+
+/** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
+export type EngineName = (typeof engineNames)[number];
+
+/** What Redis can be told too. It shows no values anyway. */
+const sentinelOptions = [
+  'engine',
+  'name',
+  'nodes',
+  'port',
+  'masterName',
+  'electionTimeoutMs',
+  'hideValues',
+];
+
+/** The options whose flag is not simply their name with dashes. */
+const optionWords: Readonly<Record<string, string>> = {
+  password: 'a password',
+  tls: 'TLS',
+  heartbeatMs: 'a heartbeat interval',
+  maxMemoryBytes: 'a memory limit',
+  preVote: 'PreVote',
+  checkQuorum: 'CheckQuorum',
+};
+
+/**
+ * `changed` are the options that differ from their defaults.
+ * @throws {LetoError} LETO_BAD_OPTION, naming the first option that Redis has no counterpart of
+ */
+export function checkSentinelOptions(changed: readonly (readonly [string, unknown])[]): void {
+  const [name] =
+    changed.find(
+      ([option, value]) =>
+        !sentinelOptions.includes(option) && !(option === 'follower' && value === 'readonly'),
+    ) ?? [];
+  if (name === undefined) return;
+  const what =
+    optionWords[name] ?? `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  throw badOption(`the engine sentinel does not support ${what}; leave that option out`);
+}
