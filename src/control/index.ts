@@ -190,12 +190,14 @@ export {
   emptyReport,
   type NodeStatus,
   type Status,
+  supportOf,
   toNodeStatus,
   toStatus,
 } from './view/status.js';
 export {
   type Capability,
   checkSupported,
+  inEngineWords,
   isSupported,
   type Supporting,
   unsupportedText,
@@ -205,6 +207,7 @@ export {
   type ClusterView,
   failedNodes,
   foldTelemetry,
+  isOutdated,
   isReady,
   isReadyBesideFailed,
   leaderOf,

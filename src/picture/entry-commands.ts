@@ -96,6 +96,7 @@ export class EntryCommands {
   }
 
   async #askNode({ node }: LogRow, wanted: readonly Wanted[]): Promise<void> {
+    if (node.state === 'unreachable') return;
     const isWanted = (index: number) => wanted.some((one) => one.index === index);
     for (const { index, term } of wanted) {
       if (!this.#grid) return;

@@ -1,6 +1,12 @@
 /** The role or state of a node for people: its name, as in `status` and in JSON, and a sign. */
 
-import type { NodeReport, NodeState, NodeView } from '../control/index.js';
+import {
+  inEngineWords,
+  type NodeReport,
+  type NodeState,
+  type NodeView,
+  type Supporting,
+} from '../control/index.js';
 
 /** The role of a running node, or the state of any other. */
 export type NodePhase = NodeReport['role'] | Exclude<NodeState, 'running'>;
@@ -15,6 +21,7 @@ export const phaseGlyphs: Readonly<Record<NodePhase, string>> = {
   starting: '…',
   paused: '‖',
   dead: '✗',
+  unreachable: '?',
 };
 
 /** A node that runs but has not reported yet counts as starting. */
@@ -23,6 +30,6 @@ export function phaseOf({ state, report }: Pick<NodeView, 'state' | 'report'>): 
 }
 
 /** Returns the sign and the name, as in `★ leader`. */
-export function phaseText(phase: NodePhase): string {
-  return `${phaseGlyphs[phase]} ${phase}`;
+export function phaseText(phase: NodePhase, view: Supporting = {}): string {
+  return `${phaseGlyphs[phase]} ${inEngineWords(view, phase)}`;
 }

@@ -122,6 +122,7 @@ const phaseNames: Readonly<Record<NodePhase, string>> = {
   learner: 'learner',
   paused: 'paused',
   dead: 'dead',
+  unreachable: 'unreachable',
   starting: 'starting',
 };
 

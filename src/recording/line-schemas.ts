@@ -52,7 +52,7 @@ const request = v.object({
 });
 const node = v.object({
   id: name,
-  state: v.picklist(['starting', 'running', 'paused', 'dead']),
+  state: v.picklist(['starting', 'running', 'paused', 'dead', 'unreachable']),
   error: v.nullable(text),
   host: text,
   dataDir: text,
@@ -131,6 +131,7 @@ const biography = v.object({ index: number, entries: v.array(entry), note: v.nul
 const view = v.object({
   cluster: name,
   supports: v.optional(v.array(text)),
+  engineName: v.optional(text),
   speed: number,
   nodes: v.array(node),
   links,

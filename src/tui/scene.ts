@@ -3,7 +3,14 @@
  * state.
  */
 
-import type { Biography, ClusterView, KeysAnswer, NodeView } from '../control/index.js';
+import {
+  type Biography,
+  type ClusterView,
+  isSupported,
+  type KeysAnswer,
+  type NodeView,
+  type Supporting,
+} from '../control/index.js';
 
 /** Everything that panels draw from. */
 export interface Scene {
@@ -36,6 +43,12 @@ export const panelNames = [
 ] as const;
 
 export type PanelName = (typeof panelNames)[number];
+
+/** False for a panel in which this cluster has nothing to show. The others keep their numbers. */
+export function hasPanel(view: Supporting, name: PanelName): boolean {
+  if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
+  return (name !== 'log' && name !== 'messages') || isSupported(view, name);
+}
 
 type NodeId = NodeView['id'];
 

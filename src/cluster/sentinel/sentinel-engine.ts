@@ -41,6 +41,8 @@ const supports: readonly Capability[] = [
   ...(['undo', 'lines', 'clock', 'shell', 'getAndSet', 'allCommands', 'backgroundWrites'] as const),
 ];
 
+const engineName = 'the engine sentinel';
+
 type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[number] | 'links' }>;
 
 /** As Redis has its Sentinel on 26379. */
@@ -85,7 +87,7 @@ class SentinelEngine implements Engine {
   constructor({ name, ids }: ClusterPlan, folder: string, { keeper, letProcessEnd }: Threads) {
     this.dataDir = folder;
     const nodes = ids.map((id) => newNodeView(id, loopback, join(folder, id)));
-    this.board = new Board({ ...newClusterView(name, 1, nodes), supports });
+    this.board = new Board({ ...newClusterView(name, 1, nodes), supports, engineName });
     this.#keeper = new KeeperProcess({
       code: keeper,
       folder,

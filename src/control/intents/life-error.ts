@@ -2,12 +2,13 @@
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
+import type { NodeState } from '../view/view.js';
 import type { NodeIntent } from './intents.js';
 
 /** A node that starts counts as running. */
 export type LifeState = 'running' | 'paused' | 'dead';
 
-type Complaints = { readonly [S in LifeState]?: string };
+type Complaints = { readonly [S in NodeState]?: string };
 
 const complaints: { readonly [T in NodeIntent['type']]: Complaints } = {
   kill: { dead: 'is already dead' },
@@ -21,7 +22,7 @@ const complaints: { readonly [T in NodeIntent['type']]: Complaints } = {
 export function lifeError(
   type: NodeIntent['type'],
   id: NodeId,
-  state: LifeState,
+  state: NodeState,
 ): LetoError | null {
   const complaint = complaints[type][state];
   return complaint === undefined ? null : new LetoError('LETO_NODE_STATE', `${id} ${complaint}`);

@@ -4,6 +4,7 @@ import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { matchName } from '../values/names.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
+import { inEngineWords } from '../view/support.js';
 import { type ClusterView, leaderOf } from '../view/view.js';
 import type { Intent, TargetIntent } from './intents.js';
 
@@ -22,14 +23,20 @@ export function mayLeaveNodesOpen(intent: Intent): boolean {
  * Checks, the fault history and recordings can then compare names exactly.
  */
 export function withExactNames(view: ClusterView, intent: Intent): Intent {
-  const names = [...idsIn(view), 'leader', 'all'];
   const exact = (value: unknown): unknown =>
-    Array.isArray(value) ? value.map(exact) : matchName(value as string, names);
+    Array.isArray(value) ? value.map(exact) : exactName(view, value as string);
   const fields = Object.entries(intent).map(([key, value]) => [
     key,
     nodeFields.includes(key) ? exact(value) : value,
   ]);
   return Object.fromEntries(fields);
+}
+
+/** The leader may be called what the screens call it. */
+function exactName(view: ClusterView, name: string): string {
+  const shown = inEngineWords(view, 'leader');
+  const match = matchName(name, [...new Set([...idsIn(view), 'leader', shown, 'all'])]);
+  return match === shown ? 'leader' : match;
 }
 
 /** The properties of intents that hold a node, or lists of nodes. */
@@ -55,12 +62,15 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 function resolveLeader(view: ClusterView): NodeId {
   const leader = leaderOf(view);
   if (leader) return leader.id;
-  throw new LetoError('LETO_NO_SUCH_NODE', 'there is no leader now; name a node, or try again');
+  throw new LetoError(
+    'LETO_NO_SUCH_NODE',
+    inEngineWords(view, 'there is no leader now; name a node, or try again'),
+  );
 }
 
 /** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
 export function resolveNodeOrLeader(view: ClusterView, name: string): NodeId {
-  const isLeader = matchName(name, [...idsIn(view), 'leader']) === 'leader';
+  const isLeader = exactName(view, name) === 'leader';
   return isLeader ? resolveLeader(view) : resolveNode(view, name);
 }
 

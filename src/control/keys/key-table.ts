@@ -4,7 +4,13 @@
  */
 
 import { assert } from '../../base/index.js';
-import { type Capability, isSupported, type Supporting, unsupportedText } from '../view/support.js';
+import {
+  type Capability,
+  inEngineWords,
+  isSupported,
+  type Supporting,
+  unsupportedText,
+} from '../view/support.js';
 
 export type KeyScreen = 'terminal' | 'page';
 
@@ -76,8 +82,8 @@ const keyTable = {
     { keys: [':'], action: 'command', topic: 'clients', help: 'a verb or Redis command', hint: ': command', detail: 'type a Redis command, or a verb such as kill leader' },
     { keys: ['>'], action: 'nodeCommand', needs: 'getAndSet', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
     { keys: ['Enter'], action: 'explain', needs: 'why', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },
-    { keys: ['←'], action: 'left', topic: 'log', only: 'terminal', help: 'choose an earlier entry' },
-    { keys: ['→'], action: 'right', topic: 'log', only: 'terminal', help: 'choose a later entry' },
+    { keys: ['←'], action: 'left', needs: 'log', topic: 'log', only: 'terminal', help: 'choose an earlier entry' },
+    { keys: ['→'], action: 'right', needs: 'log', topic: 'log', only: 'terminal', help: 'choose a later entry' },
     { keys: ['/'], action: 'filter', topic: 'scrolling', only: 'terminal', help: 'filter (inspector: keys)', detail: 'filter the events; in the inspector, filter the keys by prefix' },
     { keys: ['PageUp'], action: 'pageUp', topic: 'scrolling', only: 'terminal', help: 'scroll up by ten' },
     { keys: ['PageDown'], action: 'pageDown', topic: 'scrolling', only: 'terminal', help: 'scroll down by ten' },
@@ -137,10 +143,23 @@ export function keyBindings<Mode extends KeyMode>(
 ): KeyBinding<KeyAction<Mode>>[] {
   const all: readonly KeyBinding<KeyAction<Mode>>[] = keyTable[mode];
   if (mode === 'lesson' && !isSupported(view, 'lessons')) return [];
-  return all.filter(
-    ({ only, needs }) =>
-      (!screen || !only || only === screen) && (!needs || isSupported(view, needs)),
-  );
+  return all
+    .filter(
+      ({ only, needs }) =>
+        (!screen || !only || only === screen) && (!needs || isSupported(view, needs)),
+    )
+    .map((binding) => (isSupported(view, 'raft') ? binding : reworded(binding, view)));
+}
+
+function reworded<B extends KeyBinding>(binding: B, view: Supporting): B {
+  const { help, hint, detail = help } = binding;
+  const inWords = (text: string) => inEngineWords(view, text);
+  return {
+    ...binding,
+    help: inWords(help),
+    detail: inWords(detail),
+    ...(hint && { hint: inWords(hint) }),
+  };
 }
 
 /** The names that terminals and browsers report, where the table has others. */
@@ -178,7 +197,7 @@ export function keyOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode)
 /** Returns why the cluster does not support an action, or null when it does. Its button is then hidden. */
 export function keyRefusal(action: KeyAction, view: Supporting): string | null {
   const { needs } = bindingOf(action, 'cluster');
-  return !needs || isSupported(view, needs) ? null : unsupportedText(needs);
+  return !needs || isSupported(view, needs) ? null : unsupportedText(needs, view);
 }
 
 /** Returns what an action does and its key, for the tooltip of a button. */

@@ -1,6 +1,6 @@
 /** Completes a verb line as it is typed, in the terminal UI and in the page. */
 
-import { isSupported } from '../view/support.js';
+import { inEngineWords, isSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
 import { isOption, type VerbField } from './fields.js';
 import type { IntentVerb } from './verb-forms.js';
@@ -66,6 +66,7 @@ function candidatesOf(verb: IntentVerb, words: readonly string[], view: ClusterV
   return [...(argument ? valuesOf(argument, view) : []), ...options];
 }
 
-function valuesOf({ kind }: VerbField, { nodes }: ClusterView): string[] {
-  return [...(kind.nodes ? nodes.map(({ id }) => id) : []), ...(kind.choices ?? [])];
+function valuesOf({ kind }: VerbField, view: ClusterView): string[] {
+  const choices = (kind.choices ?? []).map((choice) => inEngineWords(view, choice));
+  return [...(kind.nodes ? view.nodes.map(({ id }) => id) : []), ...choices];
 }

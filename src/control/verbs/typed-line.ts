@@ -23,7 +23,7 @@ export interface ClientLine {
 /** Lessons show a colon in front of a line, for the key that opens the prompt. */
 const colon = /^\s*:?\s*/;
 const program = /^leto-cluster\s+/;
-const address = /^(?:(\d+)\s*x\s+)?(\w*)>\s*/;
+const address = /^(?:(\d+)\s*x\s+)?([\w-]*)>\s*/;
 
 /** Returns the verb with its arguments, or null when the line is for a node. */
 export function typedVerb(text: string): string | null {

@@ -6,6 +6,7 @@ import { beforeLog, type LogIndex, noTerm } from '../../raft/index.js';
 import type { FaultyLink } from '../events/link-fault.js';
 import type { ArmedFaults } from './armed-faults.js';
 import type { NodeReport, PeerReport } from './node-report.js';
+import { isSupported, type Supporting } from './support.js';
 import {
   type ClusterView,
   isReady,
@@ -34,6 +35,10 @@ interface FaultsStatus extends Omit<ArmedFaults, 'recording'> {
   readonly recording: { readonly file: string; readonly durationMs: number } | null;
 }
 
+/**
+ * On the engine `sentinel`, `role` is `leader` for a master and `follower` for a replica, `term` is Sentinel's epoch and
+ * `lastLogIndex` the replication offset. `lastLogTerm`, `commitIndex`, `lastApplied` and `snapshotIndex` are null there.
+ */
 export interface NodeStatus {
   readonly id: string;
   readonly state: NodeState;
@@ -70,7 +75,7 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
     leader: leader?.id ?? null,
     term: leader?.report?.term ?? termOf(view),
     speed: view.speed,
-    nodes: view.nodes.map((node) => toNodeStatus(node, nowMs)),
+    nodes: view.nodes.map((node) => toNodeStatus(node, nowMs, view)),
     links: view.links,
     faults: toFaultsStatus(view.faults, nowMs),
   };
@@ -89,7 +94,7 @@ function toFaultsStatus(
 }
 
 /** A node that does not run is shown as it last reported. */
-export function toNodeStatus(node: NodeView, nowMs: number): NodeStatus {
+export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {}): NodeStatus {
   const report = node.report ?? emptyReport;
   const isUp = node.state === 'running' || node.state === 'paused';
   const error = node.error ?? (node.state === 'dead' ? endedOnRequest : null);
@@ -114,9 +119,25 @@ export function toNodeStatus(node: NodeView, nowMs: number): NodeStatus {
     dataDir: node.dataDir,
     peers: isUp ? report.peers : [],
     ...(node.sentinelPort !== undefined && { sentinelPort: node.sentinelPort }),
+    ...(!isSupported(view, 'raft') && withoutRaft),
     ...(node.tls && { tls: node.tls }),
     ...(error === null ? {} : { error }),
   };
+}
+
+/** The type of a status keeps these as numbers, so that programs written for our own engine still compile. */
+const withoutRaft: object = {
+  votedFor: null,
+  lastLogTerm: null,
+  commitIndex: null,
+  lastApplied: null,
+  snapshotIndex: null,
+  peers: [],
+};
+
+/** Returns as much as a status shows of what its cluster supports. */
+export function supportOf({ nodes }: Status): Supporting {
+  return nodes.some(({ commitIndex }) => commitIndex === null) ? { supports: [] } : {};
 }
 
 /** Why a node is dead that has not crashed. */

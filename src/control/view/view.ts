@@ -22,13 +22,16 @@ import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type NodeReport, withRow } from './node-report.js';
 import { type Capability, isSupported } from './support.js';
 
-export type NodeState = 'starting' | 'running' | 'paused' | 'dead';
+/** Only a node on another machine is `unreachable`: it does not answer, and may well be running. */
+export type NodeState = 'starting' | 'running' | 'paused' | 'dead' | 'unreachable';
 
 /** The observable state of a cluster. The TUI, `status` and the library all read this. */
 export interface ClusterView {
   readonly cluster: string;
   /** @internal Absent when everything is supported. */
   readonly supports?: readonly Capability[];
+  /** @internal What a refusal calls the engine. */
+  readonly engineName?: string;
   readonly speed: number;
   readonly nodes: readonly NodeView[];
   /** The links that have a fault. */
@@ -65,7 +68,7 @@ export interface Act {
 export interface NodeView extends ClientSide {
   readonly id: NodeId;
   readonly state: NodeState;
-  /** Why the node crashed. Null when it is alive, or was killed or stopped on purpose. */
+  /** Why the node crashed, or is unreachable. Null when it is alive, or was killed or stopped on purpose. */
   readonly error: string | null;
   readonly host: string;
   readonly respPort: number | null;
@@ -223,6 +226,11 @@ export function leaderOf(view: ClusterView): NodeView | null {
     if (!leader?.report || node.report.term > leader.report.term) leader = node;
   }
   return leader;
+}
+
+/** True for a node whose last report may no longer hold. */
+export function isOutdated({ state }: Pick<NodeView, 'state'>): boolean {
+  return state === 'dead' || state === 'unreachable';
 }
 
 /** Returns the highest term of any node. */

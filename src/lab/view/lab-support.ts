@@ -2,7 +2,7 @@
 
 import type { Capability } from '../../control/index.js';
 
-const watching = ['raft', 'log', 'lines', 'keys'] as const;
+const watching = ['raft', 'messages', 'log', 'lines', 'keys'] as const;
 const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;
 
 export const labSupport = {

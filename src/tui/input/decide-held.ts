@@ -38,7 +38,7 @@ export function decideHeld(key: string, ui: UiState, view: ClusterView): UiDecis
   const chosen = view.held[at];
   const type = actionOf(key, 'held', 'terminal');
   if (!chosen || !type) return null;
-  if (!isSupported(view, type)) return refuse(ui, unsupportedText(type));
+  if (!isSupported(view, type)) return refuse(ui, unsupportedText(type, view));
   if (chosen.type === 'timer' && type !== 'run') {
     return refuse(ui, 'this is a timer: it can be run, but neither lost nor delayed');
   }

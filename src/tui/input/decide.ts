@@ -13,11 +13,12 @@ import {
   keyOutcomeOf,
   keyRefusal,
   type NodeView,
+  unsupportedText,
 } from '../../control/index.js';
 import { diskChoices } from '../../picture/index.js';
 import { focusOn, focusOnNext } from '../layout/focus.js';
 import { openStory, scrollBy } from '../layout/scroll.js';
-import { panelNames, selectedNode, type UiState } from '../scene.js';
+import { hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
 import { decideHeld } from './decide-held.js';
 import { decidePrompt, emptyPrompt } from './decide-prompt.js';
 import { quit } from './quit.js';
@@ -69,9 +70,9 @@ const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
   pageDown: (ui, view) => updateUi(scrollBy(ui, view, -pageLines), {}),
   oldest: (ui, view) => updateUi(scrollBy(ui, view, Number.POSITIVE_INFINITY), {}),
   newest: (ui, view) => updateUi(scrollBy(ui, view, Number.NEGATIVE_INFINITY), {}),
-  jump: (ui, _view, key) => updateUi(focusOn(ui, panelNames[Number(key) - 1] ?? ui.focus), {}),
-  nextPanel: (ui) => updateUi(focusOnNext(ui, 1), {}),
-  previousPanel: (ui) => updateUi(focusOnNext(ui, -1), {}),
+  jump,
+  nextPanel: (ui, view) => updateUi(focusOnNext(ui, 1, view), {}),
+  previousPanel: (ui, view) => updateUi(focusOnNext(ui, -1, view), {}),
   zoom: (ui) => updateUi(ui, { isZoomed: !ui.isZoomed }),
   remove: onSelectedNode((ui, { id }) => updateUi(ui, { prompt: { type: 'remove', node: id } })),
   cut: askForPeer('cut'),
@@ -102,6 +103,12 @@ const decisionsInHelp: Partial<Record<KeyAction, Decide>> = {
   up: (ui) => updateUi(ui, { helpTop: Math.max(0, ui.helpTop - 1) }),
   down: (ui) => updateUi(ui, { helpTop: ui.helpTop + 1 }),
 };
+
+function jump(ui: UiState, view: ClusterView, key: string): UiDecision {
+  const name = panelNames[Number(key) - 1] ?? ui.focus;
+  if (!hasPanel(view, name)) return refuse(ui, unsupportedText(`the ${name} panel`, view));
+  return updateUi(focusOn(ui, name), {});
+}
 
 /** Applies `decideOn` to the selected node. Does nothing in a cluster without nodes. */
 function onSelectedNode(

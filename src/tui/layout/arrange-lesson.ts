@@ -8,7 +8,7 @@ import { footLines, lessonTitle, requestLine } from '../panels/lesson-lines.js';
 import type { Panel } from '../panels/panel.js';
 import { panels } from '../panels/panels.js';
 import { withRoles } from '../panels/with-roles.js';
-import type { GuideLook, Scene } from '../scene.js';
+import { type GuideLook, hasPanel, type Scene } from '../scene.js';
 
 export interface PlacedPanel {
   readonly panel: Panel;
@@ -31,23 +31,33 @@ const listRows = { min: 3, good: 4, ample: 7 };
 
 /** Returns the panels from top to bottom. They take all of the rows. */
 export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPanel[] {
-  const shown = ui.picked ? panels[ui.picked] : panelOfLook[look ?? 'logs'];
+  const wanted = ui.picked ? panels[ui.picked] : panelOfLook[look ?? 'logs'];
+  const lacking = (['log', 'messages'] as const).filter((name) => !hasPanel(view, name));
+  const shown = lacking.some((name) => panels[name] === wanted) ? panels.events : wanted;
+  const logRowsMax = lacking.includes('log') ? 0 : 1 + view.nodes.length;
   const tableRows = 1 + view.nodes.length;
   const footRows = rows >= 2 * tableRows + 2 * listRows.good ? 2 : 1;
   const free = rows - 1 - footRows;
   const merged = mergedPanels.get(shown);
   const body = merged
-    ? withTable(shown, merged, tableRows, free)
-    : withList(shown, tableRows, free);
+    ? withTable(shown, merged, { tableRows, logRowsMax, free })
+    : withList(shown, { tableRows, logRowsMax, free });
   const all = [{ panel: lessonTitle, rows: 1 }, ...body, { panel: footLines, rows: footRows }];
   return all.filter((one) => one.rows > 0);
 }
 
-function withTable(table: Panel, merged: Panel, tableRows: number, free: number): PlacedPanel[] {
+/** The rows of a panel with a row for each node, those that the log may take, and all that there are. */
+type Room = Readonly<Record<'tableRows' | 'logRowsMax' | 'free', number>>;
+
+function withTable(
+  table: Panel,
+  merged: Panel,
+  { tableRows, logRowsMax, free }: Room,
+): PlacedPanel[] {
   const client = { panel: requestLine, rows: free > tableRows ? 1 : 0 };
   const left = free - client.rows - 2 * tableRows;
   if (left < 0) return [{ panel: merged, rows: free - client.rows }, client];
-  const logRows = table !== panels.log && left >= tableRows ? tableRows : 0;
+  const logRows = table !== panels.log && left >= tableRows ? logRowsMax : 0;
   // One row is for the legend of the log.
   const eventRows = left - logRows > listRows.good ? left - logRows - 1 : 0;
   return [
@@ -59,11 +69,11 @@ function withTable(table: Panel, merged: Panel, tableRows: number, free: number)
   ];
 }
 
-function withList(list: Panel, tableRows: number, free: number): PlacedPanel[] {
+function withList(list: Panel, { tableRows, logRowsMax, free }: Room): PlacedPanel[] {
   const nodeRows = Math.min(tableRows, Math.max(listRows.min, free - listRows.min));
   const left = free - nodeRows;
   const clientRows = left > listRows.good ? 1 : 0;
-  const logRows = left - clientRows - tableRows >= listRows.ample ? tableRows : 0;
+  const logRows = left - clientRows - tableRows >= listRows.ample ? logRowsMax : 0;
   return [
     { panel: panels.nodes, rows: nodeRows },
     { panel: panels.log, rows: logRows },

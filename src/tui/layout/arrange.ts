@@ -14,7 +14,7 @@ import {
   storyPanel,
   titleLine,
 } from '../panels/panels.js';
-import type { PanelName, Scene } from '../scene.js';
+import { hasPanel, type PanelName, type Scene } from '../scene.js';
 import { lessonPanels, type PlacedPanel } from './arrange-lesson.js';
 import { allocateRows, type RowDemand, rowsFor, type Size } from './layout.js';
 
@@ -191,7 +191,7 @@ const stoppedTimeRowsMax = 3;
 
 /**
  * A column of which one panel takes the rows that the others leave: the one chosen last, or else
- * events (left) or messages (right).
+ * events (left) or the first (right).
  */
 function column(
   scene: Scene,
@@ -201,9 +201,10 @@ function column(
 ): PanelStack {
   const { lower } = scene.ui;
   const isTimeStopped = names === right && scene.view.speed === 0;
-  const usual = names === left ? 'events' : 'messages';
+  const offered = names.filter((name) => hasPanel(scene.view, name));
+  const usual = names === left ? 'events' : offered[0];
   const growingPanel = names.includes(lower) && lower !== 'links' ? lower : usual;
-  const demands = names.map((name): PanelDemand => {
+  const demands = offered.map((name): PanelDemand => {
     const panel = panels[name];
     const max = isTimeStopped && name !== lower ? stoppedTimeRowsMax : columnRowsMax;
     const best = Math.min(max, Math.max(1, ...panel.heights(scene, columns)));

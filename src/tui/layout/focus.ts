@@ -1,4 +1,5 @@
-import { type PanelName, panelNames, type UiState } from '../scene.js';
+import type { Supporting } from '../../control/index.js';
+import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
 
 /**
  * Focuses a panel. Any panel but nodes and log also becomes the lower panel. The story of an entry is
@@ -23,8 +24,8 @@ export function showBelow(ui: UiState, lower: PanelName): UiState {
 }
 
 /** Focuses the next or previous panel, wrapping around. */
-export function focusOnNext(ui: UiState, step: 1 | -1): UiState {
-  const count = panelNames.length;
-  const next = panelNames[(panelNames.indexOf(ui.focus) + step + count) % count];
+export function focusOnNext(ui: UiState, step: 1 | -1, view: Supporting): UiState {
+  const names = panelNames.filter((name) => hasPanel(view, name));
+  const next = names[(names.indexOf(ui.focus) + step + names.length) % names.length];
   return focusOn(ui, next ?? ui.focus);
 }

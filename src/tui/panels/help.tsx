@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import {
+  isSupported,
   type KeyBinding,
   type KeyTopic,
   keyBindings,
@@ -35,6 +36,17 @@ const panelDescriptions: Readonly<Record<PanelName, string>> = {
   inspector: 'one node in detail: its state, its keys and its log lines',
   client: 'the commands that you sent to nodes, and their replies',
 };
+
+/** For nodes that are only asked for their state. */
+const plainDescriptions: Partial<Record<PanelName, string>> = {
+  nodes: 'what each node answers when it is asked for its state',
+  links: 'the faults of each link, by direction',
+  inspector: 'one node in detail',
+};
+
+function descriptionOf(panel: PanelName, view: Supporting): string {
+  return (!isSupported(view, 'messages') && plainDescriptions[panel]) || panelDescriptions[panel];
+}
 
 /** Returns `rows` lines of the help, scrolled down by `helpTop`. */
 export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
@@ -82,7 +94,7 @@ function keysInLesson({ isGuided }: Scene, columns: number): Line[] {
 function keysOfPanel(panel: PanelName, view: Supporting, columns: number): Line[] {
   const own = clusterKeys(view).filter((binding) => isKeyOfPanel(binding, panel));
   return [
-    [{ text: `${panel}: `, tone: 'strong' }, { text: panelDescriptions[panel] }],
+    [{ text: `${panel}: `, tone: 'strong' }, { text: descriptionOf(panel, view) }],
     ...inColumns(
       panel === 'messages' ? [...keyBindings('held', 'terminal', view), ...own] : own,
       columns,
@@ -137,6 +149,14 @@ const legend = (view: Supporting, quit: string): readonly Line[] => [
   [{ text: quit }],
   [{ text: '' }],
   [{ text: glyphLegend(view) }],
-  [{ text: 'last, commit, applied: lastLogIndex, commitIndex, lastApplied' }],
-  [{ text: 'nextIndex: next entry to send; matchIndex: last known match' }],
+  ...(isSupported(view, 'raft') ? raftTerms : redisTerms).map((text) => [{ text }]),
+];
+
+const raftTerms = [
+  'last, commit, applied: lastLogIndex, commitIndex, lastApplied',
+  'nextIndex: next entry to send; matchIndex: last known match',
+];
+const redisTerms = [
+  "epoch: Sentinel's configuration epoch, which each failover raises",
+  'offset: the bytes of the replication stream that the node has',
 ];

@@ -36,7 +36,7 @@ export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number
   const isEnterFree = !isGuided || ui.focus === 'log';
   const why = view.dropped.length > 0 && isEnterFree ? [keyHint('explain', 'why it vanished')] : [];
   if (playback !== undefined) return toLine([...why, ...hintsInPlayback], columns);
-  const hints = isGuided ? hintsInLesson : hintsOfMode('cluster', view);
+  const hints = isGuided ? hintsInLesson : hintsOfCluster(view);
   const usual = ui.focus === 'nodes' ? hints : [scrollHint, ...hints.slice(1)];
   const stopped = view.speed === 0 && !isGuided ? hintsWhileTimeStopped(view) : [];
   const held = hasHeldCursor(ui, view) ? hintsOfMode('held', view) : [];
@@ -64,6 +64,16 @@ function keyHint(action: KeyAction, words: string): string {
 
 function hintsOfMode(mode: KeyMode, view: Supporting = {}): string[] {
   return keyBindings(mode, 'terminal', view).flatMap((binding) => binding.hint ?? []);
+}
+
+/** Where no node can be killed there is room for the keys that otherwise only the help lists. */
+function hintsOfCluster(view: Supporting): string[] {
+  const hints = hintsOfMode('cluster', view);
+  if (keyRefusal('kill', view) === null) return hints;
+  const more = (['transfer', 'snapshot'] as const).filter(
+    (action) => keyRefusal(action, view) === null,
+  );
+  return hints.toSpliced(1, 0, ...more.map((action) => keyHint(action, action)));
 }
 
 function hintsWhileTimeStopped(view: Supporting): string[] {

@@ -5,6 +5,7 @@
 
 import {
   type ElectionTimer,
+  isOutdated,
   isSupported,
   type NodeReport,
   type NodeView,
@@ -31,46 +32,55 @@ export function factLines(
   columns: number,
   view: Supporting = {},
 ): Line[] {
-  return factsOf(node, nowMs, view).flatMap(([name, fact]) => {
-    const texts = wrap(oneLine(fact), columns - nameColumns, factLinesMax);
+  const facts = factsOf(node, nowMs, view);
+  const width = Math.max(nameColumns, ...facts.map(([name]) => name.length + 1));
+  return facts.flatMap(([name, fact]) => {
+    const texts = wrap(oneLine(fact), columns - width, factLinesMax);
     return texts.map((text, at): Line => {
-      const first = { text: (at === 0 ? name : '').padEnd(nameColumns), tone: 'strong' } as const;
+      const first = { text: (at === 0 ? name : '').padEnd(width), tone: 'strong' } as const;
       return name === errorName
         ? [first, { text, tone: 'alert' }]
-        : [first, ...(isCurrent(node) ? tintTerms(text) : [{ text, tone: 'quiet' } as const])];
+        : [first, ...(!isOutdated(node) ? tintTerms(text) : [{ text, tone: 'quiet' } as const])];
     });
   });
 }
 
 const errorName = 'error';
 
-/** False for a dead node: its last report is shown dimmed, since it no longer holds. */
-function isCurrent({ state }: NodeView): boolean {
-  return state !== 'dead';
-}
-
 function factsOf(node: NodeView, nowMs: number, view: Supporting): Fact[] {
   const { report, error } = node;
   const hasInternals = isSupported(view, 'internals');
+  const sentinel = node.sentinelPort ? `, Sentinel ${node.sentinelPort}` : '';
   return [
-    ['state', stateText(node, nowMs)],
+    ['state', stateText(node, nowMs, view)],
     ...(error === null ? [] : [[errorName, error] as const]),
-    ['ports', hasInternals ? portText(node) : `RESP ${addressOf(node)}`],
-    ...(report ? reportFacts(report, view) : []),
+    ['ports', hasInternals ? portText(node) : `RESP ${addressOf(node)}${sentinel}`],
+    ...(report ? (isSupported(view, 'raft') ? reportFacts : redisFacts)(report, view) : []),
     ...(hasInternals ? [['folder', node.dataDir] as const] : []),
   ];
 }
 
-function stateText({ state, startedAtMs, report }: NodeView, nowMs: number): string {
+function stateText(
+  { state, startedAtMs, report }: NodeView,
+  nowMs: number,
+  view: Supporting,
+): string {
   const up = startedAtMs === null ? '' : `, up ${durationText(Math.max(0, nowMs - startedAtMs))}`;
-  const role = state === 'dead' || !report ? '' : `, ${phaseText(report.role)}`;
-  const hint = state === 'dead' && report ? '; its last report is below' : '';
+  const role = isOutdated({ state }) || !report ? '' : `, ${phaseText(report.role, view)}`;
+  const hint = isOutdated({ state }) && report ? '; its last report is below' : '';
   return stateWord(state) + role + up + hint;
 }
 
 function portText(node: NodeView): string {
   const { raftPort, httpPort } = node;
   return `RESP ${addressOf(node)}, Raft ${raftPort ?? noValue}, HTTP ${httpPort ?? noValue}`;
+}
+
+function redisFacts({ term, leader, lastLogIndex }: NodeReport): Fact[] {
+  return [
+    ['master', `${leader ?? 'none'}, epoch ${term}`],
+    ['offset', `${lastLogIndex} bytes of the replication stream`],
+  ];
 }
 
 function reportFacts(report: NodeReport, view: Supporting): Fact[] {
@@ -80,7 +90,7 @@ function reportFacts(report: NodeReport, view: Supporting): Fact[] {
   return [
     ['election', electionText(report)],
     ['log', logText(report) + snapshot],
-    ...(isSupported(view, 'add') ? [['members', members] as const] : []),
+    ...(isSupported(view, 'guarantees') ? [['members', members] as const] : []),
     ...(hasInternals ? [['data', dataText(report)] as const] : []),
     ...(report.electionTimer ? [['timer', timerText(report.electionTimer)] as const] : []),
     ...report.peers.map(

@@ -40,7 +40,7 @@ export function inspectorLines(scene: Scene, columns: number, rows: number): Lin
   if (!node || rows < 2) return [head].slice(0, rows);
   const inspection = ui.inspection?.node === node.id ? ui.inspection : null;
   const inspected = { view, node, inspection, back, nowMs: scene.nowMs };
-  const arrange = columns < columnsForTwo ? stacked : sideBySide;
+  const arrange = columns < columnsForTwo || !isSupported(view, 'keys') ? stacked : sideBySide;
   return [head, ...arrange(inspected, columns, rows - 1)].slice(0, rows);
 }
 
@@ -64,7 +64,10 @@ const sectionRowsMin = 2;
  */
 function stacked(inspected: InspectedNode, columns: number, rows: number): Line[] {
   const { view, node, inspection, nowMs } = inspected;
-  const facts = factLines(node, nowMs, columns, view).slice(0, factRowsMax(rows));
+  const all = factLines(node, nowMs, columns, view);
+  if (!isSupported(view, 'keys'))
+    return [...all, ...ownLogLines(inspected, columns, rows - all.length)];
+  const facts = all.slice(0, factRowsMax(rows));
   const left = rows - facts.length;
   const half = Math.floor(left / 2);
   const lineRows = 1 + (inspection?.lines.length ?? 0);
@@ -141,7 +144,7 @@ function ownLogLines(
   columns: number,
   rows: number,
 ): Line[] {
-  if (rows < 1) return [];
+  if (rows < 1 || !isSupported(view, 'lines')) return [];
   const lines = visibleItems(inspection?.lines ?? [], rows - 1, back);
   const body = lines.map((line): Line => [{ text: cut(oneLine(line), columns) }]);
   const verb = isSupported(view, 'shell') ? ` (leto-cluster logs ${node.id})` : '';

@@ -33,10 +33,10 @@ export const lessonTitle = linePanel('title', ({ view, nowMs }, columns) => {
   const status = toStatus(view, nowMs);
   const faults = armedFaultTexts(view, nowMs).map((text) => `  ${text}`);
   const facts: Line = [
-    ...tintTerms(describeLeader(status)),
+    ...tintTerms(describeLeader(status, view)),
     { text: faults.join(''), tone: 'alert' },
   ];
-  const { isServing, text } = serviceOf({ ...status, speed: 1 });
+  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   const service: Span = { text: `  ${text}`, tone: isServing ? 'quiet' : 'alert' };
   const all = [...facts, service];
   return [lengthOf(all) <= columns ? all : cutLine(facts, columns)];

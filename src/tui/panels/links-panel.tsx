@@ -6,6 +6,7 @@ import {
   describeLink,
   diffLinks,
   type FaultyLink,
+  isSupported,
   type LinkFault,
   type NodeView,
 } from '../../control/index.js';
@@ -47,7 +48,7 @@ export function linkLines(scene: Scene, columns: number, rows: number): Line[] {
   const head = panelHead(
     scene.ui,
     'links',
-    `links, messages per second: ${faultSummary(faults)}`,
+    `links${isSupported(scene.view, 'messages') ? ', messages per second' : ''}: ${faultSummary(faults)}`,
     columns,
   );
   const matrix = matrixLines(scene, columns, rows - 1);

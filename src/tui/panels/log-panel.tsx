@@ -13,7 +13,7 @@ import {
   logLabels,
   termDigitsOf,
 } from '../../picture/index.js';
-import { type Scene, selectedAt, selectedNode, type UiState } from '../scene.js';
+import { hasPanel, type Scene, selectedAt, selectedNode, type UiState } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { cut, cutLine, lengthOf, nodeGlyph, oneLine, widthOf } from '../text/format.js';
 import { Lines } from '../text/lines.js';
@@ -26,7 +26,8 @@ export const logPanel: Panel = {
   name: 'log',
   title: 'log',
   priority: 2,
-  heights: ({ view }) => [1 + view.nodes.length, 2 + view.nodes.length],
+  heights: ({ view }) =>
+    hasPanel(view, 'log') ? [1 + view.nodes.length, 2 + view.nodes.length] : [],
   Show: LogPanel,
   lines: logLines,
   pick: (scene, { columns, rows, column, row }) => ({

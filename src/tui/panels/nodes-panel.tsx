@@ -3,10 +3,12 @@
 import type { ReactNode } from 'react';
 import {
   type Capability,
+  isOutdated,
   isSupported,
   type NodeReport,
   type NodeView,
   nodeFaultTexts,
+  type Supporting,
 } from '../../control/index.js';
 import { phaseText } from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode } from '../scene.js';
@@ -66,26 +68,28 @@ export function nodeLines(
 ): Line[] {
   const selected = selectedNode(view, ui);
   const rows = view.nodes.map((node) => ({
+    view,
     node,
     isSelected: node === selected,
     nowMs,
     faults: nodeFaultTexts(view, node.id),
   }));
   const hasFaults = rows.some((row) => row.faults.length > 0);
-  const offered = columnLayouts.map((layout) =>
+  const offered = (isSupported(view, 'raft') ? columnLayouts : redisLayouts).map((layout) =>
     layout.filter(({ needs }) => !needs || isSupported(view, needs)),
   );
   const layouts = hasFaults ? offered.flatMap(withFaults) : offered;
   const { head, body } = tableThatFits(layouts, rows, columns);
   const lines = rows.flatMap(({ node, isSelected }, at) => {
     const cells = body[at] ?? [];
-    const nodeRows = isCrashed(node) ? withReason(cells, node, columns, reasonLines) : [cells];
+    const nodeRows = showsReason(node) ? withReason(cells, node, columns, reasonLines) : [cells];
     return isSelected ? nodeRows.map((line) => asSelectedLine(line, columns)) : nodeRows;
   });
   return [panelHead(ui, 'nodes', head.slice(headIndent.length), columns), ...lines];
 }
 
 interface Row {
+  readonly view: Supporting;
   readonly node: NodeView;
   readonly isSelected: boolean;
   readonly nowMs: number;
@@ -97,15 +101,25 @@ type NodeColumn = Column<Row> & { readonly needs?: Capability };
 /** The columns that a crashed node keeps: its id and its state. */
 const columnsKeptWithReason = 2;
 
-function isCrashed({ state, error }: NodeView): boolean {
-  return state === 'dead' && error !== null;
+/** An unreachable node keeps its last report, if it has ever answered. */
+function showsReason({ state, error, report }: NodeView): boolean {
+  return error !== null && (state === 'dead' || (state === 'unreachable' && !report));
 }
 
 /** The reason for a crash replaces the last report, which matters less. */
-function withReason(cells: Line, { error }: NodeView, columns: number, linesMax: number): Line[] {
+function withReason(
+  cells: Line,
+  { state, error }: NodeView,
+  columns: number,
+  linesMax: number,
+): Line[] {
   const kept = [...cells.slice(0, columnsKeptWithReason), { text: ' ' }];
   const indent = lengthOf(kept);
-  const reason = wrap(`crashed: ${oneLine(error ?? '')}`, columns - indent, linesMax);
+  const reason = wrap(
+    `${state === 'dead' ? 'crashed: ' : ''}${oneLine(error ?? '')}`,
+    columns - indent,
+    linesMax,
+  );
   return reason.map((text, at) => [
     ...(at === 0 ? kept : [{ text: ' '.repeat(indent) }]),
     { text, tone: 'alert' },
@@ -133,7 +147,7 @@ const role: NodeColumn = {
   title: 'role',
   columnsMin: 14,
   align: 'left',
-  cell: ({ node }) => roleSpan(node) ?? { text: noValue, tone: 'quiet' },
+  cell: ({ node, view }) => roleSpan(node, view) ?? { text: noValue, tone: 'quiet' },
 };
 
 /** For narrow terminals: the role of a running node, or the state of any other. */
@@ -141,8 +155,8 @@ const roleOrState: NodeColumn = {
   title: 'role',
   columnsMin: 14,
   align: 'left',
-  cell: ({ node }) =>
-    node.state === 'running' ? (roleSpan(node) ?? stateSpan(node)) : stateSpan(node),
+  cell: ({ node, view }) =>
+    node.state === 'running' ? (roleSpan(node, view) ?? stateSpan(node)) : stateSpan(node),
 };
 
 const term: NodeColumn = {
@@ -179,6 +193,7 @@ const clients: NodeColumn = {
 /** The time left on the election timer, which heartbeats reset. */
 const timer = (width: number): NodeColumn => ({
   title: 'timer',
+  needs: 'messages',
   columnsMin: width,
   align: 'left',
   cell: ({ node: { state, report } }) => {
@@ -235,6 +250,16 @@ const columnLayouts: readonly (readonly NodeColumn[])[] = [
   [id, roleOrState, term, vote, ...indexes(6), port],
 ];
 
+const epoch: NodeColumn = { ...term, title: 'epoch', columnsMin: 5 };
+const master: NodeColumn = { ...leader, title: 'master' };
+const offset: NodeColumn = { ...last(9), title: 'offset' };
+
+const redisLayouts: readonly (readonly NodeColumn[])[] = [
+  [id, state, role, master, epoch, offset, keys, uptime, address],
+  [id, state, role, master, epoch, offset, keys, port],
+  [id, roleOrState, master, epoch, offset, port],
+];
+
 /** The faults take the place of the address when there is no room for both. */
 function withFaults(layout: readonly NodeColumn[]): readonly (readonly NodeColumn[])[] {
   return [
@@ -252,19 +277,21 @@ function reportColumn(
   return { title, columnsMin, align, cell: ({ node }) => reportedCell(node, textOf) };
 }
 
-/** The last report of a dead node is shown dimmed, since it no longer holds. */
+/** The last report of a dead or unreachable node is shown dimmed, since it no longer holds. */
 function reportedCell({ state, report }: NodeView, textOf: (report: NodeReport) => string): Span {
   if (!report) return { text: noValue, tone: 'quiet' };
-  return state === 'dead' ? { text: textOf(report), tone: 'quiet' } : { text: textOf(report) };
+  return isOutdated({ state }) ? { text: textOf(report), tone: 'quiet' } : { text: textOf(report) };
 }
 
 function stateSpan({ state }: NodeView): Span {
   const text = stateWord(state);
-  return state === 'running' ? { text } : { text, tone: state === 'dead' ? 'alert' : 'strong' };
+  return state === 'running'
+    ? { text }
+    : { text, tone: isOutdated({ state }) ? 'alert' : 'strong' };
 }
 
-function roleSpan({ state, report }: NodeView): Span | null {
-  if (!report || state === 'dead' || state === 'starting') return null;
-  const text = phaseText(report.role);
+function roleSpan({ state, report }: NodeView, view: Supporting): Span | null {
+  if (!report || isOutdated({ state }) || state === 'starting') return null;
+  const text = phaseText(report.role, view);
   return report.role === 'follower' ? { text } : { text, tone: 'strong' };
 }

@@ -70,7 +70,7 @@ function stateLines(scene: Scene, columns: number): Line[] {
 function factsOf({ view, ui, playback, nowMs }: Scene): Line {
   const status = toStatus(view, nowMs);
   const { isServing, text } = serviceOf(status, view);
-  const [leader = ''] = describeLeader(status).split('; ');
+  const [leader = ''] = describeLeader(status, view).split('; ');
   return [
     ...(playback === undefined ? [] : [{ text: `  ${playback}`, tone: 'strong' as const }]),
     { text: '  ' },
@@ -83,7 +83,7 @@ function factsOf({ view, ui, playback, nowMs }: Scene): Line {
 
 /** What is not always there: nodes in other terms, and faults. */
 function moreOf({ view, nowMs, playback }: Scene): Line {
-  const [, ...others] = describeLeader(toStatus(view, nowMs)).split('; ');
+  const [, ...others] = describeLeader(toStatus(view, nowMs), view).split('; ');
   const shown = playback === undefined ? view : asReplayed(view);
   const armed = armedFaultTexts(shown, nowMs).join(' · ');
   return [

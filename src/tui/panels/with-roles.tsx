@@ -1,6 +1,6 @@
 /** Adds each node's role and term to a panel that has a row for each node, so that it can stand in for the nodes. */
 
-import type { NodeView } from '../../control/index.js';
+import { inEngineWords, type NodeView, type Supporting } from '../../control/index.js';
 import { phaseOf } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
@@ -18,7 +18,8 @@ export function withRoles(panel: Panel): Panel {
   const linesOf = (scene: Scene, columns: number, rows: number) =>
     (panel.lines?.(scene, columns - addedColumns, rows) ?? []).map((line, at) => {
       const node = nodeOfLine(scene.view, line);
-      const added = at === 0 ? headSpans(line) : node ? roleSpans(node) : [];
+      const added =
+        at === 0 ? headSpans(line, scene.view) : node ? roleSpans(node, scene.view) : [];
       return line.toSpliced(1, 0, ...added);
     });
   return {
@@ -37,14 +38,20 @@ export function withRoles(panel: Panel): Panel {
 const labelColumns = 6;
 
 /** The word `term` ends above the terms, however long the heading is. */
-function headSpans(head: Line): Line {
+function headSpans(head: Line, view: Supporting): Line {
   const before = paintPlain(head.slice(0, 1)).length - labelColumns;
-  return [{ text: 'term'.padStart(addedColumns - 1 - before).padEnd(addedColumns) }];
+  return [
+    {
+      text: inEngineWords(view, 'term')
+        .padStart(addedColumns - 1 - before)
+        .padEnd(addedColumns),
+    },
+  ];
 }
 
-function roleSpans(node: NodeView): Line {
+function roleSpans(node: NodeView, view: Supporting): Line {
   const phase = phaseOf(node);
-  const role = ` ${cut(phase, roleColumns).padEnd(roleColumns)}`;
+  const role = ` ${cut(inEngineWords(view, phase), roleColumns).padEnd(roleColumns)}`;
   const tone = node.state === 'dead' ? 'alert' : 'strong';
   const term = node.report?.term;
   const text = String(term ?? '').padStart(termColumns);

@@ -29,9 +29,9 @@ export function glyphLegend(view: Supporting): string {
   const roles = [
     ...(['leader', 'follower', 'candidate'] as const),
     ...(isSupported(view, 'preVote') ? (['preCandidate'] as const) : []),
-    ...(isSupported(view, 'add') ? (['learner'] as const) : []),
+    ...(isSupported(view, 'guarantees') ? (['learner'] as const) : []),
   ];
-  return roles.map(phaseText).join('  ');
+  return roles.map((role) => phaseText(role, view)).join('  ');
 }
 
 export function addressOf({ host, respPort }: NodeView): string {
@@ -124,10 +124,10 @@ export function wrap(text: string, columns: number, linesMax: number): string[] 
   return [...lines, cut(rest, columns)];
 }
 
-/** Colours each `term 5` in a sentence with the colour of that term. */
+/** Colours each `term 5` or `epoch 5` in a sentence with the colour of that term. */
 export function tintTerms(text: string): Line {
-  return text.split(/(\bterm \d+)/).map((part): Span => {
-    const term = /^term (\d+)$/.exec(part)?.[1];
+  return text.split(/(\b(?:term|epoch) \d+)/).map((part): Span => {
+    const term = /^(?:term|epoch) (\d+)$/.exec(part)?.[1];
     return term === undefined ? { text: part } : { text: part, term: Number(term) };
   });
 }

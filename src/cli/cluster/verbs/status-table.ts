@@ -5,43 +5,62 @@ import {
   describeLeader,
   describeLink,
   diffLinks,
+  inEngineWords,
+  isSupported,
   type NodeStatus,
   type Status,
+  type Supporting,
   serviceOf,
+  supportOf,
 } from '../../../control/index.js';
 
 type Column = readonly [title: string, cell: (node: NodeStatus) => string];
 
-const columns: readonly Column[] = [
-  ['NODE', (node) => node.id],
-  ['STATE', (node) => node.state],
-  ['ROLE', (node) => node.role ?? '-'],
+const raftColumns: readonly Column[] = [
   ['TERM', (node) => String(node.term)],
   ['VOTE', (node) => node.votedFor ?? '-'],
   ['LAST', (node) => String(node.lastLogIndex)],
   ['COMMIT', (node) => String(node.commitIndex)],
   ['APPLIED', (node) => String(node.lastApplied)],
-  [
-    'RESP',
-    (node) =>
-      node.respPort === null ? '-' : `${node.tls ? 'rediss://' : ''}127.0.0.1:${node.respPort}`,
-  ],
+  ['RESP', respCell],
   [
     'HTTP',
     (node) =>
       node.httpPort === null ? '-' : `${node.tls ? 'https://' : ''}127.0.0.1:${node.httpPort}`,
   ],
-  ['UPTIME', (node) => `${Math.floor(node.uptimeMs / 1000)}s`],
 ];
+
+const redisColumns: readonly Column[] = [
+  ['EPOCH', (node) => String(node.term)],
+  ['OFFSET', (node) => String(node.lastLogIndex)],
+  ['RESP', respCell],
+  ['SENTINEL', ({ sentinelPort }) => (sentinelPort ? `127.0.0.1:${sentinelPort}` : '-')],
+];
+
+function respCell({ respPort, tls }: NodeStatus): string {
+  return respPort === null ? '-' : `${tls ? 'rediss://' : ''}127.0.0.1:${respPort}`;
+}
+
+function columnsFor(support: Supporting): Column[] {
+  return [
+    ['NODE', (node) => node.id],
+    ['STATE', (node) => node.state],
+    ['ROLE', (node) => inEngineWords(support, node.role ?? '-')],
+    ...(isSupported(support, 'raft') ? raftColumns : redisColumns),
+    ['UPTIME', (node) => `${Math.floor(node.uptimeMs / 1000)}s`],
+  ];
+}
 
 /** Returns a line for the cluster, a line for each node, and then crashes and faulty links. */
 export function statusTable(status: Status): string {
+  const support = supportOf(status);
+  const columns = columnsFor(support);
   const rows = [
     columns.map(([title]) => title),
     ...status.nodes.map((node) => columns.map(([, cell]) => cell(node))),
   ];
   return [
-    `cluster ${status.cluster}: ${describeLeader(status)}; ${serviceOf(status).text}`,
+    `cluster ${status.cluster}: ${describeLeader(status, support)}; ${serviceOf(status, support).text}`,
     ...alignColumns(rows),
     ...status.nodes.flatMap(({ id, error }) => (error === undefined ? [] : [`${id}: ${error}`])),
     ...diffLinks([], status.links).map(describeLink),

@@ -1,7 +1,7 @@
 /** The verb `why`, which prints the biography of an entry. The story is told by src/control. */
 
 import type { Command } from 'commander';
-import type { Biography, EntryBiography } from '../../../control/index.js';
+import { type Biography, checkSupported, type EntryBiography } from '../../../control/index.js';
 import { print, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
 import { wrapped } from '../wrapped.js';
@@ -24,7 +24,9 @@ export function defineWhy(verb: Command): void {
 
 /** Tells the story of a single dropped entry at once, and lists several. */
 async function showDropped({ name, json }: GlobalOptions): Promise<void> {
-  const { dropped } = await withCluster(name, async (client) => (await client.watch()).view());
+  const view = await withCluster(name, async (client) => (await client.watch()).view());
+  checkSupported(view, 'why');
+  const { dropped } = view;
   const lost = dropped.flatMap(({ entries }) => entries.filter(({ fate }) => isGone(fate)));
   const [first, ...others] = lost;
   if (json) printJson(dropped);

@@ -16,6 +16,7 @@ export function nodeButtons(view: ClusterView, node: NodeView): NodeButton[] {
 }
 
 function fittingButtons(view: ClusterView, { id, state, report }: NodeView): NodeButton[] {
+  if (state === 'unreachable') return [];
   if (state === 'dead') return [['Restart', 'restart']];
   const buttons: NodeButton[] = [['Kill', 'kill']];
   if (state === 'paused') return [...buttons, ['Resume', 'pauseOrResume']];

@@ -40,7 +40,7 @@ export function useDeeds(world: ShownWorld): Deeds {
     const text = isSupported(view, 'shell')
       ? commandLineOf(intent, view.cluster)
       : verbLineOf(intent);
-    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type));
+    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
     else world.act(intent).then(() => setNote({ text, isFailure: false }), fail);
   };
   const actOn = (line: string) => {

@@ -29,10 +29,13 @@ export function Header(props: HeaderProps): ReactNode {
   const status = toStatus(view, nowMs);
   // Stopped time is no fault, and the controls of time already show it.
   const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
-  const [leader = '', ...others] = describeLeader(status).split('; ');
+  const [leader = '', ...others] = describeLeader(status, view).split('; ');
   return (
     <header>
-      <h1>Raft {view.cluster !== defaultClusterName && <small>{view.cluster}</small>}</h1>
+      <h1>
+        {isSupported(view, 'raft') ? 'Raft' : 'Redis'}{' '}
+        {view.cluster !== defaultClusterName && <small>{view.cluster}</small>}
+      </h1>
       <div className="state">
         <p className="leader" data-term={termColour(status.term)} role="status">
           <strong>{leader}</strong>

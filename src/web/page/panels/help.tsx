@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import {
+  isSupported,
   type KeyBinding,
   keyBindings,
   keyTopicTitles,
@@ -35,6 +36,10 @@ function sectionsOf(view: Supporting, isReplay: boolean): KeysProps[] {
   ].filter(({ bindings }) => bindings.length > 0);
 }
 
+const messagesHelp =
+  'Messages travel on the right side of their link. A message that ends in a cross was lost. The arc around a node is ' +
+  'its election timer: heartbeats refill it, and when it runs out the node campaigns. ';
+
 export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
@@ -51,9 +56,8 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
         ))}
       </div>
       <p>
-        Messages travel on the right side of their link. A message that ends in a cross was lost.
-        The arc around a node is its election timer: heartbeats refill it, and when it runs out the
-        node campaigns. Click the time of an event to see the moment before it.
+        {isSupported(view, 'messages') && messagesHelp}Click the time of an event to see the moment
+        before it.
       </p>
       <form method="dialog">
         <button type="submit">Close</button>

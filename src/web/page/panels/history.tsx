@@ -4,7 +4,12 @@
  */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { type ClusterView, type Intent, isSupported } from '../../../control/index.js';
+import {
+  type Capability,
+  type ClusterView,
+  type Intent,
+  isSupported,
+} from '../../../control/index.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 import { RolesView, SpaceTimeView } from './figure-views.js';
 import { LogView } from './log-view.js';
@@ -24,19 +29,26 @@ interface HistoryProps {
 const tabs = ['Logs', 'Space and time', 'Roles'] as const;
 type Tab = (typeof tabs)[number];
 
+/** The figures are drawn from the events that nodes report, and the roles to scale, which needs time to pass. */
+const needs: Readonly<Record<Tab, readonly Capability[]>> = {
+  Logs: ['log'],
+  'Space and time': ['messages'],
+  Roles: ['messages', 'clock'],
+};
+
 export function History(props: HistoryProps): ReactNode {
   const { view, world, onOpen, mayAct, act, children } = props;
-  const [chosen, setChosen] = useState<Tab>('Logs');
+  const [wanted, setChosen] = useState<Tab>('Logs');
   const { lessons } = world.state();
-  // The roles are drawn to scale, which needs time to pass.
-  const offered = tabs.filter((tab) => tab !== 'Roles' || isSupported(view, 'clock'));
+  const offered = tabs.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
+  const chosen = offered.includes(wanted) ? wanted : offered[0];
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
   // A step that says where to look was written for the page as it opens.
   useEffect(() => {
     if (lookingStep !== null) setChosen('Logs');
   }, [lookingStep]);
   return (
-    <section className="history" aria-label={chosen}>
+    <section className={chosen ? 'history' : 'history bare'} aria-label={chosen}>
       <div className="above">
         <div className="tabs" role="tablist">
           {offered.map((tab) => (

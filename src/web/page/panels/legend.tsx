@@ -35,17 +35,21 @@ export function Legend({ view, onClose }: LegendProps): ReactNode {
       <div className="stories" {...scrolledByKeys}>
         <p>Red means a fault or a loss.</p>
         <StageLegend view={view} />
-        <h3>Log entries, with their terms</h3>
-        <ul className="stage-legend" aria-label="The marks in the logs">
-          {marks.map(({ classes, meaning }) => (
-            <li key={classes}>
-              <div className="sample">
-                <SampleCell classes={classes} />
-              </div>
-              {meaning}
-            </li>
-          ))}
-        </ul>
+        {isSupported(view, 'log') && (
+          <>
+            <h3>Log entries, with their terms</h3>
+            <ul className="stage-legend" aria-label="The marks in the logs">
+              {marks.map(({ classes, meaning }) => (
+                <li key={classes}>
+                  <div className="sample">
+                    <SampleCell classes={classes} />
+                  </div>
+                  {meaning}
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
       </div>
     </section>
   );

@@ -41,7 +41,8 @@ export function logTableLayout(
   focus: number | null,
   commandOf: CommandOf,
 ): LogTableLayout {
-  const { name, numbers, column, roomyColumn, digit, char } = logWidths;
+  const name = nameWidthOf(view);
+  const { numbers, column, roomyColumn, digit, char } = logWidths;
   const last = Math.max(0, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const narrowest = Math.max(
     column + (termDigitsOf(view) - 1) * digit,
@@ -95,4 +96,9 @@ export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): Log
   const blocks = starts.map((at, nth) => ({ at, span: (starts[nth + 1] ?? cells.length) - at }));
   const [widest] = blocks.filter(({ at }) => isCompacted(at)).sort((a, b) => b.span - a.span);
   return blocks.map((block) => ({ ...block, isNamed: block === widest }));
+}
+
+/** The first column has room for `n1`, and grows for an id such as `leto-0`. */
+export function nameWidthOf({ nodes }: ClusterView): number {
+  return logWidths.name + logWidths.digit * Math.max(0, ...nodes.map(({ id }) => id.length - 2));
 }

@@ -13,7 +13,7 @@ import { useLogScroll } from '../input/use-log-scroll.js';
 import type { ShownWorld } from '../sources/shown-world.js';
 import { useSize } from '../use-size.js';
 import { LogKey } from './log-key.js';
-import { logTableLayout, logWidths } from './log-table-layout.js';
+import { logTableLayout, logWidths, nameWidthOf } from './log-table-layout.js';
 import { LogTableRow } from './log-table-row.js';
 
 interface LogViewProps {
@@ -38,7 +38,7 @@ export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode 
       <table>
         <thead>
           <tr>
-            <th scope="col" style={{ width: `${logWidths.name}em` }}>
+            <th scope="col" style={{ width: `${nameWidthOf(view)}em` }}>
               <span>index</span>
             </th>
             {grid.columns.map((column, at) => (

@@ -1,8 +1,17 @@
 /** The selected node: what it says of itself, and everything that can be done to it. */
 
 import { type ReactNode, useState } from 'react';
-import type { ClusterView, DirectAction, Intent, NodeView } from '../../../control/index.js';
-import { isIsolated, isSupported, keyTip } from '../../../control/index.js';
+import {
+  type ClusterView,
+  type DirectAction,
+  type Intent,
+  inEngineWords,
+  isIsolated,
+  isOutdated,
+  isSupported,
+  keyTip,
+  type NodeView,
+} from '../../../control/index.js';
 import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import { nodeButtons } from '../input/node-buttons.js';
 import type { ShownWorld } from '../sources/shown-world.js';
@@ -24,20 +33,21 @@ interface NodePanelProps {
 export function NodePanel(props: NodePanelProps): ReactNode {
   const { view, node, world, mayAct, act, press, actOn } = props;
   const { report } = node;
+  const hasRaft = isSupported(view, 'raft');
   return (
     <section className="node-panel" aria-label={`Node ${node.id}`}>
       <h2 data-term={termColour(report?.term ?? 0)}>
         {node.id}
-        <small data-state={node.state}>{phaseText(phaseOf(node))}</small>
+        <small data-state={node.state}>{phaseText(phaseOf(node), view)}</small>
       </h2>
       {node.error !== null && <p className="fault">{node.error}</p>}
       {report && (
         <dl>
-          <Fact name="voted for" value={report.votedFor ?? 'nobody'} />
-          <Fact name="last entry" value={report.lastLogIndex} />
-          {node.state !== 'dead' && (
+          {hasRaft && <Fact name="voted for" value={report.votedFor ?? 'nobody'} />}
+          <Fact name={hasRaft ? 'last entry' : 'offset'} value={report.lastLogIndex} />
+          {!isOutdated(node) && (
             <>
-              <Fact name="committed" value={report.commitIndex} />
+              {hasRaft && <Fact name="committed" value={report.commitIndex} />}
               <Fact name="keys" value={report.keys} />
             </>
           )}
@@ -49,10 +59,10 @@ export function NodePanel(props: NodePanelProps): ReactNode {
             <button
               key={label}
               type="button"
-              title={keyTip(action, 'cluster')}
+              title={inEngineWords(view, keyTip(action, 'cluster'))}
               onClick={() => press(action)}
             >
-              {label}
+              {inEngineWords(view, label)}
             </button>
           ))}
           {isIsolated(view, node.id) && <ReconnectButton view={view} node={node} act={act} />}

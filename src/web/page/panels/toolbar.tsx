@@ -1,7 +1,7 @@
 /** The buttons that break and repair the whole cluster. Those of one node are in node-panel.tsx. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, isSupported, keyTip } from '../../../control/index.js';
+import { type ClusterView, inEngineWords, isSupported, keyTip } from '../../../control/index.js';
 import { type ClusterButton, clusterButtons } from '../input/cluster-buttons.js';
 import type { PageControls } from '../input/use-controls.js';
 
@@ -13,7 +13,7 @@ interface ToolbarProps {
 export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
   const { chosen, set, act, press, refuse } = controls;
   const use = ({ action, obstacle }: ClusterButton) => {
-    if (obstacle !== null) refuse(obstacle);
+    if (obstacle !== null) refuse(inEngineWords(view, obstacle));
     else if (action === 'restartAll') act({ type: 'restart', target: 'all' });
     else press(action);
   };
@@ -35,10 +35,10 @@ export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
           type="button"
           // Unlike `disabled`, it can still be tapped to learn why: a phone shows no tooltips.
           aria-disabled={button.obstacle !== null}
-          title={button.obstacle ?? tipOf(button)}
+          title={inEngineWords(view, button.obstacle ?? tipOf(button))}
           onClick={() => use(button)}
         >
-          {button.label}
+          {inEngineWords(view, button.label)}
         </button>
       ))}
     </section>

@@ -1,7 +1,12 @@
 /** The words beside a node: its role, its votes during an election, and its keys and values. */
 
 import type { ReactNode } from 'react';
-import type { ClusterView, NodeView } from '../../../control/index.js';
+import {
+  type ClusterView,
+  inEngineWords,
+  isSupported,
+  type NodeView,
+} from '../../../control/index.js';
 import { phaseGlyphs, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import { type ShownKeys, shownKeys } from './shown-keys.js';
 import type { StageLayout } from './stage-layout.js';
@@ -18,7 +23,7 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const { labelLines } = layout;
   const phase = phaseOf(node);
   const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  const votes = labelLines > 0 ? votesText(node, isCramped) : null;
+  const votes = labelLines > 0 ? votesText(view, node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);
   const keys = lines > 0 ? shownKeys(view, node, lines) : null;
   const { x, y, width, height } = box;
@@ -39,16 +44,21 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
       data-term={termColour(node.report?.term ?? 0)}
       style={style}
     >
-      <span className="node-role">{role}</span>
+      <span className="node-role">{inEngineWords(view, role)}</span>
       {votes !== null && <span className="node-votes">{votes}</span>}
       {keys && <KeyValues {...keys} hasMoreLine={keys.keys.length < lines} />}
     </div>
   );
 }
 
-/** Returns how a node's election stands. Null while it has none to talk about. */
-function votesText({ id, state, report }: NodeView, isShort: boolean): string | null {
+/** Returns how a node's election stands, or its offset where there are none. Null while it has none to talk about. */
+function votesText(
+  view: ClusterView,
+  { id, state, report }: NodeView,
+  isShort: boolean,
+): string | null {
   if (state !== 'running' || !report) return null;
+  if (!isSupported(view, 'raft')) return `offset ${report.lastLogIndex}`;
   const { votes, role, leader, votedFor } = report;
   if (votes) {
     const noun = role === 'candidate' ? ' votes' : ' pre-votes';

@@ -69,7 +69,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
         {view.nodes.map((node) => (
           <StageNode
             key={node.id}
-            {...{ node, layout, timerSpeed, onSelect }}
+            {...{ view, node, layout, timerSpeed, onSelect }}
             place={layout.places.get(node.id) ?? layout.middle}
             isSelected={node.id === selected}
           />
@@ -78,7 +78,9 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
       {view.nodes.map((node) => (
         <NodeLabel key={node.id} view={view} node={node} layout={layout} />
       ))}
-      <StageClient view={view} layout={layout} />
+      {(isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (
+        <StageClient view={view} layout={layout} />
+      )}
       <StageMessages
         key={String(timersRun)}
         {...{ view, layout, wall }}

@@ -1,7 +1,12 @@
 /** What the marks on the stage mean. It draws them with the stage's own parts. */
 
 import type { ReactNode } from 'react';
-import { type Capability, isSupported, type Supporting } from '../../../control/index.js';
+import {
+  type Capability,
+  inEngineWords,
+  isSupported,
+  type Supporting,
+} from '../../../control/index.js';
 import { type NodePhase, termColour } from '../../../picture/index.js';
 import { MessageMark } from './message-mark.js';
 import { KeyValues } from './node-label.js';
@@ -38,13 +43,14 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   [
     'election timer',
     drawing(<TimerArc timer={{ leftMs: 2, timeoutMs: 3 }} radius={10} speed={0} />),
+    'messages',
   ],
-  ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />],
-  ['AppendEntries', <MessageMark key="" kind="entries" label="" />],
-  ['RequestVote', <MessageMark key="" kind="vote" label="" />],
-  ['ok, or a vote', <MessageMark key="" kind="yes" label="" />],
-  ['rejected, or no vote', <MessageMark key="" kind="no" label="" />],
-  ['lost message', <MessageMark key="" kind="lost" label="" />],
+  ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />, 'messages'],
+  ['AppendEntries', <MessageMark key="" kind="entries" label="" />, 'messages'],
+  ['RequestVote', <MessageMark key="" kind="vote" label="" />, 'messages'],
+  ['ok, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
+  ['rejected, or no vote', <MessageMark key="" kind="no" label="" />, 'messages'],
+  ['lost message', <MessageMark key="" kind="lost" label="" />, 'messages'],
   ['partition', drawing(<WallPiece line={line} />), 'partition'],
   ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />), 'cut'],
   [
@@ -52,18 +58,27 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
     drawing(<BrokenLink line={line} kind="faulty" isOneWay={false} words="" />),
     'link',
   ],
-  ['out-of-date value', <KeyValues key="" keys={[stale]} moreCount={0} hasMoreLine={false} />],
-  ['reply to the client', <ClientReply key="" state="done" reply="OK" />],
+  [
+    'out-of-date value',
+    <KeyValues key="" keys={[stale]} moreCount={0} hasMoreLine={false} />,
+    'keys',
+  ],
+  ['reply to the client', <ClientReply key="" state="done" reply="OK" />, 'messages'],
 ];
 
+const unreachable = ['unreachable', node('unreachable')] as const;
+
 export function StageLegend({ view }: { readonly view: Supporting }): ReactNode {
-  const shown = meanings.filter(([, , needs]) => !needs || isSupported(view, needs));
+  const knowsDeath = isSupported(view, 'kill') || isSupported(view, 'messages');
+  const shown = meanings
+    .filter(([, , needs]) => !needs || isSupported(view, needs))
+    .map((one) => (one[0] === 'dead' && !knowsDeath ? unreachable : one));
   return (
     <ul className="stage-legend" data-term={termColour(1)} aria-label="The marks on the stage">
       {shown.map(([meaning, mark]) => (
         <li key={meaning}>
           <div className="sample">{mark}</div>
-          {meaning}
+          {inEngineWords(view, meaning)}
         </li>
       ))}
     </ul>

@@ -1,7 +1,7 @@
 /** One node on the stage: its shape tells its role, and its colour its term. node-label.tsx has the words. */
 
 import type { ReactNode } from 'react';
-import type { NodeView } from '../../../control/index.js';
+import { inEngineWords, type NodeView, type Supporting } from '../../../control/index.js';
 import { type NodePhase, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import type { Point } from './geometry.js';
 import { pressable } from './pressable.js';
@@ -9,6 +9,7 @@ import type { StageLayout } from './stage-layout.js';
 import { TimerArc } from './timer-arc.js';
 
 interface StageNodeProps {
+  readonly view: Supporting;
   readonly node: NodeView;
   readonly place: Point;
   readonly layout: StageLayout;
@@ -22,7 +23,15 @@ interface StageNodeProps {
 const wordRadiusMin = 22;
 
 /** The outline of a node, so that its role is seen without colour. */
-type NodeShape = 'disc' | 'ring' | 'diamond' | 'open-diamond' | 'dashed' | 'dead' | 'paused';
+type NodeShape =
+  | 'disc'
+  | 'ring'
+  | 'diamond'
+  | 'open-diamond'
+  | 'dashed'
+  | 'dead'
+  | 'paused'
+  | 'dashed paused';
 
 const shapes: Readonly<Record<NodePhase, NodeShape>> = {
   leader: 'disc',
@@ -33,13 +42,16 @@ const shapes: Readonly<Record<NodePhase, NodeShape>> = {
   starting: 'dashed',
   paused: 'paused',
   dead: 'dead',
+  unreachable: 'dashed paused',
 };
 
 export function StageNode(props: StageNodeProps): ReactNode {
-  const { node, place, layout, timerSpeed, isSelected, onSelect } = props;
+  const { view, node, place, layout, timerSpeed, isSelected, onSelect } = props;
   const { radius, reach } = layout;
   const phase = phaseOf(node);
   const term = node.report?.term ?? 0;
+  const termText =
+    node.state === 'unreachable' && !node.report ? '' : inEngineWords(view, `term ${term}`);
   const timer = node.state === 'running' ? node.report?.electionTimer : null;
   return (
     <g
@@ -48,7 +60,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
       data-node={node.id}
       transform={`translate(${place.x} ${place.y})`}
       {...pressable(
-        `${node.id} term ${term} ${phaseText(phase)}`,
+        `${node.id} ${termText} ${phaseText(phase, view)}`,
         () => onSelect(node.id),
         isSelected,
       )}
@@ -56,7 +68,11 @@ export function StageNode(props: StageNodeProps): ReactNode {
       <circle className={isSelected ? 'selection' : 'target'} r={reach + 2} />
       {timer && <TimerArc timer={timer} radius={(radius + reach) / 2 + 1} speed={timerSpeed} />}
       <NodeOutline phase={phase} radius={radius}>
-        <text className="node-id" y={-0.02 * radius} fontSize={Math.max(11, 0.54 * radius)}>
+        <text
+          className="node-id"
+          y={-0.02 * radius}
+          fontSize={Math.max(11, Math.min(0.54, 2.4 / node.id.length) * radius)}
+        >
           {node.id}
         </text>
         <text
@@ -64,7 +80,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
           y={Math.max(9, 0.42 * radius)}
           fontSize={Math.max(9, 0.34 * radius)}
         >
-          {radius < wordRadiusMin ? term : `term ${term}`}
+          {radius < wordRadiusMin ? term : termText}
         </text>
       </NodeOutline>
     </g>
