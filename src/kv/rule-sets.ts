@@ -11,6 +11,8 @@
 import { defaultLimits, type ScriptLimits } from '../lua/index.js';
 import { newerVersion } from './encoding/newer-version.js';
 
+export type RedisVersion = '7.0.0' | '7.2.0';
+
 export interface RuleSet {
   readonly number: number;
   /** How many elements one command or transaction may look at. A visit takes about a microsecond. */
@@ -27,6 +29,11 @@ export interface RuleSet {
   readonly undoesEndedScripts: boolean;
   /** Commands of Redis that are unknown to scripts. */
   readonly unknownToScripts: readonly string[];
+  /**
+   * The version of Redis that scripts see. It decides how numbers with decimals are written, whether ZRANK takes
+   * WITHSCORE, and which fields XINFO has.
+   */
+  readonly redisVersion: RedisVersion;
 }
 
 /** The rules of a log or snapshot that names no others. */
@@ -39,6 +46,7 @@ export const firstRuleSet: RuleSet = {
   publishedBytesMax: Number.POSITIVE_INFINITY,
   undoesEndedScripts: false,
   unknownToScripts: ['getrange', 'substr'],
+  redisVersion: '7.0.0',
 };
 
 const secondRuleSet: RuleSet = {
@@ -52,8 +60,10 @@ const secondRuleSet: RuleSet = {
   unknownToScripts: [],
 };
 
+const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
+
 /** All that this version supports, in the order of their numbers. */
-export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet];
+export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet, thirdRuleSet];
 
 /**
  * Returns the rule set that an entry or a snapshot names.

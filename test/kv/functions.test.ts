@@ -87,7 +87,7 @@ test('texts are kept compiled up to a number and a size, the least recently used
   const texts = new CompiledTexts();
   let compiled = 0;
   const use = (sha: string, text = sha) =>
-    texts.use('script', text, () => {
+    texts.use('script', '7.2.0', text, () => {
       compiled += 1;
       return { sha, isReadOnly: false } as Script;
     });

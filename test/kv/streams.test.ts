@@ -146,7 +146,7 @@ test('pending entries tell how long they have been idle', () => {
     > xclaim s g bob 1000 1
     []
     > xinfo consumers s g
-    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500}]
+    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}]
     > xadd s * a 2
     "1700000000500-0"
   `);

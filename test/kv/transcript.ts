@@ -40,8 +40,14 @@ export function run(
 
 /** A client that selects databases on a machine of its own. */
 export class MachineClient {
-  readonly machine = new StateMachine();
+  readonly machine: StateMachine;
   #database = 0;
+
+  /** With `ruleSets` the machine starts under the last of them, and otherwise as a new log does. */
+  constructor(ruleSets?: StateMachine['ruleSets']) {
+    this.machine = new StateMachine(undefined, undefined, undefined, ruleSets);
+    this.machine.keyspace.rules = ruleSets?.at(-1) ?? this.machine.keyspace.rules;
+  }
 
   run(words: readonly string[]): Reply {
     const [name = '', text = ''] = words;

@@ -7,7 +7,7 @@ for (const file of probeFiles) {
   test(`scripts give the replies of Redis: ${file}`, () => {
     const machine = new MachinePeer();
     for (const { words, reply } of readProbes(file)) {
-      machine.reset();
+      machine.reset('7.0.15');
       assert.equal(showTree(machine.ask(words, 2)), reply, words[1]);
     }
   });

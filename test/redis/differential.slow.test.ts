@@ -1,5 +1,5 @@
 /**
- * Sends the same random calls to the state machine and to redis-server 7.0, and compares all replies to
+ * Sends the same random calls to the state machine and to redis-server 7.0 or 7.2, and compares all replies to
  * the byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
  */
 
@@ -63,7 +63,7 @@ for (const [what, calls] of Object.entries(groups)) {
 async function compare(calls: readonly Call[], protocol: 2 | 3): Promise<void> {
   const peer = await redis;
   assert.ok(peer);
-  machine.reset();
+  machine.reset(await peer.version());
   const start = [['hello', String(protocol)], ['select', '0'], ['flushall'], ['function', 'flush']];
   const replies = (await peer.ask([...start, ...calls.map(({ words }) => words)])).slice(4);
   const [ours, theirs] = [[] as string[], [] as string[]];

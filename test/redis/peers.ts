@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
+import { allRuleSets } from '../../src/kv/index.js';
 import { encodeReply } from '../../src/resp/index.js';
 import { reservePorts } from '../helpers/ports.js';
 import { type Ending, endWithTest } from '../helpers/resources.js';
@@ -49,6 +50,11 @@ export class RedisPeer {
     return new RedisPeer(socket);
   }
 
+  async version(): Promise<string> {
+    const [info] = await this.ask([['info', 'server']]);
+    return /redis_version:([0-9.]+)/.exec(JSON.stringify(info))?.[1] ?? '';
+  }
+
   /** Sends commands at once, and returns a reply for each. */
   ask(commands: readonly Words[]): Promise<ReplyTree[]> {
     return this.#converse(commands, (replies) => replies.length >= commands.length);
@@ -85,8 +91,12 @@ function encode(words: Words): string {
 export class MachinePeer {
   #client = new MachineClient();
 
-  reset(): void {
-    this.#client = new MachineClient();
+  /** Starts empty, under the latest rule set that replies as this version of Redis does. */
+  reset(version: string): void {
+    const isOld = version.startsWith('7.0.');
+    this.#client = new MachineClient(
+      allRuleSets.filter(({ redisVersion }) => !isOld || redisVersion === '7.0.0'),
+    );
   }
 
   ask(words: Words, protocol: 2 | 3): ReplyTree {

@@ -27,7 +27,7 @@ function readReply(text: string, at: number): { reply: ReplyTree; end: number } 
   if (lineEnd < 0) return null;
   const line = text.slice(at, lineEnd);
   const length = Number(line.slice(1));
-  if (line[0] === '$' && length >= 0) {
+  if ((line[0] === '$' || line[0] === '=') && length >= 0) {
     const end = lineEnd + 2 + length + 2;
     return text.length < end ? null : { reply: { line: text.slice(at, end) }, end };
   }

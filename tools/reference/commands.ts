@@ -52,7 +52,7 @@ export function commandsPage(): string {
   ]);
   return [
     '# Commands',
-    `A node answers these ${commands.length} commands on its RESP port, with the arguments, replies and errors of Redis 7.0.
+    `A node answers these ${commands.length} commands on its RESP port, with the arguments, replies and errors of Redis 7.2.
 [Compatibility](compatibility.md) lists the differences, and [Raft commands](raft-commands.md) describes the commands
 that Redis lacks. \`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of subcommands.`,
     'Commands on keys use the replicated state, and writes go through the Raft log. The others concern one connection or one node.',

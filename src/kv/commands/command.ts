@@ -6,6 +6,7 @@
 import type { ByteString } from '../../base/index.js';
 import type { CommandCost } from '../costs/command-cost.js';
 import type { Reply } from '../replies/reply.js';
+import type { RuleSet } from '../rule-sets.js';
 import type { EventName } from '../store/key-events.js';
 import type { ScriptCache } from '../store/script-cache.js';
 import type { Store } from '../store/store.js';
@@ -125,13 +126,18 @@ export interface CommandSpec extends AccessFacts {
   readonly kind: 'read' | 'write';
   /** The number of arguments as Redis counts it: including the name; negative means "at least". */
   readonly arity: number;
+  /**
+   * The arity in Redis 7.0 if it differs. Scripts and transactions keep it under the rule sets of that version.
+   * @internal
+   */
+  readonly arityBefore72?: number;
   /** The positions of the keys as Redis gives them. Null when the command names no key. */
   readonly keys: KeyPositions | null;
   /**
    * True when the command may grow the store, so that it is refused once memory is full. A function
-   * when that depends on the arguments.
+   * when that depends on the arguments. It gets `rules` when an entry is applied.
    */
-  readonly growsMemory: boolean | ((args: readonly ByteString[]) => boolean);
+  readonly growsMemory: boolean | ((args: readonly ByteString[], rules?: RuleSet) => boolean);
   /** The group of Redis's documentation that lists it, or would. */
   readonly group: CommandGroup;
   /** The version of Redis that had it first. Redis lacks the commands without one. */
@@ -261,8 +267,13 @@ export function mayChangeKeys(
   return spec.kind === 'write' && (spec.mayChangeKeys?.(args, scripts) ?? true);
 }
 
-export function mayGrowMemory({ spec: { growsMemory }, args }: Command): boolean {
-  return typeof growsMemory === 'function' ? growsMemory(args) : growsMemory;
+export function mayGrowMemory({ spec: { growsMemory }, args }: Command, rules?: RuleSet): boolean {
+  return typeof growsMemory === 'function' ? growsMemory(args, rules) : growsMemory;
+}
+
+/** Returns the arity of a command under a rule set, by default the latest. */
+export function arityUnder(rules: RuleSet | undefined, spec: CommandSpec): number {
+  return rules?.redisVersion === '7.0.0' ? (spec.arityBefore72 ?? spec.arity) : spec.arity;
 }
 
 /** Returns whether `argCount` arguments, without the name, fit an arity as Redis counts it. */

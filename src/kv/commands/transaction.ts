@@ -8,9 +8,11 @@ import { type ByteString, valueBytesMax } from '../../base/index.js';
 import { TransactionVisits } from '../costs/visits.js';
 import { contentBytes } from '../machine/sessions.js';
 import { arrayReply, errorReply, nullReply, type Reply } from '../replies/reply.js';
+import type { RuleSet } from '../rule-sets.js';
 import { findDatabase } from '../store/database-number.js';
 import type { Store } from '../store/store.js';
 import {
+  arityUnder,
   type Command,
   type CommandSpec,
   type FindCommand,
@@ -97,15 +99,16 @@ export function transactionWords(name: string, args: readonly ByteString[]): Byt
  */
 export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
   const common = { group: 'transactions', arity: -4, keys: null } as const;
-  const decodeAny = (args: readonly ByteString[]) => decode(args, ['read', 'write'], find);
+  const decodeAny = (args: readonly ByteString[], rules?: RuleSet) =>
+    decode(args, ['read', 'write'], find, rules);
   return [
     {
       ...common,
       name: writes,
       kind: 'write',
-      growsMemory: (args) => {
-        const decoded = decodeAny(args);
-        return 'commands' in decoded && decoded.commands.some(mayGrowMemory);
+      growsMemory: (args, rules) => {
+        const decoded = decodeAny(args, rules);
+        return 'commands' in decoded && decoded.commands.some((each) => mayGrowMemory(each));
       },
       // To look for dates in it would take longer than to log one.
       needsDate: () => true,
@@ -117,7 +120,11 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
         return 'commands' in decoded ? null : decoded;
       },
       run: (store, args, nowMs) =>
-        runTransaction(store, decode(args, ['read', 'write'], find, store.number), nowMs),
+        runTransaction(
+          store,
+          decode(args, ['read', 'write'], find, store.owner.rules, store.number),
+          nowMs,
+        ),
     },
     {
       ...common,
@@ -128,7 +135,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
       internalTo: 'EXEC',
       cost: { elements: null },
       run: (store, args, nowMs) =>
-        runTransaction(store, decode(args, ['read'], find, store.number), nowMs),
+        runTransaction(store, decode(args, ['read'], find, store.owner.rules, store.number), nowMs),
     },
   ];
 }
@@ -161,6 +168,7 @@ function decode(
   args: readonly ByteString[],
   kinds: readonly CommandSpec['kind'][],
   find: FindCommand,
+  rules: RuleSet | undefined,
   selected = 0,
 ): Transaction | Reply {
   if (args.length > transactionWordsMax) return tooLong;
@@ -182,7 +190,8 @@ function decode(
       continue;
     }
     const spec = find(name);
-    const isValid = spec && kinds.includes(spec.kind) && hasRightArity(spec.arity, rest.length);
+    const isValid =
+      spec && kinds.includes(spec.kind) && hasRightArity(arityUnder(rules, spec), rest.length);
     if (!isValid || end > args.length) return malformed;
     commands.push({ spec, args: rest, database });
     at = end;

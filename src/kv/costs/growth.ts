@@ -6,6 +6,7 @@
 
 import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../commands/command.js';
 import { errorReply } from '../replies/reply.js';
+import type { RuleSet } from '../rule-sets.js';
 
 export const outOfMemoryText = "OOM command not allowed when used memory > 'maxmemory'.";
 export const outOfMemoryReply = errorReply(outOfMemoryText);
@@ -29,10 +30,11 @@ export const excessBytesMax = 256 * 1024 * 1024;
 /** Returns whether a command is refused when the memory is `excessBytes` beyond its limit. `parts` are the commands that it runs. */
 export function isOutOfMemory(
   command: Command,
+  rules: RuleSet,
   excessBytes: number,
   parts: () => readonly CommandSpec[],
 ): boolean {
   if (excessBytes < 0) return false;
-  if (excessBytes < excessBytesMax) return mayGrowMemory(command) && !isScript(command);
-  return mayGrowMemory(command) || parts().some((spec) => costOf(spec).delivers);
+  if (excessBytes < excessBytesMax) return mayGrowMemory(command, rules) && !isScript(command);
+  return mayGrowMemory(command, rules) || parts().some((spec) => costOf(spec).delivers);
 }

@@ -193,7 +193,7 @@ export class StateMachine {
         spec,
       ];
     const excessBytes = this.keyspace.usedBytes - usedBytesMax;
-    if (isOutOfMemory(command, excessBytes, parts)) return outOfMemoryReply;
+    if (isOutOfMemory(command, this.keyspace.rules, excessBytes, parts)) return outOfMemoryReply;
     this.keyspace.isFull = excessBytes >= 0;
     try {
       return this.run(command);

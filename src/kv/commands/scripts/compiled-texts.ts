@@ -5,6 +5,7 @@
 
 import type { ByteString } from '../../../base/index.js';
 import { compileSteps, type Prototype } from '../../../lua/index.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 
 /** How many texts are kept compiled: as many as there can be scripts and libraries. */
@@ -38,6 +39,8 @@ interface Compiled {
 
 interface KnownText {
   readonly kind: keyof Compiled;
+  /** A program is bound to the engine that compiled it, and each version has its own. */
+  readonly version: RedisVersion;
   readonly compiled: Compiled[keyof Compiled];
 }
 
@@ -58,14 +61,15 @@ export class CompiledTexts {
   /** Returns what `compile` makes of a text, or made of it earlier. What it throws is not kept. */
   use<Kind extends keyof Compiled>(
     kind: Kind,
+    version: RedisVersion,
     text: ByteString,
     compile: () => Compiled[Kind],
   ): Compiled[Kind] {
     const known = this.#texts.get(text);
-    const isKnown = known?.kind === kind;
+    const isKnown = known?.kind === kind && known.version === version;
     const compiled = isKnown ? (known.compiled as Compiled[Kind]) : compile();
     if (!this.#texts.delete(text)) this.#bytes += text.length;
-    this.#texts.set(text, { kind, compiled });
+    this.#texts.set(text, { kind, version, compiled });
     while (this.size > compiledTextsMax || this.#bytes > compiledTextBytesMax) this.#forgetOldest();
     return compiled;
   }

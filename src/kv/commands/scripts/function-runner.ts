@@ -17,6 +17,7 @@ import {
 } from '../../../lua/index.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Reply } from '../../replies/reply.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import {
   type FunctionLibrary,
   functionsMax,
@@ -49,9 +50,15 @@ export class FunctionRunner {
   #registered: Map<ByteString, Registered> | null = null;
 
   /** `find` returns the commands that a function may call. */
-  constructor(find: (name: string) => CommandSpec | undefined, texts: CompiledTexts) {
+  constructor(
+    find: (name: string) => CommandSpec | undefined,
+    texts: CompiledTexts,
+    version: RedisVersion,
+  ) {
     this.#texts = texts;
-    this.#redis = new RedisEngine(find, (engine, redis) => this.#addRegister(engine, redis));
+    this.#redis = new RedisEngine(find, version, (engine, redis) =>
+      this.#addRegister(engine, redis),
+    );
   }
 
   /** Returns what a library holds, and refuses one that is not valid. */
@@ -93,7 +100,7 @@ export class FunctionRunner {
 
   #compile(code: ByteString): Prototype {
     try {
-      return this.#texts.use('library', code, () =>
+      return this.#texts.use('library', this.#redis.version, code, () =>
         this.#redis.engine.compile(readLibraryHeader(code).text, librarySource),
       );
     } catch (error) {

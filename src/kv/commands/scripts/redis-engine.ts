@@ -10,6 +10,7 @@ import {
   type ScriptLimits,
 } from '../../../lua/index.js';
 import { errorReply, type Reply } from '../../replies/reply.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import type { CommandSpec } from '../command.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
@@ -28,12 +29,13 @@ export class RedisEngine {
   /** `find` returns the commands that a program may call, and `extend` adds functions to `redis`. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
+    readonly version: RedisVersion,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {
     // A library of functions runs without a scope, since it may only register functions.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine((engine) => {
-      const redis = redisLibrary(engine, scope, find);
+      const redis = redisLibrary(engine, scope, find, version);
       extend(engine, redis);
       return { redis };
     });
@@ -101,7 +103,7 @@ export class RedisEngine {
     };
     try {
       const [value] = start(limitsOf(store));
-      return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
+      return new ReplyMaker(this.engine, this.#scope.protocol, this.version).make(value);
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
       return errorReply(errorText(error, name, this.engine));

@@ -3,6 +3,7 @@
  * thread, as in a simulated world, and what one node has run must not reach another through it.
  */
 
+import type { RedisVersion } from '../../rule-sets.js';
 import type { ScriptCache } from '../../store/script-cache.js';
 import type { Store } from '../../store/store.js';
 import type { CommandSpec } from '../command.js';
@@ -12,8 +13,9 @@ import { ScriptRunner } from './script-runner.js';
 
 interface Engines {
   readonly texts: CompiledTexts;
-  scripts?: ScriptRunner;
-  functions?: FunctionRunner;
+  /** By the version that their library `redis` names. During an upgrade, reads and writes see different ones. */
+  readonly scripts: Partial<Record<RedisVersion, ScriptRunner>>;
+  readonly functions: Partial<Record<RedisVersion, FunctionRunner>>;
 }
 
 /** An engine is made at its first use, because most state machines never run a script. */
@@ -28,21 +30,23 @@ export class ScriptEngines {
   }
 
   scriptRunner(store: Store): ScriptRunner {
-    const engines = this.#enginesOf(store);
-    engines.scripts ??= new ScriptRunner(this.#find, engines.texts);
-    return engines.scripts;
+    const { scripts, texts } = this.#enginesOf(store);
+    const { redisVersion } = store.owner.rules;
+    scripts[redisVersion] ??= new ScriptRunner(this.#find, texts, redisVersion);
+    return scripts[redisVersion];
   }
 
   functionRunner(store: Store): FunctionRunner {
-    const engines = this.#enginesOf(store);
-    engines.functions ??= new FunctionRunner(this.#find, engines.texts);
-    return engines.functions;
+    const { functions, texts } = this.#enginesOf(store);
+    const { redisVersion } = store.owner.rules;
+    functions[redisVersion] ??= new FunctionRunner(this.#find, texts, redisVersion);
+    return functions[redisVersion];
   }
 
   #enginesOf({ scripts }: Store): Engines {
     const known = this.#engines.get(scripts);
     if (known) return known;
-    const made = { texts: new CompiledTexts() };
+    const made = { texts: new CompiledTexts(), scripts: {}, functions: {} };
     this.#engines.set(scripts, made);
     return made;
   }

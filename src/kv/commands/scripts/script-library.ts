@@ -13,8 +13,15 @@ import {
 import { outOfMemoryReply } from '../../costs/growth.js';
 import { isLimitReply } from '../../replies/refusal.js';
 import { errorReply, type Reply } from '../../replies/reply.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
-import { type CommandSpec, type FindCommand, hasRightArity, mayGrowMemory } from '../command.js';
+import {
+  arityUnder,
+  type CommandSpec,
+  type FindCommand,
+  hasRightArity,
+  mayGrowMemory,
+} from '../command.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { commandSteps, judgingSteps } from './command-steps.js';
 import { costOfUnknown, plainCommands, readOnlyReply } from './plain-commands.js';
@@ -64,22 +71,26 @@ const constants = {
   REPL_SLAVE: 2,
   REPL_REPLICA: 2,
   REPL_ALL: 3,
-  REDIS_VERSION: '7.0.0',
-  REDIS_VERSION_NUM: 0x70000,
 };
+
+function versionConstants(version: RedisVersion) {
+  const number = version.split('.').reduce((sum, part) => 256 * sum + Number(part), 0);
+  return { REDIS_VERSION: version, REDIS_VERSION_NUM: number };
+}
 
 /** `scope` returns that of the current run, and `find` the commands that a script may call. */
 export function redisLibrary(
   engine: Engine,
   scope: () => ScriptScope,
   find: FindCommand,
+  version: RedisVersion,
 ): LuaTable {
   const { interpreter } = engine;
   const raise = (text: string): never => {
     throw new LuaError(errorTable(engine, text), interpreter.place);
   };
   const run = (args: readonly LuaValue[]): LuaValue => {
-    const words = wordsOf(engine, args);
+    const words = wordsOf(engine, args, version);
     if (typeof words === 'string') return errorTable(engine, words);
     const [name = '', ...rest] = words;
     interpreter.meter.surcharge(name.length > nameBytesMax ? name.length >> 2 : 0);
@@ -137,7 +148,7 @@ export function redisLibrary(
     breakpoint: () => [false],
     debug: () => [],
   };
-  return engine.library(functions, constants);
+  return engine.library(functions, { ...constants, ...versionConstants(version) });
 }
 
 function errorTable(engine: Engine, text: string): LuaTable {
@@ -175,12 +186,16 @@ function isLineEnd(char: string | undefined): boolean {
 }
 
 /** Returns the words of a command, or the text of an error. */
-function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString[] | string {
+function wordsOf(
+  engine: Engine,
+  args: readonly LuaValue[],
+  version: RedisVersion,
+): readonly ByteString[] | string {
   if (args.length === 0) return 'Please specify at least one argument for this redis lib call';
   const words: ByteString[] = [];
   for (const arg of args) {
     if (typeof arg === 'string') words.push(arg);
-    else if (typeof arg === 'number') words.push(showDouble(engine, arg));
+    else if (typeof arg === 'number') words.push(showDouble(engine, arg, version));
     else return 'Lua redis lib command arguments must be strings or integers';
   }
   if (engine.interpreter.meter.isStrict) checkSize(words);
@@ -211,7 +226,7 @@ function runCommand(
   // Scripts know only the commands that Redis has.
   if (spec?.since === undefined) return runPlainCommand(name.toLowerCase(), args, scope);
   if (store.owner.rules.unknownToScripts.includes(spec.name)) return unknown;
-  if (!hasRightArity(spec.arity, args.length)) return wrongArity;
+  if (!hasRightArity(arityUnder(store.owner.rules, spec), args.length)) return wrongArity;
   const denied = denialFor(store, spec, args) ?? writeRefusal(scope, spec, args);
   if (denied) return denied;
   scope.hasWritten ||= spec.kind === 'write';

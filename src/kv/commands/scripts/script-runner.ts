@@ -3,6 +3,7 @@
 import type { ByteString } from '../../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
 import { errorReply, type Reply } from '../../replies/reply.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import type { CommandSpec } from '../command.js';
 import {
@@ -28,8 +29,12 @@ export class ScriptRunner {
   readonly #texts: CompiledTexts;
 
   /** `find` returns the commands that a script may call. */
-  constructor(find: (name: string) => CommandSpec | undefined, texts: CompiledTexts) {
-    this.#redis = new RedisEngine(find);
+  constructor(
+    find: (name: string) => CommandSpec | undefined,
+    texts: CompiledTexts,
+    version: RedisVersion,
+  ) {
+    this.#redis = new RedisEngine(find, version);
     this.#texts = texts;
   }
 
@@ -48,7 +53,7 @@ export class ScriptRunner {
     if ('type' in header) return header;
     const { text, isReadOnly } = header;
     try {
-      return this.#texts.use('script', body, () => {
+      return this.#texts.use('script', this.#redis.version, body, () => {
         const program = this.#redis.engine.compile(text, scriptSource);
         return { sha: sha1(body), program, isReadOnly };
       });

@@ -40,7 +40,10 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
       const keys = args.slice(0, -1);
       const key = keys.find((each) => store.read(each, SortedSet));
       if (key === undefined) return waitReply(store, 'zset', { keys, timeoutMs, args });
-      return arrayReply([bulkReply(key), ...pop(store, key, end, 1).flatMap(pairOf)]);
+      return arrayReply([
+        bulkReply(key),
+        ...pop(store, key, end, 1).flatMap((entry) => pairOf(store, entry)),
+      ]);
     },
   };
 }
@@ -51,7 +54,7 @@ function runMultiPop(store: Store, args: Args): Reply {
   const { keys, end, count } = readScorePop(rest);
   const key = keys.find((each) => store.read(each, SortedSet));
   if (key === undefined) return waitReply(store, 'zset', { keys, timeoutMs, args });
-  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(entry)));
+  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(store, entry)));
   return arrayReply([bulkReply(key), arrayReply(popped)]);
 }
 

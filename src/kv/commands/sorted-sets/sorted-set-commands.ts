@@ -3,16 +3,23 @@
 import type { ByteString } from '../../../base/index.js';
 import { drawnCount, upToOption } from '../../costs/element-estimates.js';
 import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
-import { formatDouble } from '../../numbers/doubles.js';
 import { drawCountOf, drawPositions } from '../../numbers/random.js';
+import { wrongArity } from '../../replies/command-errors.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import {
+  arrayReply,
+  bulkReply,
+  integerReply,
+  nullArrayReply,
+  nullReply,
+  type Reply,
+} from '../../replies/reply.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
-import { scoredReply, scoreReply } from './scored-reply.js';
+import { scoredReply, scoreReply, scoreText } from './scored-reply.js';
 
 type Args = readonly ByteString[];
 
@@ -25,14 +32,26 @@ function runZrem(store: Store, [key = '', ...members]: Args): Reply {
   );
 }
 
-function rankReply(rank: number | undefined): Reply {
-  return rank === undefined ? nullReply : integerReply(rank);
-}
-
-function runZrevRank(store: Store, [key = '', member = '']: Args): Reply {
-  const set = store.read(key, SortedSet);
-  const rank = set?.rankOf(member);
-  return rankReply(set && rank !== undefined ? set.size - 1 - rank : undefined);
+function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
+  return {
+    ...read,
+    name,
+    arity: -3,
+    arityBefore72: 3,
+    since: '2.0.0',
+    summary: `Returns the rank of a member in a sorted set, the ${first} score first.`,
+    categories: ['fast'],
+    cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
+    run: (store, [key = '', member = '', option, ...rest]) => {
+      if (rest.length > 0) return wrongArity(name);
+      if (option !== undefined && option.toLowerCase() !== 'withscore') refuseSyntax();
+      const set = store.read(key, SortedSet);
+      const fromLowest = set?.rankOf(member);
+      if (!set || fromLowest === undefined) return option ? nullArrayReply : nullReply;
+      const rank = integerReply(first === 'lowest' ? fromLowest : set.size - 1 - fromLowest);
+      return option ? arrayReply([rank, scoreReply(store, set.scoreOf(member))]) : rank;
+    },
+  };
 }
 
 function randomOptionsOf([, count, option, ...rest]: Args) {
@@ -48,7 +67,9 @@ function runZrandMember(store: Store, args: Args): Reply {
   const set = store.read(args[0] ?? '', SortedSet);
   if (!set) return options ? arrayReply([]) : nullReply;
   const entries = set.pick(drawPositions(store.draws.prng(), set.size, options?.count ?? 1));
-  return options ? scoredReply(entries, options.hasScores) : bulkReply(entries[0]?.key ?? '');
+  return options
+    ? scoredReply(store, entries, options.hasScores)
+    : bulkReply(entries[0]?.key ?? '');
 }
 
 function runZscan(store: Store, [key = '', ...words]: Args): Reply {
@@ -57,7 +78,7 @@ function runZscan(store: Store, [key = '', ...words]: Args): Reply {
   const entries = found.entries.filter((entry) => matches(entry.key));
   return scanReply(
     found.next,
-    entries.flatMap((entry) => [entry.key, formatDouble(entry.value)]),
+    entries.flatMap((entry) => [entry.key, scoreText(store, entry.value)]),
   );
 }
 
@@ -94,7 +115,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'lookUp'] },
     run: (store, [key = '', member = '']) =>
-      scoreReply(store.read(key, SortedSet)?.scoreOf(member)),
+      scoreReply(store, store.read(key, SortedSet)?.scoreOf(member)),
   },
   {
     ...read,
@@ -106,29 +127,11 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     run: (store, [key = '', ...members]) => {
       const set = store.read(key, SortedSet);
-      return arrayReply(members.map((member) => scoreReply(set?.scoreOf(member))));
+      return arrayReply(members.map((member) => scoreReply(store, set?.scoreOf(member))));
     },
   },
-  {
-    ...read,
-    name: 'zrank',
-    arity: 3,
-    since: '2.0.0',
-    summary: 'Returns the rank of a member in a sorted set, the lowest score first.',
-    categories: ['fast'],
-    cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
-    run: (store, [key = '', member = '']) => rankReply(store.read(key, SortedSet)?.rankOf(member)),
-  },
-  {
-    ...read,
-    name: 'zrevrank',
-    arity: 3,
-    since: '2.0.0',
-    summary: 'Returns the rank of a member in a sorted set, the highest score first.',
-    categories: ['fast'],
-    cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
-    run: runZrevRank,
-  },
+  rankCommand('zrank', 'lowest'),
+  rankCommand('zrevrank', 'highest'),
   {
     ...read,
     name: 'zrandmember',

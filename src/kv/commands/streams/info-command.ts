@@ -74,7 +74,7 @@ function briefly(stream: Stream): Reply {
   });
 }
 
-function inFull(stream: Stream, countMax: number): Reply {
+function inFull(stream: Stream, countMax: number, hasActivity: boolean): Reply {
   return describe({
     ...describeStream(stream),
     entries: arrayReply(stream.range(0n, idMax, countMax).map(entryReply)),
@@ -93,6 +93,7 @@ function inFull(stream: Stream, countMax: number): Reply {
               describe({
                 name: bulkReply(consumer.name),
                 'seen-time': integerReply(consumer.seenMs),
+                ...(hasActivity && { 'active-time': integerReply(consumer.seenMs) }),
                 'pel-count': integerReply(consumer.ids.size),
                 pending: pendingReply(group.pendingFrom(0n, consumer), countMax, false),
               }),
@@ -131,26 +132,31 @@ function describeGroups(stream: Stream): Reply {
   );
 }
 
-function describeConsumers({ consumers }: ConsumerGroup, nowMs: number): Reply {
+function describeConsumers(
+  { consumers }: ConsumerGroup,
+  nowMs: number,
+  hasActivity: boolean,
+): Reply {
   return arrayReply(
     consumers.map(({ name, ids, seenMs }) =>
       describe({
         name: bulkReply(name),
         pending: integerReply(ids.size),
         idle: integerReply(Math.max(0, nowMs - seenMs)),
+        ...(hasActivity && { inactive: integerReply(Math.max(0, nowMs - seenMs)) }),
       }),
     ),
   );
 }
 
-function runStream(stream: Stream, options: Args): Reply {
+function runStream(stream: Stream, options: Args, hasActivity: boolean): Reply {
   if (options.length === 0) return briefly(stream);
   const [full = '', count = 'count', digits = String(shownDefault)] = options;
   const isKnown = full.toLowerCase() === 'full' && count.toLowerCase() === 'count';
   if (!isKnown || options.length === 2 || options.length > 3) return refuseSubcommand('STREAM');
   const countMax = numberOf(digits);
-  if (countMax === 0) return inFull(stream, Number.POSITIVE_INFINITY);
-  return inFull(stream, countMax < 0 ? shownDefault : countMax);
+  if (countMax === 0) return inFull(stream, Number.POSITIVE_INFINITY, hasActivity);
+  return inFull(stream, countMax < 0 ? shownDefault : countMax, hasActivity);
 }
 
 function refuseSubcommand(word: string): never {
@@ -170,12 +176,15 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   if (subcommand === 'help') return helpReply(helpLines);
   const [key = '', name = '', ...rest] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
-  if (subcommand === 'stream') return runStream(stream, args.length > 1 ? [name, ...rest] : []);
+  // A consumer has one time, which stands for both of Redis 7.2, as there after an upgrade.
+  const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
+  if (subcommand === 'stream')
+    return runStream(stream, args.length > 1 ? [name, ...rest] : [], hasActivity);
   if (subcommand === 'groups') return describeGroups(stream);
   const group = stream.group(name);
   if (!group)
     return refuseCommand(`NOGROUP No such consumer group '${name}' for key name '${key}'`);
-  return describeConsumers(group, nowMs);
+  return describeConsumers(group, nowMs, hasActivity);
 }
 
 export const streamInfoCommand: CommandSpec = {
