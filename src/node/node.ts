@@ -161,6 +161,7 @@ export class Node {
     return new ClientService({
       settings: this.#settings,
       replica: this.#replica,
+      clock: this.#clock,
       submit: (command) => this.#submit(command),
       promptly: (submitAll) => this.#driver.promptly(submitAll),
       admin: (request) => this.#driver.admin(request),
@@ -247,6 +248,7 @@ export class Node {
         http: this.#http?.addresses ?? new Map(),
       },
       historyClaim: () => this.#historyClaim,
+      clients: this.#clients,
       replica: this.#replica,
       onMessage: (message) => {
         if (message.type === 'Publish') {
@@ -387,9 +389,6 @@ export class Node {
       this.#network?.updateConfiguration(this.#replica.raftState.configuration);
     }
     if (events.some(({ type }) => type === 'steppedDown')) this.#clients.leadershipLost();
-    if (events.some(({ type }) => type === 'becameLeader' || type === 'becameFollower')) {
-      this.#clients.leaderChanged();
-    }
   }
 
   #turnEnded(): void {

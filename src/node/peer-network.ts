@@ -14,8 +14,10 @@ import {
   type NodeSettings,
   type ToNode,
 } from '../control/index.js';
+import { firstRuleSet } from '../kv/index.js';
 import type { Configuration, NodeId } from '../raft/index.js';
 import type { Replica } from '../replica/index.js';
+import { type ClientService, healthCheckIntervalMs } from '../server/index.js';
 import {
   type DigestReport,
   FaultyTransport,
@@ -47,6 +49,8 @@ interface PeerNetworkOptions {
   readonly clientPorts: Omit<NodePorts, 'raftPort'>;
   /** The addresses at which the members serve clients, updated here from the peers' hellos. */
   readonly clientAddresses: ClientAddresses;
+  /** It is told who was heard and who was lost, for what it says to clients about the members. */
+  readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
   /** Called for every hello to a peer. */
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
@@ -59,6 +63,10 @@ export interface PeerNetwork {
   readonly transport: FaultyTransport;
   /** Null when peers are connected by MessagePorts. */
   readonly raftPort: number | null;
+  /** False for a peer that may run a release which neither sends digests nor can read them. */
+  knowsDigests(peer: NodeId): boolean;
+  /** True while the connection to such a peer is open. */
+  isLinkedToOlder(peer: NodeId): boolean;
   /** Connects to a peer by the port or address that the supervisor sent. */
   link(message: LinkMessage): void;
   /** Links the members of the configuration in force, when no supervisor does. */
@@ -72,20 +80,28 @@ export interface PeerNetwork {
 
 /** @throws {LetoError} as `TcpTransport.listen` does: LETO_PORT_TAKEN, for example */
 export async function openPeerNetwork(options: PeerNetworkOptions): Promise<PeerNetwork> {
-  const { settings, replica, telemetry } = options;
+  const { settings, replica, telemetry, clients } = options;
   const comparison = new StateComparison(replica, (message) => telemetry.warn(message));
-  const onMessage = (message: PeerMessage) =>
-    message.type === 'Digests' ? comparison.hear(message) : options.onMessage(message);
+  const onMessage = (message: PeerMessage) => {
+    clients.health.heard(message);
+    if (message.type === 'Digests') comparison.hear(message);
+    else options.onMessage(message);
+  };
   const open = settings.transport === 'tcp' ? openTcp : openPorts;
   const network = await open(options, onMessage);
   const timer = setInterval(
-    () => network.transport.sendAside(comparison.reports()),
+    () => network.transport.sendAside(comparison.reports(network.knowsDigests)),
     comparisonIntervalMs,
+  );
+  const healthTimer = setInterval(
+    () => clients.checkHealth(network.isLinkedToOlder),
+    healthCheckIntervalMs,
   );
   return {
     ...network,
     close: () => {
       clearInterval(timer);
+      clearInterval(healthTimer);
       return network.close();
     },
   };
@@ -102,6 +118,8 @@ function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerNetwo
   return {
     transport,
     raftPort: null,
+    knowsDigests: () => true,
+    isLinkedToOlder: () => false,
     link: (message) => {
       if (message.type === 'link') ports.link(message.peer, message.port);
     },
@@ -117,15 +135,23 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   // Peers may connect as soon as the port is open, before `listen` has returned.
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
+  const newerPeers = new Set<NodeId>();
+  // The nodes of a supervisor run the same version, and announce none.
+  const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
+      if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
+      else newerPeers.delete(peer);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
       telemetry.peerConnected(peer);
     },
-    onPeerDisconnected: (peer) => options.onPeerHello(peer, null, null),
+    onPeerDisconnected: (peer) => {
+      newerPeers.delete(peer);
+      options.onPeerHello(peer, null, null);
+    },
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
   const tcp = await TcpTransport.listen(
@@ -140,6 +166,8 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   return {
     transport: faulty,
     raftPort: tcp.port,
+    knowsDigests,
+    isLinkedToOlder: (peer) => !knowsDigests(peer) && tcp.isLinked(peer),
     link: (message) => {
       if (message.type === 'peerAddress' && message.raft) tcp.link(message.peer, message.raft);
     },
@@ -166,11 +194,14 @@ function checkReach({ telemetry, replica }: PeerNetworkOptions, links: MemberLin
 
 /** Reports a lost peer, except across a cut link: real networks would not deliver the close. */
 function handlePeerLost(
-  { telemetry, onPeerLost }: PeerNetworkOptions,
+  { telemetry, clients, onPeerLost }: PeerNetworkOptions,
   transport: FaultyTransport | null,
   peer: NodeId,
 ): void {
-  if (!transport?.isCut(peer)) onPeerLost(peer);
+  if (!transport?.isCut(peer)) {
+    clients.health.lost(peer);
+    onPeerLost(peer);
+  }
   telemetry.peerLost(peer);
 }
 

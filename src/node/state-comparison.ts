@@ -10,10 +10,12 @@ import { isMember, type LogIndex, majority, type NodeId, peersOf } from '../raft
 import type { Replica } from '../replica/index.js';
 import type { DigestReport } from '../transport/index.js';
 
-/** How often a node sends its digests, in real time. */
+/** How often a node sends its digests, in real time. They are also its sign of life: see server/forward/member-health.ts. */
 export const comparisonIntervalMs = 500;
 
 type Digests = ReadonlyMap<LogIndex, number>;
+
+const noDigests: Digests = new Map();
 
 export class StateComparison {
   readonly #replica: Replica;
@@ -28,12 +30,17 @@ export class StateComparison {
     this.#warn = warn;
   }
 
-  /** Returns what to tell the peers. Under the first rule set one of them may be too old to know the message. */
-  reports(): DigestReport[] {
-    const { raftState, machine, digests } = this.#replica;
-    if (machine.keyspace.rules === firstRuleSet) return [];
+  /**
+   * Returns what to tell the peers that know the message; an older one would hang up. Under the first rule set it
+   * is empty, and only a sign of life.
+   */
+  reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
+    const { raftState, machine } = this.#replica;
+    const digests = machine.keyspace.rules === firstRuleSet ? noDigests : this.#replica.digests;
     const { id: from, currentTerm: term, configuration } = raftState;
-    return peersOf(configuration, from).map((to) => ({ type: 'Digests', from, to, term, digests }));
+    return peersOf(configuration, from)
+      .filter(knowsDigests)
+      .map((to) => ({ type: 'Digests', from, to, term, digests }));
   }
 
   /** @throws {LetoError} LETO_STATE_DIVERGED when a majority of the voters agree on another state than this node's */

@@ -4,7 +4,12 @@
  */
 
 import type { Socket } from 'node:net';
-import { type Address, memoryBudget, type NodeSettings } from '../control/index.js';
+import {
+  type Address,
+  type ClusterClock,
+  memoryBudget,
+  type NodeSettings,
+} from '../control/index.js';
 import type { NodeId } from '../raft/index.js';
 import type { Replica } from '../replica/index.js';
 import type { Publication } from '../transport/index.js';
@@ -23,14 +28,10 @@ import { BackupReads, type ReadSnapshotChunk } from './commands/backup-reads.js'
 import { findServerCommand } from './commands/server-commands.js';
 import { dispatch } from './dispatch.js';
 import { CommandRouter } from './forward/command-router.js';
-import { MasterSwitch } from './forward/master-switch.js';
-import {
-  type Counters,
-  knownLeader,
-  type NodeAdminRequest,
-  type NodeContext,
-  type RaftCounters,
-} from './node-context.js';
+import { MemberHealth } from './forward/member-health.js';
+import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
+import { masterNamesOf, topologyOf } from './forward/topology.js';
+import type { Counters, NodeAdminRequest, NodeContext, RaftCounters } from './node-context.js';
 import { KeyNotifications } from './pubsub/key-notifications.js';
 import { Subscriptions } from './pubsub/subscriptions.js';
 import { clientsMax } from './server-limits.js';
@@ -42,6 +43,7 @@ import { Statistics } from './statistics/statistics.js';
 interface ClientServiceOptions {
   readonly settings: NodeSettings;
   readonly replica: Replica;
+  readonly clock: ClusterClock;
   readonly submit: NodeContext['submit'];
   /** Calls `submitAll`, and may let the replica handle its requests before it returns. */
   promptly(submitAll: () => void): void;
@@ -61,6 +63,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   readonly settings: NodeSettings;
   readonly replica: Replica;
   readonly addresses = new Map<NodeId, Address>();
+  readonly health: MemberHealth;
   readonly connections = new Set<Connection>();
   connectionsMax = clientsMax;
   readonly clientMemory: ClientMemory;
@@ -86,7 +89,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   readonly #options: ClientServiceOptions;
   readonly #startedMs = performance.now();
   readonly #router: CommandRouter;
-  readonly #masterSwitch = new MasterSwitch();
+  readonly #sentinelEvents = new SentinelEvents();
   readonly turns = new ConnectionTurns(() => performance.now());
   /** One closure for all requests. */
   readonly #submitCommand = (command: PendingCommand) => this.#router.submit(command);
@@ -99,6 +102,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.settings = options.settings;
     this.replica = options.replica;
     this.submit = options.submit;
+    this.health = new MemberHealth(this.replica.raftState, options.clock, this.settings);
     this.#router = new CommandRouter(this, this.turns);
     this.statistics = new Statistics(this.settings.hideValues);
     this.monitors = new Monitors(this.settings.hideValues);
@@ -138,7 +142,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.waitingClients.tryAll();
     setImmediate(() => {
       for (const connection of this.connections) {
-        if (connection.client.followerMode !== 'readonly') continue;
+        if (connection.client.followerMode !== 'readonly' || isSentinelClient(connection)) continue;
         connection.closeSoon();
         connection.proceed();
       }
@@ -147,6 +151,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
 
   /** Must be called after each turn of the replica. */
   turnEnded(): void {
+    if (this.health.followLeader()) this.#publishSentinelEvents();
     this.statistics.slowLog.settle();
     this.waitingClients.turnEnded();
     this.replicaWaits.turnEnded();
@@ -162,11 +167,18 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     published.isHeard = this.#hasCaughtUp;
   }
 
-  /** Must be called when this node learns who leads. */
-  leaderChanged(): void {
-    const leader = knownLeader(this);
-    const text = leader && this.#masterSwitch.take(this.settings.cluster, leader.address);
-    if (text) this.subscriptions.deliver({ isSharded: false, channel: '+switch-master', text });
+  /** Must be called as `MemberHealth.check` must. */
+  checkHealth(isLinkedToOlder: (peer: NodeId) => boolean): void {
+    this.health.check(isLinkedToOlder);
+    this.#publishSentinelEvents();
+  }
+
+  #publishSentinelEvents(): void {
+    const { currentTerm } = this.replica.raftState;
+    for (const { channel, text } of this.#sentinelEvents.take(topologyOf(this), currentTerm)) {
+      for (const message of new Set(masterNamesOf(this.settings).map(text)))
+        this.subscriptions.deliver({ isSharded: false, channel, text: message });
+    }
   }
 
   /** A client that is the only one to send need not wait for requests of others that could share its turn. */
@@ -236,4 +248,11 @@ export class ClientService implements NodeContext, ConnectionHandlers {
       from: connection.address,
     });
   }
+}
+
+/** True for a client that talks to this node as to a Sentinel, which stays connected through a failover. */
+function isSentinelClient({ client }: Connection): boolean {
+  return (
+    client.subscribed.channel.has(switchMasterChannel) || client.lastCommand.startsWith('sentinel|')
+  );
 }

@@ -1,6 +1,7 @@
 /** The public interface of src/server: the RESP port, the HTTP port, and their commands. */
 export { endThenDestroy } from './client/end-then-destroy.js';
 export { ClientService } from './client-service.js';
+export { healthCheckIntervalMs } from './forward/member-health.js';
 export type { HttpServer } from './http/http-server.js';
 export { type HttpParts, loadHttp } from './http/load-http.js';
 export type { NodeAdminRequest, RaftCounters } from './node-context.js';

@@ -11,6 +11,7 @@ import type { Connection } from './client/connection.js';
 import type { ReplicaWaits } from './client/replica-waits.js';
 import type { WaitingClients } from './client/waiting-clients.js';
 import type { BackupReads } from './commands/backup-reads.js';
+import type { MemberHealth } from './forward/member-health.js';
 import type { NodeRequest } from './node-request.js';
 import type { KeyNotifications } from './pubsub/key-notifications.js';
 import type { Subscriptions } from './pubsub/subscriptions.js';
@@ -23,6 +24,7 @@ export interface NodeContext {
   readonly replica: Replica;
   /** The addresses at which the members, including this node, serve clients. */
   readonly addresses: ReadonlyMap<NodeId, Address>;
+  readonly health: MemberHealth;
   readonly connections: ReadonlySet<Connection>;
   /** How many clients this node serves at once. */
   readonly connectionsMax: number;

@@ -87,9 +87,11 @@ export class FaultyTransport implements Transport {
     this.#forward(passing);
   }
 
-  /** Sends messages that only a cut stops. Nobody sees them, so they must not be steps of a stopped clock. */
+  /** Sends messages that only a cut or total loss stops. Nobody sees them, so they must not be steps of a stopped clock. */
   sendAside(messages: readonly PeerMessage[]): void {
-    this.#transport.send(messages.filter(({ to }) => !this.isCut(to)));
+    this.#transport.send(
+      messages.filter(({ to }) => !this.isCut(to) && this.#faults.get(to)?.drop !== 1),
+    );
   }
 
   #forward(messages: readonly PeerMessage[]): void {

@@ -114,7 +114,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
 /** A hello of version 6 ends before it, and such a node supports only the first rule set. */
 function readRuleSetMax(reader: ByteReader): number {
   if (reader.isAtEnd) return 1;
-  // The sender's latest version. Nothing depends on it: the one message that version 7 adds needs rule set 2.
+  // The sender's latest version. Nothing depends on it: the one message that version 7 adds came with rule set 2.
   reader.varint();
   return reader.varint();
 }

@@ -20,18 +20,20 @@ function comparedCluster(peersRunSameVersion = true) {
     cluster.member(n1).send(connection(), line);
     cluster.advance(afterMs);
   };
-  const reportsOf = (id: NodeId) => comparisons.get(id)?.reports() ?? [];
+  const reportsOf = (id: NodeId, isOld = false) => comparisons.get(id)?.reports(() => !isOld) ?? [];
   /** Returns the errors of the nodes that stop. */
   const compare = (senders = [n1, n2, n3]) =>
-    senders.flatMap(reportsOf).flatMap((report) => {
-      try {
-        if (senders.includes(report.to)) comparisons.get(report.to)?.hear(report);
-        return [];
-      } catch (error) {
-        const { code, message } = error as { code: string; message: string };
-        return [`${report.to}: ${code}: ${message}`];
-      }
-    });
+    senders
+      .flatMap((id) => reportsOf(id))
+      .flatMap((report) => {
+        try {
+          if (senders.includes(report.to)) comparisons.get(report.to)?.hear(report);
+          return [];
+        } catch (error) {
+          const { code, message } = error as { code: string; message: string };
+          return [`${report.to}: ${code}: ${message}`];
+        }
+      });
   const plant = (id: NodeId, value: string) =>
     cluster.member(id).replica.machine.store.set('k', value);
   write('set k right');
@@ -105,6 +107,6 @@ test('a node is not stopped for a difference that a later write has replaced', (
   assert.deepEqual(compare(), []);
 });
 
-test('no digests are sent under the first rule set, because a peer of 0.1.0 would hang up', () => {
+test('nothing is sent to a peer of 0.1.0, which would hang up, and no digest under the first rule set', () => {
   assert.deepEqual(comparedCluster(false).reportsOf(n1), []);
 });

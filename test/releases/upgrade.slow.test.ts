@@ -91,6 +91,26 @@ test('three nodes of eeee35a are upgraded one by one under writes, and one goes 
     assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
 });
 
+test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTINEL FAILOVER', async (t) => {
+  const cluster = await MixedCluster.start(t, 'eeee35a');
+  const { nodes } = cluster;
+  await cluster.replace(2, 'new');
+  const usable = (count: number) =>
+    until(async () =>
+      String(await nodes.ask(2, 'sentinel', 'ckquorum', 'x').catch(String)).startsWith(
+        `OK ${count} `,
+      ),
+    );
+  await cluster.lead(1);
+  await cluster.stop(3);
+  await usable(2);
+  cluster.run(3, 'old');
+  await usable(3);
+  await cluster.lead(1);
+  await nodes.command(2, 'sentinel', 'failover', 'mymaster');
+  assert.equal(await nodes.leader(2), 2);
+});
+
 test('a node of 7d4de23 converts its data only when a majority runs the new version', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;

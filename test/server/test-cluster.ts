@@ -29,7 +29,11 @@ export class TestCluster {
 
   carry(messages: readonly Message[]): void {
     for (const message of messages) {
-      if (!this.loses(message)) setImmediate(() => this.node(message.to)?.driver.message(message));
+      if (this.loses(message)) continue;
+      setImmediate(() => {
+        this.node(message.to)?.service.health.heard(message);
+        this.node(message.to)?.driver.message(message);
+      });
     }
   }
 }

@@ -98,6 +98,7 @@ export class TestNode {
     this.service = new ClientService({
       settings: all,
       replica: this.replica,
+      clock: this.clock,
       submit: (command) => this.driver.request(command),
       promptly: (submitAll) => this.driver.promptly(submitAll),
       admin: (request) => this.driver.admin(request),

@@ -58,7 +58,7 @@ test('ROLE names the leader and its followers', async (t) => {
   assert.deepEqual(role.slice(0, 4), ['slave', '127.0.0.1', leader.port, 'connected']);
 });
 
-test('without a leader nobody owns a slot', async (t) => {
+test('before the first leader nobody owns a slot', async (t) => {
   const client = await (await startCluster(t, moved)).nodes[0].connect(t);
   assert.deepEqual(await client.ask('cluster slots'), []);
   assert.match(String(await client.ask('cluster info')), /^cluster_state:fail\r\n/);
@@ -93,7 +93,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
     );
     assert.equal(((await client.ask('sentinel replicas any')) as unknown[]).length, 2);
     assert.match(String(await client.ask('sentinel ckquorum any')), /^\+OK 3 usable Sentinels/);
-    assert.equal(await client.ask('sentinel masters').then((all) => (all as unknown[]).length), 1);
+    assert.equal(await client.ask('sentinel masters').then((all) => (all as unknown[]).length), 2);
   }
   const client = await leader.connect(t);
   assert.match(String(await client.ask('sentinel help')), /MASTERS,\+ {4}Lists the leader/);

@@ -14,8 +14,9 @@ import {
   type Reply,
 } from '../../kv/index.js';
 import { keySlot, slotCount } from '../forward/redirection.js';
-import { hexIdOf, type RedisNode, redisNodes } from '../forward/topology.js';
+import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';
+import { clusterFailover } from './failover-commands.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
@@ -28,28 +29,38 @@ const tooManyKeys = errorReply(
   `ERR keys are counted only while there are at most ${countedKeysMax}`,
 );
 
-/** Without a leader nobody owns the slots, so clients ask again. */
-function slots(context: CommandContext): Reply {
-  const nodes = redisNodes(context.node);
-  if (!nodes[0]?.isLeader) return arrayReply([]);
-  const described = nodes.map(({ address: { host, port }, hexId }) =>
+/**
+ * As in Redis Cluster, a node in a minority only suspects the others, and goes on offering them: its clients
+ * need them to find the majority.
+ */
+function hasFailed({ isInMinority }: Topology, { isDown }: RedisNode): boolean {
+  return isDown && !isInMinority;
+}
+
+/** The master is named even when it has failed, but a replica is not. */
+function slots({ node }: CommandContext): Reply {
+  const topology = topologyOf(node);
+  const { master, replicas } = topology;
+  if (!master) return arrayReply([]);
+  const offered = [master, ...replicas.filter((member) => !hasFailed(topology, member))];
+  const described = offered.map(({ address: { host, port }, hexId }) =>
     arrayReply([bulkReply(host), integerReply(port), bulkReply(hexId), arrayReply([])]),
   );
   return arrayReply([arrayReply([integerReply(0), integerReply(lastSlot), ...described])]);
 }
 
 function shards({ node }: CommandContext): Reply {
-  const nodes = redisNodes(node);
-  const owned = nodes[0]?.isLeader ? [integerReply(0), integerReply(lastSlot)] : [];
-  const described = nodes.map(({ hexId, address: { host, port }, isLeader }) =>
+  const topology = topologyOf(node);
+  const owned = topology.master ? [integerReply(0), integerReply(lastSlot)] : [];
+  const described = topology.members.map((member) =>
     mapReply([
-      [bulkReply('id'), bulkReply(hexId)],
-      [bulkReply('port'), integerReply(port)],
-      [bulkReply('ip'), bulkReply(host)],
-      [bulkReply('endpoint'), bulkReply(host)],
-      [bulkReply('role'), bulkReply(isLeader ? 'master' : 'replica')],
-      [bulkReply('replication-offset'), integerReply(node.replica.raftState.commitIndex)],
-      [bulkReply('health'), bulkReply('online')],
+      [bulkReply('id'), bulkReply(member.hexId)],
+      [bulkReply('port'), integerReply(member.address.port)],
+      [bulkReply('ip'), bulkReply(member.address.host)],
+      [bulkReply('endpoint'), bulkReply(member.address.host)],
+      [bulkReply('role'), bulkReply(member === topology.master ? 'master' : 'replica')],
+      [bulkReply('replication-offset'), integerReply(member.offset)],
+      [bulkReply('health'), bulkReply(hasFailed(topology, member) ? 'fail' : 'online')],
     ]),
   );
   const shard = mapReply([
@@ -60,36 +71,39 @@ function shards({ node }: CommandContext): Reply {
 }
 
 /** One line a node, as in the file nodes.conf of Redis Cluster. */
-function lineOf(node: NodeContext, member: RedisNode, leader: RedisNode | undefined): string {
-  const { hexId, address, isLeader, id } = member;
-  const own = id === node.settings.id ? 'myself,' : '';
-  const master = isLeader || !leader ? '-' : leader.hexId;
+function lineOf(node: NodeContext, topology: Topology, member: RedisNode): string {
+  const { hexId, address, isSelf, isDown } = member;
+  const isMaster = member === topology.master;
+  const flags = [...(isSelf ? ['myself'] : []), isMaster ? 'master' : 'slave'];
+  if (isDown) flags.push(hasFailed(topology, member) ? 'fail' : 'fail?');
   return [
     hexId,
     `${address.host}:${address.port}@${address.port}`,
-    `${own}${isLeader ? 'master' : 'slave'}`,
-    master,
-    ...['0', '0', String(node.replica.raftState.currentTerm), 'connected'],
-    ...(isLeader ? [`0-${lastSlot}`] : []),
+    flags.join(','),
+    isMaster ? '-' : (topology.master?.hexId ?? '-'),
+    ...['0', '0', String(node.replica.raftState.currentTerm)],
+    isDown ? 'disconnected' : 'connected',
+    ...(isMaster ? [`0-${lastSlot}`] : []),
   ].join(' ');
 }
 
-function linesOf(node: NodeContext, members: readonly RedisNode[]): readonly string[] {
-  const leader = redisNodes(node).find(({ isLeader }) => isLeader);
-  return members.map((member) => lineOf(node, member, leader));
+function nodes({ node }: CommandContext): Reply {
+  const topology = topologyOf(node);
+  return bulkReply(topology.members.map((each) => `${lineOf(node, topology, each)}\n`).join(''));
 }
 
 function info({ node }: CommandContext): Reply {
-  const nodes = redisNodes(node);
-  const owned = nodes[0]?.isLeader ? slotCount : 0;
+  const { hasLeader, isMasterDown, isInMinority, members } = topologyOf(node);
+  const owned = hasLeader && !isMasterDown && !isInMinority ? slotCount : 0;
+  const suspected = isInMinority ? slotCount : 0;
   const { currentTerm } = node.replica.raftState;
   const fields = {
     cluster_state: owned > 0 ? 'ok' : 'fail',
     cluster_slots_assigned: slotCount,
     cluster_slots_ok: owned,
-    cluster_slots_pfail: 0,
-    cluster_slots_fail: slotCount - owned,
-    cluster_known_nodes: nodes.length,
+    cluster_slots_pfail: suspected,
+    cluster_slots_fail: slotCount - owned - suspected,
+    cluster_known_nodes: members.length,
     cluster_size: 1,
     cluster_current_epoch: currentTerm,
     cluster_my_epoch: currentTerm,
@@ -112,12 +126,11 @@ function countKeys({ node }: CommandContext, [slot = '']: readonly ByteString[])
 }
 
 function replicas({ node }: CommandContext, [hexId = '']: readonly ByteString[]): Reply {
-  const nodes = redisNodes(node);
-  const master = nodes.find((member) => member.hexId === hexId);
-  if (!master) return errorReply(`ERR Unknown node ${hexId}`);
-  if (!master.isLeader) return errorReply('ERR The specified node is not a master');
-  const others = nodes.filter((member) => member !== master);
-  return arrayReply(linesOf(node, others).map(bulkReply));
+  const topology = topologyOf(node);
+  const named = topology.members.find((member) => member.hexId === hexId);
+  if (!named) return errorReply(`ERR Unknown node ${hexId}`);
+  if (named !== topology.master) return errorReply('ERR The specified node is not a master');
+  return arrayReply(topology.replicas.map((member) => bulkReply(lineOf(node, topology, member))));
 }
 
 const replicasCommand: Subcommand = {
@@ -137,7 +150,7 @@ const clusterSubcommands = withSubcommands('cluster', {
   nodes: {
     argCount: 0,
     help: ['', 'Lists the nodes, one a line.'],
-    run: ({ node }) => bulkReply(`${linesOf(node, redisNodes(node)).join('\n')}\n`),
+    run: nodes,
   },
   info: { argCount: 0, help: ['', 'Shows whether there is a leader.'], run: info },
   myid: {
@@ -159,6 +172,12 @@ const clusterSubcommands = withSubcommands('cluster', {
     argCount: 0,
     help: ['', 'Returns nothing, since there is no cluster bus.'],
     run: () => arrayReply([]),
+  },
+  failover: {
+    isAdmin: true,
+    argCount: { min: 0, max: 1 },
+    help: ['[FORCE|TAKEOVER]', 'Makes this follower the leader. It needs a majority in any case.'],
+    run: clusterFailover,
   },
   replicas: replicasCommand,
   slaves: replicasCommand,

@@ -8,8 +8,8 @@ import type { Socket } from 'node:net';
 import { release, totalmem, type } from 'node:os';
 import { memoryBudget } from '../../control/index.js';
 import { hostAndPort } from '../forward/redirection.js';
-import { hexIdOf, redisNodes } from '../forward/topology.js';
 import { knownLeader, type NodeContext } from '../node-context.js';
+import { replicationSection } from './replication-report.js';
 
 /** The version of Redis whose commands and texts we follow; clients adapt to it. */
 export const redisVersion = '7.2.0';
@@ -207,43 +207,6 @@ function errorSection({ statistics }: NodeContext): Fields {
       `errorstat_${name}`,
       `count=${count}`,
     ]),
-  );
-}
-
-/** Describes the cluster in terms of Redis: the leader is the master, the others are slaves. */
-function replicationSection(context: NodeContext): Fields {
-  const { raftState: raft } = context.replica;
-  const leader = knownLeader(context);
-  const offsets = {
-    master_replid: hexIdOf(context, leader?.id ?? raft.id),
-    master_repl_offset: raft.commitIndex,
-  };
-  if (raft.role === 'leader') {
-    const slaves = Math.max(0, raft.configuration.voters.length - 1);
-    return { role: 'master', connected_slaves: slaves, ...slaveFields(context), ...offsets };
-  }
-  const { host, port } = leader?.address ?? { host: '', port: 0 };
-  return {
-    role: 'slave',
-    ...(leader && { master_host: host, master_port: port }),
-    master_link_status: leader ? 'up' : 'down',
-    master_sync_in_progress: 0,
-    slave_repl_offset: raft.lastApplied,
-    slave_read_only: 1,
-    connected_slaves: 0,
-    ...offsets,
-  };
-}
-
-/** Returns a field for each follower whose client address is known. */
-function slaveFields(context: NodeContext): Fields {
-  const { leadership } = context.replica.raftState;
-  const followers = redisNodes(context).filter(({ isLeader }) => !isLeader);
-  return Object.fromEntries(
-    followers.map(({ id, address: { host, port } }, at) => {
-      const offset = leadership?.progress.get(id)?.matchIndex ?? 0;
-      return [`slave${at}`, `ip=${host},port=${port},state=online,offset=${offset},lag=0`];
-    }),
   );
 }
 

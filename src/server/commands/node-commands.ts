@@ -38,17 +38,23 @@ function lolwut(
   return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
 }
 
-/** The longest time that DEBUG SLEEP delays the answers of its client, in seconds. */
+/** The longest time that DEBUG SLEEP stops a node, in seconds. */
 const sleepSecondsMax = 60;
 
-/** Lets only this client wait: a node that does nothing for so long would lose its term. */
+/**
+ * Blocks the node's thread, as Redis blocks its own, so a leader that sleeps for an election timeout is replaced.
+ * It begins in a task of its own, because a turn that had read the clock before would trust an expired lease.
+ */
 function sleep({ connection }: CommandContext, [text = '']: readonly ByteString[]): Reply | null {
   const seconds = Number(text);
   if (!(seconds >= 0 && seconds <= sleepSecondsMax))
     return errorReply(`ERR DEBUG SLEEP takes up to ${sleepSecondsMax} seconds`);
   const pending = new PendingReply(connection);
   connection.waitFor(pending);
-  setTimeout(() => pending.settle(okReply), seconds * 1000).unref();
+  setImmediate(() => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, seconds * 1000);
+    pending.settle(okReply);
+  });
   return null;
 }
 
@@ -78,13 +84,13 @@ export const nodeCommands: readonly ServerCommand[] = [
     arity: -2,
     group: 'server',
     since: '1.0.0',
-    summary: 'Delays the answers of this connection.',
+    summary: 'Stops this node for a time, with DEBUG SLEEP.',
     categories: ['admin'],
     readsState: () => true,
     ...withSubcommands('debug', {
       sleep: {
         argCount: 1,
-        help: ['<seconds>', 'Stop answering this client for <seconds>. Decimals allowed.'],
+        help: ['<seconds>', 'Stop the node for <seconds>. Decimals allowed.'],
         run: sleep,
       },
     }),

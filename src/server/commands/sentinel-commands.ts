@@ -1,28 +1,25 @@
 /**
  * SENTINEL and ROLE, for clients that ask where the master is. Every node answers as a Sentinel would that
- * watches this one cluster, whatever name the client has for it.
+ * watches this one cluster. Questions take any name for the master, but only those of `masterNamesOf` are listed.
  */
 
 import {
   arrayReply,
   bulkReply,
   errorReply,
-  integerReply,
   mapReply,
   nullArrayReply,
   type Reply,
 } from '../../kv/index.js';
-import { hexIdOf, type RedisNode, redisNodes } from '../forward/topology.js';
+import { hexIdOf, masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
+import type { NodeContext } from '../node-context.js';
+import { noSuchMasterReply, sentinelFailover } from './failover-commands.js';
+import { roleReply } from './replication-report.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
-function leaderOf({ node }: CommandContext): RedisNode | undefined {
-  return redisNodes(node).find(({ isLeader }) => isLeader);
-}
-
-function quorumOf({ node }: CommandContext): number {
-  return Math.floor(node.replica.raftState.configuration.voters.length / 2) + 1;
-}
+/** Redis's default priority of a replica. One with 0 is never promoted. */
+const voterPriority = 100;
 
 function toMap(fields: Readonly<Record<string, string | number>>): Reply {
   return mapReply(
@@ -30,72 +27,77 @@ function toMap(fields: Readonly<Record<string, string | number>>): Reply {
   );
 }
 
-function describeNode({ id, hexId, address: { host, port } }: RedisNode, flags: string) {
-  return { name: id, ip: host, port, runid: hexId, flags };
+function describeNode({ health }: NodeContext, member: RedisNode, kind: string) {
+  const { id, hexId, address, isDown, silentMs } = member;
+  return {
+    name: id,
+    ip: address.host,
+    port: address.port,
+    runid: hexId,
+    flags: isDown ? `s_down,${kind},disconnected` : kind,
+    'last-ok-ping-reply': silentMs,
+    'down-after-milliseconds': health.downAfterMs,
+  };
 }
 
-function describeMaster(context: CommandContext, leader: RedisNode): Reply {
-  const others = redisNodes(context.node).length - 1;
+/**
+ * Returns null when this node has neither a leader nor a majority. The others may have elected one long ago, and
+ * node-redis asks the next Sentinel only after an error.
+ */
+function describeMaster(node: NodeContext, name: string): Reply | null {
+  const { master, replicas, hasLeader, isMasterDown, isInMinority, quorum } = topologyOf(node);
+  if (!master || (isInMinority && !hasLeader)) return null;
+  const kind = hasLeader ? 'master' : 'master,failover_in_progress';
   return toMap({
-    ...describeNode(leader, 'master'),
-    name: context.node.settings.cluster,
+    ...describeNode(node, { ...master, isDown: isMasterDown }, kind),
+    name,
     'role-reported': 'master',
-    'config-epoch': context.node.replica.raftState.currentTerm,
-    'num-slaves': others,
-    'num-other-sentinels': others,
-    quorum: quorumOf(context),
+    'config-epoch': node.replica.raftState.currentTerm,
+    'num-slaves': replicas.length,
+    'num-other-sentinels': replicas.length,
+    quorum,
   });
 }
 
-function followers(context: CommandContext): Reply {
-  const leader = leaderOf(context);
-  const others = redisNodes(context.node).filter(({ isLeader }) => !isLeader);
+function followers({ node }: CommandContext): Reply {
+  const { master, replicas, hasLeader, isMasterDown } = topologyOf(node);
   return arrayReply(
-    others.map((member) =>
+    replicas.map((member) =>
       toMap({
-        ...describeNode(member, 'slave'),
-        'master-link-status': leader ? 'ok' : 'err',
-        ...(leader && { 'master-host': leader.address.host, 'master-port': leader.address.port }),
+        ...describeNode(node, member, 'slave'),
+        'role-reported': 'slave',
+        'master-link-status': hasLeader && !isMasterDown && !member.isDown ? 'ok' : 'err',
+        ...(master && { 'master-host': master.address.host, 'master-port': master.address.port }),
+        'slave-priority': member.isVoter ? voterPriority : 0,
+        'slave-repl-offset': member.offset,
       }),
     ),
   );
 }
 
 function otherSentinels({ node }: CommandContext): Reply {
-  const others = redisNodes(node).filter(({ id }) => id !== node.settings.id);
-  return arrayReply(others.map((member) => toMap(describeNode(member, 'sentinel'))));
+  const others = topologyOf(node).members.filter(({ isSelf }) => !isSelf);
+  return arrayReply(others.map((member) => toMap(describeNode(node, member, 'sentinel'))));
 }
 
-function checkQuorum(context: CommandContext): Reply {
-  const known = redisNodes(context.node).length;
-  if (!leaderOf(context)) return errorReply('NOQUORUM there is no leader');
-  const text = `OK ${known} usable Sentinels. Quorum and failover authorization can be reached`;
-  return { type: 'simple', text };
-}
-
-/** ROLE: the index up to which the log is committed stands for Redis's replication offset. */
-function showRole(context: CommandContext): Reply {
-  const { node } = context;
-  const { commitIndex, role } = node.replica.raftState;
-  const others = redisNodes(node).filter(({ id }) => id !== node.settings.id);
-  const addressOf = ({ address: { host, port } }: RedisNode) => [bulkReply(host), port] as const;
-  if (role === 'leader') {
-    const followers = others.map((member) => {
-      const [host, port] = addressOf(member);
-      return arrayReply([host, bulkReply(String(port)), bulkReply(String(commitIndex))]);
-    });
-    return arrayReply([bulkReply('master'), integerReply(commitIndex), arrayReply(followers)]);
+function checkQuorum({ node }: CommandContext): Reply {
+  const { votersUp, quorum, hasLeader } = topologyOf(node);
+  const usable = `${votersUp} usable Sentinels.`;
+  if (votersUp < quorum) {
+    return errorReply(
+      `NOQUORUM ${usable} Not enough available Sentinels to reach the specified quorum for this master. ` +
+        'Not enough available Sentinels to reach the majority and authorize a failover',
+    );
   }
-  const leader = leaderOf(context);
-  const [host, port] = leader ? addressOf(leader) : [bulkReply(''), 0];
-  const link = bulkReply(leader ? 'connected' : 'connect');
-  return arrayReply([
-    bulkReply('slave'),
-    host,
-    integerReply(port),
-    link,
-    integerReply(commitIndex),
-  ]);
+  if (!hasLeader) return errorReply('NOQUORUM there is no leader');
+  return { type: 'simple', text: `OK ${usable} Quorum and failover authorization can be reached` };
+}
+
+/** This reply has no flags to warn of a master that is gone, so a client gets none, and asks the next Sentinel. */
+function masterAddress({ node }: CommandContext): Reply {
+  const { master, hasLeader } = topologyOf(node);
+  if (!master || !hasLeader) return nullArrayReply;
+  return arrayReply([bulkReply(master.address.host), bulkReply(String(master.address.port))]);
 }
 
 const replicas: Subcommand = {
@@ -108,35 +110,33 @@ const sentinelSubcommands = withSubcommands('sentinel', {
   'get-master-addr-by-name': {
     argCount: 1,
     help: ['<name>', 'Returns host and port of the leader.'],
-    run: (context) => {
-      const leader = leaderOf(context);
-      if (!leader) return nullArrayReply;
-      const { host, port } = leader.address;
-      return arrayReply([bulkReply(host), bulkReply(String(port))]);
-    },
+    run: masterAddress,
   },
   masters: {
     argCount: 0,
-    help: ['', 'Lists the leader.'],
-    run: (context) => {
-      const leader = leaderOf(context);
-      return arrayReply(leader ? [describeMaster(context, leader)] : []);
-    },
+    help: ['', 'Lists the leader, once for each of its names.'],
+    run: ({ node }) =>
+      arrayReply(masterNamesOf(node.settings).flatMap((name) => describeMaster(node, name) ?? [])),
   },
   master: {
     argCount: 1,
     help: ['<name>', 'Describes the leader.'],
-    run: (context) => {
-      const leader = leaderOf(context);
-      return leader
-        ? describeMaster(context, leader)
-        : errorReply('ERR No such master with that name');
-    },
+    run: ({ node }, [name = '']) => describeMaster(node, name) ?? noSuchMasterReply,
   },
   replicas,
   slaves: replicas,
   sentinels: { argCount: 1, help: ['<name>', 'Lists the other nodes.'], run: otherSentinels },
-  ckquorum: { argCount: 1, help: ['<name>', 'Tells whether there is a leader.'], run: checkQuorum },
+  ckquorum: {
+    argCount: 1,
+    help: ['<name>', 'Tells whether a majority is up and has a leader.'],
+    run: checkQuorum,
+  },
+  failover: {
+    isAdmin: true,
+    argCount: 1,
+    help: ['<name>', 'Transfers the leadership to a follower.'],
+    run: sentinelFailover,
+  },
   myid: {
     argCount: 0,
     help: ['', "Shows this node's id."],
@@ -161,6 +161,6 @@ export const sentinelCommands: readonly ServerCommand[] = [
     summary: 'Returns the replication role.',
     categories: ['fast', 'admin'],
     inTransaction: 'queued',
-    run: showRole,
+    run: ({ node }) => roleReply(node),
   },
 ];

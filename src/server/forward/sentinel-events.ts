@@ -1,0 +1,94 @@
+/**
+ * The events that a Sentinel publishes, derived from the changes of the topology. ioredis listens for
+ * `+switch-master`. node-redis looks at the topology again after `+sdown`, `-sdown`, `+odown`, `+slave` or `+sentinel`.
+ * The steps of Sentinel's own failover, such as `+try-failover`, have no counterpart here.
+ */
+
+import { hostAndPort } from './redirection.js';
+import type { RedisNode, Topology } from './topology.js';
+
+export const switchMasterChannel = '+switch-master';
+
+interface SentinelEvent {
+  readonly channel: string;
+  /** Returns the message for clients that have this name for the master. */
+  readonly text: (name: string) => string;
+}
+
+/** A topology that has a master, and the term in which it was seen. */
+type Seen = Topology & { readonly master: RedisNode; readonly term: number };
+
+export class SentinelEvents {
+  /** Null until this node knows its first leader, which is no news. */
+  #announced: Seen | null = null;
+
+  /** Returns the events since the last call. */
+  take(topology: Topology, term: number): readonly SentinelEvent[] {
+    const { master, hasLeader } = topology;
+    const before = this.#announced;
+    const isSwitch = !master || !before || !isSame(master, before.master);
+    // Without a leader, another master is only presumed.
+    if (!master || (isSwitch && !hasLeader)) return [];
+    const now = { ...topology, master, term };
+    this.#announced = now;
+    if (!before) return [];
+    return [
+      ...(isSwitch ? switchEvents(before, now) : masterEvents(before, now)),
+      ...memberEvents('slave', isSwitch ? [] : before.replicas, now.replicas, master),
+      ...memberEvents('sentinel', otherNodes(before), otherNodes(now), master),
+    ];
+  }
+}
+
+function masterEvents(before: Seen, now: Seen): SentinelEvent[] {
+  if (before.isMasterDown === now.isMasterDown) return [];
+  return [masterEvent(now.isMasterDown ? '+sdown' : '-sdown', now.master)];
+}
+
+/** Nodes do not ask each other whether the master is down. That a majority has replaced it shows that they agree. */
+function switchEvents(before: Seen, now: Seen): SentinelEvent[] {
+  const { master: old } = before;
+  const hasFailed = before.isMasterDown || now.members.some((is) => is.id === old.id && is.isDown);
+  const { quorum } = now;
+  return [
+    ...(hasFailed && !before.isMasterDown ? [masterEvent('+sdown', old)] : []),
+    ...(hasFailed ? [masterEvent('+odown', old, ` #quorum ${quorum}/${quorum}`)] : []),
+    { channel: '+new-epoch', text: () => String(now.term) },
+    { channel: switchMasterChannel, text: (name) => `${name} ${place(old)} ${place(now.master)}` },
+  ];
+}
+
+function masterEvent(channel: string, master: RedisNode, suffix = ''): SentinelEvent {
+  return { channel, text: (name) => `master ${name} ${place(master)}${suffix}` };
+}
+
+/** Each member is both a replica and a Sentinel, and has events as both. */
+function memberEvents(
+  kind: 'slave' | 'sentinel',
+  before: readonly RedisNode[],
+  now: readonly RedisNode[],
+  master: RedisNode,
+): SentinelEvent[] {
+  return now.flatMap((member) => {
+    const known = before.find((other) => isSame(other, member));
+    const channels = known ? [] : [`+${kind}`];
+    if (member.isDown !== (known?.isDown ?? false))
+      channels.push(member.isDown ? '+sdown' : '-sdown');
+    const label = kind === 'slave' ? hostAndPort(member.address) : member.hexId;
+    const text = (name: string) => `${kind} ${label} ${place(member)} @ ${name} ${place(master)}`;
+    return channels.map((channel) => ({ channel, text }));
+  });
+}
+
+function otherNodes({ members }: Topology): readonly RedisNode[] {
+  return members.filter(({ isSelf }) => !isSelf);
+}
+
+/** Clients know a node only by its address. */
+function isSame(one: RedisNode, other: RedisNode): boolean {
+  return place(one) === place(other);
+}
+
+function place({ address: { host, port } }: RedisNode): string {
+  return `${host} ${port}`;
+}
