@@ -108,5 +108,9 @@ test('a node is not stopped for a difference that a later write has replaced', (
 });
 
 test('nothing is sent to a peer of 0.1.0, which would hang up, and no digest under the first rule set', () => {
-  assert.deepEqual(comparedCluster(false).reportsOf(n1), []);
+  const { reportsOf, write } = comparedCluster(false);
+  write('set k v', 1500);
+  assert.deepEqual(reportsOf(n1, true), []);
+  const sizes = reportsOf(n1).map(({ digests }) => digests.size);
+  assert.deepEqual(sizes, [0, 0]);
 });
