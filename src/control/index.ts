@@ -80,6 +80,7 @@ export type {
   KeeperNews,
   KeeperOrder,
   KeeperPlan,
+  KeeperReply,
   ToKeeper,
 } from './protocol/keeper-messages.js';
 export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
@@ -88,6 +89,7 @@ export {
   type AnswerTo,
   checkQuestion,
   entriesAskedMax,
+  foundCharsMax,
   type KeysAnswer,
   keysAskedMax,
   type LinesAnswer,

@@ -1,7 +1,7 @@
 /** The public API of the guided lessons and of the runner. It runs in browsers too. */
 
 export type { Audience, ViewerWish } from './audience.js';
-export type { Lesson, LessonSettings } from './lesson.js';
+export { type Lesson, type LessonSettings, needsRedis } from './lesson.js';
 export { LessonBoard } from './lesson-board.js';
 export {
   type CardAction,

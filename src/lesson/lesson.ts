@@ -9,7 +9,14 @@ import type { LessonScene } from './lesson-scene.js';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  'nodes' | 'preVote' | 'checkQuorum' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'speed'
+  | 'engine'
+  | 'nodes'
+  | 'preVote'
+  | 'checkQuorum'
+  | 'oneEntryPerMessage'
+  | 'logTail'
+  | 'trustClocks'
+  | 'speed'
 >;
 
 export const tracks = ['core', 'advanced'] as const;
@@ -36,6 +43,12 @@ export interface Lesson {
   readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
+}
+
+/** True for a lesson that starts a real Redis, which the simulated cluster of a page cannot stand in for. */
+export function needsRedis({ settings, steps }: Pick<Lesson, 'settings' | 'steps'>): boolean {
+  const all = [settings, ...steps.map(({ newCluster }) => newCluster)];
+  return all.some((each) => each?.engine === 'sentinel');
 }
 
 export interface Step {

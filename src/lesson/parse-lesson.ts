@@ -323,11 +323,16 @@ class LessonParser {
   #settingsOf(items: readonly Item[]): LessonSettings {
     const read = (key: Key, parse: (value: string) => LessonSettings) =>
       itemsWith(items, key).flatMap((item) => this.#try(item, () => parse(item.value)));
-    return Object.assign(
+    const settings: LessonSettings = Object.assign(
       {},
       ...read('nodes', parseNodesItem),
       ...read('cluster', parseClusterItem),
     );
+    if (settings.engine === 'sentinel' && this.#controlsTime) {
+      const line = itemsWith(items, 'cluster')[0]?.line ?? 1;
+      this.#complain(line, "Redis's time cannot be stopped; leave out the item version");
+    }
+    return settings;
   }
 
   /** Returns the items with known keys, and complains of the others. */

@@ -7,12 +7,14 @@ import type { LessonSettings } from './lesson.js';
 /** `default` resets the others. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {
   default: {
+    engine: 'raft',
     preVote: true,
     checkQuorum: true,
     oneEntryPerMessage: false,
     logTail: true,
     trustClocks: false,
   },
+  '--engine=sentinel': { engine: 'sentinel' },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
   '--one-entry-per-message': { oneEntryPerMessage: true },
@@ -29,7 +31,7 @@ export function parseNodesItem(value: string): LessonSettings {
 
 /** @throws {LetoError} LETO_BAD_OPTION */
 export function parseClusterItem(value: string): LessonSettings {
-  const flags = value.split(/\s+/);
+  const flags = value.replace(/(?<=--engine)\s+/, '=').split(/\s+/);
   const known = Object.keys(clusterFlags);
   const unknown = flags.find((flag) => !known.includes(flag));
   if (unknown === undefined) return Object.assign({}, ...flags.map((flag) => clusterFlags[flag]));

@@ -4,6 +4,7 @@
  */
 
 import { LetoError } from '../base/index.js';
+import { isSupported } from '../control/index.js';
 import { ActionRunner } from './action-runner.js';
 import type { Lesson, Step } from './lesson.js';
 import type { LessonCluster, LessonRequest, LessonUi } from './lesson-environment.js';
@@ -58,7 +59,8 @@ class LessonRun {
       if (first > 0) await this.#goBackTo(first);
       else await this.#takeControl();
       while (this.#at < steps.length) await this.#runCurrentStep();
-      return { type: 'done', promises: this.#reader.witness.heldGuarantees() };
+      const isRaft = isSupported(this.#cluster.view(), 'guarantees');
+      return { type: 'done', promises: isRaft ? this.#reader.witness.heldGuarantees() : [] };
     } catch (error) {
       return this.#outcomeOf(error);
     }

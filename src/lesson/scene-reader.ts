@@ -1,7 +1,7 @@
 /** Collects the scenes of a lesson, and watches Raft's guarantees (witness.ts) in each of them. */
 
 import { LetoError } from '../base/index.js';
-import type { ClusterView } from '../control/index.js';
+import { type ClusterView, isSupported } from '../control/index.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
 import { Witness } from './witness.js';
@@ -31,6 +31,7 @@ export class SceneReader {
       const own = await abortable(this.cluster.readContents(id), this.#signal);
       if (own) contents.set(id, own);
     }
+    if (!isSupported(scene.view, 'guarantees')) return scene;
     const violation = this.witness.findViolation(scene);
     if (violation === null) return scene;
     throw new LetoError('LETO_LESSON_FAILED', `a guarantee of Raft is violated: ${violation}`);

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LetoError } from '../base/index.js';
 import type { NodeId, NodeReport } from '../control/index.js';
-import { fieldsOf, itemsOf } from './readings.js';
+import { fieldsIn, itemsIn } from './readings.js';
 import type { RedisHost } from './redis-host.js';
 
 const transferMsMax = 20_000;
@@ -71,7 +71,7 @@ async function setPriority(host: RedisHost, priority: string): Promise<boolean> 
 /** Resolves with false until the Sentinel has seen the priority, and while it is busy with another failover. */
 async function startFailover(target: RedisHost, name: string): Promise<boolean> {
   const [replicas] = (await target.ask('sentinel', [['SENTINEL', 'REPLICAS', name]])) ?? [];
-  const seen = itemsOf(replicas).map(fieldsOf);
+  const seen = itemsIn(replicas).map(fieldsIn);
   const best = seen.filter((fields) => fields.get('slave-priority') === priorities.best);
   const isChosen =
     best.length === 1 &&

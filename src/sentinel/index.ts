@@ -10,7 +10,7 @@ const keeper = new Keeper(post);
 
 process.on('message', ({ number, order }: ToKeeper) => {
   keeper.carryOut(order).then(
-    () => post({ type: 'done', number, error: null }),
+    (keys) => post({ type: 'done', number, ...(keys && { keys }) }),
     (error) => post({ type: 'done', number, error: toErrorData(error) }),
   );
 });

@@ -2,9 +2,10 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assertPresent, LetoError, unreachable } from '../base/index.js';
-import type { KeeperNews, KeeperOrder, KeeperPlan, NodeId } from '../control/index.js';
+import type { KeeperNews, KeeperOrder, KeeperPlan, KeysAnswer, NodeId } from '../control/index.js';
 import { type Part, sentinelConfig, serverConfig } from './config-files.js';
 import { forceFailover } from './forced-failover.js';
+import { scanKeys } from './key-search.js';
 import { newsOfLine } from './log-news.js';
 import { RelayedNetwork } from './network.js';
 import { RedisHost } from './redis-host.js';
@@ -27,7 +28,13 @@ export class Keeper {
     this.#post = post;
   }
 
-  async carryOut(order: KeeperOrder): Promise<void> {
+  async carryOut(order: KeeperOrder): Promise<KeysAnswer | null> {
+    if (order.type === 'keys') return scanKeys(this.#host(order.id), order.prefix, order.max);
+    await this.#change(order);
+    return null;
+  }
+
+  async #change(order: Exclude<KeeperOrder, { readonly type: 'keys' }>): Promise<void> {
     switch (order.type) {
       case 'start':
         return this.#start(order.plan);

@@ -40,20 +40,21 @@ export function sentinelQuestions(name: string): string[][] {
 }
 
 export function readSentinel([address, master]: readonly RespReply[]): SentinelReading | null {
-  const [, port] = textsOf(address);
-  const epoch = fieldsOf(master).get('config-epoch');
+  const [, port] = itemsIn(address).map(stringIn);
+  const epoch = fieldsIn(master).get('config-epoch');
   return port && epoch ? { port: Number(port), epoch: Number(epoch) } : null;
 }
 
-export function itemsOf(reply: RespReply | undefined): readonly RespReply[] {
+export function itemsIn(reply: RespReply | undefined): readonly RespReply[] {
   return reply?.type === 'array' ? reply.items : [];
 }
 
-function textsOf(reply: RespReply | undefined): string[] {
-  return itemsOf(reply).map((item) => (item.type === 'bulk' ? item.bytes : ''));
+export function stringIn(reply: RespReply | undefined): string {
+  if (reply?.type === 'simple') return reply.text;
+  return reply?.type === 'bulk' ? reply.bytes : '';
 }
 
-export function fieldsOf(reply: RespReply | undefined): Map<string, string> {
-  const texts = textsOf(reply);
+export function fieldsIn(reply: RespReply | undefined): Map<string, string> {
+  const texts = itemsIn(reply).map(stringIn);
   return new Map(texts.flatMap((name, at) => (at % 2 ? [] : [[name, texts[at + 1] ?? '']])));
 }

@@ -1,14 +1,11 @@
 /** Searches a store for keys with a prefix, slice by slice. */
 
 import { type ByteString, printable } from '../base/index.js';
-import type { KeysAnswer } from '../control/index.js';
+import { foundCharsMax, type KeysAnswer } from '../control/index.js';
 import type { Store } from '../kv/index.js';
 
 /** How many keys one slice scans. */
 const keysPerSlice = 256;
-
-/** How many bytes of a key and of its value are shown. */
-const foundCharsMax = { key: 256, value: 64 } as const;
 
 /**
  * Finds the first `max` keys with the prefix, in order, and the number of all keys with it. It yields

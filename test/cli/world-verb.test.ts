@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
+import { readWorldLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
 import { quizText } from '../web/quiz-lesson.js';
@@ -30,7 +30,11 @@ test("a teacher's lessons come first, and one with a built-in name takes its pla
   assert.match(stderr, /election\.md replaces the built-in lesson election/);
   const html = readFileSync(out, 'utf8');
   const lessons = JSON.parse(/id="lessons">(.*)<\/script>/.exec(html)?.[1] ?? '');
-  assert.deepEqual(Object.keys(lessons), ['first', 'last-one', ...Object.keys(readLessonTexts())]);
+  assert.deepEqual(Object.keys(lessons), [
+    'first',
+    'last-one',
+    ...Object.keys(readWorldLessonTexts()),
+  ]);
   assert.equal(lessons.election, quizText);
   assert.ok(html.includes('content="https://example.org/a%22b/?c&amp;lt;">'));
 });

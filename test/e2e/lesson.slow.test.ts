@@ -6,10 +6,11 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
 import type { Status } from '../../src/control/index.js';
-import type { TimedLessonEvent } from '../../src/lesson/index.js';
+import { needsRedis, type TimedLessonEvent } from '../../src/lesson/index.js';
 import { turn } from '../helpers/load.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { missing } from '../helpers/tools.js';
 
 const program = Program.create(fileEnding());
 const lessons = readLessons();
@@ -53,7 +54,8 @@ function startLesson(...words: readonly string[]) {
 describe('lessons', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
-    test(`${name} completes with --auto, and each step has its evidence`, async () => {
+    const skip = needsRedis(lesson) && missing('redis-server');
+    test(`${name} completes with --auto, and each step has its evidence`, { skip }, async () => {
       const file = join(program.home, `${name}.md`);
       const notes = await notesOfWhole(name, file);
       const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));

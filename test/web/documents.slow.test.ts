@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
-import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
+import { readWorldLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
 import { leaderOf } from '../../src/control/index.js';
 import { linesOfText, Recording, reportPage, summarize } from '../../src/recording/index.js';
 import { DocumentServer, liveReport, pageDocument } from '../../src/web/index.js';
@@ -49,7 +49,7 @@ async function openPage(
 }
 
 test('the page loads fast, also with all lessons', () => {
-  const { html } = pageDocument(readLessonTexts());
+  const { html } = pageDocument(readWorldLessonTexts());
   assert.ok(gzipSync(html).length < pageBytesMax);
 });
 
@@ -118,7 +118,7 @@ test(
     world.advance(1000);
     world.act({ type: 'kill', target: 'n3' });
     const link = toWorldLink(world.recipe);
-    const page = await openPage(pageDocument(readLessonTexts()), '#world');
+    const page = await openPage(pageDocument(readWorldLessonTexts()), '#world');
     await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
     const follow = (hash: string) => page.goto(page.url().replace(/#.*/, hash));
     await follow(link);

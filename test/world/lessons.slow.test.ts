@@ -7,13 +7,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../src/base/index.js';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
-import { parseLesson } from '../../src/lesson/index.js';
+import { needsRedis, parseLesson } from '../../src/lesson/index.js';
 import { fixtureText } from '../releases/format-fixtures.js';
 import { takeLesson } from './lesson-class.js';
 
 const talkMsMax = 5 * 60_000;
 
-for (const [at, lesson] of readLessons().entries()) {
+for (const [at, lesson] of readLessons()
+  .filter((one) => !needsRedis(one))
+  .entries()) {
   const prng = new Prng(at + 1);
   const talkMs = () => prng.next() * talkMsMax;
 

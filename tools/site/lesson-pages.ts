@@ -1,7 +1,7 @@
 /** The lessons as pages. Each begins with a simulated cluster that gives the lesson, and has its text below. */
 
 import { readLessons, readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
-import type { Lesson } from '../../src/lesson/index.js';
+import { type Lesson, needsRedis } from '../../src/lesson/index.js';
 import { readLessonDocument, type Section } from '../../src/lesson/lesson-document.js';
 import { codeBlock } from '../reference/markdown.js';
 import type { SitePage } from './site-page.js';
@@ -17,14 +17,17 @@ export function lessonPages(): readonly SitePage[] {
   });
 }
 
-function lessonText({ name, title, teaches, section }: Lesson, steps: readonly Section[]): string {
+function lessonText(lesson: Lesson, steps: readonly Section[]): string {
+  const { name, title, teaches, section } = lesson;
+  const command = `\`leto-cluster lesson ${name}\``;
+  const simulation = `<LiveCluster fragment="#lesson=${name}" />
+
+This cluster is simulated in your browser. To take the lesson on a real one, run ${command}.`;
   return `# ${title}
 
 ${teaches} ${section === '' ? '' : `*Dissertation, ${section}.*`}
 
-<LiveCluster fragment="#lesson=${name}" />
-
-This cluster is simulated in your browser. To take the lesson on a real one, run \`leto-cluster lesson ${name}\`.
+${needsRedis(lesson) ? `This lesson needs a real Redis, so it does not run in a browser. Run ${command}.` : simulation}
 
 ${steps.map(stepText).join('\n\n')}
 `;

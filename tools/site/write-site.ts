@@ -2,7 +2,7 @@
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
+import { readWorldLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
 import { challengesDocument, challengesFile, pageDocument } from '../../src/web/index.js';
 import { placeOf, projectFolder } from './documents.js';
 import { buildSite } from './site.js';
@@ -20,5 +20,5 @@ rmSync(folder, { recursive: true, force: true });
 for (const { path, text } of pages) write(`${path}.md`, text);
 for (const image of images) cpSync(join(projectFolder, image), join(folder, placeOf(image)));
 write('sidebar.json', JSON.stringify(sidebar));
-write('public/world.html', pageDocument(readLessonTexts(), null, challengesFile).html);
+write('public/world.html', pageDocument(readWorldLessonTexts(), null, challengesFile).html);
 write(`public/${challengesFile}`, challengesDocument().html);

@@ -4,8 +4,14 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { type ErrorData, fromErrorData, LetoError } from '../../base/index.js';
-import type { FromKeeper, KeeperNews, KeeperOrder, ToKeeper } from '../../control/index.js';
+import { fromErrorData, LetoError } from '../../base/index.js';
+import type {
+  FromKeeper,
+  KeeperNews,
+  KeeperOrder,
+  KeeperReply,
+  ToKeeper,
+} from '../../control/index.js';
 import { type ProgramTree, startProgramTree } from '../../platform/index.js';
 import { PendingRequests } from '../threads/pending-requests.js';
 
@@ -21,7 +27,7 @@ interface KeeperOptions {
 
 export class KeeperProcess {
   readonly #tree: ProgramTree;
-  readonly #requests = new PendingRequests<{ readonly error: ErrorData | null }>();
+  readonly #requests = new PendingRequests<KeeperReply>();
   readonly #ended: Promise<void>;
   #hasEnded = false;
 
@@ -50,11 +56,12 @@ export class KeeperProcess {
   }
 
   /** @throws {LetoError} what the keeper answers; LETO_CLUSTER_GONE when it has ended */
-  async order(order: KeeperOrder): Promise<void> {
+  async order(order: KeeperOrder): Promise<KeeperReply> {
     const post = (number: number) => this.#tree.child.send({ number, order } satisfies ToKeeper);
     const reply = this.#hasEnded ? null : await this.#requests.send(post);
     if (!reply) throw new LetoError('LETO_CLUSTER_GONE', 'the Redis servers have ended');
     if (reply.error) throw fromErrorData(reply.error);
+    return reply;
   }
 
   /** The keeper ends the servers first, because only their parent can wait for them. */

@@ -1,7 +1,7 @@
 /** The engine `sentinel`: real Redis, where each node is a server with its Sentinel. The keeper (src/sentinel) runs them. */
 
 import { join } from 'node:path';
-import { assert, unreachable } from '../../base/index.js';
+import { assert, assertPresent, unreachable } from '../../base/index.js';
 import {
   type Answers,
   type Capability,
@@ -36,9 +36,16 @@ import { findRedisProgram } from './redis-program.js';
 
 const lives = ['kill', 'restart', 'pause', 'resume'] as const;
 const orders = [...lives, 'transfer', 'isolate', 'heal'] as const;
+const questions = ['lines', 'keys'] as const;
+const commands = ['getAndSet', 'allCommands', 'backgroundWrites'] as const;
 const supports: readonly Capability[] = [
   ...orders,
-  ...(['undo', 'lines', 'clock', 'shell', 'getAndSet', 'allCommands', 'backgroundWrites'] as const),
+  ...questions,
+  ...commands,
+  'undo',
+  'clock',
+  'shell',
+  'lessons',
 ];
 
 const engineName = 'the engine sentinel';
@@ -97,8 +104,8 @@ class SentinelEngine implements Engine {
     if (letProcessEnd) this.#keeper.unref();
   }
 
-  start(plan: KeeperPlan): Promise<void> {
-    return this.#keeper.order({ type: 'start', plan });
+  async start(plan: KeeperPlan): Promise<void> {
+    await this.#keeper.order({ type: 'start', plan });
   }
 
   async carryOut(given: EngineOrder): Promise<readonly NodeId[]> {
@@ -132,9 +139,13 @@ class SentinelEngine implements Engine {
     }
   }
 
-  async answer(question: Question): Promise<Answers['lines']> {
-    assert(question.type === 'lines', 'an engine is only asked what it supports');
-    return { lines: this.#lines.of(resolveNode(this.board.view, question.node)) };
+  async answer(question: Question): Promise<Answers['lines' | 'keys']> {
+    const { type } = question;
+    assert(type === 'lines' || type === 'keys', 'an engine is only asked what it supports');
+    const id = resolveNode(this.board.view, question.node);
+    if (type === 'lines') return { lines: this.#lines.of(id) };
+    const { keys } = await this.#keeper.order({ ...question, id });
+    return assertPresent(keys, 'the keeper answers what it is asked');
   }
 
   onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {

@@ -8,6 +8,7 @@ import type { NodeId } from '../../raft/index.js';
 import type { RawEvent } from '../events/events.js';
 import type { FaultyLink } from '../events/link-fault.js';
 import type { NodeView } from '../view/view.js';
+import type { KeysAnswer } from './questions.js';
 
 export interface KeeperPlan {
   /** `redis-server` or `valkey-server`. */
@@ -26,6 +27,7 @@ export type KeeperOrder =
   | { readonly type: 'start'; readonly plan: KeeperPlan }
   | { readonly type: 'kill' | 'restart' | 'pause' | 'resume' | 'transfer'; readonly id: NodeId }
   | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
+  | { readonly type: 'keys'; readonly id: NodeId; readonly prefix: string; readonly max: number }
   | { readonly type: 'close' };
 
 export interface ToKeeper {
@@ -38,6 +40,11 @@ export type KeeperNews =
   | { readonly type: 'event'; readonly id: NodeId; readonly event: RawEvent }
   | { readonly type: 'lines'; readonly id: NodeId; readonly lines: readonly string[] };
 
-export type FromKeeper =
-  | KeeperNews
-  | { readonly type: 'done'; readonly number: number; readonly error: ErrorData | null };
+export interface KeeperReply {
+  readonly type: 'done';
+  readonly number: number;
+  readonly error?: ErrorData;
+  readonly keys?: KeysAnswer;
+}
+
+export type FromKeeper = KeeperNews | KeeperReply;

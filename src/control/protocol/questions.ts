@@ -58,6 +58,8 @@ export type AnswerTo<Q extends Question> = Answers[Q['type']];
 
 export const entriesAskedMax = 1000;
 export const keysAskedMax = 1000;
+/** How many bytes of a key and of its value are shown. */
+export const foundCharsMax = { key: 256, value: 64 } as const;
 /** The number of latest log lines that the supervisor keeps of each node. */
 export const linesKeptMax = 1000;
 

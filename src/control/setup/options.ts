@@ -146,13 +146,20 @@ export const clusterDefaults = {
   record: null,
 } as const;
 
+const allDefaults = {
+  ...clusterDefaults,
+  oneEntryPerMessage: false,
+  logTail: true,
+  trustClocks: false,
+};
+
 /**
  * Checks options and fills in the defaults.
  * @throws {LetoError} LETO_BAD_OPTION, with the option's name and its allowed values
  */
 export function planCluster(options: ClusterOptions): ClusterPlan {
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  const all = { ...clusterDefaults, ...(Object.fromEntries(given) as ClusterOptions) };
+  const all = { ...allDefaults, ...(Object.fromEntries(given) as ClusterOptions) };
   const nodes = checkWholeNumber('nodes', all.nodes, 1, nodesMax);
   const [electionTimeoutMsMin, electionTimeoutMsMax] = checkPair(
     'election timeout',
@@ -187,12 +194,9 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
     fastFailover: checkOneOf('failover', all.failover, ['timeout', 'fast']) === 'fast',
     preVote: checkOneOf('pre-vote', all.preVote, [true, false]),
     checkQuorum: checkOneOf('check-quorum', all.checkQuorum, [true, false]),
-    oneEntryPerMessage: checkOneOf('one-entry-per-message', options.oneEntryPerMessage ?? false, [
-      true,
-      false,
-    ]),
-    logTail: checkOneOf('log-tail', options.logTail ?? true, [true, false]),
-    trustClocks: checkOneOf('trust-clocks', options.trustClocks ?? false, [true, false]),
+    oneEntryPerMessage: checkOneOf('one-entry-per-message', all.oneEntryPerMessage, [true, false]),
+    logTail: checkOneOf('log-tail', all.logTail, [true, false]),
+    trustClocks: checkOneOf('trust-clocks', all.trustClocks, [true, false]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,
@@ -211,7 +215,7 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
 }
 
 function checkEngine(engine: EngineName, given: readonly [string, unknown][]): EngineName {
-  const defaults: Readonly<Record<string, unknown>> = clusterDefaults;
+  const defaults: Readonly<Record<string, unknown>> = allDefaults;
   const changed = given.filter(([name, value]) => value !== defaults[name]);
   if (engine === 'sentinel') checkSentinelOptions(changed);
   return checkOneOf('engine', engine, engineNames);

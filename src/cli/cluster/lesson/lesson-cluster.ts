@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { toUtf8 } from '../../../base/index.js';
 import { ClientConnection } from '../../../client/index.js';
 import type { LocalCluster } from '../../../cluster/index.js';
-import { keysAskedMax, type NodeId } from '../../../control/index.js';
+import { isSupported, keysAskedMax, type NodeId } from '../../../control/index.js';
 import type { LessonCluster, NodeContents, SentCommands } from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
 import type { LessonStage } from './lesson-stage.js';
@@ -45,7 +45,9 @@ export function toLessonCluster(stage: LessonStage, signal: AbortSignal): Lesson
 async function readContents(cluster: LocalCluster, node: NodeId): Promise<NodeContents | null> {
   try {
     const [{ entries }, { pairs }] = await Promise.all([
-      cluster.ask({ type: 'log', node, from: null, to: null }),
+      isSupported(cluster.view(), 'log')
+        ? cluster.ask({ type: 'log', node, from: null, to: null })
+        : { entries: [] },
       cluster.ask({ type: 'keys', node, prefix: '', max: keysAskedMax }),
     ]);
     return { entries, values: Object.fromEntries(pairs.map(({ key, value }) => [key, value])) };

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LetoError } from '../../../base/index.js';
-import { type Lesson, parseLesson } from '../../../lesson/index.js';
+import { type Lesson, needsRedis, parseLesson } from '../../../lesson/index.js';
 import { readTextFile, typedFileBytesMax } from '../../../platform/index.js';
 import { lessonsFolder } from '../../own-files.js';
 
@@ -20,6 +20,13 @@ export function readLessons(): readonly Lesson[] {
 export function readLessonTexts(): Readonly<Record<string, string>> {
   const files = filesOfLessons();
   return Object.fromEntries(files.map((file) => [nameOf(file), textOf(pathOf(file))]));
+}
+
+/** Returns those of `readLessonTexts` that a simulated cluster can give. */
+export function readWorldLessonTexts(): Readonly<Record<string, string>> {
+  const isSimulated = ([name, text]: [string, string]) =>
+    !needsRedis(parseLesson(text, name, name));
+  return Object.fromEntries(Object.entries(readLessonTexts()).filter(isSimulated));
 }
 
 /**

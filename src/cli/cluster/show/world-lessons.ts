@@ -3,9 +3,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { badOption, LetoError } from '../../../base/index.js';
+import { needsRedis } from '../../../lesson/index.js';
 import { codeOrMessageOf, readTextFile, typedFileBytesMax } from '../../../platform/index.js';
 import { printError } from '../../shell/output.js';
-import { findLesson, readLessonTexts } from '../lesson/lesson-files.js';
+import { findLesson, readWorldLessonTexts } from '../lesson/lesson-files.js';
 
 /** Every visitor of the page loads and parses all of them. */
 export const ownLessonsMax = 200;
@@ -29,7 +30,7 @@ export function worldLessons(paths: readonly string[]): Readonly<Record<string, 
   }
   const own = readAll(files);
   checkNames(own);
-  const builtIn = readLessonTexts();
+  const builtIn = readWorldLessonTexts();
   const isNew = ({ name }: OwnLesson) => !Object.hasOwn(builtIn, name);
   const replacing = own.filter((lesson) => !isNew(lesson));
   for (const { file, name } of replacing) {
@@ -76,6 +77,11 @@ function readOwnLesson(file: string): OwnLesson {
   const text = readTextFile(file, { label, bytesMax: typedFileBytesMax, code });
   // Without a dot or a slash it would be the name of a lesson of this package.
   const lesson = findLesson(file.includes('.') ? file : resolve(file));
+  if (needsRedis(lesson)) {
+    throw badOption(
+      `${file} needs a real Redis, which a page does not have; give it with leto-cluster lesson`,
+    );
+  }
   // The name stands in links, where spaces and punctuation would not survive a mail.
   const words = lesson.name
     .normalize()

@@ -94,8 +94,12 @@ export class SimulatedLessonCluster implements LessonCluster {
     this.#deliverReplies();
   }
 
-  /** The leases of a world outlast steps and forced timeouts anyway. */
-  async renew({ trustClocks: _trustClocks, ...settings }: LessonSettings): Promise<void> {
+  /** The leases of a world outlast steps and forced timeouts anyway. It is given no lesson that needs Redis. */
+  async renew({
+    trustClocks: _trustClocks,
+    engine: _engine,
+    ...settings
+  }: LessonSettings): Promise<void> {
     const world = createWorld({ ...settings, seed });
     this.#waiting.clear();
     // As in a real cluster, n1 is the first to campaign.
