@@ -8,10 +8,7 @@ import { startCluster } from 'leto-cluster';
 test('a Redis Sentinel client follows the leader', async (t) => {
   const cluster = await startCluster({ follower: 'readonly' });
   t.after(() => cluster.close());
-  const client = new Redis({
-    name: 'any',
-    sentinels: cluster.urls.map((url) => ({ host: '127.0.0.1', port: Number(new URL(url).port) })),
-  });
+  const client = new Redis({ name: 'mymaster', sentinels: cluster.sentinels });
   t.after(() => client.disconnect());
   client.on('error', () => {});
 

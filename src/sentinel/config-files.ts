@@ -1,17 +1,12 @@
 /** The configuration of a node's server and Sentinel. Both rewrite their files, so these are only written once. */
 
 import { createHash } from 'node:crypto';
-import type { NodeId } from '../control/index.js';
+import type { KeeperPlan, NodeId } from '../control/index.js';
 
 export const redisHost = '127.0.0.1';
 
 /** A node, with the ports that it has got. */
-export interface RedisMember {
-  readonly id: NodeId;
-  readonly port: number;
-  readonly sentinelPort: number;
-  readonly downAfterMs: number;
-}
+export type RedisMember = KeeperPlan['nodes'][number];
 
 /** The names of the two programs of a node, and of their files. */
 export type Part = 'server' | 'sentinel';
@@ -33,12 +28,15 @@ const failoverTimeoutMs = 2000;
  * not promoted, and other Sentinels take a promotion back that is not announced within four publish periods. So
  * these two must not be shorter.
  */
-export const sentinelPeriods = [
-  ...['info-period', '100'],
-  ...['ping-period', '250'],
-  ...['publish-period', '400'],
-  ...['tilt-period', '1000'],
-];
+export function sentinelPeriods({ askPeriodMs }: RedisMember): string[] {
+  return [
+    ...['info-period', '100'],
+    ...['ping-period', '250'],
+    ...['publish-period', '400'],
+    ...['tilt-period', '1000'],
+    ...['ask-period', String(askPeriodMs)],
+  ];
+}
 
 /** Only the relay reaches a program, so that no link escapes a cut. */
 function common(part: Part): string[] {

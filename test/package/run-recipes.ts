@@ -3,13 +3,17 @@
  * `npm run test:recipes`, or with the names of some examples. It needs the registry.
  */
 
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Endings, temporaryFolder } from '../helpers/resources.js';
 import { root } from '../style/source-files.js';
 import { executeLine, pack } from './packed.js';
 
 const recipeMsMax = 300_000;
+
+/** The example for Vitest, with nothing changed but the option `engine`. */
+const onRedis = 'vitest-on-redis';
 
 const endings = new Endings();
 const folder = temporaryFolder(endings, 'recipes');
@@ -20,14 +24,15 @@ const all = readdirSync(join(root, 'examples')).filter((name) =>
 
 try {
   const tarball = await pack(folder);
-  for (const name of chosen.length > 0 ? chosen : all) await run(name, tarball);
+  for (const name of chosen.length > 0 ? chosen : [...all, onRedis]) await run(name, tarball);
 } finally {
   await endings.run();
 }
 
 async function run(name: string, tarball: string): Promise<void> {
   const cwd = join(folder, name);
-  cpSync(join(root, 'examples', name), cwd, { recursive: true });
+  cpSync(join(root, 'examples', name === onRedis ? 'vitest' : name), cwd, { recursive: true });
+  if (name === onRedis) useRedis(join(cwd, 'failover.test.js'));
   const options = { cwd, timeout: recipeMsMax };
   try {
     await executeLine(`npm install --no-audit --no-fund "${tarball}"`, options);
@@ -38,4 +43,10 @@ async function run(name: string, tarball: string): Promise<void> {
     process.stdout.write(`not ok ${name}\n${stdout}${stderr}\n`);
     process.exitCode = 1;
   }
+}
+
+function useRedis(file: string): void {
+  const text = readFileSync(file, 'utf8');
+  assert.ok(text.includes('startCluster()'));
+  writeFileSync(file, text.replace('startCluster()', "startCluster({ engine: 'sentinel' })"));
 }

@@ -54,6 +54,8 @@ type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[numbe
 
 /** As Redis has its Sentinel on 26379. */
 const sentinelPortOffset = 20_000;
+const askPeriodMsMin = 600;
+const askPeriodStepMs = 300;
 const portMax = 65_535;
 
 export async function startSentinelEngine(plan: ClusterPlan, threads: Threads): Promise<Engine> {
@@ -69,7 +71,7 @@ export async function startSentinelEngine(plan: ClusterPlan, threads: Threads): 
   }
 }
 
-/** Sentinels that wait equally long tend to split their votes, so they share out the range of election timeouts. */
+/** Sentinels that wait equally long split their votes. So they share out the range of election timeouts, and ask in turn. */
 function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
   const { ids, port, electionTimeoutMsMin: min, electionTimeoutMsMax: max } = plan;
   const hasRoom = port !== 0 && port + sentinelPortOffset + ids.length - 1 <= portMax;
@@ -78,6 +80,7 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
     port: port && port + at,
     sentinelPort: hasRoom ? port + sentinelPortOffset + at : 0,
     downAfterMs: Math.round(min + (at * (max - min)) / Math.max(1, ids.length - 1)),
+    askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
   }));
   return { program, masterName: plan.masterName ?? 'mymaster', nodes };
 }

@@ -20,6 +20,8 @@ export interface KeeperPlan {
     readonly port: number;
     readonly sentinelPort: number;
     readonly downAfterMs: number;
+    /** How often its Sentinel asks the others whether the master is down, counted from its own start. */
+    readonly askPeriodMs: number;
   }[];
 }
 
