@@ -79,7 +79,8 @@ export class RedisHost {
     });
     this.#processes.set(part, started);
     await started.untilServing();
-    if (part === 'sentinel') await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
+    if (part === 'sentinel')
+      await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
   }
 
   /** Shows the node as running, and watches it until its life ends. */

@@ -82,7 +82,9 @@ describe('the engine sentinel', { skip, concurrency: 2 }, () => {
     // A new connection of the replica is cut as well.
     await redisCli(cut?.respPort ?? 0, 'client', 'kill', 'type', 'master');
     const attempts = async () =>
-      (await cluster.ask({ type: 'lines', node: 'n3' })).lines.filter((line) => /replied to PING/.test(line));
+      (await cluster.ask({ type: 'lines', node: 'n3' })).lines.filter((line) =>
+        /replied to PING/.test(line),
+      );
     await until(async () => (await attempts()).length > 1);
     assert.equal(await client.wait(2, 300), 1);
     assert.equal(await redisCli(cut?.respPort ?? 0, 'exists', 'a'), '0');
@@ -98,7 +100,7 @@ describe('the engine sentinel', { skip, concurrency: 2 }, () => {
     const client = cluster.client();
     const write = async (value: string) => {
       await client.set('step', value);
-      assert.equal(await client.wait(1, 0) > 0, true);
+      assert.equal((await client.wait(1, 0)) > 0, true);
     };
     await write('first');
     const first = await cluster.leader();
@@ -113,7 +115,13 @@ describe('the engine sentinel', { skip, concurrency: 2 }, () => {
     await cluster.during(second.pause(), () => cluster.waitForLeader({ not: second }));
     await cluster.waitForReady();
     await cluster.transfer(second.id);
-    assert.deepEqual(cluster.status().nodes.filter(({ role }) => role === 'leader').map(({ id }) => id), [second.id]);
+    assert.deepEqual(
+      cluster
+        .status()
+        .nodes.filter(({ role }) => role === 'leader')
+        .map(({ id }) => id),
+      [second.id],
+    );
     await cluster.waitForReady();
     await write('last');
     await cluster.kill('all');
@@ -127,8 +135,14 @@ describe('the engine sentinel', { skip, concurrency: 2 }, () => {
 
   test('the rest is refused by name, a shutdown shows, and closing leaves nothing', async (t) => {
     const cluster = await start(t);
-    await assert.rejects(cluster.snapshot('n1'), { code: 'LETO_BAD_OPTION', message: /support snapshot/ });
-    await assert.rejects(cluster.node('n1').log(), { code: 'LETO_BAD_OPTION', message: /support .*log/ });
+    await assert.rejects(cluster.snapshot('n1'), {
+      code: 'LETO_BAD_OPTION',
+      message: /support snapshot/,
+    });
+    await assert.rejects(cluster.node('n1').log(), {
+      code: 'LETO_BAD_OPTION',
+      message: /support .*log/,
+    });
     assert.equal(processesIn(cluster.dataDir).length >= 7, true);
     await redisCli(cluster.node('n3').port, 'shutdown');
     await cluster.waitFor(({ nodes }) => nodes[2]?.state === 'dead');
@@ -149,7 +163,9 @@ describe('the engine sentinel', { skip, concurrency: 2 }, () => {
     const folder = temporaryFolder(t);
     const run = (rest: string) => {
       const code = `require('leto-cluster').startCluster({ engine: 'sentinel', nodes: 2 }).then(async (cluster) => { await cluster.pause('n2'); console.log('up'); ${rest} })`;
-      const child = spawn(process.execPath, ['-e', code], { env: { ...process.env, TMPDIR: folder } });
+      const child = spawn(process.execPath, ['-e', code], {
+        env: { ...process.env, TMPDIR: folder },
+      });
       atEnd(t, () => child.kill('SIGKILL'));
       return child;
     };

@@ -30,9 +30,13 @@ test('without a Redis that is new enough, one line says how to install it', asyn
   const folder = temporaryFolder(t);
   process.env.PATH = folder;
   const start = () => endWithTest(t, startCluster({ engine: 'sentinel' }));
-  await assert.rejects(start(), { message: /^[^\n]*valkey-server 7 or later on PATH; .*install .*$/ });
+  await assert.rejects(start(), {
+    message: /^[^\n]*valkey-server 7 or later on PATH; .*install .*$/,
+  });
   if (process.platform === 'win32') return;
-  writeFileSync(join(folder, 'redis-server'), '#!/bin/sh\necho Redis server v=6.0.16', { mode: 0o755 });
+  writeFileSync(join(folder, 'redis-server'), '#!/bin/sh\necho Redis server v=6.0.16', {
+    mode: 0o755,
+  });
   await assert.rejects(start(), { message: /, but found redis-server 6\.0\.16; install/ });
 });
 

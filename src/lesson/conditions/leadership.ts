@@ -1,14 +1,14 @@
 /** Conditions about leaders, terms and members. */
 
 import { joinNames } from '../../base/index.js';
-import { termOf } from '../../control/index.js';
+import { inEngineWords, termOf } from '../../control/index.js';
 import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
 import { type ConditionForms, countNodes, readEachNode } from './condition-form.js';
 
-export const leadershipForms: ConditionForms = {
+const forms: ConditionForms = {
   'there is a leader': (scene) => {
     const leader = leaderIn(scene);
     return leader
@@ -55,6 +55,16 @@ export const leadershipForms: ConditionForms = {
     return { holds, text: subjectOf(learners, ['is a learner', 'are learners']) };
   },
 };
+
+export const leadershipForms: ConditionForms = Object.fromEntries(
+  Object.entries(forms).map(([form, read]) => [
+    form,
+    (scene, ...words) => {
+      const { holds, text } = read(scene, ...words);
+      return { holds, text: inEngineWords(scene.view, text) };
+    },
+  ]),
+);
 
 /** A leader of a later term than the one that led when the step began. */
 function readNewLeader(scene: LessonScene): Finding {
