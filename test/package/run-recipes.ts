@@ -32,7 +32,7 @@ try {
 async function run(name: string, tarball: string): Promise<void> {
   const cwd = join(folder, name);
   cpSync(join(root, 'examples', name === onRedis ? 'vitest' : name), cwd, { recursive: true });
-  if (name === onRedis) useRedis(join(cwd, 'failover.test.js'));
+  if (name === onRedis) switchToRedis(join(cwd, 'failover.test.js'));
   const options = { cwd, timeout: recipeMsMax };
   try {
     await executeLine(`npm install --no-audit --no-fund "${tarball}"`, options);
@@ -45,7 +45,7 @@ async function run(name: string, tarball: string): Promise<void> {
   }
 }
 
-function useRedis(file: string): void {
+function switchToRedis(file: string): void {
   const text = readFileSync(file, 'utf8');
   assert.ok(text.includes('startCluster()'));
   writeFileSync(file, text.replace('startCluster()', "startCluster({ engine: 'sentinel' })"));

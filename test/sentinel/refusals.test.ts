@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { startCluster } from 'leto-cluster';
 import { defaultFaults, faultsFor } from '../../src/check/faults.js';
 import { parseLesson } from '../../src/lesson/index.js';
+import { startCluster } from '../../src/library/index.js';
 import { atEnd, endWithTest, temporaryFolder } from '../helpers/resources.js';
 
 test('an option that Redis has no counterpart of is refused by name', async (t) => {
