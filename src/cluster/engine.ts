@@ -12,7 +12,7 @@ export type EngineOrder =
   | Exclude<Intent, { readonly type: 'undo' }>
   | Exclude<Undo, { readonly type: 'intents' }>;
 
-export interface Engine {
+export interface ClusterEngine {
   readonly board: Board;
   /** Empty when the data is not on this host. */
   readonly dataDir: string;

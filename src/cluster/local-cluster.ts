@@ -22,7 +22,7 @@ import {
   withExactNames,
 } from '../control/index.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
-import type { Engine } from './engine.js';
+import type { ClusterEngine } from './engine.js';
 import { Operator } from './operator.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './start-supervisor.js';
@@ -54,20 +54,20 @@ interface DispatchedIntent {
  * Close it at the end, or declare it with `await using`.
  */
 export class LocalCluster extends ClusterVerbs {
-  readonly #engine: Engine;
+  readonly #engine: ClusterEngine;
   readonly #operator: Operator;
   readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
   #closing: Promise<void> | null = null;
   #isForced = false;
 
-  private constructor(engine: Engine) {
+  private constructor(engine: ClusterEngine) {
     super();
     this.#engine = engine;
     this.#operator = new Operator(engine);
   }
 
   /** Returns the cluster of an engine that runs. */
-  static on(engine: Engine): LocalCluster {
+  static on(engine: ClusterEngine): LocalCluster {
     return new LocalCluster(engine);
   }
 

@@ -11,14 +11,14 @@ import {
   verbLineOf,
 } from '../control/index.js';
 import { allDone } from './all-done.js';
-import type { Engine } from './engine.js';
+import type { ClusterEngine } from './engine.js';
 import { sharedNowMs } from './watch/board.js';
 
 export class Operator {
-  readonly #engine: Engine;
+  readonly #engine: ClusterEngine;
   readonly #history = new FaultHistory();
 
-  constructor(engine: Engine) {
+  constructor(engine: ClusterEngine) {
     this.#engine = engine;
   }
 

@@ -4,11 +4,11 @@ import type { ClusterPlan } from '../control/index.js';
 import { openClusterFolder } from './data/cluster-folder.js';
 import { deleteAbandonedFolders } from './data/temporary-folders.js';
 import { checkDescriptors, explainShortage } from './descriptor-need.js';
-import type { Engine } from './engine.js';
+import type { ClusterEngine } from './engine.js';
 import { Supervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
 
-export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<Engine> {
+export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {
   const folder = await openClusterFolder(plan).catch((error) => {
     throw explainShortage(error, plan.ids.length);
   });

@@ -30,7 +30,7 @@ import {
 } from '../control/index.js';
 import { allDone } from './all-done.js';
 import type { ClusterFolder } from './data/cluster-folder.js';
-import type { Engine, EngineOrder } from './engine.js';
+import type { ClusterEngine, EngineOrder } from './engine.js';
 import { LinkFaults } from './link-faults.js';
 import { changeMembers, type Members, untilLeader } from './members.js';
 import { DiskHandle } from './threads/disk-handle.js';
@@ -59,7 +59,7 @@ const lifeActions: {
   resume: (node) => node.resume(),
 };
 
-export class Supervisor implements Engine {
+export class Supervisor implements ClusterEngine {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary: boolean;

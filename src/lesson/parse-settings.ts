@@ -14,12 +14,12 @@ const clusterFlags: Readonly<Record<string, LessonSettings>> = {
     logTail: true,
     trustClocks: false,
   },
-  '--engine=sentinel': { engine: 'sentinel' },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
   '--one-entry-per-message': { oneEntryPerMessage: true },
   '--no-log-tail': { logTail: false },
   '--trust-clocks': { trustClocks: true },
+  '--engine=sentinel': { engine: 'sentinel' },
 };
 
 /** @throws {LetoError} LETO_BAD_OPTION */

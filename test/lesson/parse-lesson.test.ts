@@ -53,6 +53,7 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
   assert.deepEqual(kill.remember, { old: 'dead' });
   assert.deepEqual(restart.newCluster, {
     nodes: 5,
+    engine: 'raft',
     preVote: true,
     checkQuorum: true,
     oneEntryPerMessage: false,

@@ -10,7 +10,7 @@ import { test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
 import { holdPort } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
-import { atEnd, temporaryFolder } from '../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../helpers/resources.js';
 import { redisCli } from '../helpers/tools.js';
 
 import { skip, start, until } from './engine.js';
@@ -59,11 +59,8 @@ test('Redis ends with a process that is killed, and a forgotten cluster lets it 
   const folder = temporaryFolder(t);
   const run = (rest: string) => {
     const code = `require('leto-cluster').startCluster({ engine: 'sentinel', nodes: 2 }).then(async (cluster) => { await cluster.pause('n2'); console.log('up'); ${rest} })`;
-    const child = spawn(process.execPath, ['-e', code], {
-      env: { ...process.env, TMPDIR: folder },
-    });
-    atEnd(t, () => child.kill('SIGKILL'));
-    return child;
+    const env = { ...process.env, TMPDIR: folder };
+    return endWithTest(t, spawn(process.execPath, ['-e', code], { env }));
   };
   const killed = run('setInterval(() => {}, 1000);');
   await once(killed.stdout, 'data');

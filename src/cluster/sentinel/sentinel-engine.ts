@@ -25,7 +25,7 @@ import {
   deleteAbandonedFolders,
   deleteTemporaryFolder,
 } from '../data/temporary-folders.js';
-import type { Engine, EngineOrder } from '../engine.js';
+import type { ClusterEngine, EngineOrder } from '../engine.js';
 import { untilLeader } from '../members.js';
 import { loopback } from '../threads/node-settings.js';
 import type { Threads } from '../threads/threads.js';
@@ -58,7 +58,10 @@ const askPeriodMsMin = 600;
 const askPeriodStepMs = 300;
 const portMax = 65_535;
 
-export async function startSentinelEngine(plan: ClusterPlan, threads: Threads): Promise<Engine> {
+export async function startSentinelEngine(
+  plan: ClusterPlan,
+  threads: Threads,
+): Promise<ClusterEngine> {
   const program = await findRedisProgram();
   const engine = new SentinelEngine(plan, await createTemporaryFolder(), threads);
   try {
@@ -85,7 +88,7 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
   return { program, masterName: plan.masterName ?? 'mymaster', nodes };
 }
 
-class SentinelEngine implements Engine {
+class SentinelEngine implements ClusterEngine {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary = true;
