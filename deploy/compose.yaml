@@ -6,10 +6,9 @@
 name: leto
 
 x-node: &node
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
+  # leto1 builds the image for all three. An image of this name in a registry is somebody else's.
   image: leto
+  pull_policy: never
   restart: unless-stopped
   # Gives a leader time to hand over its leadership.
   stop_grace_period: 30s
@@ -22,6 +21,9 @@ x-node: &node
 services:
   leto1:
     <<: *node
+    build:
+      context: ..
+      dockerfile: deploy/Dockerfile
     command: [-config, /leto.conf, -node, id1]
     ports: ['127.0.0.1:5379:5379']
     volumes: ['data1:/data']

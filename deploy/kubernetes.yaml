@@ -1,7 +1,8 @@
-# Three nodes in Kubernetes, which reach each other by name. See docs/operating/deploy.md.
-# Before the first start, create the secret:
-#   kubectl create secret generic leto \
-#     --from-literal=password="$(openssl rand -base64 32)" --from-literal=secret="$(openssl rand -base64 32)"
+# Nodes in Kubernetes, which reach each other by name. docs/operating/deploy.md has the commands that
+# create the cluster, and those to run first if it was deployed with the file of an earlier release.
+#
+# Nothing here changes during the life of a cluster, so the file can be applied again at any time. The number of
+# replicas, the Secret `leto` and the ConfigMap `leto-cluster`, which names the cluster, are left out on purpose.
 
 apiVersion: v1
 kind: ConfigMap
@@ -15,22 +16,24 @@ data:
     http 0.0.0.0:4001
     password-file /etc/leto-secret/password
     secret-file /etc/leto-secret/secret
+    join leto-client:5379
     follower proxy
     v
-  # The first three nodes form a static cluster, so that none of them can start a separate one. Further nodes join it.
+  # A pod runs only in the cluster that `leto-cluster` names, and never creates one.
   start.sh: |
-    first='leto-0,leto-0.leto:15379;leto-1,leto-1.leto:15379;leto-2,leto-2.leto:15379'
-    case $POD_NAME in
-      leto-[012]) set -- -node "$POD_NAME" -cluster "$first" ;;
-      *) set -- -id "$POD_NAME" -advertise "$POD_NAME.leto:15379" ;;
-    esac
-    set -- -config /etc/leto/leto.conf "$@"
-    if [ -n "$RESTORE" ] && [ ! -e /data/node.json ]; then
-      leto "$@" -restore "$RESTORE" -verify || exit
-    fi
-    exec leto "$@" ${JOIN:+-join "$JOIN"}
+    trap 'exit 0' TERM
+    [ -s /etc/leto-cluster/id ] || echo "$POD_NAME waits for the ConfigMap leto-cluster; see docs/operating/deploy.md" >&2
+    until [ -s /etc/leto-cluster/id ]; do sleep 1; done
+    exec leto -config /etc/leto/leto.conf -id "$POD_NAME" -advertise "$POD_NAME.leto:15379" \
+      -cluster-id "$(cat /etc/leto-cluster/id)"
+  # Creates a cluster and prints the ConfigMap that names it. `kubectl create` accepts only the first.
+  init.sh: |
+    set -e
+    [ ! -s /etc/leto-cluster/id ] || set -- "$@" -cluster-id "$(cat /etc/leto-cluster/id)"
+    id=$(leto -config /etc/leto/leto.conf -id "$POD_NAME" -advertise "$POD_NAME.leto:15379" -init "$@")
+    printf '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"leto-cluster"},"data":{"id":"%s"}}\n' "$id"
 ---
-# DNS names for the peers, which must find each other before they can become ready.
+# DNS names for Prometheus and for the peers, which must find each other before they can become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -43,6 +46,8 @@ spec:
   ports:
     - name: raft
       port: 15379
+    - name: http
+      port: 4001
 ---
 # For clients. Any ready node answers, and forwards writes to the leader.
 apiVersion: v1
@@ -72,7 +77,6 @@ metadata:
   name: leto
 spec:
   serviceName: leto
-  replicas: 3
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -84,11 +88,14 @@ spec:
     spec:
       # Gives a leader time to hand over its leadership.
       terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
         runAsGroup: 1000
         fsGroup: 1000
+        seccompProfile:
+          type: RuntimeDefault
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -100,19 +107,18 @@ spec:
                     app: leto
       containers:
         - name: leto
-          image: leto
+          # Give each build a new tag, because a machine keeps the image that it has.
+          image: leto:0.2.0
+          imagePullPolicy: IfNotPresent
           command: [sh, /etc/leto/start.sh]
           env:
             - name: POD_NAME
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # Set this to leto-client:5379 once the cluster is running.
-            - name: JOIN
-              value: ''
-            # To start a new cluster from a backup, set this to the file's path.
-            - name: RESTORE
-              value: ''
+            # Node would size its heap from the memory limit, and too small for the node's budget.
+            - name: NODE_OPTIONS
+              value: --max-old-space-size=3072
           ports:
             - name: redis
               containerPort: 5379
@@ -125,10 +131,6 @@ spec:
             httpGet: &healthz
               path: /healthz
               port: http
-              # A node refuses unknown Host headers, to keep web pages out.
-              httpHeaders:
-                - name: Host
-                  value: localhost
             periodSeconds: 5
             failureThreshold: 360
           # A node without a leader is not broken, so wait long before restarting it.
@@ -140,16 +142,14 @@ spec:
             httpGet:
               path: /readyz
               port: http
-              httpHeaders:
-                - name: Host
-                  value: localhost
             periodSeconds: 5
           resources:
             requests:
               cpu: 500m
               memory: 1Gi
+            # Twice the node's budget of 2 GiB for keys, log and clients.
             limits:
-              memory: 2Gi
+              memory: 4Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -164,12 +164,18 @@ spec:
               mountPath: /etc/leto
             - name: secret
               mountPath: /etc/leto-secret
+            - name: cluster
+              mountPath: /etc/leto-cluster
       volumes:
         - name: tmp
           emptyDir: {}
         - name: settings
           configMap:
             name: leto
+        - name: cluster
+          configMap:
+            name: leto-cluster
+            optional: true
         - name: secret
           secret:
             secretName: leto

@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import {
   askForAddresses,
   askForCluster,
-  askForMembers,
+  askForStatus,
   askToJoin,
   type MemberEndpoint,
 } from '../../src/cli/leto/join.js';
@@ -54,7 +54,9 @@ test('a member answers with the id of its cluster', async (t) => {
 
 test('a member is asked for the member list only when it has caught up with the leader', async (t) => {
   const { address, asked } = await member(t, '-not leader\r\n', ':0\r\n', introduction);
-  assert.deepEqual(await askForMembers(address, limits), ['id1', 'id9']);
+  assert.deepEqual(await askForStatus(address, signal), { retryReason: 'not leader' });
+  const status = await askForStatus(address, signal);
+  assert.deepEqual('result' in status && status.result.members, ['id1', 'id9']);
   const read = `*2\r\n${bulks('exists', 'leto')}`;
   assert.deepEqual(asked, [read, read, `*2\r\n${bulks('raft', 'status')}`]);
 });

@@ -33,7 +33,7 @@ const portForm = /(?<=(?:^|[\s"':,/])(?:[\w.-]*):|-p |-http-port |-port )\d{4,5}
 
 /** These stay in front until they are stopped, each in a terminal of its own. */
 const inFront =
-  /^(leto (?!.*-(verify|backup|h|-help)\b)|leto-cluster (up(?!.* -d)\b|(events|logs).* -f\b))/;
+  /^(leto (?!.*-(verify|backup|init|h|-help)\b)|leto-cluster (up(?!.* -d)\b|(events|logs).* -f\b))/;
 
 /**
  * Walks through the shell blocks of a document as a reader would, in a folder and a home of its

@@ -109,6 +109,7 @@ async function addHost(host: number): Promise<void> {
   await ip(`-n ${name} link add ${port} type veth peer eth0 netns ${namespace}`);
   await ip(`-n ${name} link set ${port} master switch up`);
   await ip(`-n ${namespace} link set eth0 address ${hardwareAddressOf(host)} up`);
+  await ip(`-n ${namespace} link set lo up`);
   await ip(`-n ${namespace} address add ${addressOf(host)}/24 dev eth0`);
 }
 

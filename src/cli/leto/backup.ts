@@ -29,14 +29,14 @@ export async function backUp(plan: BackupPlan): Promise<void> {
 
 /**
  * Creates the data of a node of a new cluster: that of its only member, or of one of --cluster. The
- * clusterId is new too, so that no node of the old cluster takes it for its own.
+ * clusterId is new too, so that no node of the old cluster takes it for its own. Returns a report.
  * @throws {LetoError} as `restoreBackup` does
  */
-export async function restore(plan: LetoPlan, file: string): Promise<void> {
+export async function restore(plan: LetoPlan, file: string): Promise<string> {
   const { folder, id: nodeId, cluster } = plan;
   const content = await restoreBackup(file, ({ takenAt }) => {
     const clusterId = cluster ? restoredClusterId(cluster, takenAt) : randomUUID();
     return [{ folder, nodeId, clusterId, ...initialMembers(plan) }];
   });
-  print(restoredText(file, folder, content));
+  return restoredText(file, folder, content);
 }

@@ -58,6 +58,7 @@ export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValu
   const add = (line: SettingLine, careHere: PathCare) => {
     const { name } = line;
     if (name === 'config') throw badOption('a file of settings cannot name another one');
+    if (name === 'init') throw badOption('init is for the command line, so that it runs only once');
     if (settings.has(name)) throw badOption(`${name} is set twice`);
     if (name === 'version') checkVersion(line.value);
     else if (!isPathFlag(name)) settings.set(name, settingOf(line));

@@ -50,6 +50,13 @@ export const flags = [
     help: 'ids and Raft addresses of all nodes of a static cluster; give every node the same list',
   },
   {
+    name: 'cluster-id',
+    argument: 'id',
+    help:
+      'run only in the cluster that -init gave this id, and never create one; a node that has lost its ' +
+      'data or was removed joins again through -join',
+  },
+  {
     name: 'config',
     argument: 'file',
     help: 'settings file with one flag per line, as in "listen :5379"; command-line flags override it',
@@ -71,6 +78,12 @@ export const flags = [
     name: 'id',
     argument: 'string',
     help: 'node id; with -p, the id in the data or node-<port> unless set',
+  },
+  {
+    name: 'init',
+    help:
+      'create a cluster in -raftdir unless it holds data, print the id of the cluster, and exit; with ' +
+      '-restore, create it from that backup',
   },
   {
     name: 'insecure',

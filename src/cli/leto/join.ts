@@ -32,7 +32,7 @@ export interface RetryLimits {
 }
 
 /** The outcome of asking once: a result, or the reason to ask again. */
-type Attempt<T> = { readonly result: T } | { readonly retryReason: string };
+export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
 const statusCommand = ['raft', 'status'];
 /** A read: the answer shows that the node has applied all that was committed before (6.4). */
@@ -87,23 +87,59 @@ export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoi
   });
 }
 
+/** What a member knows of its cluster. The members are those of its log, committed or not. */
+export interface MemberStatus {
+  readonly clusterId: string | null;
+  readonly voters: readonly string[];
+  /** The voters and the learners. */
+  readonly members: readonly string[];
+  readonly addresses: ReadonlyMap<string, string>;
+  readonly term: number;
+  readonly lastLogIndex: number;
+  readonly commitIndex: number;
+}
+
 /**
- * Asks a member for the ids of all members, learners included. The member must have caught up
- * first: if it did not know the latest members, one of them that has lost its data would be taken
- * for a new node.
- * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the member refuses for good
+ * Asks a member once for its status. The member must have caught up first: if it did not know the
+ * latest members, one of them that has lost its data would be taken for a new node.
+ * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
+ * @throws the error of the connection
  */
-export function askForMembers(
+export async function askForStatus(
   member: MemberEndpoint,
-  limits: RetryLimits,
-): Promise<readonly string[]> {
-  const { signal } = limits;
-  return retryUntilDeadline(member, limits, async () => {
-    const reply = await ask(member, [catchUpCommand, statusCommand], answerMsMax, signal);
-    if (reply.type === 'error') return { retryReason: reply.text };
-    const status = toFields(reply);
-    return { result: [...textsIn(status.get('voters')), ...textsIn(status.get('learners'))] };
-  });
+  signal: AbortSignal,
+): Promise<JoinAttempt<MemberStatus>> {
+  const asking = ask(member, [catchUpCommand, statusCommand], answerMsMax, signal);
+  const reply = await asking.catch((error) => explainHangUp(member, error, signal));
+  if (reply.type === 'error') return { retryReason: reply.text };
+  const status = toFields(reply);
+  const voters = textsIn(status.get('voters'));
+  const addresses = [...toFields(status.get('addresses'))];
+  return {
+    result: {
+      clusterId: textsIn(status.get('clusterId'))[0] ?? null,
+      voters,
+      members: [...voters, ...textsIn(status.get('learners'))],
+      addresses: new Map(addresses.map(([id, address]) => [id, textsIn(address).join()])),
+      term: numberIn(status.get('term')),
+      lastLogIndex: numberIn(status.get('lastLogIndex')),
+      commitIndex: numberIn(status.get('commitIndex')),
+    },
+  };
+}
+
+/**
+ * Sends JOIN or LEAVE once to a member, which passes it on to the leader.
+ * @throws as `askForStatus` does
+ */
+export async function askForChange(
+  member: MemberEndpoint,
+  command: readonly string[],
+  msMax: number,
+  signal: AbortSignal,
+): Promise<JoinAttempt<void>> {
+  const reply = await ask(member, [command], msMax, signal);
+  return reply.type === 'simple' ? { result: undefined } : { retryReason: textOf(reply) };
 }
 
 /**
@@ -143,16 +179,19 @@ export function askToJoin(
 ): Promise<void> {
   const { signal } = limits;
   // The answer comes when the node has caught up, which may take all of the time that is left.
-  return retryUntilDeadline(member, limits, async (leftMs) => {
-    const reply = await ask(member, [['join', formatAddress(raft), id]], leftMs, signal);
-    return reply.type === 'simple' ? { result: undefined } : { retryReason: textOf(reply) };
-  });
+  return retryUntilDeadline(member, limits, (leftMs) =>
+    askForChange(member, ['join', formatAddress(raft), id], leftMs, signal),
+  );
 }
 
-async function retryUntilDeadline<T>(
+/**
+ * Repeats `attempt` until it has a result. A failed connection is a reason to ask again.
+ * @throws {LetoError} LETO_TIMED_OUT, or what `attempt` throws
+ */
+export async function retryUntilDeadline<T>(
   member: MemberEndpoint,
   { retryMsMax, signal, onRetry }: RetryLimits,
-  attempt: (leftMs: number) => Promise<Attempt<T>>,
+  attempt: (leftMs: number) => Promise<JoinAttempt<T>>,
 ): Promise<T> {
   const deadlineMs = performance.now() + retryMsMax;
   for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
@@ -277,8 +316,8 @@ function textOf(reply: RespReply): string {
 }
 
 /** Reads a map as RESP2 has it: an array of names and values in turn. */
-function toFields(reply: RespReply): Map<string, RespReply> {
-  const items = reply.type === 'array' ? reply.items : [];
+function toFields(reply: RespReply | undefined): Map<string, RespReply> {
+  const items = reply?.type === 'array' ? reply.items : [];
   const fields = new Map<string, RespReply>();
   for (let at = 0; at + 1 < items.length; at += 2) {
     const [name] = textsIn(items[at]);
@@ -290,6 +329,10 @@ function toFields(reply: RespReply): Map<string, RespReply> {
 function textsIn(reply: RespReply | undefined): string[] {
   if (reply?.type === 'bulk') return [reply.bytes];
   return reply?.type === 'array' ? reply.items.flatMap(textsIn) : [];
+}
+
+function numberIn(reply: RespReply | undefined): number {
+  return reply?.type === 'integer' ? Number(reply.value) : Number.NaN;
 }
 
 function joinRefusedError(member: Address, reason: string): LetoError {

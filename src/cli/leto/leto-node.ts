@@ -34,12 +34,14 @@ import { setV8Flags } from '../shell/v8-flags.js';
 import { keepFindingMembers } from './find-members.js';
 import {
   askForCluster,
-  askForMembers,
+  askForStatus,
   askToJoin,
   type MemberEndpoint,
   type RetryLimits,
+  retryUntilDeadline,
 } from './join.js';
 import type { LetoLog } from './log.js';
+import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
 import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
 import type { LetoProtection } from './protection.js';
 import { isClusterOf, type StaticCluster } from './static-members.js';
@@ -156,6 +158,7 @@ export class LetoNode implements Closable {
     const { folder, id, cluster } = this.#plan;
     const join = this.#joinMember;
     const own = await clusterIdIn(folder);
+    if (this.#plan.clusterId) return this.#enterNamedCluster(this.#plan.clusterId, own);
     if (own !== null) {
       if (cluster && !isClusterOf(cluster, own)) throw otherClusterDataError(folder, '--cluster');
       if (join) await this.#checkCluster(own, join);
@@ -167,9 +170,26 @@ export class LetoNode implements Closable {
     this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
     const clusterId = await askForCluster(join, this.#retryLimits);
     if (cluster && !isClusterOf(cluster, clusterId)) throw otherClusterError(join);
-    const members = await askForMembers(join, this.#retryLimits);
+    const askOnce = () => askForStatus(join, this.#signal);
+    const { members } = await retryUntilDeadline(join, this.#retryLimits, askOnce);
     if (members.includes(id)) throw alreadyMemberError(this.#plan);
     return clusterId;
+  }
+
+  /** `own` is the cluster of the node's data. */
+  async #enterNamedCluster(clusterId: string, own: string | null): Promise<string> {
+    checkOwnData(this.#plan, own);
+    if (own !== null) return own;
+    await loadLevelDb(this.#plan.folder);
+    await this.#namedCluster?.untilNoMember();
+    return clusterId;
+  }
+
+  /** Null unless the node has both -cluster-id and -join. */
+  get #namedCluster(): NamedCluster | null {
+    const join = this.#joinMember;
+    if (!join || !this.#plan.clusterId) return null;
+    return new NamedCluster(this.#plan, join, this.#signal, (text) => this.#log.notice(text));
   }
 
   /** Accepts a member that does not answer: a node that has data starts without its help. */
@@ -261,6 +281,8 @@ export class LetoNode implements Closable {
   async #join(): Promise<void> {
     const { id, advertised } = this.#plan;
     const join = this.#joinMember;
+    const named = this.#namedCluster;
+    if (named) return named.untilVoter(() => this.#report);
     const { voters = [], learners = [] } = this.#report ?? {};
     if (voters.length > 0 && !learners.includes(id)) return;
     if (join) {
@@ -333,12 +355,4 @@ function otherClusterDataError(folder: string, flag: string): LetoError {
 function otherClusterError(join: Address): LetoError {
   const message = `${formatAddress(join)} belongs to another cluster than --cluster; correct one of them`;
   return new LetoError('LETO_DATA_FOREIGN', message);
-}
-
-/** A voter that has lost its data could vote twice in one term (3.8). */
-function alreadyMemberError({ id, folder }: LetoPlan): LetoError {
-  const message =
-    `${id} is already a member of that cluster, but its data is not in ${folder}; give the ` +
-    `-raftdir that holds it, choose another -id, or send LEAVE ${id} to a member first`;
-  return new LetoError('LETO_NODE_STATE', message);
 }

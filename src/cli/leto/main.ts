@@ -8,10 +8,12 @@ import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
 import { backUp, restore } from './backup.js';
 import { withConfigFile } from './config-file.js';
 import { type FlagValues, parseFlags, usage } from './flags.js';
+import { initCluster } from './init-cluster.js';
 import { LetoNode } from './leto-node.js';
 import { humanLine, LetoLog } from './log.js';
 import {
   checkBeforeIndex,
+  checkInit,
   checkRestore,
   type LetoPlan,
   planBackup,
@@ -42,8 +44,8 @@ export async function leto(argv: readonly string[]): Promise<void> {
 }
 
 /**
- * Returns what the flags ask for: the usage, a check or a backup of the data, or a running node, which
- * may begin with a backup.
+ * Returns what the flags ask for: the usage, a check or a backup of the data, a new cluster, or a running
+ * node, which may begin with a backup.
  */
 async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
   const given = parseFlags(args);
@@ -54,10 +56,12 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
     isInUse: holdsNodeData,
   });
   checkBeforeIndex(flags);
+  checkInit(flags);
   const backupFile = flags.get('backup');
   const restoreFile = flags.get('restore');
   const isCheck = Boolean(flags.get('verify'));
-  if (backupFile !== undefined || isCheck) {
+  const isInit = Boolean(flags.get('init'));
+  if (backupFile !== undefined || isCheck || isInit) {
     exitAtSignals();
     for (const warning of warnings) printError(warning, 'leto');
   }
@@ -65,10 +69,11 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
   const storedId = await readStoredId(flags);
   if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
   const plan = planLeto(flags, storedId);
+  if (isInit) return async () => print(await initCluster(plan, restoreFile));
   if (restoreFile === undefined) return () => runNode(plan, given, warnings);
   checkRestore(plan);
   return async () => {
-    await restore(plan, restoreFile);
+    print(await restore(plan, restoreFile));
     await (isCheck ? verify(plan) : runNode(plan, given, warnings));
   };
 }

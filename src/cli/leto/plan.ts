@@ -48,6 +48,8 @@ export interface LetoPlan {
   readonly advertised: NonNullable<NodeSettings['advertised']>;
   /** Null unless the node is a member of a static cluster. */
   readonly cluster: StaticCluster | null;
+  /** The only cluster in which the node may run; absent when any will do. */
+  readonly clusterId?: string;
   /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
   readonly join: Address | null;
   readonly protection: LetoProtection;
@@ -102,6 +104,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     ...(isRaftdStyle(given) && { usesPortFlag: true }),
     advertised: { raft, respHost: knownHost(listen), httpHost: knownHost(http ?? listen) },
     cluster,
+    ...clusterIdOf(flags),
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
     protection,
     follower: followerOf(flags),
@@ -167,8 +170,28 @@ export function checkBeforeIndex(flags: FlagValues): void {
  * Checks that a node with these settings may begin a new cluster from a backup.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function checkRestore({ join }: LetoPlan): void {
-  if (join) throw badFlag('restore', 'begins a new cluster, so it does not go with -join');
+export function checkRestore({ join, clusterId }: LetoPlan): void {
+  const other = join ? '-join' : clusterId && '-cluster-id';
+  if (other) throw badFlag('restore', `begins a new cluster, so it does not go with ${other}`);
+}
+
+/**
+ * Refuses -init beside a flag that asks for something else.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkInit(flags: FlagValues): void {
+  const other = ['backup', 'verify', 'cluster'].find((name) => flags.get(name));
+  if (flags.get('init') && other) throw badFlag('init', `does not go with -${other}`);
+}
+
+function clusterIdOf(flags: FlagValues): Pick<LetoPlan, 'clusterId'> {
+  const clusterId = flags.get('cluster-id');
+  if (clusterId === undefined) return {};
+  if (flags.has('cluster'))
+    throw badFlag('cluster-id', 'does not go with --cluster, whose list identifies the cluster');
+  if (!/^[\w-]{1,64}$/.test(clusterId))
+    throw badFlag('cluster-id', 'must be the id that leto -init prints');
+  return { clusterId };
 }
 
 function folderOf(

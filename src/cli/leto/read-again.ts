@@ -41,6 +41,7 @@ function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
   const texts = (of: LetoPlan): (readonly [name: string, text: string | null])[] => [
     ['its id', of.id],
     ['its folder', of.folder],
+    ['its cluster', of.clusterId ?? null],
     ['its addresses', JSON.stringify([of.listen, of.http, of.raftBind, of.advertised])],
     ['its secret', of.protection.secret],
     ['whether it uses TLS', `${of.protection.tls !== null}`],

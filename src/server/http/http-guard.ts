@@ -1,7 +1,8 @@
 /** Refuses HTTP requests that a web page may have caused, and requests without the password. */
 
-import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { isIPv4 } from 'node:net';
+import { isLoopback } from '../../control/index.js';
 import { defaultUserName, denialOf, findCommand, type User } from '../../kv/index.js';
 import type { AccessControl } from '../access/access-control.js';
 import { type HttpAnswer, textAnswer } from './http-answer.js';
@@ -12,7 +13,10 @@ export type HttpScheme = 'http' | 'https';
 /** A name or an IPv4 address, or an IPv6 address in brackets, and an optional port. */
 const hostPattern = /^(?:\[([0-9a-f:.]+)\]|([^\s:@/[\]]+))(?::[0-9]{1,5})?$/i;
 
-const foreignHost = textAnswer(403, 'this Host is not allowed; use 127.0.0.1 or localhost');
+const foreignHost = textAnswer(
+  403,
+  "this Host is not allowed; use the node's IP address or localhost",
+);
 /** Servers in front of this one may have read another of them. */
 const severalHosts = textAnswer(400, 'send one Host header');
 const foreignOrigin = textAnswer(403, 'requests from web pages are not allowed');
@@ -25,33 +29,44 @@ const tooManyGuesses = textAnswer(
   'too many wrong passwords from your address; try again later',
 );
 
+/** Which Host headers a request may have. */
+interface HostRules {
+  readonly scheme: HttpScheme;
+  /** The hosts that the node listens on or advertises. */
+  readonly ownHosts: readonly string[];
+  /** True when a page would gain nothing by the request, so that other machines may use any name. */
+  readonly isHarmless: boolean;
+}
+
 /**
  * Returns the refusal of a request that a web page may have caused, otherwise null. A page whose
  * name was rebound to our address shows in Host; any other page shows in Origin, or in
- * Sec-Fetch-Site when the browser sends no Origin (for an image). `distinct` are the headers with all
- * their values.
+ * Sec-Fetch-Site when the browser sends no Origin (for an image).
  */
 export function refuseForeign(
-  distinct: NodeJS.Dict<string[]>,
-  headers: IncomingHttpHeaders,
-  ownHosts: readonly string[],
-  scheme: HttpScheme,
+  { headers, headersDistinct, socket }: IncomingMessage,
+  rules: HostRules,
 ): HttpAnswer | null {
   const host = (headers.host ?? '').toLowerCase();
-  if ((distinct.host?.length ?? 0) > 1) return severalHosts;
-  if (!isOwnHost(host, ownHosts)) return foreignHost;
+  if ((headersDistinct.host?.length ?? 0) > 1) return severalHosts;
+  if (!isOwnHost(host, socket.localAddress, rules)) return foreignHost;
   const { origin, 'sec-fetch-site': site = 'none' } = headers;
-  const isOwnOrigin = origin === undefined || origin.toLowerCase() === `${scheme}://${host}`;
+  const isOwnOrigin = origin === undefined || origin.toLowerCase() === `${rules.scheme}://${host}`;
   const isOwnSite = site === 'none' || site === 'same-origin';
   return isOwnOrigin && isOwnSite ? null : foreignOrigin;
 }
 
-function isOwnHost(host: string, ownHosts: readonly string[]): boolean {
+/** `localAddress` is where the request arrived, which a node on a wildcard address knows only now. */
+function isOwnHost(host: string, localAddress: string | undefined, rules: HostRules): boolean {
   const [, ipv6, name] = hostPattern.exec(host) ?? [];
-  const hostname = ipv6 ?? name ?? '';
+  const hostname = ipv6 ?? name;
+  if (hostname === undefined) return false;
   if (hostname === 'localhost' || hostname === '::1') return true;
-  if (ownHosts.some((own) => own.toLowerCase() === hostname)) return true;
-  return isIPv4(hostname) && hostname.startsWith('127.');
+  if (rules.ownHosts.some((own) => own.toLowerCase() === hostname)) return true;
+  if (isIPv4(hostname) && hostname.startsWith('127.')) return true;
+  const arrival = localAddress?.replace(/^::ffff:(?=\d+\.)/, '');
+  if (arrival === undefined || isLoopback({ host: arrival, port: 0 })) return false;
+  return hostname === arrival || rules.isHarmless;
 }
 
 /**

@@ -16,7 +16,7 @@ import { assertPresent, type ByteString, unreachable } from '../../base/index.js
 import type { Address, NodeSettings, NodeStatus } from '../../control/index.js';
 import { type Command, findCommand } from '../../kv/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
-import { beforeLog, type NodeId, type ReadMode } from '../../raft/index.js';
+import { beforeLog, type NodeId, type RaftState, type ReadMode } from '../../raft/index.js';
 import type { Outcome } from '../../replica/index.js';
 import {
   listen,
@@ -205,14 +205,8 @@ export class HttpServer {
   async #answer(incoming: IncomingMessage, response: ServerResponse): Promise<HttpAnswer | null> {
     const { method = '', url = '', headers } = incoming;
     this.#hasLed = this.#raft.leadership !== null || (this.#hasLed && this.#raft.leaderId === null);
-    const { httpHost } = this.#node.settings;
     const route = findRoute(method, url);
-    const foreign = refuseForeign(
-      incoming.headersDistinct,
-      headers,
-      [httpHost, this.#advertisedHost],
-      this.#scheme,
-    );
+    const foreign = this.#refuseForeign(incoming, route);
     if (foreign) return foreign;
     if (!isProbe(route)) {
       const user = await userOf(incoming, this.#node.access);
@@ -232,6 +226,16 @@ export class HttpServer {
     }
   }
 
+  #refuseForeign(incoming: IncomingMessage, route: HttpRoute): HttpAnswer | null {
+    // A page knows no password, and its name is not in the node's certificate.
+    const isProtected = !this.#node.access.isOpen || this.#scheme === 'https';
+    return refuseForeign(incoming, {
+      scheme: this.#scheme,
+      ownHosts: [this.#node.settings.httpHost, this.#advertisedHost],
+      isHarmless: isProbe(route) || (route.type === 'metrics' && isProtected),
+    });
+  }
+
   async #runRoute(route: HttpRoute, incoming: IncomingMessage): Promise<HttpAnswer | null> {
     switch (route.type) {
       case 'get': {
@@ -247,7 +251,7 @@ export class HttpServer {
       case 'healthz':
         return this.#raft.leaderId === null ? unhealthy : healthy;
       case 'readyz':
-        return isCaughtUp(this.#raft) ? ready : notReady;
+        return readinessOf(this.#raft);
       case 'metrics':
         return metricsAnswer(await this.#options.metrics());
       case 'none':
@@ -324,6 +328,14 @@ function isProbe({ type }: HttpRoute): boolean {
   return type === 'healthz' || type === 'readyz';
 }
 
+/** A removed node holds no elections, so it would count as caught up with its last leader forever. */
+function readinessOf(raft: RaftState): HttpAnswer {
+  if (!isCaughtUp(raft)) return notReady;
+  const { voters, learners } = raft.configuration;
+  return voters.includes(raft.id) || learners.includes(raft.id) ? ready : noMember;
+}
+
+const noMember = textAnswer(503, 'not a member of the cluster');
 const ready = textAnswer(200, 'ok');
 const notReady = textAnswer(503, 'not caught up with a leader yet');
 const healthy = textAnswer(200, 'ok');
