@@ -100,6 +100,11 @@ export const ErrorCode = {
    */
   LETO_TIMED_OUT: 'LETO_TIMED_OUT',
   /**
+   * An export or an import was refused, or ended early. The message says why, and what the target holds now. To
+   * complete a partial copy, run the command again with `--force`.
+   */
+  LETO_TRANSFER_FAILED: 'LETO_TRANSFER_FAILED',
+  /**
    * The program has no specific code for this error, which often comes from the operating system. The
    * original message follows the code; if it does not explain the problem, report it.
    */

@@ -15,6 +15,7 @@ export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './
 export { untilConversionIsSafe } from './before-conversion.js';
 export { clusterIdIn, describeData, nodeIdIn } from './data-report.js';
 export { untilAllAreBlank } from './first-start.js';
+export { FrozenState } from './frozen-state.js';
 export { type Node, startNode } from './node.js';
 export { realNowMs } from './real-time.js';
 export { activityText, eventText } from './telemetry/log-text.js';

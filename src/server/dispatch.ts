@@ -20,6 +20,7 @@ import type { Connection } from './client/connection.js';
 import type { PendingCommand } from './client/pending-command.js';
 import { pendingAlone } from './client/pending-transaction.js';
 import { queuedReply, TransactionQueue } from './client/transaction-queue.js';
+import { refuseRdbCommand } from './commands/operator-commands.js';
 import type { CommandContext, NodeCommand } from './commands/server-command.js';
 import { findServerCommand } from './commands/server-commands.js';
 import type { NodeContext } from './node-context.js';
@@ -102,7 +103,7 @@ function runServerCommand(
   const { client } = context.connection;
   const command = findServerCommand(name);
   if (!client.isAuthenticated && !command?.isAllowedBeforeAuth) return notAuthenticated;
-  if (!command) return unknownCommand(name, args);
+  if (!command) return refuseRdbCommand(name) ?? unknownCommand(name, args);
   client.lastCommand = command.help ? calledName(command.name, args) : command.name;
   if (!hasRightArity(command.arity, args.length)) return wrongArity(command.name);
   const malformed = command.checkSubcommand?.(args);

@@ -33,6 +33,7 @@ const outputNames: Readonly<Record<string, string>> = {
   'log observe': 'log of leto',
   'log-verbs showLog': 'log',
   'log-verbs showLines': 'logs',
+  'move-data moveData': 'export and import',
   'replay-verb printEvents': 'events',
   'replay-verb printStatus': 'status',
   'stress stress': 'stress',

@@ -26,6 +26,10 @@ const files: readonly Row[] = [
     ['PATH', 'SystemRoot'],
     'The lab finds the command of a node on the `PATH`. On Windows, it ends one with the `taskkill` under `SystemRoot`.',
   ],
+  [
+    ['REDISCLI_AUTH'],
+    'The password for the URL of `export` and `import`, unless `--redis-password-file` is given.',
+  ],
 ];
 
 const display: readonly Row[] = [

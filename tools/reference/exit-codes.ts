@@ -36,7 +36,7 @@ ${table(['exit code', 'meaning', '[error codes](errors.md)'], rows)}
 - The first SIGINT or SIGTERM stops a cluster or node gracefully. The second forces it to stop. The third exits
   immediately with ${exitCodes.failed}, without waiting for the disks.
 - SIGHUP stops \`leto-cluster up\` in the same way, but makes a running \`leto\` [reload its settings](../operating/settings.md#reload).
-- A backup or \`leto -verify\` that a signal interrupts deletes its partial files and exits with 128 plus the signal's
+- A backup, an export, an import or \`leto -verify\` that a signal interrupts deletes its partial files and exits with 128 plus the signal's
   number: 130 for Ctrl-C.
 
 ## Lost output

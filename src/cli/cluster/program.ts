@@ -34,6 +34,7 @@ import {
 import { carryOut, describeFields } from './verbs/intent-verbs.js';
 import { defineLog, defineLogs } from './verbs/log-verbs.js';
 import { defineSend } from './verbs/send-verb.js';
+import { defineExport, defineImport } from './verbs/transfer-verbs.js';
 import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
 import { defineWhy } from './verbs/why-verb.js';
 
@@ -46,6 +47,8 @@ const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[])
   send: defineSend,
   backup: defineBackup,
   restore: defineRestore,
+  export: defineExport,
+  import: defineImport,
   status: defineStatus,
   attach: defineAttach,
   events: defineEvents,

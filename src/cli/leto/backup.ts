@@ -1,11 +1,12 @@
 /** What `leto -backup` does, and the beginning of `leto -restore`. */
 
 import { randomUUID } from 'node:crypto';
-import { backupFolder, restoreBackup, toTlsDialOptions, writeBackup } from '../../node/index.js';
+import { backupFolder, toTlsDialOptions, writeBackup } from '../../node/index.js';
 import { version } from '../own-files.js';
 import { backupMember } from '../shell/backup-member.js';
 import { backupText, restoredText } from '../shell/backup-text.js';
 import { print } from '../shell/output.js';
+import { restoreFile } from '../shell/restore-file.js';
 import { withRespPort } from './join.js';
 import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
 import { restoredClusterId } from './static-members.js';
@@ -34,7 +35,7 @@ export async function backUp(plan: BackupPlan): Promise<void> {
  */
 export async function restore(plan: LetoPlan, file: string): Promise<string> {
   const { folder, id: nodeId, cluster } = plan;
-  const content = await restoreBackup(file, ({ takenAt }) => {
+  const content = await restoreFile(file, ({ takenAt }) => {
     const clusterId = cluster ? restoredClusterId(cluster, takenAt) : randomUUID();
     return [{ folder, nodeId, clusterId, ...initialMembers(plan) }];
   });

@@ -16,6 +16,9 @@ const snapshotAttemptsMax = 10;
 /** How often a backup starts over, because the member was sent a newer snapshot by its leader. */
 const readAttemptsMax = 5;
 
+/** Takes the chunks of a snapshot: a file, or the memory of an export. */
+type ChunkTaker = Pick<BackupWriter, 'begin' | 'add'>;
+
 /** Where a member serves Redis clients, and the means to get in. */
 interface BackupSource extends Address, Passwords {
   readonly tls: ConnectionOptions | null;
@@ -28,7 +31,7 @@ interface BackupSource extends Address, Passwords {
  */
 export async function backupMember(
   source: BackupSource,
-  writer: BackupWriter,
+  writer: ChunkTaker,
   writtenBy: string,
 ): Promise<BackupHeader> {
   const place = formatAddress(source);
@@ -109,7 +112,7 @@ class Member {
   }
 
   /** Returns false when another snapshot came into force meanwhile. */
-  async copySnapshot(index: number, writer: BackupWriter): Promise<boolean> {
+  async copySnapshot(index: number, writer: ChunkTaker): Promise<boolean> {
     for (let number = 0; ; number += 1) {
       const reply = await this.ask('raft', 'chunk', `${index}`, `${number}`);
       const [data, checksum, last] = reply.type === 'array' ? reply.items : [];

@@ -8,9 +8,12 @@ import { endingSignals } from '../../platform/index.js';
  * For a command that may end at any time: it exits at a signal as the signal itself would end it, but first
  * what it has made in part is deleted.
  */
-export function exitAtSignals(): void {
+export function exitAtSignals(beforeExit?: () => void): void {
   for (const signal of endingSignals)
-    process.once(signal, () => process.exit(128 + constants.signals[signal]));
+    process.once(signal, () => {
+      beforeExit?.();
+      process.exit(128 + constants.signals[signal]);
+    });
 }
 
 /** Something that closes gracefully, or at once with `force`, also during a graceful close. */

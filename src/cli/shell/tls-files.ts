@@ -66,7 +66,10 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadT
 }
 
 /** OpenSSL rejects PEM that was indented when it was copied from a page or a manifest. */
-function readPem(file: string, label: string): { text: string; isReadableByOthers: boolean } {
+export function readPem(
+  file: string,
+  label: string,
+): { text: string; isReadableByOthers: boolean } {
   const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
   const { bytes, stats } = readUserFile(file, kind);
   if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)

@@ -128,6 +128,19 @@ const table = [
     summary: 'creates the data of a new cluster from a backup',
     examples: ['restore monday.leto --data-dir ./data', 'up --data-dir ./data'],
   }),
+  shellVerb('export', {
+    group: 'run',
+    summary: 'copies all data to a Redis server or to a file of commands',
+    details:
+      'The copy is of one moment, and clients are served meanwhile. A file suits `import` and `redis-cli --pipe`.',
+    examples: ['export redis://localhost:6379', 'export data.resp --force'],
+  }),
+  shellVerb('import', {
+    group: 'run',
+    summary: 'copies all data from a Redis server or from an exported file',
+    details: 'For an exact copy of a server, stop the clients that write to it first.',
+    examples: ['import redis://localhost:6379', 'import data.resp --join :5379'],
+  }),
 
   intentVerb('kill', {
     group: 'break',

@@ -230,6 +230,8 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_synced_writes: syncedWrites,
     raft_messages_sent: messagesSent,
     raft_messages_received: messagesReceived,
+    // The date of log time 0, by which the latest read or write has converted dates. An export needs it.
+    raft_log_start_ms: machine.keyspace.dateAheadMs ?? Date.now() - context.replica.logTimeMs,
     raft_rule_set: machine.keyspace.rules.number,
     raft_rule_set_max: machine.ruleSets.length,
   };

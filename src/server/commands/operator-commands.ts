@@ -45,10 +45,17 @@ function saveSoon(text: string) {
 const noShutdown = errorReply(
   'ERR a client cannot stop a node; use leto-cluster kill or down, or end the process of leto',
 );
+const moveAdvice = 'to move data from or to Redis, use leto-cluster import or leto-cluster export';
 const noReplicaOf = errorReply(
-  'ERR a node follows the leader by itself; use FAILOVER to choose another leader, and leto-cluster add for another node',
+  `ERR a node follows the leader by itself; use FAILOVER to choose another leader, and leto-cluster add for another node; ${moveAdvice}`,
 );
 const noModules = errorReply('ERR modules are not supported');
+
+/** Returns the error for a command that needs Redis's RDB format. It stays unknown, since tools look for that word. */
+export function refuseRdbCommand(name: string): Reply | null {
+  if (!/^(dump|restore|restore-asking|migrate|sync|psync|replconf)$/i.test(name)) return null;
+  return errorReply(`ERR unknown command '${name}'; ${moveAdvice}`);
+}
 
 /** Only what is so already is possible. */
 function runReplicaOf({ node }: CommandContext, [host = '', port = '']: readonly string[]): Reply {

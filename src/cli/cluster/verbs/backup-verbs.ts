@@ -8,6 +8,7 @@ import { backupMember } from '../../shell/backup-member.js';
 import { backupText, restoredText } from '../../shell/backup-text.js';
 import { print, printJson } from '../../shell/output.js';
 import { exitAtSignals } from '../../shell/process-shutdown.js';
+import { restoreFile } from '../../shell/restore-file.js';
 import { readWhole } from '../option-values.js';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
 import { type GlobalOptions, globalOptionsOf } from './verb.js';
@@ -65,10 +66,9 @@ async function restore(
   { dataDir, nodes }: RestoreFlags,
   { json }: GlobalOptions,
 ): Promise<void> {
-  const { restoreBackup } = await import('../../../node/index.js');
   const content = await createClusterData({ dataDir, nodes }, (clusterId, created) => {
     const voters = created.map(({ nodeId }) => nodeId);
-    return restoreBackup(file, () => created.map((node) => ({ ...node, clusterId, voters })));
+    return restoreFile(file, () => created.map((node) => ({ ...node, clusterId, voters })));
   });
   if (json) printJson({ file, dataDir, nodes, ...content });
   else print(restoredText(file, dataDir, content));

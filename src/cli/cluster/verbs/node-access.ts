@@ -24,28 +24,28 @@ export function addAccessOptions(verb: Command): Command {
 }
 
 /**
- * Returns what a client needs to reach a node, which may be `leader`.
- * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
+ * Reads the files of the password and of TLS.
+ * @throws {LetoError} LETO_BAD_OPTION
  */
-export async function findNodeAccess(
-  cluster: string,
-  node: string,
-  { passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags,
-) {
+export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags) {
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   for (const warning of password?.warnings ?? []) printError(warning);
   const access = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
   const tls = access && (await import('../../../node/index.js')).toTlsDialOptions(access.tls);
+  return { password: password?.value ?? null, passwordAlias: password?.alias ?? null, tls };
+}
+
+/**
+ * Returns what a client needs to reach a node, which may be `leader`.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
+ */
+export async function findNodeAccess(cluster: string, node: string, flags: AccessFlags) {
+  const access = await readAccess(flags);
   const address = await withCluster(cluster, async (client) =>
-    addressOf((await client.watch()).view(), node, tls !== null),
+    addressOf((await client.watch()).view(), node, access.tls !== null),
   );
-  return {
-    ...address,
-    password: password?.value ?? null,
-    passwordAlias: password?.alias ?? null,
-    tls,
-  };
+  return { ...address, ...access };
 }
 
 function addressOf(view: ClusterView, name: string, usesTls: boolean): Address & { node: string } {

@@ -1,0 +1,34 @@
+/** The options of the verbs `export` and `import`. What they do is loaded on demand, from move-data.ts. */
+
+import type { Command } from 'commander';
+import { addAccessOptions } from './node-access.js';
+import type { TransferFlags } from './transfer-access.js';
+import { globalOptionsOf } from './verb.js';
+
+export function defineExport(verb: Command): void {
+  verb
+    .argument('<redis-url|file>', 'redis://[user@]host[:port], rediss:// for TLS, or a new file')
+    .option('--force', 'replace the file, or write into a server that is not empty');
+  defineTransfer(verb, 'export');
+}
+
+export function defineImport(verb: Command): void {
+  verb
+    .argument('<redis-url|file>', 'redis://[user@]host[:port], rediss:// for TLS, or an export')
+    .option('--force', 'write into a cluster that is not empty');
+  defineTransfer(verb, 'import');
+}
+
+function defineTransfer(verb: Command, direction: 'export' | 'import'): void {
+  verb
+    .option('--skip-unsupported', 'leave out what cannot be moved, instead of refusing')
+    .option('--redis-password-file <file>', 'password for the URL (default: $REDISCLI_AUTH)')
+    .option('--redis-tls-ca <file>', 'CA of a rediss:// server (default: the public CAs)')
+    .option('--redis-tls-cert <file>', 'certificate of this client, if that server wants one')
+    .option('--redis-tls-key <file>', 'its private key')
+    .option('--join <host:port>', 'a member of a cluster of `leto` processes, instead of --name');
+  addAccessOptions(verb).action(async (place: string, flags: TransferFlags, command: Command) => {
+    const { moveData } = await import('./move-data.js');
+    await moveData(direction, place, flags, globalOptionsOf(command));
+  });
+}

@@ -1,0 +1,104 @@
+/** Reads all data of a running server, or of a cluster's snapshot, with the commands that any client has. */
+
+import { KeyReader } from './key-reader.js';
+import type { RedisServer } from './redis-server.js';
+import { errorTextOf, replyFields, replyItems, replyText } from './replies.js';
+import { askOrFail, keysByDatabase, knowsCommand, type Responder, refusalBy } from './responder.js';
+import {
+  pieceElementsMax,
+  type TransferSource,
+  type TransferStep,
+  transferError,
+} from './steps.js';
+
+export class ServerSource implements TransferSource {
+  readonly label: string;
+  readonly isLive: boolean;
+  readonly clockAheadMs: number;
+  warnings: readonly string[] = [];
+  readonly #responder: Responder;
+  readonly #server: RedisServer | null;
+
+  private constructor(responder: Responder, server: RedisServer | null, clockAheadMs: number) {
+    this.label = responder.label;
+    this.isLive = server !== null;
+    this.clockAheadMs = clockAheadMs;
+    this.#responder = responder;
+    this.#server = server;
+  }
+
+  static live(server: RedisServer): ServerSource {
+    return new ServerSource(server, server, server.clockAheadMs);
+  }
+
+  /** For a source in which nothing changes, not even the time. */
+  static frozen(responder: Responder, clockAheadMs: number): ServerSource {
+    return new ServerSource(responder, null, clockAheadMs);
+  }
+
+  async countKeys(): Promise<number> {
+    return (await keysByDatabase(this.#responder)).reduce((sum, count) => sum + count, 0);
+  }
+
+  async *read(): AsyncGenerator<readonly TransferStep[]> {
+    const source = this.#responder;
+    const writesBefore = await this.#countWrites();
+    const reader = await KeyReader.of(source);
+    yield await this.#readLibraries();
+    yield await this.#findIndexes();
+    let isComplete = true;
+    for (const [database, announced] of (await keysByDatabase(source)).entries()) {
+      if (announced === 0) continue;
+      const select = ['SELECT', `${database}`];
+      await askOrFail(source, select);
+      yield [select];
+      const count = yield* this.#readDatabase(reader);
+      // The DBSIZE of Redis counts keys that have expired, so a scan may find fewer.
+      isComplete &&= count === announced || (this.isLive && count < announced);
+    }
+    const hasChanged = reader.changedCount > 0 || (await this.#countWrites()) > writesBefore;
+    if (isComplete && !hasChanged) return;
+    if (!this.isLive) throw transferError(`${this.label} did not yield all that it has counted`);
+    this.warnings = [
+      `${this.label} changed while it was read, so the copy is not of one moment; for an exact copy, stop its writers and import again`,
+    ];
+  }
+
+  /** Returns the number of keys that the scan has found. */
+  async *#readDatabase(reader: KeyReader): AsyncGenerator<readonly TransferStep[], number> {
+    let [cursor, count] = ['0', 0];
+    do {
+      const scan = ['SCAN', cursor, 'COUNT', `${pieceElementsMax}`];
+      const [next, keys] = replyItems(await askOrFail(this.#responder, scan));
+      cursor = replyText(next);
+      count += replyItems(keys).length;
+      yield* reader.read(replyItems(keys).map(replyText));
+    } while (cursor !== '0');
+    return count;
+  }
+
+  /** A number that writes raise; 0 when the server does not tell. */
+  async #countWrites(): Promise<number> {
+    return Number((await this.#server?.info())?.get('rdb_changes_since_last_save') ?? 0);
+  }
+
+  async #readLibraries(): Promise<TransferStep[]> {
+    if (!(await knowsCommand(this.#responder, 'FUNCTION'))) return [];
+    const list = ['FUNCTION', 'LIST', 'WITHCODE'];
+    const [reply] = await this.#responder.askAll([list]);
+    const error = errorTextOf(reply);
+    if (error?.startsWith('NOPERM'))
+      return [{ what: 'functions, which this user may not list', name: null }];
+    if (error !== null) throw refusalBy(this.#responder, list, error);
+    return replyItems(reply)
+      .map((library) => replyText(replyFields(library).get('library_code')))
+      .map((code) => ['FUNCTION', 'LOAD', 'REPLACE', code]);
+  }
+
+  /** The search module keeps its indexes outside the keys. */
+  async #findIndexes(): Promise<TransferStep[]> {
+    const [reply] = await this.#responder.askAll([['FT._LIST']]);
+    const names = reply?.type === 'array' ? reply.items.map(replyText) : [];
+    return names.map((name) => ({ what: 'search indexes', name }));
+  }
+}
