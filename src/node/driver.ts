@@ -15,10 +15,9 @@ import type {
   Effects,
   Input,
   Replica,
-  Request,
 } from '../replica/index.js';
 import { ClockReader } from './clock-reader.js';
-import { GatheredRequests } from './gathered-requests.js';
+import { type DriverRequest, GatheredRequests } from './gathered-requests.js';
 import type { HeldMessages } from './held-messages.js';
 
 /** Carries out effects. Inputs that a handler gives to the driver go into the next turn. */
@@ -108,7 +107,7 @@ export class Driver {
     this.#onIdle.length = 0;
   }
 
-  request(request: Request): void {
+  request(request: DriverRequest): void {
     this.#requests.add(request);
   }
 
@@ -272,8 +271,11 @@ export class Driver {
     const endMs = performance.now() + turnMsMax;
     let count = 0;
     for (const request of this.#requests.all) {
+      const { lastIndex } = this.#replica.raftState.log;
       this.#replica.handle({ type: 'request', request });
       count += 1;
+      // Refusals come out at the end of the turn, and only then hold back the forwarder's later writes.
+      if (isOrderedWrite(request) && this.#replica.raftState.log.lastIndex === lastIndex) break;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;
       if (isCheckDue && performance.now() >= endMs) break;
@@ -304,4 +306,10 @@ export class Driver {
     this.#diskTasks -= 1;
     this.#push(input);
   }
+}
+
+function isOrderedWrite({ client, command }: DriverRequest): boolean {
+  return (
+    client.isForwarder === true && client.writeOrder === 'kept' && command.spec.kind === 'write'
+  );
 }

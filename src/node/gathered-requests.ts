@@ -11,10 +11,15 @@ export const gatherMsMax = 4;
 /** So many writes are worth a batch in any case. */
 export const gatheredWritesMax = 256;
 
+export interface DriverRequest extends Request {
+  /** `isForwarder` is true for another node, which must not have a write accepted behind a refused one. */
+  readonly client: Request['client'] & { readonly isForwarder?: boolean };
+}
+
 export class GatheredRequests {
   readonly #countUncommitted: () => number;
   readonly #onDue: () => void;
-  #requests: Request[] = [];
+  #requests: DriverRequest[] = [];
   #isUrgent = false;
   #timer: NodeJS.Timeout | null = null;
 
@@ -25,7 +30,7 @@ export class GatheredRequests {
   }
 
   /** In the order of their arrival. */
-  get all(): readonly Request[] {
+  get all(): readonly DriverRequest[] {
     return this.#requests;
   }
 
@@ -36,7 +41,7 @@ export class GatheredRequests {
     return this.#isUrgent || length >= Math.min(this.#countUncommitted(), gatheredWritesMax);
   }
 
-  add(request: Request): void {
+  add(request: DriverRequest): void {
     this.#requests.push(request);
     if (request.command.spec.kind === 'read' || this.isDue) this.#hurry();
     else this.#timer ??= setTimeout(() => this.#hurry(), gatherMsMax);

@@ -13,6 +13,9 @@ import { ServerShutdown } from './server-shutdown.js';
 /** TCP probes a silent client after this time, as Redis does, so that a lost one is noticed. */
 const keepAliveDelayMs = 300_000;
 
+/** How long a node that stops waits for the replies to forwarded commands, which may need an election first. */
+const forwardedFinishMsMax = 3000;
+
 export class RespServer {
   readonly #service: ClientService;
   readonly #server: Server;
@@ -64,8 +67,10 @@ export class RespServer {
 
   /** Answers the commands in flight and runs no others. Resolves when the connections are closed, or after a timeout. */
   finishRequests(): Promise<void> {
-    for (const connection of this.#service.connections) connection.finish();
-    return this.#shutdown.untilClientsLeave();
+    const connections = [...this.#service.connections];
+    for (const connection of connections) connection.finish();
+    const isForwarding = connections.some(({ routes }) => routes.isBusy);
+    return this.#shutdown.untilClientsLeave(isForwarding ? forwardedFinishMsMax : undefined);
   }
 
   async close(): Promise<void> {

@@ -28,13 +28,10 @@ export class ServerShutdown {
    * Resolves when all clients have disconnected, or after a timeout. Until then a client learns
    * from a reply that another node leads; a closed connection would not tell it.
    */
-  async untilClientsLeave(): Promise<void> {
+  async untilClientsLeave(waitMsMax = clientsLeaveMsMax): Promise<void> {
     const timeout = new AbortController();
     const { signal } = timeout;
-    await Promise.race([
-      this.#closed,
-      setTimeout(clientsLeaveMsMax, null, { signal }).catch(() => {}),
-    ]);
+    await Promise.race([this.#closed, setTimeout(waitMsMax, null, { signal }).catch(() => {})]);
     timeout.abort();
   }
 

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
+import type { Message } from '../../src/raft/index.js';
 import { CommandRouter } from '../../src/server/forward/command-router.js';
 import { n1, n2 } from '../raft/node.js';
 import { startElected } from './test-cluster.js';
@@ -97,4 +98,55 @@ test('a node that forwards must connect anew after a refusal, so that it can sen
   assert.equal(await client.ask('set a 2'), '+OK');
   assert.match(String(await node.ask('set a 3')), /^-not leader/);
   assert.equal(await node.ask('get a'), '2');
+});
+
+/** Starts a cluster in mode `proxy` whose memory is full, and returns a client of a follower. */
+async function startFull(t: TestContext) {
+  const { nodes } = await startElected(t, {
+    settings: { follower: 'proxy', maxMemoryBytes: 5000 },
+  });
+  const client = await nodes[2].connect(t);
+  assert.equal(await client.ask(`set filler ${'x'.repeat(5000)}`), '+OK');
+  return { leader: nodes[0], client };
+}
+
+test('no write overtakes a refused one whose refusal is lost on the way to the follower', async (t) => {
+  const { leader, client } = await startFull(t);
+  const [forwarder = assert.fail()] = leader.service.connections;
+  forwarder.socket.cork();
+  client.send('set k 1', 'del k filler');
+  await leader.until(() => forwarder.client.lastCommand === 'del' && forwarder.writesPending === 0);
+  forwarder.socket.destroy();
+  const [set, deleted] = await client.values(2);
+  assert.deepEqual([deleted, await client.ask('get k')], [1, null]);
+  assert.match(String(set), /^-UNCERTAIN/);
+});
+
+test('what was held back behind a refusal gets the replies that it would at the leader', async (t) => {
+  const { leader, client } = await startFull(t);
+  const pairs = Array.from({ length: 20 }, () => ['set k 1', 'del k']).flat();
+  client.send(...pairs, 'get k', 'del filler');
+  const replies = (await client.values(42)).map((reply) => String(reply).slice(0, 4));
+  const expected = pairs.map((line) => (line === 'del k' ? '0' : '-OOM'));
+  assert.deepEqual(replies, [...expected, 'null', '1']);
+  assert.ok(leader.service.counters.connectionsReceived <= 2, 'it reconnects for each refusal');
+});
+
+test('a leader that removes itself finishes the writes of its clients at its successor', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next] = cluster.nodes;
+  const [client, operator] = [await leader.connect(t), await leader.connect(t)];
+  const { log } = leader.replica.raftState;
+  const removalIndex = log.lastIndex + 1;
+  // The followers store the write behind the removal, but the leader hears of the removal only.
+  const held: Message[] = [];
+  cluster.loses = (message) => message.to === n1 && held.push(message) > 0;
+  operator.send('leave n1');
+  await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
+  const acknowledgements = [...held];
+  client.send('rpush l 1', 'rpush l 2');
+  await leader.until(() => log.lastIndex === removalIndex + 2);
+  for (const message of acknowledgements) leader.driver.message(message);
+  assert.deepEqual(await client.values(2), [1, 2]);
+  assert.deepEqual(await (await next.connect(t)).ask('lrange l 0 -1'), ['1', '2']);
 });

@@ -90,6 +90,11 @@ export class ClientState implements NodeClient {
     this.watch = new Watch();
   }
 
+  /** True for another node that forwards the commands of a client: see RAFT FOLLOWER. */
+  get isForwarder(): boolean {
+    return this.followerMode !== 'proxy' && this.writeOrder !== null;
+  }
+
   /** False when the client does not want the answer to its latest request. */
   get wantsReply(): boolean {
     return this.replies === 'on' || this.replies === 'skipNext';

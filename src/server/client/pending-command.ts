@@ -8,7 +8,7 @@ import {
   type Reply,
   type SessionSerial,
 } from '../../kv/index.js';
-import type { Outcome } from '../../replica/index.js';
+import { defaultReplicaOptions, type Outcome } from '../../replica/index.js';
 import { sizeOfReply } from '../../resp/index.js';
 import type { ProxiedCommand } from '../forward/leader-proxy.js';
 import type { LeaderRoutes } from '../forward/leader-routes.js';
@@ -116,6 +116,9 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     const { origin, client } = this;
     origin.submittedCount -= 1;
     if (!this.isRepeatable) origin.submittedWrites -= 1;
+    // The refusal may get lost, and the write be sent again, so nothing may overtake it.
+    const lacksRoom = outcome.type === 'overloaded' || outcome.type === 'outOfMemory';
+    if (lacksRoom && client.isForwarder && !this.isRepeatable) client.writeOrder = 'broken';
     origin.router.handleOutcome(this, outcome, nowMs);
     if (origin.submittedWrites > 0) return;
     if (client.followerMode === 'proxy') client.writeOrder = 'kept';
@@ -134,7 +137,9 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    return this.mayWait;
+    // The replica takes all that waits behind a large write in one turn, in which a refusal could hold nothing back.
+    const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
+    return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }
 
   get database(): number {

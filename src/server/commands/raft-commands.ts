@@ -254,7 +254,7 @@ function setReads({ connection }: CommandContext, [word = '']: readonly ByteStri
 
 /**
  * RAFT FOLLOWER mode: sets the follower mode of this connection. A node that forwards commands adds `forwarder`: then
- * everything behind a refused write is refused too, until the node connects anew. Older leaders ignore that word.
+ * everything behind a refused write is refused too, until the node sends this again. Older leaders ignore that word.
  */
 function setFollower(
   { connection: { client } }: CommandContext,

@@ -8,19 +8,22 @@ import type { NodeId } from '../../raft/index.js';
 import type { Outcome } from '../../replica/index.js';
 import type { ConnectionTurns } from '../client/connection-turns.js';
 import type { PendingCommand, Router } from '../client/pending-command.js';
-import { knownLeader, leaderWithAddress, type NodeContext } from '../node-context.js';
+import { leaderWithAddress, type NodeContext } from '../node-context.js';
 import { ForwardingSessions } from './forwarding-sessions.js';
 import { LeaderRoutes } from './leader-routes.js';
+import { LeaderSearch } from './leader-search.js';
 import { replyTo } from './outcome-reply.js';
 
 export class CommandRouter implements Router {
   readonly #node: NodeContext;
   readonly #turns: ConnectionTurns;
+  readonly #search: LeaderSearch;
   readonly #forwardingSessions = new ForwardingSessions();
 
   constructor(node: NodeContext, turns: ConnectionTurns) {
     this.#node = node;
     this.#turns = turns;
+    this.#search = new LeaderSearch(node);
   }
 
   /** Answers a command, lets it wait, or forwards it. */
@@ -96,7 +99,7 @@ export class CommandRouter implements Router {
 
   newRoutes(): LeaderRoutes {
     const { settings } = this.#node;
-    const leaderAddress = () => knownLeader(this.#node)?.address ?? null;
+    const leaderAddress = () => this.#search.address();
     const [memory, turns, sessions] = [
       this.#node.clientMemory,
       this.#turns,
@@ -104,6 +107,7 @@ export class CommandRouter implements Router {
     ];
     return new LeaderRoutes({
       ...{ leaderAddress, memory, turns, sessions },
+      onLeaderMissed: (address) => this.#search.missed(address),
       // They may change before the leader is dialled.
       login: () => this.#node.access.login(),
       onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
