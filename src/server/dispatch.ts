@@ -6,6 +6,7 @@
 
 import { type ByteString, printable } from '../base/index.js';
 import {
+  type Command,
   type CommandSpec,
   errorReply,
   findCommand,
@@ -17,12 +18,13 @@ import {
 import type { RawRequest } from '../resp/index.js';
 import { noDatabaseReply } from './client/client-state.js';
 import type { Connection } from './client/connection.js';
-import type { PendingCommand } from './client/pending-command.js';
+import { type PendingCommand, PendingReply } from './client/pending-command.js';
 import { pendingAlone } from './client/pending-transaction.js';
 import { queuedReply, TransactionQueue } from './client/transaction-queue.js';
 import { refuseRdbCommand } from './commands/operator-commands.js';
 import type { CommandContext, NodeCommand } from './commands/server-command.js';
 import { findServerCommand } from './commands/server-commands.js';
+import { followerServiceOf, scriptAsRead } from './forward/follower-service.js';
 import type { NodeContext } from './node-context.js';
 
 const notAuthenticated = errorReply('NOAUTH Authentication required.');
@@ -71,10 +73,12 @@ function run(context: CommandContext, name: ByteString, args: readonly ByteStrin
 }
 
 function submitCommand(
-  { node: { access }, connection, session, submit }: CommandContext,
+  context: CommandContext,
   spec: CommandSpec,
   args: readonly ByteString[],
 ): Reply | null {
+  const { connection } = context;
+  const { access } = context.node;
   const { client } = connection;
   const database = client.transaction ? client.transaction.database : client.database;
   client.lastCommand = spec.help ? calledName(spec.name, args) : spec.name;
@@ -85,14 +89,33 @@ function submitCommand(
   const command = { spec, args, database };
   const allowed = access.isUsed ? access.prepare(connection, command) : command;
   if ('type' in allowed) return allowed;
-  if (client.transaction) {
+  if (client.transaction)
     connection.answer(client.transaction.add({ command }, args) ?? queuedReply);
-  } else {
-    const pending = pendingAlone(allowed, connection, session);
-    connection.awaitOutcome(pending);
-    submit(pending);
-  }
+  else submitAlone(context, command, allowed);
   return null;
+}
+
+/** `allowed` is the command as the client's user may run it. */
+function submitAlone(
+  { node, connection, session, submit }: CommandContext,
+  command: Command,
+  allowed: Command,
+): void {
+  // A resent command with a session must get its stored reply, which only the log has.
+  const service = session ? null : followerServiceOf(node, connection.client, command);
+  if (service === 'atLeader') {
+    const reply = new PendingReply(connection);
+    connection.waitFor(reply);
+    connection.routes.forwardAdmin([command.spec.name, ...command.args], reply);
+    return;
+  }
+  const pending = pendingAlone(
+    service ? scriptAsRead(allowed, service) : allowed,
+    connection,
+    session,
+  );
+  connection.awaitOutcome(pending);
+  submit(pending);
 }
 
 function runServerCommand(

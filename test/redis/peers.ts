@@ -28,9 +28,9 @@ export class RedisPeer {
     return new RedisPeer(socket);
   }
 
-  static async start(t: Ending): Promise<RedisPeer> {
+  static async start(t: Ending, ...more: readonly string[]): Promise<RedisPeer> {
     const port = await reservePorts(1);
-    const flags = ['--port', String(port), '--save', '', '--appendonly', 'no'];
+    const flags = ['--port', String(port), '--save', '', '--appendonly', 'no', ...more];
     endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
     for (;;) {
       const socket = connect(port, '127.0.0.1');
@@ -43,9 +43,13 @@ export class RedisPeer {
     }
   }
 
+  get port(): number {
+    return this.#socket.remotePort ?? 0;
+  }
+
   /** Opens another connection to the same server. */
   async another(t: Ending): Promise<RedisPeer> {
-    const socket = endWithTest(t, connect(this.#socket.remotePort ?? 0, '127.0.0.1'));
+    const socket = endWithTest(t, connect(this.port, '127.0.0.1'));
     await once(socket, 'connect');
     return new RedisPeer(socket);
   }

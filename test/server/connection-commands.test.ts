@@ -134,8 +134,8 @@ test('CLIENT LIST has a line for each connection, and CLIENT INFO has the line o
       line.replace(/:\d+ /g, ':0 ').replace(/(fd|age|idle|-mem|omem)=\d+/g, '$1=0'),
     ),
     [
-      'id=1 addr=127.0.0.1:0 laddr=127.0.0.1:0 fd=0 name=one age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 multi-mem=0 omem=0 tot-mem=0 events=r cmd=get user=default redir=-1 resp=2 lib-name= lib-ver=',
-      'id=2 addr=127.0.0.1:0 laddr=127.0.0.1:0 fd=0 name=two age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 multi-mem=0 omem=0 tot-mem=0 events=r cmd=client|list user=default redir=-1 resp=3 lib-name= lib-ver=',
+      'id=1 addr=127.0.0.1:0 laddr=127.0.0.1:0 fd=0 name=one age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=get user=default redir=-1 resp=2 lib-name= lib-ver=',
+      'id=2 addr=127.0.0.1:0 laddr=127.0.0.1:0 fd=0 name=two age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=client|list user=default redir=-1 resp=3 lib-name= lib-ver=',
     ],
   );
   assert.ok(lines[0]?.includes(`laddr=127.0.0.1:${node.port}`));

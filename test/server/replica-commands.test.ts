@@ -20,6 +20,28 @@ test('WAIT counts the followers that hold what its connection wrote', async (t) 
   assert.match(String(await other.ask('wait 1 0')), /^-ERR WAIT cannot be used/);
 });
 
+test("WAITAOF also waits for the leader's disk, which a majority need not include", async (t) => {
+  const [leader, follower] = (await startElected(t)).nodes;
+  const [client, other] = [await leader.connect(t), await follower.connect(t)];
+  leader.isDiskWorking = false;
+  client.send('set k 1', 'waitaof 0 2 0', 'waitaof 1 0 10', 'waitaof 1 2 0');
+  assert.deepEqual(await client.values(3), ['+OK', [0, 2], [0, 2]]);
+  await leader.until(() => leader.service.replicaWaits.size === 1);
+  leader.mendDisk();
+  assert.deepEqual(await client.value(), [1, 2]);
+  assert.match(String(await client.ask('waitaof 2 0 0')), /^-ERR value is out of range/);
+  other.send(
+    'raft follower readonly',
+    'waitaof 0 0 0',
+    'raft follower proxy',
+    'set k 2',
+    'waitaof 1 2 0',
+  );
+  const [, refusal, , , forwarded] = await other.values(5);
+  assert.match(String(refusal), /^-ERR WAITAOF cannot be used with replica/);
+  assert.deepEqual(forwarded, [1, 2]);
+});
+
 test('WAIT ends when followers have stored enough, or when its client leaves or is unblocked', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;

@@ -23,13 +23,11 @@ import {
 } from '../../kv/index.js';
 import { beforeLog } from '../../raft/index.js';
 import { describeClient } from '../client/client-list.js';
+import { nodeUserName } from '../client/client-state.js';
 import type { Connection } from '../client/connection.js';
 import type { NodeRequest, RequestOrigin } from '../node-request.js';
 import { AccessLog } from './access-log.js';
 import { PasswordGuesses } from './password-guesses.js';
-
-/** The name by which the other nodes log in when they forward commands; no user can have it. */
-export const nodeUserName = ' node';
 
 const deniedTexts = {
   key: 'NOPERM this user has no permissions to access one of the keys used as arguments',

@@ -27,10 +27,15 @@ interface Refused {
 interface LoggedRefusal extends Refused {
   count: number;
   latestMs: number;
+  readonly id: number;
+  /** Dates, unlike `latestMs`. */
+  readonly createdAtMs: number;
+  readonly updatedAtMs: number;
 }
 
 export class AccessLog {
   #entries: LoggedRefusal[] = [];
+  #nextId = 0;
 
   add(refused: Refused): void {
     const nowMs = performance.now();
@@ -44,7 +49,11 @@ export class AccessLog {
         entry.username === username &&
         nowMs - entry.latestMs < repeatMsMax,
     );
-    const entry = { ...refused, object, username, count: (same?.count ?? 0) + 1, latestMs: nowMs };
+    const updatedAtMs = Date.now();
+    const first = same ?? { id: this.#nextId, createdAtMs: updatedAtMs, count: 0 };
+    if (!same) this.#nextId += 1;
+    const latest = { object, username, count: first.count + 1, latestMs: nowMs, updatedAtMs };
+    const entry = { ...first, ...refused, ...latest };
     const others = this.#entries.filter((each) => each !== same);
     this.#entries = [entry, ...others].slice(0, accessLogMax);
   }
@@ -66,6 +75,9 @@ export class AccessLog {
           [bulkReply('username'), bulkReply(entry.username)],
           [bulkReply('age-seconds'), doubleReply(`${(nowMs - entry.latestMs) / 1000}`)],
           [bulkReply('client-info'), bulkReply(entry.clientInfo)],
+          [bulkReply('entry-id'), integerReply(entry.id)],
+          [bulkReply('timestamp-created'), integerReply(entry.createdAtMs)],
+          [bulkReply('timestamp-last-updated'), integerReply(entry.updatedAtMs)],
         ]),
       ),
     );

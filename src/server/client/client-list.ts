@@ -3,7 +3,7 @@
 import { descriptorOf } from '../descriptors.js';
 import type { Connection } from './connection.js';
 
-/** Returns the line of one connection, with those fields of Redis that have a meaning here. */
+/** Returns the line of one connection. It has all fields of Redis, because clients expect them: 0 for buffers that we lack. */
 export function describeClient(connection: Connection): string {
   const { address, socket, client } = connection;
   const nowMs = performance.now();
@@ -15,19 +15,25 @@ export function describeClient(connection: Connection): string {
     name: client.name,
     age: Math.floor((nowMs - client.openedAtMs) / 1000),
     idle: Math.floor((nowMs - client.lastActiveMs) / 1000),
-    flags:
-      connection.isWaiting || connection.isPostponed ? 'b' : client.subscribed.size > 0 ? 'P' : 'N',
+    flags: flagsOf(connection),
     db: client.database ?? 0,
     sub: client.subscribed.channel.size,
     psub: client.subscribed.pattern.size,
     ssub: client.subscribed.shard.size,
     multi: client.transaction?.size ?? -1,
+    qbuf: 0,
+    'qbuf-free': 0,
+    'argv-mem': 0,
     'multi-mem': client.transaction?.bytes ?? 0,
+    rbs: 0,
+    rbp: 0,
+    obl: 0,
+    oll: 0,
     omem: connection.owedBytes,
     'tot-mem': connection.ownBytes,
     events: 'r',
     cmd: client.lastCommand || 'NULL',
-    user: client.userName,
+    user: client.shownUserName,
     redir: -1,
     resp: client.protocol,
     'lib-name': client.libName,
@@ -36,4 +42,19 @@ export function describeClient(connection: Connection): string {
   return Object.entries(fields)
     .map(([name, value]) => `${name}=${value}`)
     .join(' ');
+}
+
+function flagsOf({ client, isWaiting, isPostponed }: Connection): string {
+  const flags = {
+    P: client.subscribed.size > 0,
+    x: client.transaction !== null,
+    b: isWaiting || isPostponed,
+    e: client.switches.noEvict,
+    T: client.switches.noTouch,
+  };
+  return (
+    Object.entries(flags)
+      .flatMap(([flag, isSet]) => (isSet ? [flag] : []))
+      .join('') || 'N'
+  );
 }

@@ -16,6 +16,9 @@ export const noDatabaseReply = errorReply(
   `ERR no database is selected, because SELECT was refused; there are ${databaseCount}, from 0 on`,
 );
 
+/** The name by which the other nodes log in when they forward commands; no user can have it. */
+export const nodeUserName = ' node';
+
 /** The version of RESP that a connection speaks. */
 export type Protocol = 2 | 3;
 
@@ -41,6 +44,8 @@ export class ClientState implements NodeClient {
   libName = '';
   libVersion = '';
   lastCommand = '';
+  /** What CLIENT NO-EVICT and CLIENT NO-TOUCH have set. Only CLIENT LIST shows it. */
+  readonly switches = { noEvict: false, noTouch: false };
   /** By `performance.now()`, like `openedAtMs`: a change of the date leaves both alone. */
   lastActiveMs: number;
   /**
@@ -84,10 +89,16 @@ export class ClientState implements NodeClient {
     this.protocol = 2;
     this.replies = 'on';
     this.name = '';
+    Object.assign(this.switches, { noEvict: false, noTouch: false });
     this.session = null;
     this.database = 0;
     this.transaction = null;
     this.watch = new Watch();
+  }
+
+  /** The name of the user in replies, which has no blank. Redis has this one for a connection that may do all. */
+  get shownUserName(): ByteString {
+    return this.userName === nodeUserName ? '(superuser)' : this.userName;
   }
 
   /** True for another node that forwards the commands of a client: see RAFT FOLLOWER. */

@@ -1,9 +1,9 @@
 /**
- * The clients that wait in WAIT until so many followers have stored what they wrote. Only a leader knows that. For
+ * The clients that wait in WAIT or WAITAOF until enough nodes have stored what they wrote. Only a leader knows that. For
  * clients that wait for data, as in BLPOP, see waiting-clients.ts.
  */
 
-import { errorReply, integerReply, type Reply } from '../../kv/index.js';
+import { arrayReply, errorReply, integerReply, type Reply } from '../../kv/index.js';
 import type { LogIndex } from '../../raft/index.js';
 import type { Replica } from '../../replica/index.js';
 import { timerMsMax } from '../server-limits.js';
@@ -11,18 +11,23 @@ import type { CommandOrigin, PendingReply } from './pending-command.js';
 
 const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 
-interface ReplicaWait {
-  readonly pending: PendingReply;
+interface StoredGoal {
   /** What the client wrote last. */
   readonly index: LogIndex;
   readonly followersMin: number;
+  /** 1 when the leader's own disk must have it too, which a majority need not include. Null for WAIT, which does not ask. */
+  readonly localMin: number | null;
+}
+
+interface ReplicaWait extends StoredGoal {
+  readonly pending: PendingReply;
   /** Null when the client waits as long as it takes. */
   readonly timer: NodeJS.Timeout | null;
   /** Called when this node leads no more. */
   readonly onLost: () => void;
 }
 
-interface WaitOptions extends Pick<ReplicaWait, 'pending' | 'index' | 'followersMin' | 'onLost'> {
+interface WaitOptions extends Omit<ReplicaWait, 'timer'> {
   /** 0 forever. */
   readonly timeoutMs: number;
 }
@@ -31,7 +36,7 @@ interface WaitOptions extends Pick<ReplicaWait, 'pending' | 'index' | 'followers
 export class ReplicaWaits {
   readonly #replica: Replica;
   readonly #waits = new Map<CommandOrigin, ReplicaWait>();
-  /** What the followers had stored when the waits were last looked at. */
+  /** What this node and the followers had stored when the waits were last looked at. */
   #matched: readonly LogIndex[] = [];
 
   constructor(replica: Replica) {
@@ -42,13 +47,14 @@ export class ReplicaWaits {
     return this.#waits.size;
   }
 
-  /** Returns how many followers are known to have stored an entry. */
-  countHolders(index: LogIndex): number {
-    return countFrom(index, this.#matchedByNow());
+  /** Returns the reply if enough nodes have stored the entry already, and otherwise null. */
+  replyIfReached(goal: StoredGoal): Reply | null {
+    const matched = this.#matchedByNow();
+    return isReached(goal, matched) ? replyOf(goal, matched) : null;
   }
 
   add(origin: CommandOrigin, { timeoutMs, ...wait }: WaitOptions): void {
-    const onTimeout = () => this.#end(origin, integerReply(this.countHolders(wait.index)));
+    const onTimeout = () => this.#end(origin, replyOf(wait, this.#matchedByNow()));
     const timer = timeoutMs > 0 ? setTimeout(onTimeout, Math.min(timeoutMs, timerMsMax)) : null;
     this.#waits.set(origin, { ...wait, timer });
   }
@@ -67,17 +73,15 @@ export class ReplicaWaits {
     const isSame = matched.every((index, at) => index === this.#matched[at]);
     if (isSame && matched.length === this.#matched.length) return;
     this.#matched = matched;
-    for (const [origin, { index, followersMin }] of [...this.#waits]) {
-      const holders = countFrom(index, matched);
-      if (holders >= followersMin) this.#end(origin, integerReply(holders));
-    }
+    for (const [origin, wait] of [...this.#waits])
+      if (isReached(wait, matched)) this.#end(origin, replyOf(wait, matched));
   }
 
   /** Ends the wait of a client. Returns false when it does not wait. */
   unblock(origin: CommandOrigin, isError: boolean): boolean {
     const wait = this.#waits.get(origin);
     if (!wait) return false;
-    this.#end(origin, isError ? unblockedReply : integerReply(this.countHolders(wait.index)));
+    this.#end(origin, isError ? unblockedReply : replyOf(wait, this.#matchedByNow()));
     return true;
   }
 
@@ -94,14 +98,30 @@ export class ReplicaWaits {
     pending?.settle(reply);
   }
 
-  /** Returns up to where each follower is known to have stored the log. */
+  /** Returns up to where this node, and then each follower, is known to have stored the log. */
   #matchedByNow(): readonly LogIndex[] {
-    const { leadership, id } = this.#replica.raftState;
+    const { leadership, id, durable } = this.#replica.raftState;
     const followers = [...(leadership?.progress ?? [])].filter(([peer]) => peer !== id);
-    return followers.map(([, { matchIndex }]) => matchIndex);
+    return [durable.lastIndex, ...followers.map(([, { matchIndex }]) => matchIndex)];
   }
 }
 
-function countFrom(index: LogIndex, matched: readonly LogIndex[]): number {
-  return matched.filter((match) => match >= index).length;
+function holdersOf(index: LogIndex, matched: readonly LogIndex[]) {
+  const count = (some: readonly LogIndex[]) => some.filter((match) => match >= index).length;
+  return { local: count(matched.slice(0, 1)), followers: count(matched.slice(1)) };
+}
+
+function isReached(
+  { index, followersMin, localMin }: StoredGoal,
+  matched: readonly LogIndex[],
+): boolean {
+  const { local, followers } = holdersOf(index, matched);
+  return followers >= followersMin && local >= (localMin ?? 0);
+}
+
+function replyOf({ index, localMin }: StoredGoal, matched: readonly LogIndex[]): Reply {
+  const { local, followers } = holdersOf(index, matched);
+  return localMin === null
+    ? integerReply(followers)
+    : arrayReply([local, followers].map(integerReply));
 }

@@ -304,7 +304,7 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
   whoami: {
     argCount: 0,
     help: ['', 'Return the user of this connection.'],
-    run: ({ connection }) => bulkReply(connection.client.userName),
+    run: ({ connection }) => bulkReply(connection.client.shownUserName),
   },
 });
 

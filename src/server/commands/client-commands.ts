@@ -20,7 +20,7 @@ import { PendingReply } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';
 import { clientTextBytesMax } from '../server-limits.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+import { type Subcommand, withSubcommands } from './subcommands.js';
 
 /** The most words that one CLIENT LIST or CLIENT KILL takes. */
 const wordsMax = 1024;
@@ -203,8 +203,12 @@ function unblockClient(
   return null;
 }
 
-function checkSwitch(_context: CommandContext, [word = '']: readonly ByteString[]): Reply {
-  return /^(on|off)$/i.test(word) ? okReply : syntaxErrorReply;
+function setSwitch(name: 'noEvict' | 'noTouch'): Subcommand['run'] {
+  return ({ connection }, [word = '']) => {
+    if (!/^(on|off)$/i.test(word)) return syntaxErrorReply;
+    connection.client.switches[name] = word.toLowerCase() === 'on';
+    return okReply;
+  };
 }
 
 /** Only ON is answered: the client does not expect anything else. */
@@ -351,12 +355,12 @@ const clientSubcommands = withSubcommands('client', {
     isAdmin: true,
     argCount: 1,
     help: ['(ON|OFF)', 'Accepted without effect: keys are never evicted, slow clients may be.'],
-    run: checkSwitch,
+    run: setSwitch('noEvict'),
   },
   'no-touch': {
     argCount: 1,
     help: ['(ON|OFF)', 'Accepted without effect: no command changes when a key was last used.'],
-    run: checkSwitch,
+    run: setSwitch('noTouch'),
   },
 });
 

@@ -16,8 +16,8 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../kv/index.js';
-import { nodeUserName } from '../access/access-control.js';
 import type { ClientState } from '../client/client-state.js';
+import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
 import { clientCommand, refuseName } from './client-commands.js';
 import { modeOf, redisVersion } from './info.js';

@@ -1,13 +1,7 @@
-/** WAIT and FAILOVER: what Redis lets clients ask of its replicas, by the means of Raft. */
+/** WAIT, WAITAOF and FAILOVER: what Redis lets clients ask of its replicas, by the means of Raft. */
 
 import type { ByteString } from '../../base/index.js';
-import {
-  errorReply,
-  integerReply,
-  notAnIntegerReply,
-  type Reply,
-  syntaxErrorReply,
-} from '../../kv/index.js';
+import { errorReply, notAnIntegerReply, type Reply, syntaxErrorReply } from '../../kv/index.js';
 import { beforeLog, type NodeId } from '../../raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import type { Connection } from '../client/connection.js';
@@ -22,14 +16,31 @@ const onFollower = errorReply(
   'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is ' +
     'configured to be writable (which is not the default) writes to replicas are just local and are not propagated.',
 );
+const aofOnFollower = errorReply(
+  'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and ' +
+    'are not propagated.',
+);
 const leadsNoMore = errorReply(
   'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
 );
 
-/** Waits until so many followers have stored what this connection wrote last, or for so long. */
+/** A follower confirms only what it has synced, so WAITAOF differs from WAIT only in asking for the leader's disk. */
+function runWaitAof(
+  context: CommandContext,
+  [local = '', ...args]: readonly ByteString[],
+): Reply | null {
+  if (!integerPattern.test(local)) return notAnIntegerReply;
+  if (local !== '0' && local !== '1')
+    return errorReply('ERR value is out of range, value must between 0 and 1');
+  if (args[0]?.startsWith('-')) return errorReply('ERR value is out of range, must be positive');
+  return runWait(context, args, Number(local));
+}
+
+/** Waits until enough nodes have stored what this connection wrote last, or until the timeout. */
 function runWait(
   { connection, node }: CommandContext,
   [count = '', timeout = '']: readonly ByteString[],
+  localMin: number | null = null,
 ): Reply | null {
   if (!integerPattern.test(count)) return notAnIntegerReply;
   if (!integerPattern.test(timeout))
@@ -38,25 +49,26 @@ function runWait(
   if (timeoutMs < 0) return errorReply('ERR timeout is negative');
   const { leadership, log } = node.replica.raftState;
   const { followerMode, lastWriteIndex } = connection.client;
-  if (!leadership && followerMode !== 'proxy') return refuseWait(connection, node, onFollower);
+  if (!leadership && followerMode !== 'proxy')
+    return refuseWait(connection, node, localMin === null ? onFollower : aofOnFollower);
   // A client that has written nothing here may ask about what it wrote through an earlier leader.
   const index = lastWriteIndex === beforeLog ? log.lastIndex : lastWriteIndex;
-  const holders = node.replicaWaits.countHolders(index);
-  if (leadership && holders >= followersMin) return integerReply(holders);
+  const goal = { index, followersMin, localMin };
+  const reply = leadership && node.replicaWaits.replyIfReached(goal);
+  if (reply) return reply;
   const pending = new PendingReply(connection, true);
   connection.waitFor(pending);
   const endMs = performance.now() + timeoutMs;
   const askLeader = () =>
     forwardWait(connection, pending, () => {
       const leftMs = timeoutMs === 0 ? 0 : Math.max(1, Math.ceil(endMs - performance.now()));
-      return ['wait', count, `${leftMs}`];
+      return [...(localMin === null ? ['wait'] : ['waitaof', `${localMin}`]), count, `${leftMs}`];
     });
   const onLost = () =>
     followerMode === 'proxy'
       ? askLeader()
       : pending.settle(refuseWait(connection, node, leadsNoMore));
-  if (leadership)
-    node.replicaWaits.add(connection, { pending, index, followersMin, timeoutMs, onLost });
+  if (leadership) node.replicaWaits.add(connection, { ...goal, pending, timeoutMs, onLost });
   else askLeader();
   return null;
 }
@@ -142,6 +154,17 @@ export const replicaCommands: readonly ServerCommand[] = [
     categories: ['connection'],
     readsState: () => true,
     run: runWait,
+  },
+  {
+    name: 'waitaof',
+    arity: 4,
+    group: 'generic',
+    since: '7.2.0',
+    summary:
+      'Waits until the leader and a number of followers have synced the last write of this connection.',
+    categories: ['connection'],
+    readsState: () => true,
+    run: runWaitAof,
   },
   {
     name: 'failover',

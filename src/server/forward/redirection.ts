@@ -17,7 +17,7 @@ export interface Redirection {
 }
 
 /** Redis's own text; clients look for its first word and then connect anew. */
-const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
+export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
 export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
 
 /** Returns the reply of a node that does not lead; it means that the command will not happen. */

@@ -17,9 +17,13 @@ import { sortSteps } from '../keys/sort-command.js';
 import type { JudgedCommand } from '../users/permissions.js';
 import { elementScanSteps, messageSteps } from './command-steps.js';
 
-export const readOnlyReply = errorReply(
-  'ERR Write commands are not allowed from read-only scripts.',
-);
+const readOnlyReply = errorReply('ERR Write commands are not allowed from read-only scripts.');
+
+/** Returns the reply to a write in a read-only script. */
+export function refuseWrite({ scripts }: Store): Reply {
+  scripts.refusedWriteCount += 1;
+  return readOnlyReply;
+}
 
 /** The estimated memory of a message beyond its bytes. */
 const messageBytes = 64;
@@ -101,7 +105,7 @@ export function costOfUnknown(name: string): CommandCost {
 function publishCommand(isSharded: boolean): Run {
   return ([channel = '', text = ''], scope) => {
     const { store, isReadOnly } = scope;
-    if (isReadOnly) return readOnlyReply;
+    if (isReadOnly) return refuseWrite(store);
     const { publishedBytesMax } = store.owner.rules;
     scope.publishedBytes += messageBytes + channel.length + text.length;
     if (scope.publishedBytes > publishedBytesMax)

@@ -24,7 +24,7 @@ import {
 } from '../command.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { commandSteps, judgingSteps } from './command-steps.js';
-import { costOfUnknown, plainCommands, readOnlyReply } from './plain-commands.js';
+import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
 /** What a run of a script acts on. */
@@ -251,7 +251,7 @@ function writeRefusal(
   args: readonly ByteString[],
 ): Reply | null {
   if (spec.kind !== 'write') return null;
-  if (isReadOnly) return readOnlyReply;
+  if (isReadOnly) return refuseWrite(store);
   const isRefused = store.owner.isFull && !hasWritten && mayGrowMemory({ spec, args });
   return isRefused ? outOfMemoryReply : null;
 }
