@@ -101,6 +101,8 @@ export class ClientConnection {
    * reply. Rejects when the connection closes or times out: the commands may have taken effect.
    */
   askAll(commands: readonly (readonly ByteString[])[]): Promise<readonly RespReply[]> {
+    // A socket that has closed since the last reply reports nothing more.
+    if (this.#socket.closed) return Promise.reject(new ConnectionClosed(this.#foreignStart));
     assert(this.#pipeline === null && commands.length > 0, 'one pipeline at a time');
     return new Promise((resolve, reject) => {
       this.#pipeline = { length: commands.length, replies: [], resolve, reject };

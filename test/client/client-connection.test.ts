@@ -21,3 +21,15 @@ test('any number of connections share one listener on their signal, which closes
   await Promise.all(waiting.map((reply) => assert.rejects(reply, /the connection closed/)));
   await assert.rejects(open(), { name: 'AbortError' });
 });
+
+test('a command on a connection that has closed since its last reply is rejected', async (t) => {
+  const server = endWithTest(
+    t,
+    createServer((socket) => socket.end()),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const address = { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
+  const connection = await ClientConnection.open(address, 60_000);
+  await assert.rejects(connection.ask(['ping']), /the connection closed/);
+  await assert.rejects(connection.ask(['ping']), /the connection closed/);
+});
