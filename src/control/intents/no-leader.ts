@@ -2,6 +2,7 @@
 
 import { LetoError } from '../../base/index.js';
 import { commandLineFor } from '../verbs/write-verb.js';
+import { inEngineWords } from '../view/support.js';
 import type { ClusterView, NodeState } from '../view/view.js';
 
 /** Returns the error LETO_NODE_STATE for a verb that needs a leader. */
@@ -17,7 +18,10 @@ export function noLeaderError(view: ClusterView): LetoError {
       : []),
   ];
   if (reasons.length === 0) reasons.push(otherReason(view));
-  return new LetoError('LETO_NODE_STATE', `no leader: ${reasons.join(', and ')}`);
+  return new LetoError(
+    'LETO_NODE_STATE',
+    `${inEngineWords(view, 'no leader')}: ${reasons.join(', and ')}`,
+  );
 }
 
 function otherReason({ cluster, links }: ClusterView): string {

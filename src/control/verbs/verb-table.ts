@@ -355,8 +355,8 @@ const table = [
     group: 'look',
     summary: 'opens the terminal UI on a running cluster',
     details:
-      'Quitting with `q` leaves the cluster running. With `--web` it serves the browser page instead and prints its address.',
-    examples: ['attach', 'attach --watch', 'attach --web'],
+      'Quitting with `q` leaves the cluster running. With `--web` it serves the browser page instead and prints its address. With `--join` it shows a cluster of `leto` processes, as far as a Redis client can see it.',
+    examples: ['attach', 'attach --watch', 'attach --web', 'attach --join :5379'],
   }),
   shellVerb('events', {
     group: 'look',

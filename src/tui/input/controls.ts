@@ -9,7 +9,9 @@ import {
   type ClientLine,
   commandLineOf,
   type Intent,
+  isSupported,
   readClientLine,
+  verbLineOf,
 } from '../../control/index.js';
 import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
@@ -185,7 +187,10 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   async #dispatch(intent: Intent): Promise<void> {
-    const command = commandLineOf(intent, this.#view().cluster);
+    const view = this.#view();
+    const command = isSupported(view, 'shell')
+      ? commandLineOf(intent, view.cluster)
+      : verbLineOf(intent);
     this.#setNote({ text: `running: ${command}`, isFailure: false });
     try {
       await this.#cluster.dispatch(intent);

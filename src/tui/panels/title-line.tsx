@@ -97,7 +97,8 @@ function withName(scene: Scene, facts: Line, columns: number): Line {
   const { view, version, nowMs } = scene;
   const room = columns - lengthOf(facts);
   const act = actSpan(view.lastAct, nowMs, room);
-  const right = room < program.length + nameColumnsPreferred + version.length ? '' : `  ${version}`;
+  const wanted = Math.max(program.length + nameColumnsPreferred, act ? act.text.length + 2 : 0);
+  const right = room < wanted + version.length ? '' : `  ${version}`;
   const name = act ?? { text: nameOf(view.cluster, room - right.length), tone: 'strong' };
   const space = ' '.repeat(Math.max(0, room - right.length - name.text.length));
   return [name, ...facts, { text: space }, { text: right, tone: 'quiet' }];

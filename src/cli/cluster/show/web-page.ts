@@ -74,14 +74,15 @@ export async function startPage(flags: WebFlags, source: WebSource): Promise<Web
 
 /**
  * Opens the page in a browser if a flag asks for it, and returns the lines to print. The address of viewers
- * matters only where others can reach it.
+ * matters only where others can reach it, and with `watch` it is the only one.
  */
 export async function announcePage(
   page: WebServer | null,
-  { webHost = loopback, open = false }: WebFlags,
+  { webHost = loopback, open = false, watch = false }: WebFlags & { readonly watch?: boolean },
 ): Promise<string[]> {
   if (!page) return [];
   const { presenter, viewer } = page.address;
+  if (watch) return [await pageLine(viewer, open)];
   const line = await pageLine(presenter, open);
   return webHost === loopback ? [line] : [line, `to look only: ${viewer}`];
 }

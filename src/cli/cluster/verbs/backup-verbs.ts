@@ -51,7 +51,10 @@ async function backup(
   { name, json }: GlobalOptions,
 ): Promise<void> {
   const { writeBackup } = await import('../../../node/index.js');
-  const access = await findNodeAccess(name, node, flags);
+  const access = await findNodeAccess(name, node, flags, {
+    verb: 'backup',
+    capability: 'snapshot',
+  });
   exitAtSignals();
   const { header, bytes } = await writeBackup(file, { replaces }, (writer) =>
     backupMember(access, writer, version),

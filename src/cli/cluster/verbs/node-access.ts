@@ -2,7 +2,14 @@
 
 import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../base/index.js';
-import { type Address, type ClusterView, resolveNodeOrLeader } from '../../../control/index.js';
+import {
+  type Address,
+  type Capability,
+  type ClusterView,
+  isSupported,
+  resolveNodeOrLeader,
+  unsupportedText,
+} from '../../../control/index.js';
 import { printError } from '../../shell/output.js';
 import { readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
@@ -24,28 +31,43 @@ export function addAccessOptions(verb: Command): Command {
 }
 
 /**
- * Reads the files of the password and of TLS.
+ * Reads the files of the options. `tls` is for a connection, and `certificates` the same as the cluster's options have it.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags) {
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   for (const warning of password?.warnings ?? []) printError(warning);
-  const access = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
-  const tls = access && (await import('../../../node/index.js')).toTlsDialOptions(access.tls);
-  return { password: password?.value ?? null, passwordAlias: password?.alias ?? null, tls };
+  const certificates =
+    readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now())?.tls ?? null;
+  const tls =
+    certificates && (await import('../../../node/index.js')).toTlsDialOptions(certificates);
+  return {
+    password: password?.value ?? null,
+    passwordAlias: password?.alias ?? null,
+    tls,
+    certificates,
+  };
 }
 
 /**
  * Returns what a client needs to reach a node, which may be `leader`.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
  */
-export async function findNodeAccess(cluster: string, node: string, flags: AccessFlags) {
-  const access = await readAccess(flags);
-  const address = await withCluster(cluster, async (client) =>
-    addressOf((await client.watch()).view(), node, access.tls !== null),
-  );
-  return { ...address, ...access };
+export async function findNodeAccess(
+  cluster: string,
+  node: string,
+  flags: AccessFlags,
+  need?: { readonly verb: string; readonly capability: Capability },
+) {
+  const { password, passwordAlias, tls } = await readAccess(flags);
+  const address = await withCluster(cluster, async (client) => {
+    const view = (await client.watch()).view();
+    if (need && !isSupported(view, need.capability))
+      throw badOption(unsupportedText(need.verb, view));
+    return addressOf(view, node, tls !== null);
+  });
+  return { ...address, password, passwordAlias, tls };
 }
 
 function addressOf(view: ClusterView, name: string, usesTls: boolean): Address & { node: string } {

@@ -51,7 +51,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['ok, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
   ['rejected, or no vote', <MessageMark key="" kind="no" label="" />, 'messages'],
   ['lost message', <MessageMark key="" kind="lost" label="" />, 'messages'],
-  ['partition', drawing(<WallPiece line={line} />), 'partition'],
+  ['partition', drawing(<WallPiece line={line} />), 'isolate'],
   ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />), 'cut'],
   [
     'slow or lossy link',
