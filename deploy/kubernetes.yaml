@@ -116,7 +116,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # Node would size its heap from the memory limit, and too small for the node's budget.
+            # Node would give its heap only a part of the memory limit, and the heap must hold the node's budget.
             - name: NODE_OPTIONS
               value: --max-old-space-size=3072
           ports:
