@@ -11,6 +11,7 @@ import {
   faultyLinksAfter,
   type KeeperNews,
   type KeeperPlan,
+  type KeysAnswer,
   lifeError,
   type NodeId,
   newClusterView,
@@ -18,6 +19,7 @@ import {
   type Question,
   resolveNode,
   resolveTarget,
+  type Telemetry,
 } from '../../control/index.js';
 import { allDone } from '../all-done.js';
 import {
@@ -31,6 +33,7 @@ import { loopback } from '../threads/node-settings.js';
 import type { Threads } from '../threads/threads.js';
 import { Board } from '../watch/board.js';
 import { NodeLines } from '../watch/node-lines.js';
+import { StorePoll } from '../watch/store-poll.js';
 import { KeeperProcess } from './keeper-process.js';
 import { findRedisProgram } from './redis-program.js';
 
@@ -94,6 +97,7 @@ class SentinelEngine implements ClusterEngine {
   readonly isTemporary = true;
   readonly #keeper: KeeperProcess;
   readonly #lines = new NodeLines();
+  readonly #stores: StorePoll;
   #lastLinkChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
 
@@ -101,6 +105,7 @@ class SentinelEngine implements ClusterEngine {
     this.dataDir = folder;
     const nodes = ids.map((id) => newNodeView(id, loopback, join(folder, id)));
     this.board = new Board({ ...newClusterView(name, 1, nodes), supports, engineName });
+    this.#stores = new StorePoll(this.board, (id, max) => this.#listKeys(id, '', max));
     this.#keeper = new KeeperProcess({
       code: keeper,
       folder,
@@ -150,8 +155,16 @@ class SentinelEngine implements ClusterEngine {
     assert(type === 'lines' || type === 'keys', 'an engine is only asked what it supports');
     const id = resolveNode(this.board.view, question.node);
     if (type === 'lines') return { lines: this.#lines.of(id) };
-    const { keys } = await this.#keeper.order({ ...question, id });
+    return this.#listKeys(id, question.prefix, question.max);
+  }
+
+  async #listKeys(id: NodeId, prefix: string, max: number): Promise<KeysAnswer> {
+    const { keys } = await this.#keeper.order({ type: 'keys', id, prefix, max });
     return assertPresent(keys, 'the keeper answers what it is asked');
+  }
+
+  watch(listener: (telemetry: Telemetry) => void): () => void {
+    return this.#stores.watch(listener);
   }
 
   onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {
@@ -160,6 +173,7 @@ class SentinelEngine implements ClusterEngine {
 
   /** The data is deleted, so there is no gentler way. */
   close(): Promise<void> {
+    this.#stores.stop();
     this.#closing ??= this.#keeper.close().then(() => {
       this.board.record(null, { type: 'stopped' });
       return deleteTemporaryFolder(this.dataDir);

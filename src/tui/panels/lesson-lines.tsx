@@ -3,6 +3,7 @@
 import {
   armedFaultTexts,
   describeLeader,
+  isSupported,
   type RequestNote,
   serviceOf,
   toStatus,
@@ -88,10 +89,23 @@ function clientSpans(scene: Scene, columns: number): Line {
   const last = requests.at(-1);
   const waiting = requests.findLast(({ note }) => note.state === 'waiting');
   const label: Span = { text: '  client', tone: 'strong' };
+  if (!isSupported(scene.view, 'messages')) return cutLine(typedSpans(scene, label), columns);
   if (!last) return cutLine([label, { text: '  no request yet', tone: 'quiet' }], columns);
   const older = waiting && waiting !== last ? requestSpans(waiting) : [];
   const both = [label, ...older, ...requestSpans(last)];
   return cutLine(lengthOf(both) <= columns ? both : [label, ...requestSpans(last)], columns);
+}
+
+/** Where nodes do not report their requests, only what was typed here is known. */
+function typedSpans({ ui }: Scene, label: Span): Line {
+  const last = ui.transcript.at(-1);
+  if (!last) return [];
+  const reply = oneLine(last.reply.join(' ')) || 'waiting …';
+  return [
+    label,
+    { text: `  ${oneLine(last.command)} → ` },
+    { text: reply, tone: last.isFailure ? 'alert' : 'strong' },
+  ];
 }
 
 interface SentRequest {

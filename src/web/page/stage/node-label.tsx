@@ -23,7 +23,9 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const { labelLines } = layout;
   const phase = phaseOf(node);
   const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  const votes = labelLines > 0 ? votesText(view, node, isCramped) : null;
+  // An offset is always there, so it must not take the only line from the keys.
+  const hasRoom = labelLines > Number(!isSupported(view, 'raft'));
+  const votes = hasRoom ? votesText(view, node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);
   const keys = lines > 0 ? shownKeys(view, node, lines) : null;
   const { x, y, width, height } = box;

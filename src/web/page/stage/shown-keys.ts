@@ -1,6 +1,6 @@
 /** Which keys are shown beside the nodes. All nodes show the same ones, so that a difference stands out. */
 
-import type { ClusterView, NodeView } from '../../../control/index.js';
+import { type ClusterView, isSupported, type NodeView } from '../../../control/index.js';
 
 export interface ShownKey {
   readonly key: string;
@@ -22,7 +22,9 @@ export interface ShownKeys {
  */
 export function shownKeys(view: ClusterView, node: NodeView, lines: number): ShownKeys | null {
   if (!node.store) return null;
-  const applied = ({ report }: NodeView) => report?.lastApplied ?? 0;
+  // Without a log, the data of the latest epoch is the one that will stay.
+  const progress = isSupported(view, 'raft') ? 'lastApplied' : 'term';
+  const applied = ({ report }: NodeView) => report?.[progress] ?? 0;
   const nodes = view.nodes.filter(({ store }) => store).sort((a, b) => applied(b) - applied(a));
   const [newest = node] = nodes;
   const isStale = (one: NodeView, key: string) => {
