@@ -1,7 +1,7 @@
 /** Writes an export under a temporary name, and gives it its own name once it is on the disk and has been read back. */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, link, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { crc32c, LetoError } from '../base/index.js';
@@ -45,6 +45,8 @@ export class ExportWriter implements TransferTarget {
   static async create(path: string, options: ExportOptions): Promise<ExportWriter> {
     if (isDevice(path))
       throw unwritable(`${path} is a device or a pipe, but an export is read back; choose a file`);
+    if (existsSync(path) && statSync(path).isDirectory())
+      throw unwritable(`${path} is a folder; name a file in it`);
     if (!options.replaces && existsSync(path)) throw existsAlready(path);
     const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
     const file = await explained(path, () => {

@@ -8,7 +8,7 @@ import type { RespReply } from '../client/index.js';
 import { askAboutKey, checkKeyReply } from './key-replies.js';
 import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.js';
 import type { Responder } from './responder.js';
-import { type CommandWords, pieceElementsMax } from './steps.js';
+import { type CommandWords, pieceElementsMax, type TransferStep } from './steps.js';
 import type { FoundKey } from './value-forms.js';
 
 type Fields = ReadonlyMap<string, RespReply>;
@@ -71,7 +71,7 @@ class Pages {
 export async function* readStream(
   source: Responder,
   found: FoundKey,
-): AsyncGenerator<CommandWords[]> {
+): AsyncGenerator<TransferStep[]> {
   const { key } = found;
   const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
   const groups = replyItems(await askAboutKey(source, ['XINFO', 'GROUPS', key])).map(replyFields);
@@ -82,11 +82,15 @@ export async function* readStream(
     ['XGROUP', 'CREATE', key, 'leto', '0', 'MKSTREAM'],
     ['XGROUP', 'DESTROY', key, 'leto'],
   ];
+  if (stream.has('iids-tracked') && replyNumber(stream.get('iids-tracked')) > 0)
+    yield [{ what: 'the IDs by which XADD IDMP finds duplicates', name: key }];
   for (const group of groups) yield await groupCommands(source, key, group);
+  const seen = { hasReleased: false };
   const pending = groups
     .filter((group) => replyNumber(group.get('pending')) > 0)
-    .map((group) => pendingPages(source, key, replyText(group.get('name')), lastId));
+    .map((group) => pendingPages(source, key, replyText(group.get('name')), lastId, seen));
   yield* mergeEntries(key, entryPages(source, found, lastId), pending);
+  if (seen.hasReleased) yield [{ what: 'the marks of entries that XNACK has released', name: key }];
   const setId = ['XSETID', key, lastIdText];
   const counter = (name: string) => replyText(stream.get(name));
   yield [setId];
@@ -122,13 +126,20 @@ function entryPages(source: Responder, { key, step }: FoundKey, lastId: bigint):
   });
 }
 
-function pendingPages(source: Responder, key: ByteString, group: ByteString, lastId: bigint) {
+function pendingPages(
+  source: Responder,
+  key: ByteString,
+  group: ByteString,
+  lastId: bigint,
+  seen: { hasReleased: boolean },
+) {
   return new Pages(pieceElementsMax, lastId, async (range) => {
     const request = ['XPENDING', key, group, ...range];
     const [time, reply] = await source.askAll([['TIME'], request]);
     const nowMs = dateOfTime(time);
     return replyItems(checkKeyReply(source, request, reply)).map((pending) => {
       const [id = '', consumer = '', idleMs, deliveries = ''] = replyItems(pending).map(replyText);
+      seen.hasReleased ||= idleMs === '-1' && consumer === '';
       const state = ['TIME', `${nowMs - Number(idleMs)}`, 'RETRYCOUNT', deliveries];
       const command = ['XCLAIM', key, group, consumer, '0', id, ...state, 'FORCE', 'JUSTID'];
       return { id: idOfText(id), command };

@@ -22,6 +22,7 @@ export interface ServerAccess extends Address, Passwords {
   readonly advice: { readonly password: string; readonly tls: string };
 }
 
+const connectMsMax = 15_000;
 const silenceMsMax = 120_000;
 const clockReadings = 5;
 const shownReasonBytesMax = 200;
@@ -57,12 +58,19 @@ export class RedisServer implements Responder {
   /** For use after a long pause, in which either side may have closed the connection. It selects database 0. */
   async reconnect(): Promise<void> {
     this.close();
+    const deadline = new AbortController();
+    const timer = setTimeout(() => deadline.abort(), connectMsMax);
     try {
-      this.#connection = await ClientConnection.open(this.#access, silenceMsMax);
+      this.#connection = await ClientConnection.open(this.#access, silenceMsMax, deadline.signal);
       await this.#logIn(this.#connection);
-    } catch (error) {
+    } catch (thrown) {
+      // A server without TLS waits in silence for the rest of a handshake.
+      const silence = this.#access.tls ? 'no answer to the TLS handshake' : 'no answer';
+      const error = deadline.signal.aborted ? new Error(silence) : thrown;
       const reason = printable(thrownMessage(error).trim(), shownReasonBytesMax);
       throw transferError(`can't connect to ${this.label}: ${reason}; ${this.#adviceFor(error)}`);
+    } finally {
+      clearTimeout(timer);
     }
     this.isNode = await knowsCommand(this, 'RAFT');
     // Any member will do then, and so will a leader that steps down.

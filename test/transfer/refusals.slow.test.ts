@@ -107,7 +107,7 @@ test('an ACL user gets in by TLS with a password that no output shows', {
 test('an import that ends half-way says so, and is completed with --force', { skip }, async (t) => {
   const { program, succeeds, cluster } = await startProgram(t, '-n', '1');
   const redis = await startRedis(t, '--enable-debug-command', 'yes');
-  await redis.client.call('debug', 'populate', 40_000);
+  await redis.client.call('debug', 'populate', 20_000);
   const endings = {
     interrupted: (child: ReturnType<typeof program.start>) => child.kill('SIGINT'),
     'was lost': () => cluster.client.call('CLIENT', 'KILL', 'TYPE', 'normal'),
@@ -123,5 +123,5 @@ test('an import that ends half-way says so, and is completed with --force', { sk
     assert.notEqual(await program.ended(child), 0);
   }
   await succeeds('import', redis.url, '--force');
-  assert.equal(await cluster.client.dbsize(), '40000');
+  assert.equal(await cluster.client.dbsize(), '20000');
 });

@@ -50,7 +50,7 @@ export function urlAccess(url: RedisUrl, flags: TransferFlags): ServerAccess {
     advice: {
       password: 'its password comes from --redis-password-file or REDISCLI_AUTH',
       tls: url.usesTls
-        ? '--redis-tls-ca, --redis-tls-cert and --redis-tls-key'
+        ? '--redis-tls-ca, --redis-tls-cert and --redis-tls-key; without TLS, write redis://'
         : 'write rediss:// if it uses TLS',
     },
   };
