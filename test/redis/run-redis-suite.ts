@@ -1,6 +1,6 @@
 /**
  * Runs Redis's own test suite against a cluster, in the mode for servers that it has not started:
- * `npm run redis-suite -- <path of Redis 7.0.15's source> [unit ...]`. It needs `tclsh`, and prints for each
+ * `npm run redis-suite -- <path of Redis 7.2.6's source> [unit ...]`. It needs `tclsh`, and prints for each
  * unit how many tests pass, and which do not. docs/reference/compatibility.md says why.
  */
 
@@ -13,8 +13,8 @@ import { startCluster } from '../../src/library/index.js';
 import { reservePorts } from '../helpers/ports.js';
 import { type Ending, Endings, endWithTest, temporaryFolder } from '../helpers/resources.js';
 
-/** A unit that hangs is ended after this long. */
-const unitMsMax = 300_000;
+/** A unit that prints nothing for this long hangs, and is ended. A whole unit may take far longer. */
+const silenceMsMax = 600_000;
 /** Slow tests, and those of what a cluster has in another way: see docs/reference/compatibility.md. */
 const leftOutTags = '-slow -needs:debug -needs:repl -large-memory';
 /** How values are held in memory, which Redis shows by OBJECT ENCODING and DEBUG DIGEST. */
@@ -34,7 +34,7 @@ const skipped = [
 const suitePortsMax = 32;
 
 const [source, ...wanted] = process.argv.slice(2);
-if (source === undefined) throw new Error('give the path of the source of Redis 7.0.15');
+if (source === undefined) throw new Error('give the path of the source of Redis 7.2.6');
 
 /** Returns the units of the suite, without those that start servers of their own. */
 function unitsIn(path: string): string[] {
@@ -44,7 +44,7 @@ function unitsIn(path: string): string[] {
 }
 
 /** Where the suite sets what a unit asks for, or up to which size Redis packs a collection. */
-const settings = /r config set (\$param \$val|\w+-(max|compress)-\S+ [^\s\]};]+)/g;
+const settings = /r config set (\$param \$val\b|\w+-(max|compress)-\S+ [^\s\]};]+)/g;
 
 /**
  * Copies the suite, and lets it go on when such a parameter cannot be set, since few of its tests depend on
@@ -75,10 +75,11 @@ async function run(folder: string, unit: string, port: number): Promise<string[]
   let output = '';
   suite.stdout.on('data', (chunk) => {
     output += chunk;
+    timer.refresh();
   });
   // It starts a process of its own, which has to end with it.
   const end = () => process.kill(-(suite.pid as number), 'SIGKILL');
-  const timer = setTimeout(end, unitMsMax);
+  const timer = setTimeout(end, silenceMsMax);
   process.once('exit', end);
   await once(suite, 'close');
   process.off('exit', end);
