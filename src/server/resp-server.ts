@@ -69,8 +69,12 @@ export class RespServer {
   finishRequests(): Promise<void> {
     const connections = [...this.#service.connections];
     for (const connection of connections) connection.finish();
-    const isForwarding = connections.some(({ routes }) => routes.isBusy);
-    return this.#shutdown.untilClientsLeave(isForwarding ? forwardedFinishMsMax : undefined);
+    // A write that the replica still owes is forwarded if this node stops leading.
+    const mayForward = connections.some(
+      ({ client, routes, writesPending }) =>
+        routes.isBusy || (client.followerMode === 'proxy' && writesPending > 0),
+    );
+    return this.#shutdown.untilClientsLeave(mayForward ? forwardedFinishMsMax : undefined);
   }
 
   async close(): Promise<void> {
