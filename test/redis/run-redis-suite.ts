@@ -1,6 +1,6 @@
 /**
  * Runs Redis's own test suite against a cluster, in the mode for servers that it has not started:
- * `npm run redis-suite -- <path of Redis 7.2.6's source> [unit ...]`. It needs `tclsh`, and prints for each
+ * `npm run redis-suite -- <path of the source of Redis> [unit ...]`. It needs `tclsh`, and prints for each
  * unit how many tests pass, and which do not. docs/reference/compatibility.md says why.
  */
 
@@ -34,7 +34,7 @@ const skipped = [
 const suitePortsMax = 32;
 
 const [source, ...wanted] = process.argv.slice(2);
-if (source === undefined) throw new Error('give the path of the source of Redis 7.2.6');
+if (source === undefined) throw new Error('give the path of the source of Redis 7.0.15 or 7.2.6');
 
 /** Returns the units of the suite, without those that start servers of their own. */
 function unitsIn(path: string): string[] {

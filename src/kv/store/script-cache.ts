@@ -23,7 +23,10 @@ export class ScriptCache {
    * `StateMachine.takeSteps`. It is not part of the state.
    */
   spentSteps = 0;
-  /** How often a read-only script has tried to write, also inside `pcall`. It is not part of the state. */
+  /**
+   * How often a read-only script has tried to write, also inside `pcall`. It is not part of the state.
+   * @internal
+   */
   refusedWriteCount = 0;
   readonly published = new Publications();
   /** The number of scripts that have run, by which each gets other random numbers. */
