@@ -99,16 +99,22 @@ export async function* readStream(
   // Redis lets XSETID lower the last ID below that of a deleted entry, but not name both.
   const deleted = idOfText(deletedId) <= lastId ? ['MAXDELETEDID', deletedId] : [];
   yield [[...setId, 'ENTRIESADDED', counter('entries-added'), ...deleted]];
+  // These come last, because Redis 8 lowers ENTRIESREAD to the number of entries added so far.
+  yield groups.filter((group) => group.has('entries-read')).map((group) => readCount(key, group));
+}
+
+function readCount(key: ByteString, group: Fields): CommandWords {
+  const field = (name: string) => replyText(group.get(name));
+  const place = [key, field('name'), field('last-delivered-id')];
+  return ['XGROUP', 'SETID', ...place, 'ENTRIESREAD', field('entries-read')];
 }
 
 async function groupCommands(source: Responder, key: ByteString, group: Fields) {
   const name = replyText(group.get('name'));
   const place = [key, name, replyText(group.get('last-delivered-id'))];
-  const read = group.get('entries-read');
   const consumers = replyItems(await askAboutKey(source, ['XINFO', 'CONSUMERS', key, name]));
   return [
     ['XGROUP', 'CREATE', ...place],
-    ...(read ? [['XGROUP', 'SETID', ...place, 'ENTRIESREAD', replyText(read)]] : []),
     ...consumers
       .map((consumer) => replyText(replyFields(consumer).get('name')))
       .map((consumer) => ['XGROUP', 'CREATECONSUMER', key, name, consumer]),
