@@ -1,7 +1,7 @@
 /** Keeps asking whichever member listens at one address. Behind a Service or a forwarded port that may change. */
 
 import { setTimeout } from 'node:timers/promises';
-import type { ClientConnection } from '../client/index.js';
+import { type ClientConnection, integerIn, itemsIn } from '../client/index.js';
 import type { Address, NodeReport, TermRun } from '../control/index.js';
 import {
   connectToMember,
@@ -9,7 +9,7 @@ import {
   type MemberAccess,
   MemberRefusal,
 } from './member-connection.js';
-import { type MemberReading, readMember, replyItems, replyNumber } from './member-reading.js';
+import { type MemberReading, readMember } from './member-reading.js';
 import { findTermRuns } from './term-runs.js';
 
 /** A member that is silent for this long is unreachable. */
@@ -96,7 +96,7 @@ async function termRunsOf(
   if ((known.at(-1)?.term ?? 0) === report.lastLogTerm) return known;
   const runs = await findTermRuns(report, async (indexes) => {
     const replies = await connection.askAll(indexes.map((at) => ['raft', 'log', `${at}`, `${at}`]));
-    return replies.map((reply) => replyNumber(replyItems(replyItems(reply)[0])[1]));
+    return replies.map((reply) => integerIn(itemsIn(itemsIn(reply)[0])[1]));
   });
   const isSameLog = (await readMember(connection)).report.lastLogTerm === report.lastLogTerm;
   return isSameLog ? runs : [];

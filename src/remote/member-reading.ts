@@ -1,6 +1,12 @@
 /** Asks a member about itself and its peers. It uses only commands that earlier releases serve too. */
 
-import type { ClientConnection, RespReply } from '../client/index.js';
+import {
+  type ClientConnection,
+  integerIn,
+  itemsIn,
+  type RespReply,
+  stringIn,
+} from '../client/index.js';
 import {
   type Address,
   emptyReport,
@@ -44,11 +50,11 @@ export async function readMember(connection: ClientConnection): Promise<MemberRe
   const id = idIn(fields.get('id'));
   if (id === null) throw new MemberRefusal('it is not a leto node');
   const infoField = (name: string) =>
-    new RegExp(`^${name}:(\\w+)`, 'm').exec(replyText(server))?.[1] ?? '';
-  const counts = [...replyText(keyspace).matchAll(/:keys=(\d+)/g)];
+    new RegExp(`^${name}:(\\w+)`, 'm').exec(stringIn(server))?.[1] ?? '';
+  const counts = [...stringIn(keyspace).matchAll(/:keys=(\d+)/g)];
   return {
     id,
-    clusterId: replyText(fields.get('clusterId')) || null,
+    clusterId: stringIn(fields.get('clusterId')) || null,
     runId: infoField('run_id'),
     uptimeMs: 1000 * (Number(infoField('uptime_in_seconds')) || 0),
     report: { ...reportIn(id, fields), keys: counts.reduce((sum, [, n]) => sum + Number(n), 0) },
@@ -65,41 +71,41 @@ const numberNames = [
 ];
 
 function reportIn(id: NodeId, fields: Fields): NodeReport {
-  const idsAt = (name: string) => replyItems(fields.get(name)).flatMap((item) => idIn(item) ?? []);
+  const idsAt = (name: string) => itemsIn(fields.get(name)).flatMap((item) => idIn(item) ?? []);
   const [voters, learners] = [idsAt('voters'), idsAt('learners')];
-  const role = roles.find((one) => one === replyText(fields.get('role'))) ?? 'follower';
+  const role = roles.find((one) => one === stringIn(fields.get('role'))) ?? 'follower';
   return {
     ...emptyReport,
-    ...Object.fromEntries(numberNames.map((name) => [name, replyNumber(fields.get(name))])),
+    ...Object.fromEntries(numberNames.map((name) => [name, integerIn(fields.get(name))])),
     role: learners.includes(id) ? 'learner' : role,
     votedFor: idIn(fields.get('votedFor')),
     leader: idIn(fields.get('leader')),
     voter: voters.includes(id),
     voters,
     learners,
-    peers: replyItems(fields.get('peers')).map(replyFields).flatMap(peerIn),
+    peers: itemsIn(fields.get('peers')).map(replyFields).flatMap(peerIn),
   };
 }
 
 function peerIn(fields: Fields): PeerReport[] {
   const id = idIn(fields.get('id'));
   const [nextIndex, matchIndex] = [fields.get('nextIndex'), fields.get('matchIndex')].map(
-    replyNumber,
+    integerIn,
   );
-  const mode = replyText(fields.get('mode'));
+  const mode = stringIn(fields.get('mode'));
   return id === null ? [] : [{ id, mode, nextIndex, matchIndex } as PeerReport];
 }
 
 function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Address> {
-  const [leaderId, leaderAddress] = replyItems(leader);
-  const named = replyItems(sentinels)
+  const [leaderId, leaderAddress] = itemsIn(leader);
+  const named = itemsIn(sentinels)
     .map(replyFields)
     .map((fields) => {
-      const [host, port] = [replyText(fields.get('ip')), Number(replyText(fields.get('port')))];
+      const [host, port] = [stringIn(fields.get('ip')), Number(stringIn(fields.get('port')))];
       return [fields.get('name'), formatAddress({ host, port })] as const;
     });
   const advertised = new Map<NodeId, Address>();
-  for (const [name, text] of [[leaderId, replyText(leaderAddress)] as const, ...named]) {
+  for (const [name, text] of [[leaderId, stringIn(leaderAddress)] as const, ...named]) {
     const [id, address] = [idIn(name), parseAddress(text)];
     if (id !== null && address) advertised.set(id, address);
   }
@@ -107,26 +113,14 @@ function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Ad
 }
 
 function idIn(reply?: RespReply): NodeId | null {
-  const text = replyText(reply);
+  const text = stringIn(reply);
   return isValidName(text) ? nodeId(text) : null;
-}
-
-export function replyItems(reply?: RespReply): readonly RespReply[] {
-  return reply?.type === 'array' ? reply.items : [];
-}
-
-export function replyText(reply?: RespReply): string {
-  return reply?.type === 'bulk' ? reply.bytes : '';
-}
-
-export function replyNumber(reply?: RespReply): number {
-  return reply?.type === 'integer' ? Number(reply.value) : 0;
 }
 
 /** Reads a map as RESP2 has it: an array of names and values in turn. */
 function replyFields(reply?: RespReply): Fields {
-  const items = replyItems(reply);
+  const items = itemsIn(reply);
   return new Map(
-    items.flatMap((item, at) => (at % 2 === 1 ? [[replyText(items[at - 1]), item]] : [])),
+    items.flatMap((item, at) => (at % 2 === 1 ? [[stringIn(items[at - 1]), item]] : [])),
   );
 }

@@ -1,7 +1,7 @@
 /** The engine of `leto` processes elsewhere. It is one of their Redis clients, and knows what a client can ask. */
 
 import { assert, LetoError } from '../base/index.js';
-import type { RespReply } from '../client/index.js';
+import { integerIn, itemsIn, type RespReply, stringIn } from '../client/index.js';
 import { Board, type ClusterEngine, type EngineOrder } from '../cluster/index.js';
 import {
   type Address,
@@ -24,13 +24,7 @@ import {
   printableReply,
 } from './member-connection.js';
 import { memberSilenceMsMax } from './member-probe.js';
-import {
-  type MemberReading,
-  readMember,
-  replyItems,
-  replyNumber,
-  replyText,
-} from './member-reading.js';
+import { type MemberReading, readMember } from './member-reading.js';
 import { MemberWatch } from './member-watch.js';
 
 const supports: readonly Capability[] = [
@@ -132,7 +126,7 @@ class RemoteEngine implements ClusterEngine {
     return {
       node,
       firstLogIndex: reading.report.firstLogIndex,
-      entries: replyItems(reply).map(entryIn),
+      entries: itemsIn(reply).map(entryIn),
     };
   }
 
@@ -178,12 +172,12 @@ class RemoteEngine implements ClusterEngine {
 }
 
 function entryIn(reply: RespReply): LogEntryView {
-  const [index, term, command, state] = replyItems(reply);
+  const [index, term, command, state] = itemsIn(reply);
   return {
-    index: replyNumber(index),
-    term: replyNumber(term),
-    command: printableReply(replyText(command)),
-    committed: replyText(state) !== 'uncommitted',
-    applied: replyText(state) === 'applied',
+    index: integerIn(index),
+    term: integerIn(term),
+    command: printableReply(stringIn(command)),
+    committed: stringIn(state) !== 'uncommitted',
+    applied: stringIn(state) === 'applied',
   } as LogEntryView;
 }

@@ -2,8 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LetoError } from '../base/index.js';
+import { itemsIn } from '../client/index.js';
 import type { NodeId, NodeReport } from '../control/index.js';
-import { fieldsIn, itemsIn } from './readings.js';
+import { fieldsIn } from './readings.js';
 import type { RedisHost } from './redis-host.js';
 
 const transferMsMax = 20_000;

@@ -1,8 +1,8 @@
 /** Lists the keys of a server's first database, for the screens and for lessons. */
 
 import { LetoError, printable } from '../base/index.js';
+import { itemsIn, stringIn } from '../client/index.js';
 import { foundCharsMax, type KeysAnswer } from '../control/index.js';
-import { itemsIn, stringIn } from './readings.js';
 import type { RedisHost } from './redis-host.js';
 
 const keysPerScan = '1000';

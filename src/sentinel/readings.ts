@@ -1,6 +1,6 @@
 /** Reads what a server and a Sentinel say about themselves. */
 
-import type { RespReply } from '../client/index.js';
+import { itemsIn, type RespReply, stringIn } from '../client/index.js';
 
 export interface ServerReading {
   /** Null on a master. */
@@ -43,15 +43,6 @@ export function readSentinel([address, master]: readonly RespReply[]): SentinelR
   const [, port] = itemsIn(address).map(stringIn);
   const epoch = fieldsIn(master).get('config-epoch');
   return port && epoch ? { port: Number(port), epoch: Number(epoch) } : null;
-}
-
-export function itemsIn(reply: RespReply | undefined): readonly RespReply[] {
-  return reply?.type === 'array' ? reply.items : [];
-}
-
-export function stringIn(reply: RespReply | undefined): string {
-  if (reply?.type === 'simple') return reply.text;
-  return reply?.type === 'bulk' ? reply.bytes : '';
 }
 
 export function fieldsIn(reply: RespReply | undefined): Map<string, string> {

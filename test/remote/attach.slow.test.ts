@@ -12,7 +12,7 @@ import { toTlsDialOptions } from '../../src/transport/index.js';
 import { Authority } from '../helpers/certificates.js';
 import { LetoNodes, until } from '../helpers/leto.js';
 import { reservePorts } from '../helpers/ports.js';
-import { atEnd } from '../helpers/resources.js';
+import { atEnd, endWithTest } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
 import { releaseBuild } from '../releases/release-build.js';
 
@@ -72,16 +72,18 @@ test('behind a forwarded port, attach says that the advertised addresses do not 
     [1, 2, 3].map((number) => `\\b${nodes.respPort(number)}\\b`).join('|'),
     'g',
   );
-  const forwarder = createServer((client) => {
-    const member = connect(nodes.respPort(1), '127.0.0.1').setEncoding('latin1');
-    member.on('data', (text: string) =>
-      client.write(text.replace(advertised, `${closedPort}`), 'latin1'),
-    );
-    client.pipe(member).on('error', () => client.destroy());
-    client.on('error', () => {}).on('close', () => member.destroy());
-  }).listen(0, '127.0.0.1');
-  atEnd(t, () => void forwarder.close());
-  await once(forwarder, 'listening');
+  const forwarder = endWithTest(
+    t,
+    createServer((client) => {
+      const member = endWithTest(t, connect(nodes.respPort(1), '127.0.0.1')).setEncoding('latin1');
+      member.on('data', (text: string) =>
+        client.write(text.replace(advertised, `${closedPort}`), 'latin1'),
+      );
+      client.pipe(member).on('error', () => client.destroy());
+      client.on('error', () => {}).on('close', () => member.destroy());
+    }),
+  );
+  await once(forwarder.listen(0, '127.0.0.1'), 'listening');
   const { shows, tells } = await attach(t, (forwarder.address() as AddressInfo).port);
   await shows('id1 running', 'id2 unreachable', 'id3 unreachable');
   await tells(/the addresses that they advertise do not work from here/);
