@@ -6,12 +6,12 @@ import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../..
 import type { Store } from '../../store/store.js';
 import type { Scored } from '../../values/sorted-set.js';
 
-export function scoreText(store: Store, score: number): ByteString {
+export function formatScore(store: Store, score: number): ByteString {
   return formatDoubleAs(store.owner.rules.redisVersion, score);
 }
 
 export function scoreReply(store: Store, score: number | undefined): Reply {
-  return score === undefined ? nullReply : doubleReply(scoreText(store, score));
+  return score === undefined ? nullReply : doubleReply(formatScore(store, score));
 }
 
 /** Returns a flat list of members; with their scores it is one of pairs in RESP3. */

@@ -19,7 +19,7 @@ import { SortedSet } from '../../values/sorted-set.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
-import { scoredReply, scoreReply, scoreText } from './scored-reply.js';
+import { formatScore, scoredReply, scoreReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];
 
@@ -78,7 +78,7 @@ function runZscan(store: Store, [key = '', ...words]: Args): Reply {
   const entries = found.entries.filter((entry) => matches(entry.key));
   return scanReply(
     found.next,
-    entries.flatMap((entry) => [entry.key, scoreText(store, entry.value)]),
+    entries.flatMap((entry) => [entry.key, formatScore(store, entry.value)]),
   );
 }
 
