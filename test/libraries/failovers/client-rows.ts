@@ -1,0 +1,43 @@
+/** The clients of the table in docs/guides/clients.md, and the options with which they are tested. */
+
+export type ClientMode = 'Sentinel' | 'Cluster' | 'plain';
+
+export interface ClientRow {
+  readonly library: 'ioredis' | 'node-redis' | 'redis-py';
+  readonly mode: ClientMode;
+  /** All options besides the addresses and the master's name. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+/** Starts one client. A process of clients reads these as JSON, one a line. */
+export interface ClientTask extends ClientRow {
+  /** The nodes or Sentinels, that of the first leader first. A plain client takes the second. */
+  readonly ports: readonly number[];
+  /** The client adds the numbers from 1 on to this set. */
+  readonly key: string;
+}
+
+export const clientRows: readonly ClientRow[] = [
+  { library: 'ioredis', mode: 'Sentinel', options: {} },
+  {
+    library: 'ioredis',
+    mode: 'Sentinel',
+    options: { failoverDetector: true, sentinelCommandTimeout: 1000 },
+  },
+  { library: 'node-redis', mode: 'Sentinel', options: { replicaPoolSize: 1 } },
+  { library: 'redis-py', mode: 'Sentinel', options: { socket_timeout: 1 } },
+  {
+    library: 'ioredis',
+    mode: 'Cluster',
+    options: { scaleReads: 'slave', slotsRefreshInterval: 1000 },
+  },
+  { library: 'node-redis', mode: 'Cluster', options: { useReplicas: true } },
+  {
+    library: 'redis-py',
+    mode: 'Cluster',
+    options: { read_from_replicas: true, socket_timeout: 1 },
+  },
+  { library: 'ioredis', mode: 'plain', options: {} },
+  { library: 'node-redis', mode: 'plain', options: {} },
+  { library: 'redis-py', mode: 'plain', options: {} },
+];
