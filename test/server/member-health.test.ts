@@ -123,7 +123,8 @@ test('the last leader owns the slots until the next is elected, and the events a
   assert.equal(((await client.ask('cluster slots')) as unknown[][][])[0]?.[2]?.[1], old.port);
   assert.match(String(await client.ask('cluster nodes')), /master,fail - .* 0-16383\n/);
   assert.match(String(await client.ask('sentinel master x')), /^name,x,.*,s_down,master,/);
-  assert.equal(await client.ask('sentinel get-master-addr-by-name x'), null);
+  const address = ['127.0.0.1', String(old.port)];
+  assert.deepEqual(await client.ask('sentinel get-master-addr-by-name x'), address);
   assert.deepEqual(await client.ask('role'), [
     'slave',
     '127.0.0.1',

@@ -93,10 +93,14 @@ function checkQuorum({ node }: CommandContext): Reply {
   return { type: 'simple', text: `OK ${usable} Quorum and failover authorization can be reached` };
 }
 
-/** This reply has no flags to warn of a master that is gone, so a client gets none, and asks the next Sentinel. */
+/**
+ * Like Sentinel, it names the last leader during an election. Otherwise ioredis keeps asking, and closes for good when
+ * `+switch-master` arrives meanwhile. A node that knows of no leader but itself, or is cut off, names none.
+ */
 function masterAddress({ node }: CommandContext): Reply {
-  const { master, hasLeader } = topologyOf(node);
-  if (!master || !hasLeader) return nullArrayReply;
+  const { master, hasLeader, isInMinority } = topologyOf(node);
+  if (!master || master.id !== node.health.lastLeaderId) return nullArrayReply;
+  if (!hasLeader && (isInMinority || master.isSelf)) return nullArrayReply;
   return arrayReply([bulkReply(master.address.host), bulkReply(String(master.address.port))]);
 }
 

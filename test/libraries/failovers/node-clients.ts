@@ -22,6 +22,8 @@ function openIoredis({ mode, options, ports }: ClientTask): { write: Send; read:
     plain: () => new Redis({ ...nodes[1], ...options }),
   }[mode]();
   client.on('error', () => {});
+  // It closes for good when `+switch-master` arrives while it is connecting.
+  if (options.failoverDetector) client.on('end', () => client.connect().catch(() => {}));
   return { write: (key, member) => client.sadd(key, member), read: (key) => client.scard(key) };
 }
 
