@@ -22,7 +22,7 @@ import type { RedisRoles } from './roles.js';
 
 const pollMs = 100;
 
-export interface HostContext {
+interface HostContext {
   readonly program: string;
   readonly masterName: string;
   readonly network: RelayedNetwork;

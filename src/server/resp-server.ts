@@ -21,6 +21,7 @@ export class RespServer {
   readonly #server: Server;
   readonly #shutdown: ServerShutdown;
   readonly #descriptorsMax = readDescriptorsMax();
+  #isClosed = false;
 
   constructor(service: ClientService) {
     this.#service = service;
@@ -78,11 +79,17 @@ export class RespServer {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     for (const { socket } of this.#service.connections) socket.destroy();
     await this.#shutdown.done();
   }
 
   #accept(socket: Socket): void {
+    // A TLS handshake may end after `close`.
+    if (this.#isClosed) {
+      socket.destroy();
+      return;
+    }
     const { counters, connections, connectionsMax, settings } = this.#service;
     counters.connectionsReceived += 1;
     const admission = admit(descriptorOf(socket), this.#descriptorsMax);

@@ -33,6 +33,8 @@ export function paceHandshakes<T extends Server>(server: T): T {
       if (arrived.length === 1) setImmediate(takeTurn);
     });
   });
+  // Node only reports a handshake that has timed out. Its socket would stay, and keep the server from closing.
+  server.on('tlsClientError', (_error, socket: Socket) => socket.destroy());
   return server;
 }
 

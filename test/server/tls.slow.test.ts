@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { connect as connectPlain, type Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { type TestContext, test } from 'node:test';
 import { type ConnectionOptions, connect } from 'node:tls';
 import type { TlsSettings } from '../../src/control/index.js';
@@ -57,6 +59,34 @@ test('a RESP port with TLS serves clients with a certificate of its CA', openssl
     await sayByTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
     '+PONG\r\n+OK\r\n',
   );
+});
+
+/** A TLS client of which only the first message is sent, until `goOn` is called. */
+async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
+  const wire = endWithTest(
+    t,
+    connectPlain(port, '127.0.0.1').on('error', () => {}),
+  );
+  const socket = new Duplex({ read() {}, write: (chunk, _, done) => wire.write(chunk, done) });
+  endWithTest(
+    t,
+    connect({ socket, ...toTlsDialOptions(tls) }).on('error', () => {}),
+  );
+  await once(wire, 'readable');
+  return { wire, goOn: () => wire.on('data', (chunk) => socket.push(chunk)) };
+}
+
+test('a node stops although handshakes are abandoned, or end late', openssl, async (t) => {
+  const tls = await identity(t);
+  const node = await startLeader(t, { settings: { tls } });
+  const begin = () => beginHandshake(t, node.port, tls);
+  const [abandoned, late] = await Promise.all([begin(), begin()]);
+  const closed = [abandoned, late].map(({ wire }) => new Promise((end) => wire.on('close', end)));
+  abandoned.wire.resume().end();
+  const stopped = node.stop();
+  late.goOn();
+  await Promise.all([stopped, ...closed]);
+  assert.deepEqual([abandoned.wire.destroyed, late.wire.destroyed], [true, true]);
 });
 
 test('a TLS client on a plain RESP port is disconnected', async (t) => {
