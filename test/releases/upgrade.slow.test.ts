@@ -107,7 +107,7 @@ test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTI
   cluster.run(3, 'old');
   await usable(3);
   await cluster.lead(1);
-  await nodes.command(2, 'sentinel', 'failover', 'mymaster');
+  assert.equal(await nodes.ask(2, 'sentinel', 'failover', 'mymaster'), 'OK');
   assert.equal(await nodes.leader(2), 2);
 });
 

@@ -29,8 +29,10 @@ export async function runTrials(
   setup: Setup,
   patienceMs: Patience,
 ): Promise<TableCell[]> {
-  const started = [];
-  for (const fault of setup.faults) started.push({ fault, ...(await setup.start(t)) });
+  const starts = setup.faults.map(async (fault) => ({ fault, ...(await setup.start(t)) }));
+  // Nothing may start after the test has ended.
+  await Promise.allSettled(starts);
+  const started = await Promise.all(starts);
   const startClient = startClientProcesses(t);
   const rows = clientRows.filter(({ mode }) => mode === setup.mode);
   const trials = started.map(async ({ fault, ports, inject }) => {
@@ -38,13 +40,19 @@ export async function runTrials(
     await untilWorking(clients);
     const master = connectTo(t, await inject(fault));
     await master.connect();
-    // Whether Redis loses its last writes to a kill or a pause is a matter of timing.
-    const countsLoss = setup.server !== 'Redis' || (fault !== 'kill' && fault !== 'pause');
+    // On Redis, timing decides whether a kill or a pause loses writes, and whether a client leaves an isolated master.
+    const isRedis = setup.server === 'Redis';
+    const countsLoss = !isRedis || (fault !== 'kill' && fault !== 'pause');
+    const countsRecovery = !isRedis || fault !== 'isolate';
     const cellOf = async (client: RunningClient): Promise<TableCell> => {
       const { row } = client;
-      const isBack = await recovers(client, master, patienceMs(row, setup, fault));
-      const loss = countsLoss && (await hasLostWrites(client, master)) ? ', **loses writes**' : '';
-      return { row, setup, fault, text: `${isBack ? 'recovers' : 'stuck'}${loss}` };
+      const words: string[] = [];
+      if (countsRecovery) {
+        const isBack = await recovers(client, master, patienceMs(row, setup, fault));
+        words.push(isBack ? 'recovers' : 'stuck');
+      }
+      if (countsLoss && (await hasLostWrites(client, master))) words.push('**loses writes**');
+      return { row, setup, fault, text: words.join(', ') || 'loses nothing' };
     };
     return Promise.all(clients.map(cellOf));
   });
