@@ -8,6 +8,8 @@ test('without options a cluster has three nodes and every default', () => {
   assert.deepEqual(planCluster({}), {
     name: 'default',
     isSizeGiven: false,
+    engine: 'raft',
+    masterName: null,
     ids: ['n1', 'n2', 'n3'],
     port: 5379,
     raftPort: 0,
@@ -60,6 +62,8 @@ test('given options replace the defaults', () => {
   assert.deepEqual(plan, {
     name: 'My_cluster-2',
     isSizeGiven: true,
+    engine: 'raft',
+    masterName: null,
     ids: ['n1', 'n2', 'n3', 'n4', 'n5'],
     port: 7000,
     raftPort: 8000,
