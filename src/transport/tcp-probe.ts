@@ -1,4 +1,4 @@
-/** Finds out whether an address is the Raft port of a node, for the message about a wrong `-join`. */
+/** Finds out whether an address is the Raft port of a running node. */
 
 import type { Address, TlsSettings } from '../control/index.js';
 import { nodeId } from '../raft/index.js';

@@ -8,6 +8,8 @@ import { initCluster } from '../../src/cli/leto/init-cluster.js';
 import { checkOwnData, NamedCluster } from '../../src/cli/leto/named-cluster.js';
 import { checkInit, checkRestore, planLeto } from '../../src/cli/leto/plan.js';
 import { listen } from '../../src/transport/index.js';
+import { encodeHelloAnswer } from '../../src/transport/tcp-answers.js';
+import { encodeFrame } from '../../src/transport/tcp-frames.js';
 import { endWithTest, temporaryFolder } from '../helpers/resources.js';
 
 function flagsOf(line: string, ...more: string[]) {
@@ -20,6 +22,18 @@ function encode(value: unknown): string {
   if (typeof value === 'number') return `:${value}\r\n`;
   if (Array.isArray(value)) return `*${value.length}\r\n${value.map(encode).join('')}`;
   return `$${String(value).length}\r\n${value}\r\n`;
+}
+
+const host = '127.0.0.1';
+
+/** Returns the Raft address of id1, at which a node answers or nothing does. */
+async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> {
+  const refusal = encodeFrame(encodeHelloAnswer({ type: 'refusal', reason: 'version' }));
+  const server = createServer((socket) => {
+    socket.on('error', () => {});
+    socket.once('data', () => socket.end(isRunning ? refusal : ''));
+  });
+  return `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '-raftbind' })}`;
 }
 
 const usual = { clusterId: 'c1', voters: ['id2'], term: 1, lastLogIndex: 5, commitIndex: 5 };
@@ -36,35 +50,45 @@ async function member(t: TestContext, ...changes: object[]) {
       socket.write(name === 'status' ? status() : '+OK\r\n');
     });
   });
-  const host = '127.0.0.1';
   const port = await listen(endWithTest(t, server), { host, port: 0, flag: '-listen' });
-  const plan = planLeto(flagsOf(`-id id1 -cluster-id c1 -join :${port}`));
-  const endpoint = { host, port, password: null, tls: null };
-  return { asked, port, cluster: new NamedCluster(plan, endpoint, t.signal, () => {}) };
+  const untilNoMember = (raft: string) => {
+    const plan = planLeto(flagsOf(`-id id1 -cluster-id c1 -join :${port} -raftbind ${raft}`));
+    const endpoint = { host, port, password: null, tls: null };
+    return new NamedCluster(plan, endpoint, t.signal, () => {}).untilNoMember();
+  };
+  return { asked, port, untilNoMember };
 }
 
 test('a member without data starts only when its removal is committed', async (t) => {
-  const { asked, cluster } = await member(
+  const raft = await raftAddress(t, false);
+  const { asked, untilNoMember } = await member(
     t,
-    { voters: ['id1', 'id2'], addresses: ['id1', '127.0.0.1:15379'] },
+    { voters: ['id1', 'id2'], addresses: ['id1', raft] },
     { lastLogIndex: 6 },
     { term: 2, lastLogIndex: 8, commitIndex: 7 },
     { term: 2, lastLogIndex: 9, commitIndex: 8 },
   );
-  await cluster.untilNoMember();
+  await untilNoMember(raft);
   assert.deepEqual(asked, ['status', 'leave', 'status', 'status', 'status']);
 });
 
 test('a member with the same id at another address is not removed', async (t) => {
   const addresses = ['id1', '127.0.0.1:16379'];
-  const { asked, cluster } = await member(t, { voters: ['id1'], addresses });
-  await assert.rejects(cluster.untilNoMember(), /already a member/);
+  const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses });
+  await assert.rejects(untilNoMember(await raftAddress(t, false)), /already a member/);
+  assert.deepEqual(asked, ['status']);
+});
+
+test('a member that still runs is not removed by a second start with an empty folder', async (t) => {
+  const raft = await raftAddress(t, true);
+  const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
+  await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
   assert.deepEqual(asked, ['status']);
 });
 
 test('the answer of another cluster does not count', async (t) => {
-  const { asked, cluster } = await member(t, { clusterId: 'c2' }, {});
-  await cluster.untilNoMember();
+  const { asked, untilNoMember } = await member(t, { clusterId: 'c2' }, {});
+  await untilNoMember(await raftAddress(t, false));
   assert.deepEqual(asked, ['status', 'status']);
 });
 

@@ -6,6 +6,7 @@
 
 import { LetoError } from '../../base/index.js';
 import { formatAddress, type NodeReport } from '../../control/index.js';
+import { isRaftPort } from '../../node/index.js';
 import {
   askForChange,
   askForStatus,
@@ -46,6 +47,13 @@ export function alreadyMemberError({ id, folder }: LetoPlan): LetoError {
   return new LetoError('LETO_NODE_STATE', message);
 }
 
+function stillRunningError({ id, folder, advertised }: LetoPlan): LetoError {
+  const message =
+    `${id} has no data in ${folder}, but a node already runs at its address ${formatAddress(advertised.raft)}; ` +
+    'stop that node first, and check -raftdir';
+  return new LetoError('LETO_NODE_STATE', message);
+}
+
 export class NamedCluster {
   readonly #plan: LetoPlan;
   readonly #member: MemberEndpoint;
@@ -67,7 +75,7 @@ export class NamedCluster {
   /**
    * Resolves when a node without data may start: a committed configuration lacks it. If it is a member,
    * it has lost its data and is removed first, which takes a majority without it.
-   * @throws {LetoError} LETO_NODE_STATE when a member at another address has its id
+   * @throws {LetoError} LETO_NODE_STATE when a member at another address has its id, or that member still runs
    */
   untilNoMember(): Promise<void> {
     const { id, folder } = this.#plan;
@@ -110,6 +118,8 @@ export class NamedCluster {
     const { id, advertised } = this.#plan;
     // Settings that were copied to another machine must not push out the node that they came from.
     if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
+    // Nor must a second start with another -raftdir. It would find its ports taken only after the removal.
+    if (await isRaftPort(advertised.raft, this.#member.tls)) throw stillRunningError(this.#plan);
     const left = await this.#change('leave', id);
     if (!('result' in left)) return left;
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
