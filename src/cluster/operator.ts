@@ -8,6 +8,7 @@ import {
   mayLeaveNodesOpen,
   type NodeId,
   type Undo,
+  unknownIntent,
   verbLineOf,
 } from '../control/index.js';
 import { allDone } from './all-done.js';
@@ -31,6 +32,8 @@ export class Operator {
   ): Promise<{ readonly nodes: readonly NodeId[]; readonly fault: Fault | null }> {
     const before = this.#engine.board.view;
     checkSupported(before, intent.type);
+    // An engine takes these too, but only from the history of faults.
+    if (['links', 'disarm'].includes(intent.type)) throw unknownIntent(intent as never);
     const nodes = await this.#carryOut(intent);
     const fault = this.#history.add(intent, before, nodes);
     if (intent.type !== 'undo') {

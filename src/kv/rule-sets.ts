@@ -30,8 +30,8 @@ export interface RuleSet {
   /** Commands of Redis that are unknown to scripts. */
   readonly unknownToScripts: readonly string[];
   /**
-   * The version of Redis that scripts see. It decides how numbers with decimals are written, whether ZRANK takes
-   * WITHSCORE, and which fields XINFO has.
+   * The version of Redis that scripts see. It decides whether ZRANK takes WITHSCORE, and which
+   * fields XINFO has.
    */
   readonly redisVersion: RedisVersion;
 }

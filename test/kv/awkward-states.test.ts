@@ -81,7 +81,7 @@ test('the distance to the opposite side of the earth is a number', () => {
   run(machine, 'geoadd g 155 56 a'.split(' '));
   const search = 'georadius g -24.999998649025994 -55.99999895316447 30000 km storedist d';
   keptReply(machine, search.split(' '));
-  assert.equal(Math.round(JSON.parse(show(run(machine, ['zscore', 'd', 'a'])))), 20021);
+  assert.match(show(run(machine, ['zscore', 'd', 'a'])), /^"20020\.73/);
 });
 
 test('where an earlier version has stored no number for it, the member opens as the farthest', () => {

@@ -1,5 +1,5 @@
 /**
- * Sends the same random calls to the state machine and to redis-server 7.0 or 7.2, and compares all replies to
+ * Sends the same random calls to the state machine and to redis-server 7.0, and compares all replies to
  * the byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
  */
 

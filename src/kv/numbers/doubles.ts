@@ -1,7 +1,6 @@
 /** Floating point numbers of 64 bits as Redis reads and writes them, such as the scores of sorted sets. */
 
 import type { ByteString } from '../../base/index.js';
-import type { RedisVersion } from '../rule-sets.js';
 
 /** The digits that tell any two numbers apart. */
 const digitsMax = 17;
@@ -30,29 +29,7 @@ export function toDouble(given: ByteString): number | null {
   return text.startsWith('-') ? -value : value;
 }
 
-/** Writes a number as a version of Redis does in replies: 1.1 is `1.1` in 7.2, and `1.1000000000000001` before. */
-export function formatDoubleAs(version: RedisVersion, value: number): ByteString {
-  return version === '7.0.0' ? formatDouble(value) : formatShortest(value);
-}
-
-/** Up to here Redis 7.2 writes all digits of a whole number. */
-const exactIntegerMax = 2 ** 62;
-
-/** Writes the fewest digits that identify a number, and chooses the notation as Redis 7.2 does. */
-function formatShortest(value: number): ByteString {
-  if (Number.isNaN(value)) return 'nan';
-  if (Number.isSafeInteger(value) || !Number.isFinite(value)) return formatDouble(value);
-  if (Number.isInteger(value) && Math.abs(value) <= exactIntegerMax) return `${BigInt(value)}`;
-  const scientific = value.toExponential();
-  const [mantissa = '', power = ''] = scientific.split('e');
-  const digits = mantissa.replace(/[-.]/g, '');
-  const exponent = Number(power);
-  const decimals = digits.length - 1 - exponent;
-  if (decimals > 0) return decimals < 7 || Math.abs(exponent) < 4 ? String(value) : scientific;
-  return decimals > -8 ? (value < 0 ? '-' : '') + digits + '0'.repeat(-decimals) : scientific;
-}
-
-/** Writes a number as C's `%.17g` does. Snapshots and digests hold scores in this form under all rule sets. */
+/** Writes a number as C's `%.17g` does. */
 export function formatDouble(value: number): ByteString {
   // Only a script can have it, as 0/0, to which processors give a sign.
   if (Number.isNaN(value)) return '-nan';

@@ -103,7 +103,7 @@ export class RedisEngine {
     };
     try {
       const [value] = start(limitsOf(store));
-      return new ReplyMaker(this.engine, this.#scope.protocol, this.version).make(value);
+      return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
       return errorReply(errorText(error, name, this.engine));

@@ -90,7 +90,7 @@ export function redisLibrary(
     throw new LuaError(errorTable(engine, text), interpreter.place);
   };
   const run = (args: readonly LuaValue[]): LuaValue => {
-    const words = wordsOf(engine, args, version);
+    const words = wordsOf(engine, args);
     if (typeof words === 'string') return errorTable(engine, words);
     const [name = '', ...rest] = words;
     interpreter.meter.surcharge(name.length > nameBytesMax ? name.length >> 2 : 0);
@@ -186,16 +186,12 @@ function isLineEnd(char: string | undefined): boolean {
 }
 
 /** Returns the words of a command, or the text of an error. */
-function wordsOf(
-  engine: Engine,
-  args: readonly LuaValue[],
-  version: RedisVersion,
-): readonly ByteString[] | string {
+function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString[] | string {
   if (args.length === 0) return 'Please specify at least one argument for this redis lib call';
   const words: ByteString[] = [];
   for (const arg of args) {
     if (typeof arg === 'string') words.push(arg);
-    else if (typeof arg === 'number') words.push(showDouble(engine, arg, version));
+    else if (typeof arg === 'number') words.push(showDouble(engine, arg));
     else return 'Lua redis lib command arguments must be strings or integers';
   }
   if (engine.interpreter.meter.isStrict) checkSize(words);

@@ -1,4 +1,4 @@
-/** Converts replies of commands to values of Lua, and what a script returns to a reply, as Redis does. */
+/** Converts replies of commands to values of Lua, and what a script returns to a reply, as Redis 7.0 does. */
 
 import { type ByteString, unreachable, valueBytesMax } from '../../../base/index.js';
 import {
@@ -8,7 +8,7 @@ import {
   ScriptLimitError,
   textOfCodes,
 } from '../../../lua/index.js';
-import { formatDoubleAs, toDouble } from '../../numbers/doubles.js';
+import { formatDouble, toDouble } from '../../numbers/doubles.js';
 import {
   arrayReply,
   bulkReply,
@@ -19,7 +19,6 @@ import {
   nullReply,
   type Reply,
 } from '../../replies/reply.js';
-import type { RedisVersion } from '../../rule-sets.js';
 
 /** Which types a script sees: RESP2 has no maps, and its null is false. */
 export type ScriptProtocol = 2 | 3;
@@ -118,13 +117,11 @@ export function field(engine: Engine, name: ByteString, value: LuaValue): LuaTab
 export class ReplyMaker {
   readonly #engine: Engine;
   readonly #protocol: ScriptProtocol;
-  readonly #version: RedisVersion;
   #textBytes = 0;
 
   /** Each reply needs a maker of its own. */
-  constructor(engine: Engine, protocol: ScriptProtocol, version: RedisVersion) {
+  constructor(engine: Engine, protocol: ScriptProtocol) {
     this.#engine = engine;
-    this.#version = version;
     this.#protocol = protocol;
   }
 
@@ -150,8 +147,7 @@ export class ReplyMaker {
     const status = table.get('ok');
     if (typeof status === 'string') return { type: 'simple', text: this.#line(status) };
     const double = table.get('double');
-    if (typeof double === 'number')
-      return doubleReply(showDouble(this.#engine, double, this.#version));
+    if (typeof double === 'number') return doubleReply(showDouble(this.#engine, double));
     const bigNumber = table.get('big_number');
     if (typeof bigNumber === 'string') {
       this.#engine.interpreter.meter.surcharge(bigNumber.length);
@@ -216,13 +212,9 @@ export function onOneLine(text: ByteString): ByteString {
 const doubleSteps = 100;
 
 /** Returns a number as Redis writes it in commands and replies. */
-export function showDouble(
-  { interpreter }: Engine,
-  value: number,
-  version: RedisVersion,
-): ByteString {
+export function showDouble({ interpreter }: Engine, value: number): ByteString {
   if (!Number.isSafeInteger(value)) interpreter.meter.surcharge(doubleSteps);
-  return formatDoubleAs(version, value);
+  return formatDouble(value);
 }
 
 export function isTable(value: LuaValue): value is LuaTable {

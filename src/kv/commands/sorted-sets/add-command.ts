@@ -80,7 +80,7 @@ export function addTo(store: Store, key: ByteString, { options, pairs }: Additio
       else updated += 1;
     }
   });
-  if (options.has('incr')) return latest === null ? nullReply : scoreReply(store, latest);
+  if (options.has('incr')) return latest === null ? nullReply : scoreReply(latest);
   return integerReply(options.has('ch') ? added + updated : added);
 }
 

@@ -40,10 +40,7 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
       const keys = args.slice(0, -1);
       const key = keys.find((each) => store.read(each, SortedSet));
       if (key === undefined) return waitReply(store, 'zset', { keys, timeoutMs, args });
-      return arrayReply([
-        bulkReply(key),
-        ...pop(store, key, end, 1).flatMap((entry) => pairOf(store, entry)),
-      ]);
+      return arrayReply([bulkReply(key), ...pop(store, key, end, 1).flatMap(pairOf)]);
     },
   };
 }
@@ -54,7 +51,7 @@ function runMultiPop(store: Store, args: Args): Reply {
   const { keys, end, count } = readScorePop(rest);
   const key = keys.find((each) => store.read(each, SortedSet));
   if (key === undefined) return waitReply(store, 'zset', { keys, timeoutMs, args });
-  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(store, entry)));
+  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(entry)));
   return arrayReply([bulkReply(key), arrayReply(popped)]);
 }
 

@@ -44,9 +44,7 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
     run: (store, args) => {
       const count = popCountOf(args);
       const popped = pop(store, args[0] ?? '', end, count ?? 1);
-      return count === null
-        ? arrayReply(popped.flatMap((entry) => pairOf(store, entry)))
-        : scoredReply(store, popped, true);
+      return count === null ? arrayReply(popped.flatMap(pairOf)) : scoredReply(popped, true);
     },
   };
 }
@@ -59,7 +57,7 @@ function runZmpop(store: Store, args: Args): Reply {
   const { keys, end, count } = readScorePop(args);
   const key = keys.find((candidate) => store.read(candidate, SortedSet));
   if (key === undefined) return nullArrayReply;
-  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(store, entry)));
+  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(entry)));
   return arrayReply([bulkReply(key), arrayReply(popped)]);
 }
 

@@ -119,7 +119,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
     run: (store, args) => {
       const selection = readSelection(args, form);
       const found = select(store.read(args[0] ?? '', SortedSet), selection);
-      return scoredReply(store, found, selection.hasScores);
+      return scoredReply(found, selection.hasScores);
     },
   };
 }

@@ -194,7 +194,7 @@ function combineCommand(operation: Operation, what: string): CommandSpec {
     run: (store, args) => {
       const combination = readCombination(args, form);
       const result = SortedSet.of(combine(store, operation, combination));
-      return scoredReply(store, result.slice(), combination.hasScores);
+      return scoredReply(result.slice(), combination.hasScores);
     },
   };
 }

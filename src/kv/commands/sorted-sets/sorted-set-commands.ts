@@ -3,6 +3,7 @@
 import type { ByteString } from '../../../base/index.js';
 import { drawnCount, upToOption } from '../../costs/element-estimates.js';
 import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
+import { formatDouble } from '../../numbers/doubles.js';
 import { drawCountOf, drawPositions } from '../../numbers/random.js';
 import { wrongArity } from '../../replies/command-errors.js';
 import { refuseSyntax } from '../../replies/refusal.js';
@@ -19,7 +20,7 @@ import { SortedSet } from '../../values/sorted-set.js';
 import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
-import { formatScore, scoredReply, scoreReply } from './scored-reply.js';
+import { scoredReply, scoreReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];
 
@@ -49,7 +50,7 @@ function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
       const fromLowest = set?.rankOf(member);
       if (!set || fromLowest === undefined) return option ? nullArrayReply : nullReply;
       const rank = integerReply(first === 'lowest' ? fromLowest : set.size - 1 - fromLowest);
-      return option ? arrayReply([rank, scoreReply(store, set.scoreOf(member))]) : rank;
+      return option ? arrayReply([rank, scoreReply(set.scoreOf(member))]) : rank;
     },
   };
 }
@@ -67,9 +68,7 @@ function runZrandMember(store: Store, args: Args): Reply {
   const set = store.read(args[0] ?? '', SortedSet);
   if (!set) return options ? arrayReply([]) : nullReply;
   const entries = set.pick(drawPositions(store.draws.prng(), set.size, options?.count ?? 1));
-  return options
-    ? scoredReply(store, entries, options.hasScores)
-    : bulkReply(entries[0]?.key ?? '');
+  return options ? scoredReply(entries, options.hasScores) : bulkReply(entries[0]?.key ?? '');
 }
 
 function runZscan(store: Store, [key = '', ...words]: Args): Reply {
@@ -78,7 +77,7 @@ function runZscan(store: Store, [key = '', ...words]: Args): Reply {
   const entries = found.entries.filter((entry) => matches(entry.key));
   return scanReply(
     found.next,
-    entries.flatMap((entry) => [entry.key, formatScore(store, entry.value)]),
+    entries.flatMap((entry) => [entry.key, formatDouble(entry.value)]),
   );
 }
 
@@ -115,7 +114,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'lookUp'] },
     run: (store, [key = '', member = '']) =>
-      scoreReply(store, store.read(key, SortedSet)?.scoreOf(member)),
+      scoreReply(store.read(key, SortedSet)?.scoreOf(member)),
   },
   {
     ...read,
@@ -127,7 +126,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     run: (store, [key = '', ...members]) => {
       const set = store.read(key, SortedSet);
-      return arrayReply(members.map((member) => scoreReply(store, set?.scoreOf(member))));
+      return arrayReply(members.map((member) => scoreReply(set?.scoreOf(member))));
     },
   },
   rankCommand('zrank', 'lowest'),
