@@ -43,7 +43,8 @@ export async function runTrials(
     // On Redis, timing decides whether a kill or a pause loses writes, and whether a client leaves an isolated master.
     const isRedis = setup.server === 'Redis';
     const countsLoss = !isRedis || (fault !== 'kill' && fault !== 'pause');
-    const countsRecovery = !isRedis || fault !== 'isolate';
+    // So it does for a client of Redis Cluster anywhere, because an isolated node goes on naming itself.
+    const countsRecovery = fault !== 'isolate' || (!isRedis && setup.mode !== 'Cluster');
     const cellOf = async (client: RunningClient): Promise<TableCell> => {
       const { row } = client;
       const words: string[] = [];
