@@ -80,7 +80,10 @@ for (const transport of transports) {
     const cluster = await readyCluster(t, transport);
     const old = await stopTime(cluster);
     assert.equal(cluster.status().speed, 0);
-    // A follower that had heard one heartbeat more than the other would refuse its PreVote (4.2.3).
+    // A follower that had heard the leader later than the other might refuse its PreVote (4.2.3). In stopped
+    // time, both hear a heartbeat at the same instant.
+    await stepUntil(cluster, () => nextOf(cluster) === `${old} timer`);
+    await cluster.step();
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
     await cluster.kill(old);
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
