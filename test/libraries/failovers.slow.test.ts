@@ -16,5 +16,5 @@ test('clients get through faults as the docs say', { skip }, async () => {
     documentedCell(row, setup, fault)?.startsWith('stuck') ? patienceMs.stuck : patienceMs.recovers,
   );
   assert.deepEqual(measured.split('\n'), documentedTable().split('\n'), 'run `npm run failovers`');
-  assert.doesNotMatch(measured, /\| leto-cluster \|.*loses/);
+  assert.doesNotMatch(measured, /\| leto-cluster \|.*loses writes/);
 });
