@@ -105,7 +105,7 @@ export type {
   MessageCounts,
   StepReport,
 } from './protocol/step-report.js';
-export { formatAddress, isLoopback, isWildcard, parseAddress } from './setup/address.js';
+export { formatAddress, isLoopback, isWildcard, parseAddress, portMax } from './setup/address.js';
 export { type EngineName, engineNames } from './setup/engines.js';
 export { memoryBudget } from './setup/memory-budget.js';
 export {
@@ -129,6 +129,7 @@ export {
   nodesMax,
   planCluster,
   raftPortOffset,
+  usualMasterName,
 } from './setup/options.js';
 export { type ClockMemory, ClusterClock } from './shared/cluster-clock.js';
 export { ClusterCounters, type CountersMemory } from './shared/cluster-counters.js';

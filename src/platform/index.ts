@@ -42,6 +42,7 @@ export {
   npmProgramName,
   pythonName,
   redisInstallAdvice,
+  runsRedis,
   shellWord,
 } from './typed-commands.js';
 export {

@@ -27,6 +27,9 @@ export function pythonName(): string {
   return isOnPath('py.exe') ? 'py' : 'python';
 }
 
+/** Builds of Redis for Windows have no Unix sockets that Node can reach, and cannot be paused by a signal. */
+export const runsRedis = !isWindows;
+
 export const redisInstallAdvice = isWindows
-  ? 'Redis does not run on Windows, so run this in WSL after: sudo apt install redis-server'
+  ? 'on Windows, run it in WSL, and install Redis there with: sudo apt install redis-server'
   : `install it with: ${isMacOs ? 'brew install redis' : 'sudo apt install redis-server, or dnf install valkey'}`;

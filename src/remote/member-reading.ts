@@ -17,6 +17,7 @@ import {
   nodeId,
   type PeerReport,
   parseAddress,
+  usualMasterName,
 } from '../control/index.js';
 import { MemberRefusal, refusalOfReply } from './member-connection.js';
 
@@ -37,7 +38,7 @@ export interface MemberReading {
 const questions = [
   ['raft', 'status'],
   ['raft', 'leader'],
-  ['sentinel', 'sentinels', 'mymaster'],
+  ['sentinel', 'sentinels', usualMasterName],
   ['info', 'server'],
   ['info', 'keyspace'],
 ];

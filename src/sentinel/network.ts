@@ -5,7 +5,7 @@
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { FaultyLink, NodeId } from '../control/index.js';
+import { type FaultyLink, isLinkCut, type NodeId } from '../control/index.js';
 import { listen } from '../transport/index.js';
 import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
 
@@ -34,9 +34,7 @@ export class RelayedNetwork {
   }
 
   isCut(one: NodeId | null, other: NodeId): boolean {
-    return this.#links.some(
-      ({ from, to, cut }) => cut && [from, to].sort().join() === [one, other].sort().join(),
-    );
+    return one !== null && isLinkCut({ links: this.#links }, one, other);
   }
 
   setLinks(links: readonly FaultyLink[]): void {

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { badOption } from '../../base/index.js';
-import { redisInstallAdvice } from '../../platform/index.js';
+import { redisInstallAdvice, runsRedis } from '../../platform/index.js';
 
 const programs = ['redis-server', 'valkey-server'];
 /** Before it, the periods of a Sentinel cannot be shortened, and a failover takes half a minute. */
@@ -13,7 +13,7 @@ const versionMsMax = 10_000;
 /** @throws {LetoError} LETO_BAD_OPTION, which says how to install one */
 export async function findRedisProgram(): Promise<string> {
   let found = '';
-  for (const program of programs) {
+  for (const program of runsRedis ? programs : []) {
     const version = await versionOf(program);
     if (version === null) continue;
     if (Number.parseInt(version, 10) >= majorVersionMin) return program;

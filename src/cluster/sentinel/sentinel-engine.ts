@@ -16,10 +16,12 @@ import {
   type NodeId,
   newClusterView,
   newNodeView,
+  portMax,
   type Question,
   resolveNode,
   resolveTarget,
   type Telemetry,
+  usualMasterName,
 } from '../../control/index.js';
 import { allDone } from '../all-done.js';
 import {
@@ -59,7 +61,6 @@ type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[numbe
 const sentinelPortOffset = 20_000;
 const askPeriodMsMin = 600;
 const askPeriodStepMs = 300;
-const portMax = 65_535;
 
 export async function startSentinelEngine(
   plan: ClusterPlan,
@@ -88,7 +89,7 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
     downAfterMs: Math.round(min + (at * (max - min)) / Math.max(1, ids.length - 1)),
     askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
   }));
-  return { program, masterName: plan.masterName ?? 'mymaster', nodes };
+  return { program, masterName: plan.masterName ?? usualMasterName, nodes };
 }
 
 class SentinelEngine implements ClusterEngine {

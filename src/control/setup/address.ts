@@ -2,7 +2,7 @@
 
 import type { Address } from './node-settings.js';
 
-const portMax = 65_535;
+export const portMax = 65_535;
 /** The longest host name that DNS allows. */
 const hostCharsMax = 253;
 

@@ -7,6 +7,7 @@ import { badOption } from '../../base/index.js';
 import { type NodeId, nodeId, type ReadMode } from '../../raft/index.js';
 import { defaultClusterName } from '../intents/intents.js';
 import { checkSpeed } from '../intents/time-intent.js';
+import { portMax } from './address.js';
 import { checkSentinelOptions, type EngineName, engineNames } from './engines.js';
 import {
   type FollowerMode,
@@ -117,7 +118,6 @@ export interface ClusterPlan {
 }
 
 export const nodesMax = 9;
-const portMax = 65535;
 const timeoutMsMax = 60_000;
 const defaultPort = 5379;
 export const raftPortOffset = 10_000;
@@ -271,6 +271,9 @@ export function checkName(name: string): void {
   if (isValidName(name)) return;
   throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
 }
+
+/** The name in Redis's manual. Every engine answers to it, unless it can have only one name and is given another. */
+export const usualMasterName = 'mymaster';
 
 /**
  * Allows the characters that Sentinel does. Its events separate their fields by blanks.

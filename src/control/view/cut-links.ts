@@ -5,7 +5,11 @@ import type { ClusterView, NodeView } from './view.js';
 type NodeId = NodeView['id'];
 
 /** True when at least one direction between the two nodes is cut. */
-export function isLinkCut({ links }: ClusterView, one: NodeId, other: NodeId): boolean {
+export function isLinkCut(
+  { links }: Pick<ClusterView, 'links'>,
+  one: NodeId,
+  other: NodeId,
+): boolean {
   return links.some(
     ({ from, to, cut }) =>
       cut && ((from === one && to === other) || (from === other && to === one)),

@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Address, NodeSettings } from '../../control/index.js';
+import { usualMasterName } from '../../control/index.js';
 import { majority, type NodeId } from '../../raft/index.js';
 import type { NodeContext } from '../node-context.js';
 
@@ -96,7 +97,7 @@ export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): s
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }
 
-/** Returns the names under which a node lists the master and publishes events. `mymaster` is that of Redis's manual. */
+/** Returns the names under which a node lists the master and publishes events. */
 export function masterNamesOf({ cluster, masterName }: NodeSettings): readonly string[] {
-  return [...new Set([masterName ?? cluster, cluster, 'mymaster'])];
+  return [...new Set([masterName ?? cluster, cluster, usualMasterName])];
 }
