@@ -24,16 +24,24 @@ export function startProgramTree(command: readonly string[], options: TreeOption
 
 /**
  * The program leads a new process group. A shell beside it waits for the end of a pipe from this process, and then
- * kills the group. That needs no signal handlers in a host program, and also works after SIGKILL.
+ * kills the group. That needs no signal handlers in a host program, and also works after SIGKILL. The shell starts
+ * first, because this process may be killed during the milliseconds that a start takes.
  */
 function startInGroup(program: string, words: string[], options: TreeOptions): ProgramTree {
-  const child = spawn(program, words, { ...options, detached: true });
-  const { pid } = child;
-  if (pid === undefined) return { child, kill: () => {}, unref: () => {} };
-  const guard = spawn('/bin/sh', ['-c', `read line; kill -s KILL -- -${pid}`], {
+  const guard = spawn('/bin/sh', ['-c', 'read pid || exit; read line; kill -s KILL -- -$pid'], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   }).on('error', () => {});
+  guard.stdin?.on('error', () => {});
+  let child: ChildProcess | undefined;
+  try {
+    child = spawn(program, words, { ...options, detached: true });
+  } finally {
+    if (child?.pid === undefined) guard.stdin?.end();
+    else guard.stdin?.write(`${child.pid}\n`);
+  }
+  const { pid } = child;
+  if (pid === undefined) return { child, kill: () => {}, unref: () => {} };
   let isKilled = false;
   const kill = () => {
     // Later, the number may belong to another group.

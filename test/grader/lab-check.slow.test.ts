@@ -171,11 +171,10 @@ function isRunning(pid: number): boolean {
 test('no grandchild outlives a check, however that ends', {
   skip: !existsSync('/proc/self/stat') && 'it needs /proc',
 }, async (t) => {
-  const wrapper = [
-    'sh',
-    '-c',
-    'sleep 600 & echo $! $$ > new; mv new pids; while :; do sleep 1; done',
-  ];
+  // A line arrives only once the start of the program is complete, and its guard knows it.
+  const script = `read line || exit; sleep 600 & echo $! $$ > new$$; mv new$$ pids
+    while :; do sleep 1; done`;
+  const wrapper = ['sh', '-c', script];
   for (const end of ['SIGINT', 'SIGTERM', 'SIGKILL', 'abort'] as const) {
     const cwd = temporaryFolder(t);
     const stop = new AbortController();
