@@ -3,6 +3,7 @@
  * pipelines. The server is the leader of a cluster, or any Redis server to compare with.
  */
 
+import { randomBytes } from 'node:crypto';
 import { type ByteString, LetoError, percentile } from '../base/index.js';
 import { ClientConnection, type RespReply } from '../client/index.js';
 import type { Address } from '../control/index.js';
@@ -46,6 +47,7 @@ const keysPerFill = 500;
 /** How many writes of a GET cell's keys may fail, as in an election, before the server counts as unfit. */
 const fillRefusalsMax = 100;
 const replyTimeoutMs = 10_000;
+const randomBytesPerDraw = 64 * 1024;
 
 /**
  * Loads a server for `seconds` seconds. A GET cell writes its keys first.
@@ -73,12 +75,27 @@ export async function runCell(
   };
 }
 
+/** Gives another value each time, because a repeated one flatters a server that compresses. */
+class RandomValues {
+  #unused: ByteString = '';
+
+  next(length: number): ByteString {
+    if (this.#unused.length < length) {
+      this.#unused = randomBytes(Math.max(length, randomBytesPerDraw)).toString('latin1');
+    }
+    const value = this.#unused.slice(0, length);
+    this.#unused = this.#unused.slice(length);
+    return value;
+  }
+}
+
 class CellLoad {
   readonly latenciesMs: number[] = [];
   refused = 0;
   readonly #findServer: FindServer;
   readonly #cell: BenchCell;
   readonly #signal: AbortSignal;
+  readonly #values = new RandomValues();
   #server: Promise<Address>;
   #lastKey = 0;
 
@@ -123,7 +140,7 @@ class CellLoad {
     return Array.from({ length: pipeline }, () => {
       this.#lastKey = (this.#lastKey + 1) % keyCount;
       const key = keyOf(this.#lastKey);
-      return op === 'get' ? ['GET', key] : ['SET', key, 'x'.repeat(valueBytes)];
+      return op === 'get' ? ['GET', key] : ['SET', key, this.#values.next(valueBytes)];
     });
   }
 }
@@ -133,10 +150,13 @@ class CellLoad {
  * @throws {LetoError} LETO_NODE_STATE when the server takes no writes
  */
 async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
-  const value = 'x'.repeat(cell.valueBytes);
+  const values = new RandomValues();
   let refusals = 0;
   for (let first = 0; first < keyCount; ) {
-    const pairs = Array.from({ length: keysPerFill }, (_, at) => [keyOf(first + at), value]).flat();
+    const pairs = Array.from({ length: keysPerFill }, (_, at) => [
+      keyOf(first + at),
+      values.next(cell.valueBytes),
+    ]).flat();
     const connection = await ClientConnection.open(await findServer(), replyTimeoutMs);
     const isWritten = await runPipeline(connection, [['MSET', ...pairs]]);
     connection.close();

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { deflateSync } from 'node:zlib';
 import { percentile } from '../../src/base/percentile.js';
 import { type BenchCell, benchCells, runCell } from '../../src/check/bench-cell.js';
 import { errorReply, type Reply } from '../../src/kv/index.js';
@@ -34,6 +35,17 @@ test('throughput counts commands, and latency is measured per pipeline', async (
   assert.equal(figures.refused, 0);
   assert.ok((figures.p50Ms ?? 0) > 0);
   assert.ok((figures.p99Ms ?? 0) >= (figures.p50Ms ?? 0));
+});
+
+test('each SET has another value, which does not compress', async () => {
+  const member = new FakeMember('n1');
+  const change = { valueBytes: 1024, pipeline: 100 };
+  const { commands } = await measure(change, (args) => member.answer(args));
+  const values = commands.map(([, , value]) => value);
+  assert.equal(new Set(values).size, commands.length);
+  const bytes = Buffer.from(values.join(''), 'latin1');
+  assert.equal(bytes.length, 1024 * commands.length);
+  assert.ok(deflateSync(bytes).length >= bytes.length);
 });
 
 test('GET reads keys that exist, with values of the size of the cell', async () => {
