@@ -1,0 +1,159 @@
+/** The sections of `bench:peers` that load running servers. docs/performance.md has their methods. */
+
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { integerIn } from '../../src/client/index.js';
+import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
+import type { PeerSettings } from './settings.js';
+import { comparison, type FigureRow, formatFigure, inRounds } from './tables.js';
+
+/** `leader()` writes a key too. */
+const probeKeys = 1;
+const alone = { clients: 1, pipeline: 1 };
+const pipelined = { clients: 50, pipeline: 16 };
+const shapes = [alone, { clients: 50, pipeline: 1 }, pipelined, { clients: 200, pipeline: 64 }];
+
+function smallSets({ keys }: PeerSettings) {
+  return { op: 'set', valueBytes: 64, keys: Math.min(10_000, ...keys) } as const;
+}
+
+function namesOf(servers: readonly RespServer[]): string[] {
+  return servers.map(({ name }) => name);
+}
+
+/** Runs `measure` on a new cluster and a new redis-server. After an error, the end of the process ends them. */
+async function withServers<Result>(
+  settings: PeerSettings,
+  measure: (servers: readonly OwnServer[]) => Promise<Result>,
+): Promise<Result> {
+  const servers = [await startOurs(settings), ...(await startRedis(settings))];
+  const result = await measure(servers);
+  for (const server of servers) await server.close();
+  return result;
+}
+
+/** One client takes other paths than many do, and needs some thousand commands until V8 has compiled them. */
+async function warmUp(
+  server: RespServer,
+  op: 'set' | 'get',
+  settings: PeerSettings,
+): Promise<void> {
+  const { seconds } = settings;
+  await server.load({ ...smallSets(settings), op, ...pipelined, seconds: seconds / 2 });
+  await server.load({ ...smallSets(settings), op, ...alone, seconds: 2 * seconds });
+}
+
+export async function firstSection(settings: PeerSettings): Promise<string> {
+  const load = { ...smallSets(settings), ...alone, count: Math.min(1000, ...settings.keys) };
+  const redis = await startRedis(settings);
+  const peers = [...redis, ...givenServers(settings)];
+  // This warms up the load's own code too.
+  for (const peer of peers) await warmUp(peer, 'set', settings);
+  let cluster: OwnServer;
+  const cold = async () => {
+    cluster = await startOurs(settings);
+    return cluster.load(load);
+  };
+  const warm = async () => {
+    await warmUp(cluster, 'set', settings);
+    return cluster.load(load).finally(() => cluster.close());
+  };
+  const steps = [cold, warm, ...peers.map((peer) => () => peer.load(load))];
+  const figure = await inRounds(settings.rounds ?? 3, steps, (step) => step());
+  for (const server of redis) await server.close();
+  return comparison(
+    `${formatFigure(load.count)} SETs of one client`,
+    ['new cluster', 'warm cluster', ...namesOf(peers)],
+    [
+      ['SETs per second', figure('perSecond')],
+      ['p99, ms', figure('p99Ms')],
+    ],
+  );
+}
+
+export function throughputSection(settings: PeerSettings): Promise<string> {
+  const { rounds = 3, seconds } = settings;
+  const small = smallSets(settings);
+  const kinds = (['set', 'get'] as const).flatMap((op) =>
+    [64, 1024].map((valueBytes) => ({ op, valueBytes, keys: small.keys, seconds })),
+  );
+  return withServers(settings, async (own) => {
+    const servers = [...own, ...givenServers(settings)];
+    const rates: FigureRow[] = [];
+    const latencies: FigureRow[] = [];
+    for (const kind of kinds) {
+      for (const server of servers) {
+        await server.fill(kind.keys, kind.valueBytes);
+        if (kind.valueBytes === small.valueBytes) await warmUp(server, kind.op, settings);
+      }
+      for (const shape of shapes) {
+        const label = `${kind.op.toUpperCase()} ${kind.valueBytes} B, ${shape.clients} x ${shape.pipeline}`;
+        const figure = await inRounds(rounds, servers, (each) => each.load({ ...kind, ...shape }));
+        rates.push([label, figure('perSecond')]);
+        latencies.push([label, figure('p99Ms')]);
+      }
+    }
+    const names = namesOf(servers);
+    return `${comparison('Requests per second', names, rates)}\n${comparison('p99, ms', names, latencies)}`;
+  });
+}
+
+export async function restartSection(settings: PeerSettings): Promise<string> {
+  const tables: string[] = [];
+  for (const keys of settings.keys) {
+    tables.push(await withServers(settings, (servers) => restartTable(servers, keys, settings)));
+  }
+  return tables.join('\n');
+}
+
+async function restartTable(
+  servers: readonly OwnServer[],
+  keys: number,
+  settings: PeerSettings,
+): Promise<string> {
+  const { rounds = 3, seconds } = settings;
+  const load = { ...smallSets(settings), ...pipelined, keys };
+  for (const server of servers) await server.fill(keys, load.valueBytes);
+  const loaded = await inRounds(rounds, servers, async (server) => {
+    const { perSecond } = await server.load({ ...load, seconds: 2 * seconds });
+    return { perSecond, memoryMiB: server.memoryMiB(), diskMiB: server.diskMiB() };
+  });
+  const restarted = await inRounds(rounds, servers, async (server) => {
+    // Without new writes, a later restart would have nothing to replay.
+    await server.load({ ...load, seconds: seconds / 2 });
+    const times = await server.restart();
+    const found = integerIn(await server.ask('DBSIZE')) - probeKeys;
+    if (found !== keys) throw new Error(`${server.name} restarted with ${found} of ${keys} keys`);
+    return { ...times, memoryMiB: server.memoryMiB() };
+  });
+  return comparison(`${formatFigure(keys)} keys`, namesOf(servers), [
+    ['SETs per second, 50 x 16', loaded('perSecond')],
+    ['Memory under that load, MiB', loaded('memoryMiB')],
+    ['Disk, MiB', loaded('diskMiB')],
+    ['Graceful stop, ms', restarted('stopMs')],
+    ['Restart, ms', restarted('startMs')],
+    ['Memory after the restart, MiB', restarted('memoryMiB')],
+  ]);
+}
+
+/** It has one round, because it is mostly a wait. */
+export function valueSection(settings: PeerSettings): Promise<string> {
+  const waitSeconds = 60 * settings.seconds;
+  return withServers(settings, async (servers) => {
+    await sleep(1000 * settings.seconds);
+    const before = servers.map((server) => server.memoryMiB());
+    const value = randomBytes(64 * 2 ** 20).toString('latin1');
+    for (const server of servers) {
+      await server.ask('SET', 'bench:large', value);
+      await server.ask('DEL', 'bench:large');
+    }
+    await sleep(1000 * waitSeconds);
+    const after = servers.map((server) => server.memoryMiB());
+    const held = after.map((mebibytes, at) => [Math.round(mebibytes - (before[at] ?? 0))]);
+    return comparison('Memory, MiB', namesOf(servers), [
+      ['Idle, before the SET', before.map((mebibytes) => [mebibytes])],
+      ['Peak', servers.map((server) => [server.memoryMiB('VmHWM')])],
+      [`Still held ${formatFigure(waitSeconds)} s after the DEL`, held],
+    ]);
+  });
+}

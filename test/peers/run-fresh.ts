@@ -1,0 +1,122 @@
+/**
+ * Takes one measurement in this new process, and prints its figures as JSON. Its own start is measured too, so it
+ * loads only what its job needs, and it loads the library as a user does: the built package, by its name.
+ */
+
+import type * as Library from '../../src/library/index.js';
+import { memoryMiB, processTree } from './usage.js';
+
+export interface FreshJob {
+  readonly task: keyof typeof tasks;
+  /** `timeout` and `fast` are our cluster, by its option `failover`. */
+  readonly system: 'timeout' | 'fast' | 'sentinel' | 'etcd';
+  readonly nodes: number;
+  readonly transport: 'message-port' | 'tcp';
+  /** An empty folder and the first of six free ports, for what does not find its own. */
+  readonly folder: string;
+  readonly port: number;
+}
+
+/** A replicated store with one client, which repeats a request until it succeeds. */
+export interface ReplicatedStore {
+  write(key: string, value: string): Promise<unknown>;
+  read(key: string): Promise<string | null>;
+  killLeader(): Promise<unknown>;
+  close(): Promise<unknown>;
+}
+
+const tasks = { start, floor, test, failover };
+const job: FreshJob = JSON.parse(process.argv[2] ?? '');
+const writesBeforeKill = 100;
+const writesAfterKill = 20;
+
+function importLibrary(name = 'leto-cluster'): Promise<typeof Library> {
+  return import(name);
+}
+
+function optionsOf({ system, nodes, transport }: FreshJob): Library.StartOptions {
+  if (system === 'sentinel') return { engine: 'sentinel' };
+  return { nodes, transport, failover: system === 'fast' ? 'fast' : 'timeout' };
+}
+
+async function startStore(): Promise<ReplicatedStore> {
+  if (job.system === 'etcd') return (await import('./etcd.js')).startEtcd(job.folder, job.port);
+  const cluster = await (await importLibrary()).startCluster(optionsOf(job));
+  const client = cluster.client();
+  return {
+    write: (key, value) => client.set(key, value),
+    read: (key) => client.get(key),
+    killLeader: () => cluster.kill('leader'),
+    close: () => cluster.close(),
+  };
+}
+
+async function timeStart(begin: () => Promise<{ close(): Promise<unknown> }>) {
+  const [beganMs, beganCpu] = [performance.now(), process.cpuUsage()];
+  const started = await begin();
+  const readyMs = performance.now() - beganMs;
+  const { user, system } = process.cpuUsage(beganCpu);
+  const memory = process.memoryUsage.rss() / 2 ** 20;
+  await started.close();
+  return { readyMs, cpuMs: (user + system) / 1000, memoryMiB: memory };
+}
+
+async function start(): Promise<object> {
+  const beganMs = performance.now();
+  const { startCluster } = await importLibrary();
+  const importMs = performance.now() - beganMs;
+  const figures = await timeStart(() => startCluster(optionsOf(job)));
+  return { ...figures, loadedMs: importMs + figures.readyMs };
+}
+
+async function floor(): Promise<object> {
+  const { startBareThreads } = await import('./bare-threads.js');
+  return timeStart(() => startBareThreads(job.nodes, job.folder));
+}
+
+async function test(): Promise<object> {
+  const peaksMiB = new Map<number, number>();
+  const notePeaks = () => {
+    for (const pid of processTree(process.pid)) {
+      peaksMiB.set(pid, memoryMiB(pid, 'VmHWM') || (peaksMiB.get(pid) ?? 0));
+    }
+  };
+  const beganMs = performance.now();
+  const store = await startStore();
+  await store.write('before', '1');
+  const firstWriteMs = performance.now() - beganMs;
+  notePeaks();
+  const killedMs = performance.now();
+  await store.killLeader();
+  await store.write('after', '2');
+  const failoverMs = performance.now() - killedMs;
+  const values = `${await store.read('before')} ${await store.read('after')}`;
+  // Redis does not promise that an acknowledged write survives a failover.
+  if (values !== '1 2' && job.system !== 'sentinel') throw new Error(`the test read ${values}`);
+  notePeaks();
+  await store.close();
+  const peakMiB = [...peaksMiB.values()].reduce((sum, peak) => sum + peak, 0);
+  return { firstWriteMs, failoverMs, peakMiB: peakMiB || undefined };
+}
+
+async function failover(): Promise<object> {
+  const store = await startStore();
+  const write = () => store.write('key', String(Math.random()));
+  for (let count = 0; count < writesBeforeKill; count += 1) await write();
+  let lastMs = performance.now();
+  let gapMs = 0;
+  let isKilled = false;
+  const killing = store.killLeader().then(() => {
+    isKilled = true;
+  });
+  for (let count = 0; count < writesAfterKill; count += isKilled ? 1 : 0) {
+    await write();
+    gapMs = Math.max(gapMs, performance.now() - lastMs);
+    lastMs = performance.now();
+  }
+  await killing;
+  await store.close();
+  return { gapMs };
+}
+
+process.stdout.write(JSON.stringify(await tasks[job.task]()));

@@ -1,0 +1,58 @@
+/** Measures several systems in turn, and compares them in Markdown. */
+
+import { percentile } from '../../src/base/index.js';
+
+/** A label, and for each system its value in each round. */
+export type FigureRow = readonly [label: string, values: readonly (readonly number[])[]];
+
+/**
+ * Measures each system once per round, so that a machine whose speed changes is fair to all.
+ * Returns a function that gives one figure of all rounds, by system.
+ */
+export async function inRounds<System, Figures extends Record<string, number>>(
+  rounds: number,
+  systems: readonly System[],
+  measure: (system: System) => Promise<Figures>,
+): Promise<(figure: keyof Figures) => number[][]> {
+  const results = systems.map((): Figures[] => []);
+  for (let round = 0; round < rounds; round += 1) {
+    for (const [at, system] of systems.entries()) results[at]?.push(await measure(system));
+  }
+  return (figure) => results.map((all) => all.map((figures) => Number(figures[figure])));
+}
+
+/** The first system is ours. Each of the others also gets a column with our median divided by theirs. */
+export function comparison(
+  heading: string,
+  names: readonly string[],
+  rows: readonly FigureRow[],
+): string {
+  const ratios = names.slice(1).map((name) => `Ratio to ${name}`);
+  const lines = rows.map(([label, values]) => {
+    const [ours = Number.NaN, ...others] = values.map(medianOf);
+    return [label, ...values.map(withRange), ...others.map((other) => ratioOf(ours, other))];
+  });
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`;
+  const rule = `|---|${'---:|'.repeat(names.length + ratios.length)}\n`;
+  return line([heading, ...names, ...ratios]) + rule + lines.map(line).join('');
+}
+
+function medianOf(values: readonly number[]): number {
+  return percentile(values, 0.5) ?? Number.NaN;
+}
+
+/** A difference, such as the memory still held, may be zero or below. */
+function ratioOf(ours: number, other: number): string {
+  return other > 0 && ours >= 0 ? (ours / other).toFixed(2) : '-';
+}
+
+function withRange(values: readonly number[]): string {
+  const [lowest, highest] = [Math.min(...values), Math.max(...values)].map(formatFigure);
+  const median = formatFigure(medianOf(values));
+  return lowest === highest ? median : `${median} (${lowest} to ${highest})`;
+}
+
+export function formatFigure(value: number): string {
+  if (!Number.isFinite(value)) return '-';
+  return value.toLocaleString('en-US', { maximumFractionDigits: Math.abs(value) < 10 ? 2 : 0 });
+}
