@@ -117,7 +117,7 @@ export class OwnServer extends RespServer {
   }
 }
 
-export function flagsOf(values: Record<string, string | number>): string[] {
+function flagsOf(values: Record<string, string | number>): string[] {
   return Object.entries(values).flatMap(([name, value]) => [`--${name}`, String(value)]);
 }
 
