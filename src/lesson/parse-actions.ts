@@ -33,13 +33,37 @@ export function parseActionLine(
   const [, times = '1', name, commands] = clientLine.exec(line) ?? [];
   if (name === undefined || commands === undefined) return parseVerb(line, checkNode);
   checkNode(name);
-  const words = commands.split('; ').map(splitCommand);
+  const words = splitCommands(commands);
   checkAmounts(words, Number(times));
   return (scene) => {
     const [node] = idsCalled(scene, name);
     if (!node) return null;
     return [{ type: 'command', node, commands: words, times: Number(times), ...expectation }];
   };
+}
+
+/**
+ * A real Redis can reach other hosts and write files, as with MIGRATE, REPLICAOF and DEBUG, and so can its scripts.
+ * Lessons come from other people, so they get only commands that stay inside the server.
+ */
+const commandsOnRedis = [
+  ...['GET', 'SET', 'DEL', 'INCR', 'EXPIRE', 'TTL', 'HGET', 'HSET', 'LPOP', 'LRANGE', 'RPUSH'],
+  ...['MULTI', 'EXEC', 'WAIT', 'PING', 'ROLE', 'INFO'],
+];
+
+/** @throws {LetoError} LETO_BAD_OPTION when the line has a command that a lesson may not send to a real Redis */
+export function checkLineOnRedis(line: string): void {
+  const commands = clientLine.exec(line)?.[3] ?? '';
+  for (const [name] of splitCommands(commands)) {
+    if (name === undefined || commandsOnRedis.includes(name.toUpperCase())) continue;
+    throw badOption(
+      `a lesson that starts a real Redis cannot send ${name}; use ${commandsOnRedis.join(', ')}`,
+    );
+  }
+}
+
+function splitCommands(commands: string): (readonly string[])[] {
+  return commands.split('; ').map(splitCommand);
 }
 
 function splitCommand(command: string): readonly string[] {

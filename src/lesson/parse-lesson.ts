@@ -20,6 +20,7 @@ import {
   type Lesson,
   type LessonSettings,
   looks,
+  needsRedis,
   type Play,
   plays,
   type Step,
@@ -29,7 +30,12 @@ import { type Item, type Mistake, readLessonDocument, type Section } from './les
 import { firstExcess, lessonLimits } from './lesson-limits.js';
 import type { LessonScene } from './lesson-scene.js';
 import { nouns } from './nouns.js';
-import { type ActionLine, type Expectation, parseActionLine } from './parse-actions.js';
+import {
+  type ActionLine,
+  checkLineOnRedis,
+  type Expectation,
+  parseActionLine,
+} from './parse-actions.js';
 import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
@@ -152,6 +158,7 @@ class LessonParser {
     if (this.#sections.length === 0) this.#complain(line, 'the lesson needs a step: ## What to do');
     const section = textOf(items, 'section');
     const steps = this.#withPreparation(this.#sections.map((one) => this.#stepOf(one, settings)));
+    if (needsRedis({ settings, steps })) this.#checkCommandsOnRedis();
     const track = this.#oneOf(items, 'track', tracks);
     return {
       name,
@@ -163,6 +170,12 @@ class LessonParser {
       settings,
       steps,
     };
+  }
+
+  #checkCommandsOnRedis(): void {
+    const items = this.#sections.flatMap((section) => section.items);
+    for (const item of [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')])
+      this.#try(item, () => checkLineOnRedis(item.value));
   }
 
   /** Makes hidden steps a part of the next step that is shown. */

@@ -51,3 +51,24 @@ test('a lesson on Redis cannot control time', () => {
   const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
   assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
 });
+
+test('a lesson sends a real Redis no command that could reach other hosts or files', () => {
+  const onRedis = '- cluster: --engine sentinel';
+  const parse = (head: string, step: string, action: string) =>
+    parseLesson(
+      `# A\n\nB.\n\n${head}\n\n## C\n\nD.\n\n${step}\n${action}\n- reply: OK\n`,
+      'a.md',
+      'a',
+    );
+  for (const action of [
+    '- do: leader> set k v; migrate 127.0.0.1 1 k 0 100',
+    '- do: 2 x n2> REPLICAOF 127.0.0.1 1',
+    '- repeat: leader> eval "return" 0',
+  ]) {
+    const refusal = /a\.md:12: a lesson that starts a real Redis cannot send \w+; use GET, SET/;
+    assert.throws(() => parse(onRedis, '', action), refusal);
+    assert.throws(() => parse('', onRedis, action), refusal);
+    assert.equal(parse('', '', action).steps.length, 1);
+  }
+  assert.equal(parse(onRedis, '', '- do: leader> Set k v; wait 1 100').steps.length, 1);
+});
