@@ -3,7 +3,7 @@
 export type Audience =
   | {
       readonly role: 'presenter';
-      /** The look-only addresses, the most likely one first. */
+      /** The view-only addresses, the most likely one first. */
       readonly addresses: readonly string[];
       /** False when only this computer can open them. */
       readonly isReachable: boolean;

@@ -44,7 +44,7 @@ browser page, and in the \`do:\` lines of [lessons](../teaching/writing-lessons.
   the last value counts. Every word after \`--\` is an argument.
 - Times, sizes and shares can have [units](values.md), as in \`--delay 2s --drop 30%\`.
 - Put a word with spaces in single or double quotes. Outside a shell, a backslash is an ordinary character.
-- Verbs, options and node names are case-sensitive.
+- Verbs and options are case-sensitive, and node names are not.
 - On the \`:\` line and in the page, Tab completes verbs, nodes, options and fixed values. A line that does not begin with
   a verb goes to the selected node as a Redis command: \`snapshot n2\` is the verb, and \`SNAPSHOT\` is the command.
 

@@ -32,7 +32,7 @@ function addCheckOptions(command: Command): Command {
     .option('--keys <count>', 'number of keys in use at a time', readWhole(1, 100), 5)
     .option(
       '--faults <list>',
-      `none, or a comma-separated list of ${faultNames.join(', ')}`,
+      `a comma-separated list of ${faultNames.join(', ')}; or none`,
       readFaults,
       defaultFaults,
     )

@@ -93,7 +93,7 @@ export function portOption(): Option {
 }
 
 export function engineOption(): Option {
-  const help = 'sentinel runs a real Redis master, replicas and Sentinels';
+  const help = 'with sentinel, run a real Redis master, replicas and Sentinels';
   return choice('--engine <name>', help, engineNames, defaults.engine);
 }
 

@@ -7,14 +7,14 @@ import { globalOptionsOf } from './verb.js';
 
 export function defineExport(verb: Command): void {
   verb
-    .argument('<redis-url|file>', 'redis://[user@]host[:port], rediss:// for TLS, or a new file')
+    .argument('<redis-url|file>', 'a new file, or redis://[user@]host[:port]; rediss:// for TLS')
     .option('--force', 'replace the file, or write into a server that is not empty');
   defineTransfer(verb, 'export');
 }
 
 export function defineImport(verb: Command): void {
   verb
-    .argument('<redis-url|file>', 'redis://[user@]host[:port], rediss:// for TLS, or an export')
+    .argument('<redis-url|file>', 'an export, or redis://[user@]host[:port]; rediss:// for TLS')
     .option('--force', 'write into a cluster that is not empty');
   defineTransfer(verb, 'import');
 }
