@@ -373,7 +373,7 @@ export class Node {
     this.#driver.stop();
     this.#telemetry.stop();
     await Promise.all([this.#server.close(), this.#http?.close(), this.#network?.close()]);
-    this.#disk.close();
+    await this.#disk.close();
   }
 
   #turnTaken(effects: Effects): void {

@@ -1,5 +1,5 @@
 /**
- * The log store on the disk, and the only module that writes to the data of a running node. The log
+ * The log store on the disk. Only log-appender.ts writes to the data of a running node beside it. The log
  * and the hard state are in segments (segment-log.ts), snapshots and the meta record in LevelDB
  * (store-content.ts), most of a large snapshot in a file (chunk-files.ts).
  * The identity beside them is kept by data-folder.ts.
@@ -13,7 +13,6 @@ import {
   type DurableState,
   type LogBase,
   type LogIndex,
-  noTerm,
   type Persist,
   type SnapshotChunk,
   successor,
@@ -24,18 +23,20 @@ import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
 import { encodeMeta, newMeta } from './leveldb/meta-record.js';
 import { type EncodedPersist, encodePersist } from './log/encoded-persist.js';
+import type { LogEnd } from './log/log-appender.js';
 import { gatherParts, type LogPart } from './log/log-part.js';
+import { type LogRecord, storeMarkOf } from './log/log-record.js';
 import type { Run } from './log/run-list.js';
 import { createSegments, segmentsName } from './log/segment-file.js';
 import type { SegmentLog } from './log/segment-log.js';
-import type { SyncedMark } from './log/synced-mark.js';
+import type { Synced, SyncedMark } from './log/synced-mark.js';
 import type { LogStore } from './log-store.js';
 import { type OpenStore, openStore, reopenContent } from './open-store.js';
 import { ChunkFiles } from './snapshots/chunk-files.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshots/snapshot-chunk.js';
 import { filedBytesOf } from './snapshots/snapshot-slots.js';
 import type { StoreContent } from './snapshots/store-content.js';
-import { checkChunks, checkWrite } from './verify/check-write.js';
+import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
 import { type Expected, nothingExpected } from './verify/verify-content.js';
 
 /** A part of the log ends with the run that brings it to this size. */
@@ -125,11 +126,7 @@ export class DiskStore implements LogStore {
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   readLog(from: LogIndex): LogPart {
-    const { snapshot, base } = this.#content.meta;
-    const { hardState } = this.#log;
-    const { runs, next } = this.#wrapReadErrors(() => this.#readRuns(from));
-    const lastIndex = this.#lastIndex;
-    return { hardState, snapshot: snapshot.lastIncluded, base, lastIndex, next, runs };
+    return { ...this.#stored, ...this.#wrapReadErrors(() => this.#readRuns(from)) };
   }
 
   #readRuns(from: LogIndex): Pick<LogPart, 'runs' | 'next'> {
@@ -196,24 +193,16 @@ export class DiskStore implements LogStore {
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
 
-  /**
-   * Writes as `persistEncoded` does, and returns true when that is synced. Returns false, and changes nothing, when
-   * the write would have to wait: for the database, a segment, a file descriptor or a simulated fault.
-   */
-  maybePersistAtOnce(persist: EncodedPersist): boolean {
-    if (persist.snapshot || this.#state !== 'ready' || !this.#disk.isHealthy) return false;
-    this.#check(persist);
-    const change = this.#log.maybeAppendAtOnce(persist);
-    if (!change) return false;
-    try {
-      change.file.write(change.bytes, change.position);
-      change.file.sync();
-    } catch (error) {
-      throw this.#fail(error);
-    }
-    this.#markSynced();
-    this.#log.release(this.#content.meta.start);
-    return true;
+  /** Tells a `LogAppender` where to go on. Null while writes must pass through a simulated fault. */
+  get logEnd(): LogEnd | null {
+    if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
+    const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
+    return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
+  }
+
+  /** Takes note of the records that a `LogAppender` has synced. It must know all of them before its next write. */
+  takeAppended(records: readonly LogRecord[]): void {
+    for (const record of records) this.#log.take(record);
   }
 
   /** Sets what is called when a write waits for file descriptors. */
@@ -227,7 +216,8 @@ export class DiskStore implements LogStore {
 
   /** Writes and syncs what a lying disk has confirmed without syncing it. */
   async flush(): Promise<void> {
-    if (this.#state === 'failed') return;
+    // A write without changes would still set the mark, behind the records that a `LogAppender` has not told yet.
+    if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
     await this.#runWrite(() => this.#disk.flush());
   }
 
@@ -257,32 +247,24 @@ export class DiskStore implements LogStore {
 
   /** Must follow the sync of a write, and precede its confirmation. */
   #markSynced(): void {
-    if (this.#disk.hasUnsynced) return;
+    if (!this.#disk.hasUnsynced) this.#mark.write(this.#synced);
+  }
+
+  get #synced(): Synced {
     const { records, firstFullSize, lastSegment } = this.#log;
-    this.#mark.write({ records, batches: this.batches, firstFullSize, lastSegment });
+    return { records, batches: this.batches, firstFullSize, lastSegment };
   }
 
-  get #lastIndex(): LogIndex {
-    return this.#log.runs.lastIndex ?? this.#content.meta.base.index;
+  get #stored(): StoredState {
+    const { snapshot, base } = this.#content.meta;
+    const lastIndex = this.#log.runs.lastIndex ?? base.index;
+    return { hardState: this.#log.hardState, snapshot: snapshot.lastIncluded, base, lastIndex };
   }
 
-  #check({ hardState, runs, snapshot }: EncodedPersist): void {
-    const { meta, slots } = this.#content;
-    checkWrite(
-      {
-        hardState: this.#log.hardState,
-        snapshot: meta.snapshot.lastIncluded,
-        base: meta.base,
-        lastIndex: this.#lastIndex,
-      },
-      {
-        hardState,
-        firstIndex: runs[0]?.firstIndex ?? null,
-        lastTerm: runs.at(-1)?.lastTerm ?? noTerm,
-        install: snapshot?.install ?? null,
-      },
-    );
-    if (snapshot) checkChunks(snapshot, slots.stagedChunks);
+  #check(persist: EncodedPersist): void {
+    const { snapshot } = persist;
+    checkWrite(this.#stored, toCheckedWrite(persist, snapshot?.install ?? null));
+    if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
   }
 
   /**

@@ -1,4 +1,4 @@
-/** The entry point of a disk thread, which holds the disks of several nodes. */
+/** The entry point of the disk thread, which holds the disks of all nodes in its process. */
 
 import { parentPort } from 'node:worker_threads';
 import { assertPresent, unreachable } from '../base/index.js';

@@ -31,7 +31,7 @@ test('the threads of a closed cluster wait for the next one of its size', async 
   assert.equal(take(1), first);
 });
 
-test('disks of different clusters share a thread, and those of one cluster do not', async (t) => {
+test('the disks of all nodes and clusters share one thread', async (t) => {
   const folder = temporaryFolder(t);
   const open = (clusterId: string, nodeId: string) => {
     const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId };
@@ -44,7 +44,7 @@ test('disks of different clusters share a thread, and those of one cluster do no
     return disk.threadEnd;
   };
   const first = open('a', 'n1');
-  assert.notEqual(open('a', 'n2'), first);
+  assert.equal(open('a', 'n2'), first);
   assert.equal(open('b', 'n1'), first);
 });
 

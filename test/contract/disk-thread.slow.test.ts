@@ -19,7 +19,7 @@ testLogStore('A disk thread is a log store', (t) => {
       persist: (persist) => Promise.race([persisted(client, persist), failure]),
       readSnapshotChunk: (index, number) => client.readSnapshotChunk(index, number),
       close: async () => {
-        client.close();
+        await client.close();
         await disk.close();
       },
     };

@@ -15,8 +15,8 @@ import { ProfiledProcess, type ThreadResults } from './profiled-process.js';
 const alone = {
   syncsMax: 1.1,
   writtenBytesMax: 160,
-  messagesOfLeaderMax: 3.2,
-  messagesOfFollowerMax: 2.2,
+  messagesOfLeaderMax: 2.2,
+  messagesOfFollowerMax: 1.2,
   immediatesOfLeaderMax: 2.5,
 };
 
@@ -25,7 +25,7 @@ const pipeline = 16;
 const piped = {
   syncsMax: 1.1 / pipeline,
   writtenBytesMax: 100,
-  messagesOfLeaderMax: 3.2 / pipeline,
+  messagesOfLeaderMax: 2.2 / pipeline,
 };
 
 /** The cost of one write where so many come at once that only they count. */
@@ -47,8 +47,6 @@ const cluster = await ProfiledProcess.start(t, {
 });
 const connection = await ClientConnection.open(cluster.address, replyTimeoutMs);
 t.after(async () => connection.close());
-const followers = /^n\d$/;
-const disks = /^n\d disk$/;
 
 async function write(writes: number, atOnce: number): Promise<void> {
   const commands = Array.from({ length: atOnce }, (_, at) => ['SET', `key:${at}`, value]);
@@ -82,27 +80,27 @@ function countsOf(results: ThreadResults<'counts'>, name: string): ThreadCounts 
   return counts;
 }
 
-/** Returns the counts of the threads whose names match, without the leader's own thread. */
-function othersIn(results: ThreadResults<'counts'>, names: RegExp): ThreadCounts[] {
-  const others = [...results].filter(([name]) => names.test(name) && name !== cluster.leader);
-  assert.ok(others.length > 0);
-  return others.map(([, counts]) => counts);
+function nodesIn(results: ThreadResults<'counts'>, except = ''): ThreadCounts[] {
+  const nodes = [...results].filter(([name]) => /^n\d$/.test(name) && name !== except);
+  assert.ok(nodes.length > 0);
+  return nodes.map(([, counts]) => counts);
 }
 
 test('a write that is sent alone is synced by a majority, and costs few syncs, bytes and hops', async () => {
   const writes = 200;
   const results = await measure('counts', writes, 1);
-  const ofDisks = othersIn(results, disks);
-  const syncs = ofDisks.map((disk) => disk.syncs);
+  const nodes = nodesIn(results);
+  const syncs = nodes.map((node) => node.syncs);
   // Which nodes are the majority may change with each write.
   const sum = syncs.reduce((total, count) => total + count, 0);
   assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
   assert.ok(Math.max(...syncs) <= alone.syncsMax * writes, `${syncs} syncs`);
-  for (const { writtenBytes } of ofDisks) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
+  for (const { writtenBytes } of nodes) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
+  assert.ok(countsOf(results, 'disk').messages <= 3, 'the disk thread is off the path of a write');
   const leader = hopsOf(countsOf(results, cluster.leader), writes);
   assert.ok(leader.messages <= alone.messagesOfLeaderMax, `${leader.messages} messages`);
   assert.ok(leader.immediates <= alone.immediatesOfLeaderMax, `${leader.immediates} immediates`);
-  for (const follower of othersIn(results, followers)) {
+  for (const follower of nodesIn(results, cluster.leader)) {
     const { messages } = hopsOf(follower, writes);
     assert.ok(messages <= alone.messagesOfFollowerMax, `${messages} messages of a follower`);
   }
@@ -123,7 +121,7 @@ test('INFO counts the syncs and messages of a node', async () => {
 test('writes in a pipeline share syncs and messages', async () => {
   const writes = 200 * pipeline;
   const results = await measure('counts', writes, pipeline);
-  for (const { syncs, writtenBytes } of othersIn(results, disks)) {
+  for (const { syncs, writtenBytes } of nodesIn(results)) {
     assert.ok(syncs <= piped.syncsMax * writes, `${syncs} syncs`);
     assert.ok(writtenBytes <= piped.writtenBytesMax * writes, `${writtenBytes} bytes`);
   }

@@ -84,8 +84,7 @@ serve();
 
 function nameAtStart(): string {
   if (isMainThread) return 'supervisor';
-  const node: unknown = workerData?.nodeId;
-  return typeof node === 'string' ? `${node} disk` : 'unused';
+  return workerData === 'disk' ? 'disk' : 'unused';
 }
 
 function serve(): void {
@@ -119,13 +118,11 @@ function countCalls(): void {
     calls.immediates += 1;
     return setImmediate(...args);
   }, setImmediate);
-  for (const name of ['fsyncSync', 'fdatasyncSync'] as const) {
-    const sync = fs[name];
-    fs[name] = (descriptor) => {
-      calls.syncs += 1;
-      sync(descriptor);
-    };
-  }
+  const { fdatasync } = fs;
+  fs.fdatasync = ((descriptor, callback) => {
+    calls.syncs += 1;
+    fdatasync(descriptor, callback);
+  }) as typeof fdatasync;
   const { writeSync } = fs;
   fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
     const written = writeSync(...args);

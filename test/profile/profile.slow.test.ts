@@ -22,15 +22,15 @@ test('a profile shows what each thread of a leto does and where its time goes', 
     const run = await profiler.run(t, countsSyscalls);
     return { run, text: profileText(run, leto.leader) };
   };
-  // A short time on a busy machine may hold no sample of our code, or no sync.
+  // A short time on a busy machine may hold no sample of our code, or no write.
   const isEnough = ({ text }: { text: string }) =>
-    / src\//.test(text) && (!countsSyscalls || text.includes('fdatasync'));
+    / src\//.test(text) && (!countsSyscalls || text.includes('pwrite'));
   const { run, text } = await runLongEnough(0.3, measure, isEnough);
   assert.match(text, /^\d+ commands\/s, p50 [\d.]+ ms, p99 [\d.]+ ms; the leader is n1\n/);
-  assert.match(text, /^THREAD +CPU +BUSY .*\nn1 +[-\d].*\nn1 disk +[-\d]/m);
+  assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|disk) +[-\d].*){2}/m);
   assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/[\w-]+\.ts:\d+$/m);
   await t.test('it counts system calls', { skip: whyNoSyscalls() ?? false }, () => {
-    assert.match(text, /^n1 disk: system calls .*fdatasync/m);
+    assert.match(text, /^n1: system calls .*pwrite/m);
   });
   assert.ok(run.cpu.result.get('n1')?.samples?.length);
 });

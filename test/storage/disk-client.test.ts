@@ -5,13 +5,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
-import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { LogIndex } from '../../src/raft/index.js';
 import { DiskClient } from '../../src/storage/index.js';
-import { decodeRuns, unpackRun } from '../../src/storage/log/encoded-run.js';
 import type { DiskReply, DiskRequest } from '../../src/storage/thread/disk-messages.js';
 import { endWithTest } from '../helpers/resources.js';
-import { entries, hardState, logWrite, point, snapshotWrites } from './fixtures.js';
+import { hardState, logWrite, point, snapshotWrites } from './fixtures.js';
 
 /** Returns a client, its port, and the disk's end of the port for the test. */
 function connect(t: TestContext, onFailed: (error: Error) => void = assert.fail) {
@@ -25,34 +24,6 @@ async function nextRequest(disk: MessagePort): Promise<DiskRequest> {
   const [request] = (await once(disk, 'message')) as [DiskRequest];
   return request;
 }
-
-function takeRequests(disk: MessagePort): DiskRequest[] {
-  const received = receiveMessageOnPort(disk);
-  return received ? [received.message, ...takeRequests(disk)] : [];
-}
-
-test('entries are posted as runs, of which the last one ends the write', (t) => {
-  const { client, disk } = connect(t);
-  const log = entries(1, 150, 1, 'x'.repeat(1024));
-  client.persist(logWrite(null, log), assert.fail);
-  const runs = takeRequests(disk).map((request) => unpackRun(request as string));
-  assert.deepEqual(
-    runs.map(({ endsWrite }) => endsWrite),
-    [false, true],
-  );
-  assert.deepEqual(
-    runs.flatMap(({ bytes }) => decodeRuns(bytes)),
-    log,
-  );
-});
-
-test('a write with a term and a vote ends with these, so that its entries are never written without them', (t) => {
-  const { client, disk } = connect(t);
-  client.persist(logWrite(hardState(1, 'n2'), entries(1, 1, 1)), assert.fail);
-  const [run, ...rest] = takeRequests(disk);
-  assert.equal(unpackRun(run as string).endsWrite, false);
-  assert.deepEqual(rest, [{ type: 'persist', hardState: hardState(1, 'n2'), snapshot: null }]);
-});
 
 test('a second request before the reply is refused', async (t) => {
   const { client } = connect(t);
@@ -102,7 +73,7 @@ test('chunks are read while a write is under way, several at once', async (t) =>
     [3, 4, 5].map((number) => ({ type: 'readChunk', chunkId: chunkIdOf(number) })),
   );
   disk.postMessage(chunkReply(4, 'second'));
-  disk.postMessage('persisted' satisfies DiskReply);
+  disk.postMessage({ type: 'persisted', loan: null } satisfies DiskReply);
   disk.postMessage({ type: 'chunk', chunkId: chunkIdOf(5), chunk: null } satisfies DiskReply);
   disk.postMessage(chunkReply(3, '\x00\xff'));
   const data = (await Promise.all(reads)).map((chunk) => chunk?.data ?? null);
@@ -129,7 +100,7 @@ test('a chunk is posted in a buffer of its own', async (t) => {
   assert.ok(write);
   client.persist(write, () => {});
   const request = await nextRequest(disk);
-  assert.ok(typeof request !== 'string' && request.type === 'persist' && request.snapshot);
+  assert.ok(request.type === 'persist' && request.snapshot);
   const { chunks, install } = request.snapshot;
   const chunk = chunks[0];
   assert.ok(chunk);

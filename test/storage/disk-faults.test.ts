@@ -91,7 +91,7 @@ class Life {
 
   /** Ends the life as a node that stops by itself. */
   async end(): Promise<void> {
-    this.client.close();
+    await this.client.close();
     await once(this.#diskPort, 'close');
   }
 }
@@ -189,7 +189,7 @@ test('a lying disk confirms, shows what it confirmed, and loses it with a kill (
   await second.kill();
   const third = disk.begin();
   assert.deepEqual(await third.client.load(), before);
-  third.client.close();
+  await third.client.close();
 });
 
 test('a lying disk that is repaired after a kill has lost its unsynced writes', async (t) => {
@@ -216,7 +216,7 @@ test('a new life discards the unsynced writes of one whose kill was not noticed'
   await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
   const next = disk.begin();
   assert.deepEqual((await next.client.load()).entries, []);
-  next.client.close();
+  await next.client.close();
 });
 
 for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full' }] as const) {
@@ -230,7 +230,7 @@ for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full
     await life.kill();
     const next = disk.begin();
     assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
-    next.client.close();
+    await next.client.close();
   });
 }
 
@@ -281,7 +281,7 @@ class Handle {
     }
     await this.#disk.setFault(fault);
     const error = await Promise.race([write(), failure]);
-    client.close();
+    await client.close();
     assert.ok(error instanceof LetoError, 'the disk confirmed a write that it must fail');
     return { error, confirmed };
   }

@@ -12,7 +12,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { LetoError } from '../../src/base/errors.js';
 import { ByteWriter } from '../../src/codec/index.js';
 import type { LogIndex } from '../../src/raft/index.js';
-import { encodeRuns, packRun } from '../../src/storage/log/encoded-run.js';
+import { encodePersist } from '../../src/storage/log/encoded-persist.js';
 import type { DiskReply, DiskRequest } from '../../src/storage/thread/disk-messages.js';
 import { temporaryFolder } from '../helpers/resources.js';
 import { Disk, persisted } from './disk.js';
@@ -26,20 +26,13 @@ import {
   withData,
 } from './fixtures.js';
 
-/** Posts the runs of `count` entries from `first` on, as DiskClient encodes them, but not the end of their write. */
-function postRuns(port: MessagePort, first: number, count: number, pad = ''): void {
-  const writer = new ByteWriter();
-  for (const run of encodeRuns(writer, entries(first, count, 1, pad)))
-    port.postMessage(packRun(writer, run, false));
-}
-
+/** Posts a write of `count` entries from `first` on, as DiskClient does with one that it cannot append itself. */
 function postWrite(port: MessagePort, first: number, count: number, pad = ''): void {
-  postRuns(port, first, count, pad);
-  port.postMessage({
-    type: 'persist',
-    hardState: hardState(1),
-    snapshot: null,
-  } satisfies DiskRequest);
+  const write = encodePersist(
+    new ByteWriter(),
+    logWrite(hardState(1), entries(first, count, 1, pad)),
+  );
+  port.postMessage({ type: 'persist', ...write } satisfies DiskRequest);
 }
 
 test('a disk opens, serves and closes', async (t) => {
@@ -48,7 +41,7 @@ test('a disk opens, serves and closes', async (t) => {
   const client = disk.attachClient();
   assert.deepEqual((await client.load()).entries, []);
   await persisted(client, logWrite(hardState(2, 'n2'), entries(1, 3, 2)));
-  client.close();
+  await client.close();
   await disk.close();
   assert.deepEqual(disk.reports, [{ type: 'opened' }, { type: 'closed' }]);
   const { writes } = JSON.parse(readFileSync(join(options.folder, 'node.json'), 'utf8'));
@@ -64,7 +57,7 @@ test('a new life finds the writes of the last one on the same open disk', async 
     const client = disk.attachClient();
     assert.deepEqual((await client.load()).entries, entries(1, life - 1, 1));
     await persisted(client, logWrite(hardState(1), entries(life, 1, 1)));
-    client.close();
+    await client.close();
   }
 });
 
@@ -73,7 +66,7 @@ test('a new life is refused when a file was removed after the last one', async (
   const disk = new Disk(t, options);
   const last = disk.attachClient();
   await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
-  last.close();
+  await last.close();
   rmSync(segmentIn(options.folder, 1));
   const damage = { code: 'LETO_DATA_DAMAGED', message: /00000001\.segment is missing/ };
   await assert.rejects(disk.attachClient().load(), damage);
@@ -85,12 +78,12 @@ test('a new life writes to the copy that has replaced the folder of the last one
   const disk = new Disk(t, options);
   const last = disk.attachClient();
   await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
-  last.close();
+  await last.close();
   renameSync(folder, `${folder}.old`);
   crashImage(`${folder}.old`, folder);
   const next = disk.attachClient();
   await persisted(next, logWrite(hardState(1), entries(4, 1, 1)));
-  next.close();
+  await next.close();
   await disk.close();
   const state = await withData(options, ({ store }) => store.load());
   assert.deepEqual(state.entries, entries(1, 4, 1));
@@ -101,7 +94,7 @@ test('a new life is served after all writes of the last one', async (t) => {
   for (let round = 0; round < 10; round += 1) {
     const before = disk.attachClient();
     const from = (await before.load()).entries.length;
-    before.close();
+    await before.close();
     const last = disk.attach();
     // A real life has one write under way; this many make sure that the kill interrupts some.
     for (let at = 1; at <= 20; at += 1) {
@@ -115,7 +108,7 @@ test('a new life is served after all writes of the last one', async (t) => {
     await persisted(client, rival);
     const { entries: after } = await client.load();
     assert.deepEqual(after, [...loaded.slice(0, from), ...rival.entries], 'a late write came');
-    client.close();
+    await client.close();
   }
 });
 
@@ -143,11 +136,11 @@ test('a long log is loaded in messages of a bounded size', async (t) => {
     await persisted(client, logWrite(hardState(1), log.slice(at, at + 3000)));
   }
   assert.deepEqual((await client.load()).entries, log);
-  client.close();
+  await client.close();
   const port = disk.attach();
   port.postMessage({ type: 'load', from: 1 as LogIndex } satisfies DiskRequest);
   const [reply] = (await once(port, 'message')) as [DiskReply];
-  assert.ok(reply !== 'persisted' && reply.type === 'loaded');
+  assert.ok(reply.type === 'loaded');
   assert.ok(reply.part.runs.length <= 1280 * 1024, `${reply.part.runs.length}`);
   assert.equal(reply.part.runs.buffer.byteLength, reply.part.runs.length);
 });
@@ -224,7 +217,7 @@ test('a write that Raft would never make fails the disk thread', async (t) => {
   const port = disk.attach();
   postWrite(port, 5, 1);
   const [reply] = (await once(port, 'message')) as [DiskReply];
-  assert.ok(reply !== 'persisted' && reply.type === 'failed');
+  assert.ok(reply.type === 'failed');
   assert.equal(reply.error.code, 'LETO_ASSERTION');
 });
 
@@ -247,17 +240,4 @@ test('a node is told when its disk is closed', async (t) => {
   const gone = new Promise<LetoError>((resolve) => disk.attachClient(resolve));
   await disk.close();
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
-});
-
-test('the runs of a write that a kill has left without an end are no part of the next life', async (t) => {
-  const disk = new Disk(t, dataOptions(temporaryFolder(t)));
-  const port = disk.attach();
-  postRuns(port, 1, 3);
-  port.postMessage({ type: 'load', from: 0 as LogIndex } satisfies DiskRequest);
-  await once(port, 'message');
-  const client = disk.attachClient();
-  await persisted(client, logWrite(hardState(1), []));
-  assert.deepEqual((await client.load()).entries, []);
-  client.close();
-  await disk.close();
 });

@@ -1,5 +1,5 @@
 /**
- * The threads of this process that hold the disks of nodes. Their own code is storage/disk-worker.ts, which
+ * The thread of this process that holds the disks of all nodes. Its own code is storage/disk-worker.ts, which
  * is loaded by URL.
  */
 
@@ -7,15 +7,13 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../base/index.js';
 import { threadOptions } from './node-options.js';
 
-/** How many disks share a thread. While one of them syncs, the others wait. */
-const disksMax = 8;
 /** A disk needs nothing for longer than one write. V8 would take four times as much memory for it. */
 const youngGenerationMiBMax = 12;
 /** How long a thread without disks waits for the next cluster. */
 const idleMsMax = 5000;
 
-/** The threads that may get another disk. */
-const threads = new Set<DiskThread>();
+/** The thread that takes further disks, by the URL of its code. */
+const threads = new Map<string, DiskThread>();
 
 /** What a disk thread opens; it must match `DataOptions` in storage/data-folder.ts. */
 export interface DiskOptions {
@@ -38,60 +36,55 @@ interface OpenedDisk {
 }
 
 /**
- * A thread that holds disks of different clusters, so that the disks of one cluster sync at the same time.
+ * It never waits for a sync, so all disks can share it.
  * It is never terminated, since that would crash the process while LevelDB works.
  */
 export class DiskThread {
   readonly #url: URL;
   readonly #worker: Worker;
   readonly #end: Promise<LetoError>;
-  /** The cluster of each disk. */
-  readonly #clusterIds = new Set<string>();
+  #diskCount = 0;
   #idleTimer: NodeJS.Timeout | undefined;
 
-  private constructor(url: URL, nodeId: string) {
+  private constructor(url: URL) {
     this.#url = url;
-    // A profile shows the thread by the node that it was started for.
     const resourceLimits = { maxYoungGenerationSizeMb: youngGenerationMiBMax };
-    this.#worker = new Worker(url, { ...threadOptions(), workerData: { nodeId }, resourceLimits });
+    // A profile names the thread by its `workerData`.
+    this.#worker = new Worker(url, { ...threadOptions(), workerData: 'disk', resourceLimits });
     // The ports of its disks keep the process alive, if anything does.
     this.#worker.unref();
     this.#end = new Promise((resolve) => {
       this.#worker.once('error', (error) => resolve(fromErrorData(toErrorData(error))));
       this.#worker.once('exit', () => {
-        threads.delete(this);
+        this.#retire();
         resolve(new LetoError('LETO_DISK_FAILED', 'the disk thread ended; restart the node'));
       });
     });
-    threads.add(this);
+    threads.set(url.href, this);
   }
 
-  /** Opens a disk in a thread that has room, or in a new one. */
   static open(url: URL, options: DiskOptions): OpenedDisk {
-    const { clusterId, nodeId } = options;
-    const thread =
-      [...threads].find((each) => each.#hasRoom(url, clusterId)) ?? new DiskThread(url, nodeId);
+    const thread = threads.get(url.href) ?? new DiskThread(url);
     clearTimeout(thread.#idleTimer);
-    thread.#clusterIds.add(clusterId);
+    thread.#diskCount += 1;
     const { port1, port2: port } = new MessageChannel();
-    port1.once('close', () => thread.#release(clusterId));
+    port1.once('close', () => thread.#release());
     thread.#worker.postMessage({ type: 'open', port, options }, [port]);
     return { port: port1, threadEnd: thread.#end };
   }
 
-  #hasRoom(url: URL, clusterId: string): boolean {
-    const ids = this.#clusterIds;
-    return this.#url.href === url.href && ids.size < disksMax && !ids.has(clusterId);
-  }
-
-  /** Makes room for another disk. The thread ends when nobody needs it for a while. */
-  #release(clusterId: string): void {
-    this.#clusterIds.delete(clusterId);
-    if (this.#clusterIds.size > 0) return;
+  /** The thread ends when nobody needs it for a while. */
+  #release(): void {
+    this.#diskCount -= 1;
+    if (this.#diskCount > 0) return;
     this.#idleTimer = setTimeout(() => {
-      threads.delete(this);
+      this.#retire();
       this.#worker.postMessage({ type: 'end' });
     }, idleMsMax);
     this.#idleTimer.unref();
+  }
+
+  #retire(): void {
+    if (threads.get(this.#url.href) === this) threads.delete(this.#url.href);
   }
 }

@@ -1,9 +1,10 @@
 /**
- * A file that is written and read by the thread that calls, which waits for the disk. That is faster than
- * asynchronous calls, and only disks of other clusters may wait for it. It does not create the file.
+ * A file that is written and read by the thread that calls. Those calls reach only the system's cache, and are faster
+ * than asynchronous ones. Only a sync waits for the disk, in Node's thread pool. It does not create the file.
  */
 
-import { closeSync, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { syncFileData } from './durable-file.js';
 
 export class BlockingFile {
   readonly path: string;
@@ -16,9 +17,14 @@ export class BlockingFile {
     this.#flags = flags;
   }
 
-  /** False when the next call needs a file descriptor. */
-  get isOpen(): boolean {
-    return this.#descriptor !== null;
+  /** Returns false when the file cannot be opened. */
+  maybeOpen(): boolean {
+    try {
+      this.#open();
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   /** Writes from `position` on. `sync` makes the bytes durable. */
@@ -28,8 +34,9 @@ export class BlockingFile {
       at += writeSync(this.#open(), bytes, at, bytes.length - at, position + at);
   }
 
-  sync(): void {
-    fdatasyncSync(this.#open());
+  /** The file must not be closed until this has settled. */
+  sync(): Promise<void> {
+    return syncFileData({ fd: this.#open() });
   }
 
   /** Fills `bytes` from `position` on. What lies after the end of the file stays as it is. */

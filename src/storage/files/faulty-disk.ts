@@ -132,7 +132,7 @@ export class FaultyDisk {
       await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;
-      file.sync();
+      await file.sync();
       if (change.isSeal) file.close();
     }
   }

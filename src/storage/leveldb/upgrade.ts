@@ -59,7 +59,7 @@ async function copyLog({ meta, runs: records }: Version1Content, log: SegmentLog
   const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) => {
     for (const { file, bytes, position } of await log.append({ hardState, runs })) {
       file.write(bytes, position);
-      file.sync();
+      await file.sync();
     }
     log.closeRead();
   };

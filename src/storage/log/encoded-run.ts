@@ -71,27 +71,3 @@ export function decodeRuns(runs: ByteString | Uint8Array): Entry[] {
   while (!reader.isAtEnd) for (const entry of readEntryRun(reader)) entries.push(entry);
   return entries;
 }
-
-/**
- * Returns a run as one string, which crosses to another thread several times faster than an object does.
- * `endsWrite` says that nothing more belongs to its write.
- */
-export function packRun(writer: ByteWriter, run: EncodedRun, endsWrite: boolean): ByteString {
-  writer.varint(run.firstIndex);
-  writer.varint(run.lastIndex);
-  writer.varint(run.lastTerm);
-  writer.uint8(endsWrite ? 1 : 0);
-  writer.bytes(run.bytes);
-  return writer.takeString();
-}
-
-export function unpackRun(packed: ByteString): EncodedRun & { readonly endsWrite: boolean } {
-  const reader = new ByteReader(packed);
-  return {
-    firstIndex: reader.varint() as LogIndex,
-    lastIndex: reader.varint() as LogIndex,
-    lastTerm: reader.varint() as Term,
-    endsWrite: reader.uint8() === 1,
-    bytes: reader.bytes(),
-  };
-}

@@ -78,6 +78,11 @@ export function alignRecord(position: number): number {
   return Math.ceil(position / alignment) * alignment;
 }
 
+/** True when a record at `position` leaves room for the seal of its segment. */
+export function fitsSegment(position: number, length: number, segmentBytes: number): boolean {
+  return alignRecord(position + length) + sealBytes <= segmentBytes;
+}
+
 /** A record up to this size is made in a buffer that is used again. The system gives it memory as it fills. */
 const keptBytesMax = 4 * 1024 * 1024;
 

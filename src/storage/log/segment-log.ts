@@ -4,17 +4,19 @@
  * has its changes carried out; read-segments.ts finds the end of the log at a start.
  */
 
-import { assertPresent } from '../../base/index.js';
+import { assert, assertPresent } from '../../base/index.js';
 import type { HardState, SnapshotInstall } from '../../raft/index.js';
 import { waitOutShortage } from '../files/descriptor-shortage.js';
 import type { AppendChange } from '../files/faulty-disk.js';
+import type { LogEnd } from './log-appender.js';
 import {
   alignRecord,
   type ChainEnd,
   type EncodedRecord,
+  fitsSegment,
+  type LogRecord,
   type LogWrite,
   RecordEncoder,
-  sealBytes,
 } from './log-record.js';
 import type { LogStart } from './log-start.js';
 import type { LogSegment, StoredLog } from './read-segments.js';
@@ -78,14 +80,15 @@ export class SegmentLog {
   async append(write: LogWrite, onShortage: () => void = () => {}): Promise<AppendChange[]> {
     const record = this.#encoder.encode(this.#end, write);
     const seals = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
-    return [...seals, this.#take(record)];
+    const change = this.#change(record.bytes);
+    this.take(record);
+    return [...seals, change];
   }
 
-  /** Appends as `append` does when the segment in use is open and has room. Otherwise it returns null. */
-  maybeAppendAtOnce(write: LogWrite): AppendChange | null {
-    if (!this.#current.file.isOpen) return null;
-    const record = this.#encoder.encode(this.#end, write);
-    return this.#hasRoomFor(record) ? this.#take(record) : null;
+  /** Where the next record goes. */
+  get end(): Pick<LogEnd, 'segmentPath' | 'segmentBytes' | 'position' | 'chainEnd'> {
+    const { file, bytes: segmentBytes } = this.#current;
+    return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
   }
 
   /** Cuts the log for a snapshot. Returns where it begins then; until that is durable, it may grow. */
@@ -140,8 +143,7 @@ export class SegmentLog {
 
   /** A record that is larger than a segment makes an empty one grow. */
   #hasRoomFor({ length }: EncodedRecord): boolean {
-    const end = alignRecord(this.#position + length) + sealBytes;
-    return this.#position === 0 || end <= this.#current.bytes;
+    return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
   }
 
   /** Goes on to the next segment. Returns the change that seals the full one. */
@@ -157,10 +159,10 @@ export class SegmentLog {
     return { type: 'append', file: this.#current.file, position: this.#position, bytes };
   }
 
-  /** Makes a record the end of the log. Returns the change that writes it. */
-  #take(record: EncodedRecord): AppendChange {
+  /** Makes a record the end of the log. The caller writes it, or has written it. */
+  take(record: LogRecord): void {
+    assert(record.end.number === this.records + 1, 'a record does not continue the log');
     const segment = this.#current;
-    const change = this.#change(record.bytes);
     for (const { firstIndex, lastIndex, offset, length, checksum } of record.runs) {
       const position = this.#position + offset;
       this.runs.add({ firstIndex, lastIndex, segment: segment.number, position, length, checksum });
@@ -172,7 +174,6 @@ export class SegmentLog {
       this.#segments.splice(-1, 1, { ...segment, bytes: this.#position });
     }
     if (this.#position > segment.bytes / 2) this.#supply.prepare();
-    return change;
   }
 
   #open(segment: LogSegment): OpenSegment {

@@ -63,15 +63,15 @@ export class SyncedMark {
   #timer: NodeJS.Timeout | null = null;
   #syncing: Promise<void> | null = null;
 
-  private constructor(fd: number, storeMark: number) {
-    this.#fd = fd;
+  /** Opens the file, or creates it. */
+  constructor(location: string, storeMark: number) {
+    this.#fd = openSync(join(location, markName), constants.O_RDWR | constants.O_CREAT, fileMode);
     this.#bytes.writeUInt32LE(storeMark);
   }
 
-  /** Opens the file, or creates it. */
+  /** As the constructor, and makes the name of the file durable. */
   static async open(location: string, storeMark: number): Promise<SyncedMark> {
-    const fd = openSync(join(location, markName), constants.O_RDWR | constants.O_CREAT, fileMode);
-    const mark = new SyncedMark(fd, storeMark);
+    const mark = new SyncedMark(location, storeMark);
     await syncFolder(location).catch(async (error) => {
       await mark.close();
       throw error;
@@ -102,7 +102,7 @@ export class SyncedMark {
     this.#fd = null;
     if (this.#timer) clearTimeout(this.#timer);
     await this.#syncing;
-    await syncFileData({ fd }).catch(() => {});
+    if (this.#timer) await syncFileData({ fd }).catch(() => {});
     closeSync(fd);
   }
 

@@ -1,17 +1,23 @@
 /**
  * The node's end of the port to its disk, which is in another thread (disk-server.ts). It encodes what is written and
- * decodes what is read.
+ * decodes what is read. Most writes never reach the port, but go to log-appender.ts.
  */
 
 import type { MessagePort } from 'node:worker_threads';
 import { assert, assertPresent, fromErrorData, LetoError, unreachable } from '../../base/index.js';
 import { ByteWriter } from '../../codec/index.js';
 import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../../raft/index.js';
-import { type EncodedSnapshotPersist, encodePersist } from '../log/encoded-persist.js';
-import { packRun } from '../log/encoded-run.js';
+import {
+  type EncodedPersist,
+  type EncodedSnapshotPersist,
+  encodePersist,
+} from '../log/encoded-persist.js';
+import { LogAppender } from '../log/log-appender.js';
 import { gatherParts, type LogPart } from '../log/log-part.js';
+import type { LogRecord } from '../log/log-record.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
+import { isInForce, type LogLoan } from './log-loan.js';
 
 /** Buffers from this size on are transferred to the disk thread, which is cheaper than a copy. */
 const transferBytesMin = 16 * 1024;
@@ -19,9 +25,13 @@ const transferBytesMin = 16 * 1024;
 /** The largest number of chunk reads under way, enough for a few per peer. */
 const readsMax = 32;
 
+/** The disk thread hears of appended records in groups, early enough to prepare the next segment. */
+const untoldRecordsMax = 64;
+const untoldShareMax = 1 / 8;
+
 /** The handlers of the load or the write under way. */
 interface ReplyHandlers {
-  readonly onReply: (reply: DiskReply) => void;
+  readonly onReply: (reply?: DiskReply) => void;
   readonly onFailed: (error: LetoError) => void;
 }
 
@@ -40,6 +50,11 @@ export class DiskClient {
   readonly #reads = new Map<string, ChunkRead>();
   #replyHandlers: ReplyHandlers | null = null;
   #failure: LetoError | null = null;
+  #loan: LogLoan | null = null;
+  #appender: LogAppender | null = null;
+  /** The records that the appender has synced, and of which the disk thread knows nothing yet. */
+  #untold: LogRecord[] = [];
+  #untoldBytes = 0;
   /** Called when the disk waits until the process has file descriptors again. */
   onShortage: () => void = () => {};
 
@@ -47,10 +62,7 @@ export class DiskClient {
   constructor(port: MessagePort, onFailed: (error: LetoError) => void) {
     this.#port = port;
     this.#onFailed = onFailed;
-    port.on('message', (reply: DiskReply) => {
-      if (reply === 'persisted') this.#finishRequest(reply);
-      else this.#receive(reply);
-    });
+    port.on('message', (reply: DiskReply) => this.#receive(reply));
     port.on('close', () => this.#fail(threadGoneError()));
   }
 
@@ -66,10 +78,42 @@ export class DiskClient {
   persist(persist: Persist, onPersisted: () => void): void {
     if (this.#failure) return;
     this.#awaitReply({ onReply: onPersisted, onFailed: this.#onFailed });
-    const { hardState, runs, snapshot } = encodePersist(this.#writer, persist);
-    const end = hardState || snapshot ? undefined : runs.at(-1);
-    for (const run of runs) this.#post(packRun(this.#writer, run, run === end));
-    if (!end) this.#post({ type: 'persist', hardState, snapshot }, buffersToTransfer(snapshot));
+    const encoded = encodePersist(this.#writer, persist);
+    if (this.#maybeAppend(encoded)) return;
+    this.#tellAppended();
+    this.#post({ type: 'persist', ...encoded }, buffersToTransfer(encoded.snapshot));
+  }
+
+  #maybeAppend(write: EncodedPersist): boolean {
+    const loan = this.#loan;
+    if (write.snapshot || !loan || !isInForce(loan) || !this.#appender) return false;
+    const onSynced = (record: LogRecord) => {
+      this.#untold.push(record);
+      this.#untoldBytes += record.length;
+      if (this.#failure) return;
+      this.#finishRequest();
+      const isDue = this.#untoldBytes >= untoldShareMax * loan.end.segmentBytes;
+      if (isDue || this.#untold.length >= untoldRecordsMax) this.#tellAppended();
+    };
+    return this.#appender.maybeAppend(write, onSynced, (error) => this.#fail(error));
+  }
+
+  #tellAppended(): void {
+    if (this.#untold.length > 0) this.#post({ type: 'appended', records: this.#untold });
+    this.#untold = [];
+    this.#untoldBytes = 0;
+  }
+
+  #takeLoan(loan: LogLoan | null): void {
+    this.#loan = loan;
+    if (!loan) return;
+    try {
+      this.#appender ??= new LogAppender(loan.end);
+      this.#appender.moveTo(loan.end);
+    } catch {
+      // The disk thread makes the next write. It waits for file descriptors, and reports any other failure.
+      this.#loan = null;
+    }
   }
 
   /**
@@ -93,8 +137,11 @@ export class DiskClient {
   }
 
   /** Detaches a node that stops by itself. Without this call, the disk thread assumes a kill. */
-  close(): void {
+  async close(): Promise<void> {
+    this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();
+    await this.#appender?.close();
+    this.#tellAppended();
     this.#post({ type: 'detach' });
     this.#port.close();
   }
@@ -105,10 +152,11 @@ export class DiskClient {
         reject(this.#failure);
         return;
       }
-      const onReply = (reply: DiskReply) => {
-        if (reply !== 'persisted' && reply.type === 'loaded') resolve(reply.part);
+      const onReply = (reply?: DiskReply) => {
+        if (reply?.type === 'loaded') resolve(reply.part);
       };
       this.#awaitReply({ onReply, onFailed: reject });
+      this.#tellAppended();
       this.#post({ type: 'load', from });
     });
   }
@@ -122,7 +170,7 @@ export class DiskClient {
     this.#port.postMessage(request, transfer);
   }
 
-  #receive(reply: Exclude<DiskReply, 'persisted'>): void {
+  #receive(reply: DiskReply): void {
     switch (reply.type) {
       case 'delayed':
         this.onShortage();
@@ -134,6 +182,8 @@ export class DiskClient {
         this.#finishRead(reply.chunkId, reply.chunk);
         break;
       case 'loaded':
+      case 'persisted':
+        this.#takeLoan(reply.loan);
         this.#finishRequest(reply);
         break;
       default:
@@ -141,7 +191,7 @@ export class DiskClient {
     }
   }
 
-  #finishRequest(reply: DiskReply): void {
+  #finishRequest(reply?: DiskReply): void {
     const handlers = assertPresent(this.#replyHandlers, 'a disk reply without a request');
     this.#replyHandlers = null;
     handlers.onReply(reply);

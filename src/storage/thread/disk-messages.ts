@@ -4,13 +4,15 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import type { ByteString, ErrorData } from '../../base/index.js';
+import type { ErrorData } from '../../base/index.js';
 import type { DiskFault } from '../../control/index.js';
 import type { LogIndex } from '../../raft/index.js';
 import type { DataOptions } from '../data-folder.js';
 import type { EncodedPersist } from '../log/encoded-persist.js';
 import type { LogPart } from '../log/log-part.js';
+import type { LogRecord } from '../log/log-record.js';
 import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
+import type { LogLoan } from './log-loan.js';
 
 /**
  * A message from the supervisor to a disk thread. It must not terminate the thread, and the process must
@@ -48,10 +50,9 @@ export type DiskReport =
  */
 export type DiskRequest =
   | { readonly type: 'load'; readonly from: LogIndex }
-  /** A run of the next write, as `packRun` returns it. Most writes consist of runs, and end with the last one. */
-  | ByteString
-  /** Ends any other write. The runs of a write that a kill has left without an end are dropped. */
-  | ({ readonly type: 'persist' } & Omit<EncodedPersist, 'runs'>)
+  | ({ readonly type: 'persist' } & EncodedPersist)
+  /** The records that the node has synced itself. It has no reply, and precedes any other write or load. */
+  | { readonly type: 'appended'; readonly records: readonly LogRecord[] }
   /** The last request of a life that stops by itself. A port that closes without it is a kill. */
   | { readonly type: 'detach' }
   | { readonly type: 'readChunk'; readonly chunkId: ChunkId };
@@ -66,9 +67,8 @@ export interface ChunkId {
 export type DiskReply =
   /** The reply comes later: the disk waits until the process has file descriptors again. */
   | { readonly type: 'delayed' }
-  | { readonly type: 'loaded'; readonly part: LogPart }
-  /** It is no object, since every write waits for it. */
-  | 'persisted'
+  | { readonly type: 'loaded'; readonly part: LogPart; readonly loan: LogLoan | null }
+  | { readonly type: 'persisted'; readonly loan: LogLoan | null }
   | {
       readonly type: 'chunk';
       readonly chunkId: ChunkId;

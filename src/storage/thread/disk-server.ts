@@ -1,5 +1,5 @@
 /**
- * The disk of one node, seen from inside its thread, which holds disks of other clusters too. It serves
+ * The disk of one node, seen from inside its thread, which holds other disks too. It serves
  * the lives of the node one after the other; disk-client.ts is the other end, and cluster/threads/disk-handle.ts
  * starts it.
  */
@@ -16,9 +16,8 @@ import type { DiskFault } from '../../control/index.js';
 import { DataFolder, type DataOptions } from '../data-folder.js';
 import type { DiskStore } from '../disk-store.js';
 import { waitOutShortage } from '../files/descriptor-shortage.js';
-import type { EncodedPersist } from '../log/encoded-persist.js';
-import { type EncodedRun, unpackRun } from '../log/encoded-run.js';
 import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.js';
+import { LogLender, type LogLoan } from './log-loan.js';
 
 /**
  * Keeps the data of one node open while lives of the node come and go, as a real disk outlives a
@@ -28,13 +27,11 @@ import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-mes
 export class DiskServer {
   readonly #supervisor: MessagePort;
   readonly #options: DataOptions;
+  readonly #lender = new LogLender();
   #queue: Promise<void> = Promise.resolve();
-  #queuedCount = 0;
   #data: DataFolder | null = null;
   #port: MessagePort | null = null;
   #hasServed = false;
-  /** The runs of a write whose end has not arrived yet. */
-  #runs: EncodedRun[] = [];
   #fault: DiskFault = { type: 'ok' };
   #failure: ErrorData | null = null;
 
@@ -92,9 +89,7 @@ export class DiskServer {
     this.#port = port;
     port.on('message', (request: DiskRequest) => {
       // A request that a dead life posted may arrive only now. It is lost, like any late message.
-      if (port !== this.#port) return;
-      if (typeof request === 'string') this.#takeRun(port, request);
-      else this.#handleRequest(port, request);
+      if (port === this.#port) this.#handleRequest(port, request);
     });
     port.on('close', () => {
       if (port === this.#port) this.#endLife();
@@ -104,7 +99,7 @@ export class DiskServer {
   #detach(): void {
     this.#port?.close();
     this.#port = null;
-    this.#runs = [];
+    this.#lender.endLoan();
   }
 
   /** Handles a kill: a lying disk loses the writes that it has confirmed but not synced. */
@@ -115,26 +110,27 @@ export class DiskServer {
 
   #setFault(fault: DiskFault): void {
     this.#fault = fault;
+    this.#lender.endLoan();
     this.#data?.store.setFault(fault);
     if (fault.type !== 'lying') this.#enqueue(async () => this.#data?.store.flush());
   }
 
-  #takeRun(port: MessagePort, packed: string): void {
-    const run = unpackRun(packed);
-    this.#runs.push(run);
-    if (run.endsWrite) this.#persist(port, { hardState: null, snapshot: null });
-  }
-
-  #handleRequest(port: MessagePort, request: Exclude<DiskRequest, string>): void {
+  #handleRequest(port: MessagePort, request: DiskRequest): void {
     switch (request.type) {
       case 'load':
         this.#serve((store) => {
           const part = store.readLog(request.from);
-          reply(port, { type: 'loaded', part }, [part.runs.buffer]);
+          reply(port, { type: 'loaded', part, loan: this.#lend(port, store) }, [part.runs.buffer]);
         });
         break;
       case 'persist':
-        this.#persist(port, request);
+        this.#serve(async (store) => {
+          await store.persistEncoded(request);
+          reply(port, { type: 'persisted', loan: this.#lend(port, store) });
+        });
+        break;
+      case 'appended':
+        this.#serve((store) => store.takeAppended(request.records));
         break;
       case 'readChunk':
         this.#serve((store) => {
@@ -151,17 +147,9 @@ export class DiskServer {
     }
   }
 
-  /** Most writes find the queue empty, and need not pass through it. */
-  #persist(port: MessagePort, { hardState, snapshot }: Omit<EncodedPersist, 'runs'>): void {
-    const persist = { hardState, runs: this.#runs, snapshot };
-    this.#runs = [];
-    const confirm = () => reply(port, 'persisted');
-    try {
-      if (this.#queuedCount === 0 && this.#store.maybePersistAtOnce(persist)) confirm();
-      else this.#serve((store) => store.persistEncoded(persist).then(confirm));
-    } catch (error) {
-      this.#fail(error);
-    }
+  /** A life that has ended gets no loan. */
+  #lend(port: MessagePort, store: DiskStore): LogLoan | null {
+    return port === this.#port ? this.#lender.lend(store.logEnd) : null;
   }
 
   #serve(task: (store: DiskStore) => unknown): void {
@@ -192,16 +180,11 @@ export class DiskServer {
   }
 
   #enqueue(task: () => Promise<void>): void {
-    this.#queuedCount += 1;
-    this.#queue = this.#queue
-      .then(task)
-      .catch((error: unknown) => this.#fail(error))
-      .finally(() => {
-        this.#queuedCount -= 1;
-      });
+    this.#queue = this.#queue.then(task).catch((error: unknown) => this.#fail(error));
   }
 
   #fail(error: unknown): void {
+    this.#lender.endLoan();
     if (!this.#failure) {
       this.#failure = toErrorData(error);
       this.#report({ type: 'failed', error: this.#failure });

@@ -4,11 +4,19 @@
  */
 
 import { assert, crc32c } from '../../base/index.js';
-import type { HardState, LogBase, LogIndex, SnapshotInstall, Term } from '../../raft/index.js';
+import {
+  type HardState,
+  type LogBase,
+  type LogIndex,
+  noTerm,
+  type SnapshotInstall,
+  type Term,
+} from '../../raft/index.js';
 import type { EncodedSnapshotPersist } from '../log/encoded-persist.js';
+import type { LogWrite } from '../log/log-record.js';
 
 /** The part of the stored state that a write is checked against. */
-interface Stored {
+export interface StoredState {
   readonly hardState: HardState;
   readonly snapshot: LogBase;
   readonly base: LogBase;
@@ -23,11 +31,19 @@ interface Write {
   readonly install: SnapshotInstall | null;
 }
 
+export function toCheckedWrite(
+  { hardState, runs }: LogWrite,
+  install: SnapshotInstall | null,
+): Write {
+  const firstIndex = runs[0]?.firstIndex ?? null;
+  return { hardState, firstIndex, lastTerm: runs.at(-1)?.lastTerm ?? noTerm, install };
+}
+
 /**
  * Checks that a write follows the rules of Raft.
  * @throws {LetoError} LETO_ASSERTION
  */
-export function checkWrite(stored: Stored, write: Write): void {
+export function checkWrite(stored: StoredState, write: Write): void {
   const { snapshot, lastIndex } = stored;
   const { firstIndex, lastTerm, install } = write;
   const { currentTerm } = write.hardState ?? stored.hardState;
@@ -40,7 +56,7 @@ export function checkWrite(stored: Stored, write: Write): void {
   if (install) checkInstall(stored, install, currentTerm);
 }
 
-function checkInstall(stored: Stored, install: SnapshotInstall, currentTerm: Term): void {
+function checkInstall(stored: StoredState, install: SnapshotInstall, currentTerm: Term): void {
   const { snapshot, base, keepsLog } = install;
   assert(
     snapshot.index > stored.snapshot.index,
