@@ -41,13 +41,33 @@ const modules = {
   entryPoints: exportedModules.filter((name) => name !== labName).map((name) => `src/${name}.ts`),
 };
 
-/** Each thread loads its code again, so each kind of thread has a separate build with only what it uses. */
+const programs = ['src/cli/index.ts', 'src/sentinel/index.ts'].map((file) => ({
+  ...shared,
+  entryPoints: [file],
+}));
+
+const ownUrl = `const ownUrl = require('node:url').pathToFileURL(__filename).href;`;
+const commonJs = {
+  ...common,
+  format: 'cjs',
+  define: { 'import.meta.url': 'ownUrl' },
+  // Jest needs a flag for `import()`, and so does code from a cache. `require` needs none.
+  supported: { 'dynamic-import': false },
+};
+
+/**
+ * Each thread loads its code again, so each kind of thread has a separate build with only what it uses. They are
+ * CommonJS, which spares every thread Node's loader for modules, and lets cached-worker.ts use V8's code cache.
+ */
 const threads = [
-  'src/cli/index.ts',
-  'src/node/worker.ts',
-  'src/storage/disk-worker.ts',
-  'src/sentinel/index.ts',
-].map((file) => ({ ...shared, entryPoints: [file] }));
+  { entryPoints: ['src/node/worker.ts'], outfile: 'dist/app/node/node.cjs' },
+  { entryPoints: ['src/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk-worker.js' },
+  {
+    entryPoints: ['src/node/cached-worker.ts'],
+    outfile: 'dist/app/node/worker.js',
+    banner: { js: `'use strict';${ownUrl}` },
+  },
+].map((thread) => ({ ...commonJs, ...thread }));
 
 /**
  * A cluster keeps real time while a test mocks the timers and the date, or sets them as a browser has them.
@@ -61,16 +81,10 @@ const queueMicrotask = (task) => void Promise.resolve().then(task);`;
 
 /** One file that `import` and `require` both take, so that a process has one `LetoError`. */
 const library = {
-  ...common,
+  ...commonJs,
   entryPoints: ['src/library/index.ts'],
-  format: 'cjs',
   outfile: 'dist/app/library/index.cjs',
-  define: { 'import.meta.url': 'ownUrl' },
-  // Jest needs a flag for `import()`, and none for `require`.
-  supported: { 'dynamic-import': false },
-  banner: {
-    js: `const ownUrl = require('node:url').pathToFileURL(__filename).href;${ownTime}`,
-  },
+  banner: { js: `${ownUrl}${ownTime}` },
 };
 
 const page = {
@@ -118,4 +132,7 @@ async function write(options) {
   }
 }
 
-await Promise.all([...threads, modules, labModule, library, page, labPage].map(write));
+await Promise.all([...programs, ...threads, modules, labModule, library, page, labPage].map(write));
+// The threads are found by the same names in the package and among the compiled sources.
+for (const folder of ['node', 'storage'])
+  writeIfChanged(`dist/app/${folder}/package.json`, '{ "type": "commonjs" }\n');

@@ -6,9 +6,12 @@ import { deleteAbandonedFolders } from './data/temporary-folders.js';
 import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import type { ClusterEngine } from './engine.js';
 import { Supervisor } from './supervisor.js';
+import { DiskThread } from './threads/disk-thread.js';
 import type { Threads } from './threads/threads.js';
 
 export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {
+  // Of all threads it has the most to do before a node can run.
+  DiskThread.start(threads.disk);
   const folder = await openClusterFolder(plan).catch((error) => {
     throw explainShortage(error, plan.ids.length);
   });

@@ -40,9 +40,9 @@ import {
 import {
   answerRequests,
   ClientService,
-  type HttpParts,
-  type HttpServer,
-  type Metrics,
+  type HttpModules,
+  HttpServer,
+  Metrics,
   type NodeAdminRequest,
   type NodeObserver,
   type NodeRequest,
@@ -73,7 +73,7 @@ interface NodeOptions {
   readonly ledger?: Ledger;
   readonly clock: ClusterClock;
   /** What `loadHttp` returned. Null for a node that serves no HTTP. */
-  readonly http: HttpParts | null;
+  readonly http: HttpModules | null;
 }
 
 /**
@@ -148,7 +148,7 @@ export class Node {
       this.#telemetry.warn('the disk waits: too many files are open; raise ulimit -n');
     this.#clients = this.#newClientService();
     this.#server = new RespServer(this.#clients);
-    this.#metrics = http && new http.Metrics(this.#clients);
+    this.#metrics = http && new Metrics(this.#clients, http);
     this.#http = http && this.#newHttpServer(http);
     const held = new HeldMessages(
       () => counters.takeArrival(),
@@ -176,8 +176,9 @@ export class Node {
     });
   }
 
-  #newHttpServer(http: HttpParts): HttpServer {
-    return new http.HttpServer(this.#clients, {
+  #newHttpServer(modules: HttpModules): HttpServer {
+    return new HttpServer(this.#clients, {
+      modules,
       port: assertPresent(this.#settings.httpPort, 'HTTP was loaded without a port for it'),
       status: () => this.#status(),
       metrics: async () => (await this.#metrics?.text()) ?? '',

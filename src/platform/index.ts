@@ -1,5 +1,6 @@
 /** All that differs between Linux, macOS and Windows. */
 
+export { loadCachedModule } from './cached-module.js';
 export { claimFolder, type Lock } from './claim-folder.js';
 export { deleteFolderIfEmpty, isClutter, listContent } from './clutter.js';
 export { deleteAtExit, keepAtExit } from './delete-at-exit.js';

@@ -23,7 +23,7 @@ export interface RaftOptions {
   readonly fastFailover: boolean;
   /**
    * In term 0 the first election timeout of this node expires immediately. Set it on one node of a new cluster, so
-   * that it leads without a delay or a rival.
+   * that it leads without a delay or a rival. It also tells its followers of the first commit immediately.
    */
   readonly campaignsFirst: boolean;
   /** The largest command that fits in one entry. The caller of `Raft.propose` splits a larger one. */

@@ -19,6 +19,7 @@ import {
   protectLiveLeader,
   quorumDeadlineMs,
 } from './election.js';
+import { maybeAnnounceFirstCommit } from './extensions/first-commit.js';
 import { handleLongTurn, maybeSendLongTurn } from './extensions/long-turn.js';
 import {
   type MembershipChange,
@@ -404,6 +405,7 @@ function dispatch(state: RaftState, message: Message): void {
       break;
     case 'AppendEntriesReply':
       handleAppendEntriesReply(state, message);
+      maybeAnnounceFirstCommit(state);
       break;
     case 'ReadIndex':
       handleReadIndex(state, message);

@@ -2,11 +2,11 @@
 export { endThenDestroy } from './client/end-then-destroy.js';
 export { ClientService } from './client-service.js';
 export { healthCheckIntervalMs } from './forward/member-health.js';
-export type { HttpServer } from './http/http-server.js';
-export { type HttpParts, loadHttp } from './http/load-http.js';
+export { HttpServer } from './http/http-server.js';
+export { type HttpModules, loadHttp } from './http/load-http.js';
 export type { NodeAdminRequest, RaftCounters } from './node-context.js';
 export { answerRequests, type NodeRequest } from './node-request.js';
 export { RespServer } from './resp-server.js';
 export { tooManyClients } from './server-limits.js';
-export type { Metrics } from './statistics/metrics.js';
+export { Metrics } from './statistics/metrics.js';
 export type { NodeActivity, NodeObserver } from './statistics/node-activity.js';

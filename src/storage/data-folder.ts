@@ -189,7 +189,7 @@ export async function createDatabase(
 ): Promise<void> {
   const storeId = randomBytes(16).toString('hex');
   const staging = stagingPath(folder, storeId);
-  await createFolder(staging, { isDurable: true });
+  await createFolder(staging);
   await DiskStore.create(staging, storeId);
   await fill(staging);
   await moveIntoPlace(folder, storeId);

@@ -29,7 +29,7 @@ import { type LogRecord, storeMarkOf } from './log/log-record.js';
 import type { Run } from './log/run-list.js';
 import { createSegments, segmentsName } from './log/segment-file.js';
 import type { SegmentLog } from './log/segment-log.js';
-import type { Synced, SyncedMark } from './log/synced-mark.js';
+import { type Synced, SyncedMark } from './log/synced-mark.js';
 import type { LogStore } from './log-store.js';
 import { type OpenStore, openStore, reopenContent } from './open-store.js';
 import { ChunkFiles } from './snapshots/chunk-files.js';
@@ -71,6 +71,8 @@ export class DiskStore implements LogStore {
   /** Creates the files of a new store in an empty folder; `initialize` gives it its base. */
   static async create(location: string, storeId: string): Promise<void> {
     await createSegments(join(location, segmentsName));
+    await new SyncedMark(location, storeMarkOf(storeId)).close();
+    // LevelDB syncs the folder when it writes its MANIFEST, and so makes these names durable too.
     const database = await openDatabase(location, { createIfMissing: true });
     try {
       await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), { sync: true });

@@ -44,7 +44,7 @@ export async function openStore(location: string, expected: Expected): Promise<O
     const verified = isCurrent
       ? inspected
       : await verifyContent(location, await recordsOf(database), expected);
-    await syncSegments(join(location, segmentsName), verified.log);
+    if (verified.log.end.number > 0) await syncSegments(join(location, segmentsName), verified.log);
     const opened = await takeContent(location, database, verified);
     const mark = await SyncedMark.open(location, storeMarkOf(verified.meta.storeId)).catch(
       async (error) => {

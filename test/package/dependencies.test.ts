@@ -10,7 +10,13 @@ import { declaredPackages } from './packed.js';
 
 const pureEntries = ['library/raft.js', 'library/replica.js', 'library/world.js'];
 const entries = [
-  ...['cli/index.js', 'node/worker.js', 'storage/disk-worker.js', 'sentinel/index.js'],
+  ...[
+    'cli/index.js',
+    'node/worker.js',
+    'node/node.cjs',
+    'storage/disk-worker.js',
+    'sentinel/index.js',
+  ],
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],
 ];
 
@@ -50,6 +56,15 @@ test('the bundles hold only our own code', () => {
   assert.deepEqual(
     sources.filter((source) => !source.startsWith('// src/')),
     [],
+  );
+});
+
+test("a node's bundle is ASCII, since one other character doubles its size in each thread", () => {
+  assert.deepEqual(
+    bundles(['node/node.cjs'])
+      .join('')
+      .match(/[^\t\n -~]/g),
+    null,
   );
 });
 

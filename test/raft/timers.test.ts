@@ -34,6 +34,20 @@ test('in a new cluster one node may stand for election at once, but not after a 
   assert.equal(restarted.state.role, 'follower');
 });
 
+test('that node tells of its first commit without waiting for a heartbeat, once all hold the entry', () => {
+  const commitsAfterReplies = (campaignsFirst: boolean) => {
+    const node = new Node({ options: { campaignsFirst } });
+    makeLeader(node);
+    node.run();
+    return [n2, n3, n2].map((peer) => {
+      node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
+      return ofType(node.run(), 'AppendEntries').map(({ leaderCommit }) => leaderCommit);
+    });
+  };
+  assert.deepEqual(commitsAfterReplies(true), [[], [1, 1], []]);
+  assert.deepEqual(commitsAfterReplies(false), [[], [], []]);
+});
+
 test("a leader's next deadline is its next heartbeat", () => {
   const node = new Node();
   makeLeader(node);

@@ -1,7 +1,9 @@
+import assert from 'node:assert/strict';
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import type { TestContext } from 'node:test';
 import { toNodeStatus } from '../../src/control/index.js';
 import { HttpServer, httpLimits } from '../../src/server/http/http-server.js';
+import { loadHttp } from '../../src/server/http/load-http.js';
 import { Metrics } from '../../src/server/statistics/metrics.js';
 import { nodeView } from '../control/fixtures.js';
 import { TestClient } from './test-client.js';
@@ -29,10 +31,13 @@ export class HttpNode {
   }
 
   static async start(t: TestContext, node: TestNode, limits = {}): Promise<HttpNode> {
-    const metrics = new Metrics(node.service);
+    const modules = await loadHttp({ httpPort: 0 });
+    assert.ok(modules);
+    const metrics = new Metrics(node.service, modules);
     const server = new HttpServer(
       node.service,
       {
+        modules,
         port: 0,
         status: () => status,
         metrics: () => metrics.text(),

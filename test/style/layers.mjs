@@ -116,7 +116,7 @@ const forbidden = [
     from: {
       orphan: true,
       path: '^src/',
-      pathNot: '^src/(node/worker|storage/disk-worker|web/page/page)\\.tsx?$',
+      pathNot: '^src/(node/(cached-)?worker|storage/disk-worker|web/page/page)\\.tsx?$',
     },
     to: {},
   },

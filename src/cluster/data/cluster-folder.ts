@@ -137,7 +137,7 @@ export class ClusterFolder {
 
   async #change(change: Partial<ClusterRecord>): Promise<void> {
     this.#record = { ...this.#record, ...change };
-    await replaceRecord(this.path, this.#record);
+    await replaceRecord(this.path, this.#record, { isDurable: !this.isTemporary });
   }
 
   /** Deletes what `openClusterFolder` and the nodes have created, after a start that failed. */
@@ -213,7 +213,7 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
   try {
     const path = await createTemporaryFolder();
     const record = await newRecord(path, plan);
-    await replaceRecord(path, record);
+    await replaceRecord(path, record, { isDurable: false });
     return new ClusterFolder(path, record, {
       isTemporary: true,
       isNew: true,

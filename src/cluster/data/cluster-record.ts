@@ -116,12 +116,17 @@ export async function repairAdvice(path: string): Promise<string> {
   );
 }
 
-export async function replaceRecord(path: string, record: ClusterRecord): Promise<void> {
+/** A temporary folder need not be `isDurable`, because the first start after a power loss deletes it. */
+export async function replaceRecord(
+  path: string,
+  record: ClusterRecord,
+  { isDurable = true } = {},
+): Promise<void> {
   const file = join(path, recordName);
-  await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
+  await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: isDurable });
   await renamePath(`${file}.new`, file);
   // After a power loss, an older record would take a node that lost its data for a new one.
-  await syncFolder(path);
+  if (isDurable) await syncFolder(path);
 }
 
 /**

@@ -61,10 +61,16 @@ export class DiskThread {
       });
     });
     threads.set(url.href, this);
+    this.#endWhenIdle();
+  }
+
+  /** Starts the thread, unless it runs. It ends again if no disk is opened. */
+  static start(url: URL): DiskThread {
+    return threads.get(url.href) ?? new DiskThread(url);
   }
 
   static open(url: URL, options: DiskOptions): OpenedDisk {
-    const thread = threads.get(url.href) ?? new DiskThread(url);
+    const thread = DiskThread.start(url);
     clearTimeout(thread.#idleTimer);
     thread.#diskCount += 1;
     const { port1, port2: port } = new MessageChannel();
@@ -73,10 +79,12 @@ export class DiskThread {
     return { port: port1, threadEnd: thread.#end };
   }
 
-  /** The thread ends when nobody needs it for a while. */
   #release(): void {
     this.#diskCount -= 1;
-    if (this.#diskCount > 0) return;
+    if (this.#diskCount === 0) this.#endWhenIdle();
+  }
+
+  #endWhenIdle(): void {
     this.#idleTimer = setTimeout(() => {
       this.#retire();
       this.#worker.postMessage({ type: 'end' });

@@ -44,7 +44,7 @@ const plausibleBytesMin = 1024 ** 2;
 const decimal = String.raw`\d+(?:\.\d+)?|\.\d+`;
 const amountForm = new RegExp(`^(${decimal}) ?([a-z%]*)$`);
 const clockForm = /^(?:(\d+):)?(\d+):(\d{2}(?:\.\d+)?)$/;
-const rangeForm = /^(.+?) ?(?:\.{2,3}|[-–—…]) ?(.+)$/;
+const rangeForm = /^(.+?) ?(?:\.{2,3}|[-\u2013\u2014\u2026]) ?(.+)$/;
 
 /** Lower case, with one ordinary space for any white space, such as the no-break space of a slide. */
 function tidied(word: string): string {

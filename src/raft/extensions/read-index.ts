@@ -116,7 +116,7 @@ function mergeOldestRounds(unconfirmed: Round[]): void {
 }
 
 /** 6.4 step 1: before this is true, a leader does not know what earlier leaders have committed. */
-function hasCommittedInCurrentTerm(state: RaftState): boolean {
+export function hasCommittedInCurrentTerm(state: RaftState): boolean {
   const { noopIndex } = assertPresent(state.leadership, 'only a leader has a no-op');
   return state.commitIndex >= noopIndex;
 }

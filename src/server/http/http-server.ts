@@ -3,14 +3,7 @@
  * http-routes.ts, answers are made in http-answer.ts.
  */
 
-import {
-  createServer,
-  type IncomingMessage,
-  type Server,
-  type ServerOptions,
-  type ServerResponse,
-} from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
+import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
 import { isIPv6, type Socket } from 'node:net';
 import { assertPresent, type ByteString, unreachable } from '../../base/index.js';
 import type { Address, NodeSettings, NodeStatus } from '../../control/index.js';
@@ -47,11 +40,13 @@ import { HttpBodies } from './http-bodies.js';
 import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-guard.js';
 import { HttpPlaces } from './http-places.js';
 import { findRoute, type HttpRoute } from './http-routes.js';
+import type { HttpModules } from './load-http.js';
 
 /** How many bytes are parsed at a time; the smallest request has about 30 bytes. */
 const parsedBytesMax = 1024;
 
 interface HttpServerOptions {
+  readonly modules: HttpModules;
   /** The port to listen on; 0 takes any free port. */
   readonly port: number;
   /** Returns the present status of this node. */
@@ -114,7 +109,7 @@ export class HttpServer {
     this.#options = options;
     this.#limits = limits;
     this.#bodies = new HttpBodies(node.clientMemory);
-    this.#server = createHttpServer(node.settings, {
+    this.#server = createHttpServer(options.modules, node.settings, {
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.headersMsMax,
       requestTimeout: limits.requestMsMax,
@@ -318,9 +313,13 @@ export class HttpServer {
   }
 }
 
-function createHttpServer({ tls }: Pick<NodeSettings, 'tls'>, options: ServerOptions): Server {
-  if (!tls) return createServer(options);
-  return paceHandshakes(createTlsServer({ ...options, ...toTlsServerOptions(tls) }));
+function createHttpServer(
+  { http, https }: HttpModules,
+  { tls }: Pick<NodeSettings, 'tls'>,
+  options: ServerOptions,
+): Server {
+  if (!tls) return http.createServer(options);
+  return paceHandshakes(https.createServer({ ...options, ...toTlsServerOptions(tls) }));
 }
 
 /** Probes of a service manager carry no password, and tell no secret. */

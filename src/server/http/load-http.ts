@@ -1,13 +1,14 @@
-/** Loads the HTTP port and the metrics only where they are served, since they take long to load. */
+/** Loads the modules for the HTTP port and the metrics only where they are served, since they take long to load. */
 
+import type * as Http from 'node:http';
+import type * as Https from 'node:https';
+import type * as PromClient from 'prom-client';
 import type { NodeSettings } from '../../control/index.js';
-import type { Metrics } from '../statistics/metrics.js';
-import type { HttpServer } from './http-server.js';
 
-/** The classes that a node needs only when it serves HTTP. */
-export interface HttpParts {
-  readonly HttpServer: typeof HttpServer;
-  readonly Metrics: typeof Metrics;
+export interface HttpModules {
+  readonly http: typeof Http;
+  readonly https: typeof Https;
+  readonly promClient: typeof PromClient;
 }
 
 /**
@@ -16,11 +17,11 @@ export interface HttpParts {
  */
 export async function loadHttp({
   httpPort,
-}: Pick<NodeSettings, 'httpPort'>): Promise<HttpParts | null> {
+}: Pick<NodeSettings, 'httpPort'>): Promise<HttpModules | null> {
   if (httpPort === null) return null;
-  const [{ HttpServer }, { Metrics }] = await Promise.all([
-    import('./http-server.js'),
-    import('../statistics/metrics.js'),
-  ]);
-  return { HttpServer, Metrics };
+  return {
+    http: await import('node:http'),
+    https: await import('node:https'),
+    promClient: await import('prom-client'),
+  };
 }

@@ -3,8 +3,9 @@
  * list up to date. INFO shows the same numbers, from the same places.
  */
 
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import type { Histogram, Registry } from 'prom-client';
 import type { Answer } from '../../replica/index.js';
+import type { HttpModules } from '../http/load-http.js';
 import type { NodeContext } from '../node-context.js';
 import type { NodeRequest } from '../node-request.js';
 
@@ -115,25 +116,28 @@ const readings: readonly Reading[] = [
 ];
 
 export class Metrics {
-  readonly #registry = new Registry();
+  readonly #promClient: HttpModules['promClient'];
+  readonly #registry: Registry;
   readonly #syncSeconds: Histogram;
   readonly #commandSeconds: Histogram;
   /** The request whose time is taken: one at a time, since a clock costs as much as a command. */
   #timed: { readonly request: NodeRequest; readonly startedMs: number } | null = null;
 
-  constructor(node: NodeContext) {
+  constructor(node: NodeContext, { promClient }: HttpModules) {
+    this.#promClient = promClient;
+    this.#registry = new promClient.Registry();
     const registers = [this.#registry];
     for (const reading of readings) {
       if (reading.name.endsWith('_total')) this.#addCounter(reading, node);
       else this.#addGauge(reading, node);
     }
     const histogram = { buckets: durationBuckets, registers };
-    this.#syncSeconds = new Histogram({
+    this.#syncSeconds = new promClient.Histogram({
       ...histogram,
       name: 'leto_disk_sync_seconds',
       help: 'Time to write to the log and sync it.',
     });
-    this.#commandSeconds = new Histogram({
+    this.#commandSeconds = new promClient.Histogram({
       ...histogram,
       name: 'leto_command_seconds',
       help: 'Time to answer a read or write, sampled one command at a time.',
@@ -141,7 +145,7 @@ export class Metrics {
   }
 
   #addGauge({ name, help, read }: Reading, node: NodeContext): void {
-    new Gauge({
+    new this.#promClient.Gauge({
       ...{ name, help, registers: [this.#registry] },
       collect() {
         this.set(read(node));
@@ -150,7 +154,7 @@ export class Metrics {
   }
 
   #addCounter({ name, help, read }: Reading, node: NodeContext): void {
-    new Counter({
+    new this.#promClient.Counter({
       ...{ name, help, registers: [this.#registry] },
       collect() {
         this.reset();
@@ -180,7 +184,7 @@ export class Metrics {
    */
   text(): Promise<string> {
     if (!this.#registry.getSingleMetric('process_cpu_seconds_total')) {
-      collectDefaultMetrics({ register: this.#registry });
+      this.#promClient.collectDefaultMetrics({ register: this.#registry });
     }
     return this.#registry.metrics();
   }

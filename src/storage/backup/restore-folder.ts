@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { LetoError } from '../../base/index.js';
-import { createFolder, deleteFile } from '../../platform/index.js';
+import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
 import {
   beforeLog,
   type Configuration,
@@ -59,6 +59,7 @@ async function restoreClaimed(
     await removeStagedDatabases(folder);
     await createDatabase(folder, async (staging) => {
       const counts = await fillStore(staging, options, backup);
+      await syncFolder(folder);
       // The identity makes the folder count as data. A used database without one would count as damage.
       await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
     });

@@ -6,7 +6,7 @@
 
 import { join } from 'node:path';
 import { ByteWriter } from '../../codec/index.js';
-import { deleteFolder } from '../../platform/index.js';
+import { deleteFolder, syncFolder } from '../../platform/index.js';
 import type { HardState } from '../../raft/index.js';
 import type { EncodedRun } from '../log/encoded-run.js';
 import { storeMarkOf } from '../log/log-record.js';
@@ -48,6 +48,7 @@ export async function convertLog(old: Version1Content, location: string): Promis
   const folder = join(location, segmentsName);
   await deleteFolder(folder);
   await createSegments(folder);
+  await syncFolder(location);
   const mark = storeMarkOf(storeId);
   const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start, nothingSynced));
   await copyLog(old, log).finally(() => log.close());

@@ -80,9 +80,9 @@ export async function readSegment(folder: string, number: number, length: number
   }
 }
 
-/** Creates the folder of a log without any record, with its first segment. */
+/** Creates the folder of a log without any record, with its first segment. The caller syncs its parent. */
 export async function createSegments(folder: string): Promise<void> {
-  await createFolder(folder, { isDurable: true });
+  await createFolder(folder);
   await preallocateSegment(folder, firstSegment, segmentBytesMin);
 }
 

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { crc32c } from '../../base/index.js';
 import { syncFolder } from '../../platform/index.js';
 import { fileMode, syncFileData } from '../files/durable-file.js';
+import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
 
@@ -71,7 +72,9 @@ export class SyncedMark {
 
   /** As the constructor, and makes the name of the file durable. */
   static async open(location: string, storeMark: number): Promise<SyncedMark> {
+    const isNew = !exists(join(location, markName));
     const mark = new SyncedMark(location, storeMark);
+    if (!isNew) return mark;
     await syncFolder(location).catch(async (error) => {
       await mark.close();
       throw error;
