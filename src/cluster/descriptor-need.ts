@@ -4,9 +4,9 @@ import { LetoError } from '../base/index.js';
 import type { ClusterPlan } from '../control/index.js';
 import { isDescriptorShortage, readDescriptorsMax } from '../platform/index.js';
 
-const processDescriptors = 20;
-/** A node has two threads with an event loop each, the files of its data, and its ports. */
-const nodeDescriptors = 19;
+const processDescriptors = 25;
+/** A node has a thread with an event loop, the files of its data, and its ports. */
+const nodeDescriptors = 15;
 /** Nodes keep the rest from clients (server/descriptors.ts), so a cluster that needs more could serve nobody. */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
