@@ -32,15 +32,18 @@ async function withServers<Result>(
   return result;
 }
 
-/** One client takes other paths than many do, and needs some thousand commands until V8 has compiled them. */
+/**
+ * V8 compiles after a number of calls, so a warm-up of a fixed time would leave a slow machine cold. One client takes other
+ * paths than many do, and needs about 4,000 commands.
+ */
 async function warmUp(
   server: RespServer,
   op: 'set' | 'get',
   settings: PeerSettings,
 ): Promise<void> {
-  const { seconds } = settings;
-  await server.load({ ...smallSets(settings), op, ...pipelined, seconds: seconds / 2 });
-  await server.load({ ...smallSets(settings), op, ...alone, seconds: 2 * seconds });
+  const load = { ...smallSets(settings), op };
+  await server.load({ ...load, ...pipelined, count: 2 * load.keys });
+  await server.load({ ...load, ...alone, count: load.keys / 2 });
 }
 
 export async function firstSection(settings: PeerSettings): Promise<string> {

@@ -1,7 +1,5 @@
 /** Measures several systems in turn, and compares them in Markdown. */
 
-import { percentile } from '../../src/base/index.js';
-
 /** A label, and for each system its value in each round. */
 export type FigureRow = readonly [label: string, values: readonly (readonly number[])[]];
 
@@ -38,7 +36,9 @@ export function comparison(
 }
 
 function medianOf(values: readonly number[]): number {
-  return percentile(values, 0.5) ?? Number.NaN;
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return (Number(sorted[Math.floor(middle)]) + Number(sorted[Math.ceil(middle)])) / 2;
 }
 
 /** A difference, such as the memory still held, may be zero or below. */
