@@ -103,10 +103,10 @@ test('segments before a snapshot are used again, and their old records never com
   }
   await data.close();
   const names = segmentsIn(folder);
-  assert.ok(names.length <= 5, names.join());
+  assert.ok(names.length <= 16, names.join());
   assert.ok(!existsSync(segmentIn(folder, 1)));
   const megabytes = names.map((name) => statSync(join(folder, 'raft-log/segments', name)).size);
-  assert.deepEqual(new Set(megabytes), new Set([16 * mebibyte]));
+  assert.deepEqual(new Set(megabytes), new Set([4 * mebibyte]));
 });
 
 test('an entry larger than a segment makes a segment grow, and only that one', async (t) => {

@@ -27,8 +27,11 @@ export const firstSegment = 1;
 /** The smallest size of a segment, and that of the first one. */
 export const segmentBytesMin: number = 256 * 1024;
 
-/** Each segment is larger than the one before, up to this size, so that a small log needs little room. */
-export const segmentBytesMax: number = 16 * 1024 * 1024;
+/**
+ * Each segment is larger than the one before, up to this size, so that a small log needs little room. It may be
+ * lowered but never raised, because a start takes a smaller segment for one that was cut short.
+ */
+export const segmentBytesMax: number = 4 * 1024 * 1024;
 const growthFactor = 4;
 
 /**

@@ -13,7 +13,7 @@ import {
 } from './segment-file.js';
 
 /** Given up segments are kept for reuse up to this number, which limits the room that they take. */
-const readyMax = 4;
+const readyMax = 16;
 
 /** Prepares segments in the background, with asynchronous calls, one after the other. */
 export class SegmentSupply {
