@@ -15,8 +15,8 @@ const allUnprintable = /[^ -~]/g;
  * becomes a dot, and text beyond `lengthMax` chars is replaced by "...".
  */
 export function printable(bytes: ByteString, lengthMax: number): string {
-  const shown = bytes.length > lengthMax ? bytes.slice(0, lengthMax) : bytes;
+  // `join` copies. A slice alone would keep all of a large value in memory.
+  const shown = bytes.length > lengthMax ? [bytes.slice(0, lengthMax), '...'].join('') : bytes;
   // One search is cheap; few texts have anything to replace.
-  const text = unprintable.test(shown) ? shown.replace(allUnprintable, '.') : shown;
-  return bytes.length > lengthMax ? `${text}...` : text;
+  return unprintable.test(shown) ? shown.replace(allUnprintable, '.') : shown;
 }

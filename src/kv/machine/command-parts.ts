@@ -20,8 +20,9 @@ interface CommandPart {
 /** A part is encoded as this version byte, the log time, its number, the count, and its bytes. */
 const partVersion = '\u0003';
 
+/** `join` copies the bytes. As a view, a part in the log would keep the whole value in memory. */
 export function encodePart({ logTimeMs, number, count, bytes }: CommandPart): ByteString {
-  return partVersion + [logTimeMs, number, count].map(encodeNumber).join('') + bytes;
+  return [partVersion, ...[logTimeMs, number, count].map(encodeNumber), bytes].join('');
 }
 
 /** Returns the part that an entry holds. Null when it holds something else. */

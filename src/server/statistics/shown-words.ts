@@ -34,7 +34,9 @@ function shortened(words: readonly ByteString[]): ByteString[] {
   const kept = words.length > wordsMax ? words.slice(0, wordsMax - 1) : words;
   const shown = kept.map((word) => {
     const moreBytes = word.length - wordBytesMax;
-    return moreBytes > 0 ? `${word.slice(0, wordBytesMax)}... (${moreBytes} more bytes)` : word;
+    if (moreBytes <= 0) return word;
+    // `join` copies. A slice alone would keep all of a large value in memory.
+    return [word.slice(0, wordBytesMax), `... (${moreBytes} more bytes)`].join('');
   });
   const hidden = words.length - kept.length;
   return hidden > 0 ? [...shown, `... (${hidden} more arguments)`] : shown;
