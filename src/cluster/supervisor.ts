@@ -356,7 +356,8 @@ export class Supervisor implements ClusterEngine {
   }
 
   async #closeNodes(isForced: boolean): Promise<void> {
-    await Promise.all([...this.#nodes.values()].map((node) => node.close(isForced)));
+    const keepsData = !this.isTemporary;
+    await Promise.all([...this.#nodes.values()].map((node) => node.close(isForced, keepsData)));
   }
 
   #node(id: NodeId): NodeHandle {

@@ -55,11 +55,15 @@ import { answerQuestion } from './answer-question.js';
 import { Driver, type EffectHandlers } from './driver.js';
 import { forceEvent, nextTimerAtMs } from './force-event.js';
 import { HeldMessages } from './held-messages.js';
+import { IdleCollector } from './idle-collector.js';
 import { openPeerNetwork, type PeerNetwork } from './peer-network.js';
 import { eventNowMs } from './real-time.js';
 import { type Recovered, recover } from './recover.js';
 import { ClientWatch } from './telemetry/client-watch.js';
 import { NodeTelemetry } from './telemetry/node-telemetry.js';
+
+/** How long a stop waits for its snapshot, in real time. An unfinished one is dropped at the next start. */
+const stopSnapshotMsMax = 2000;
 
 interface NodeOptions {
   readonly post: (message: FromNode) => void;
@@ -112,6 +116,7 @@ export class Node {
   readonly #telemetry: NodeTelemetry;
   readonly #ledgerWriter: LedgerWriter | null;
   readonly #rowWriter: RowWriter | null;
+  readonly #idleCollector = new IdleCollector();
   #network: PeerNetwork | null = null;
   #ports: NodePorts = { respPort: 0, raftPort: null, httpPort: null };
 
@@ -370,9 +375,24 @@ export class Node {
     await Promise.all([this.#server.untilClientsLeave(), this.#http?.untilClientsLeave()]);
   }
 
+  /** Prepares a graceful stop: takes a snapshot if the log is long, so that the next start has little to apply. */
+  async shortenLog(): Promise<void> {
+    if (!this.#replica.wantsSnapshotAtStop) return;
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, stopSnapshotMsMax);
+      const settle = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+      const request: NodeAdminRequest = { command: { type: 'snapshot' }, settle };
+      this.#driver.admin(request);
+    });
+  }
+
   async stop(): Promise<void> {
     this.#driver.stop();
     this.#telemetry.stop();
+    this.#idleCollector.stop();
     await Promise.all([this.#server.close(), this.#http?.close(), this.#network?.close()]);
     await this.#disk.close();
   }

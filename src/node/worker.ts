@@ -76,11 +76,11 @@ export async function runNode(task: NodeTask): Promise<void> {
       ledger: new Ledger(ledgerMemory),
     };
     const node = await startNode(settings, disk, options);
-    const { handsOver } = await untilStopped(control, (message) => {
+    const { handsOver, keepsData } = await untilStopped(control, (message) => {
       if (message.type === 'pause') freeze(message.number, pauseCell, counters, post);
       else node.handle(message);
     });
-    if (handsOver) await node.handOver();
+    await Promise.all([handsOver && node.handOver(), keepsData && node.shortenLog()]);
     await node.stop();
   } catch (error) {
     crash(error);

@@ -11,7 +11,7 @@ export interface ReplicaOptions extends RaftOptions {
   readonly maxMemoryBytes: number;
   /**
    * A snapshot is due when the log since the last one is at least this large and at least as large
-   * as the state, or has at least `snapshotLogEntriesMin` entries, and enough for the number of keys.
+   * as the state, or has at least `snapshotLogEntriesMin` entries, and enough for the size of the state.
    * While the node is idle, 1/16 of that size is enough (see snapshot-schedule.ts).
    */
   readonly snapshotLogBytesMin: number;
@@ -37,16 +37,10 @@ export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
   adminTimeoutMs: 60_000,
   maxMemoryBytes: 512 * 1024 * 1024,
   snapshotLogBytesMin: 64 * 1024 * 1024,
-  snapshotLogEntriesMin: 500_000,
+  snapshotLogEntriesMin: 100_000,
   foreseenUsMax: 32 * 1024,
   slownessMax: 10,
 };
-
-/**
- * The share of a store's keys that the log must have as entries before their number makes a snapshot
- * due. Otherwise a store of millions of keys would be written again and again for few writes.
- */
-export const logEntriesPerKeyMin = 1 / 2;
 
 /**
  * How far the log time of the last entry may be behind while keys have deadlines. It bounds what a

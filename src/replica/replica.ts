@@ -116,6 +116,11 @@ export class Replica {
     return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
   }
 
+  /** True when a snapshot before a stop would shorten the next start. A short log is left as it is. */
+  get wantsSnapshotAtStop(): boolean {
+    return this.#snapshotSchedule.isDueAtStop(this.raftState, this.machine);
+  }
+
   /** Calls `visit` with each waiting write whose entry is at `from` or later. */
   visitWrites(from: LogIndex, visit: (request: Request, index: LogIndex) => void): void {
     this.#writes.visit(from, visit);

@@ -5,7 +5,17 @@
 
 import type { StateMachine } from '../kv/index.js';
 import { type Entry, entryBytes, type RaftState } from '../raft/index.js';
-import { logEntriesPerKeyMin, type ReplicaOptions } from './replica-options.js';
+import type { ReplicaOptions } from './replica-options.js';
+
+/**
+ * The number of entries makes a snapshot due only when there are this many for each key, and for each byte of the
+ * state. Otherwise a large store would be written again and again for few writes.
+ */
+const logEntriesPerKeyMin = 1 / 2;
+const logEntriesPerByteMin = 1 / 512;
+
+/** A stop takes a snapshot when the log has this share of the size that it needs otherwise. */
+const stopShare = 1 / 64;
 
 /** In a calm time a snapshot is due when the log has this share of the size that it needs otherwise. */
 const calmShare = 1 / 16;
@@ -45,12 +55,25 @@ export class SnapshotSchedule {
     { lastApplied, snapshot, nowMs }: Readonly<RaftState>,
     { keyspace }: StateMachine,
   ): boolean {
-    const { snapshotLogBytesMin, snapshotLogEntriesMin } = this.#options;
-    const entries = lastApplied - snapshot.index;
-    const bytesMin = Math.max(snapshotLogBytesMin, keyspace.usedBytes);
+    const bytesMin = this.#bytesMin(keyspace.usedBytes);
     const isCalm = this.#isCalm(nowMs, bytesMin * calmGrowthShareMax);
     if (this.#appliedBytes >= (isCalm ? bytesMin * calmShare : bytesMin)) return true;
-    return entries >= snapshotLogEntriesMin && entries >= keyspace.size * logEntriesPerKeyMin;
+    const entries = lastApplied - snapshot.index;
+    return (
+      entries >= this.#options.snapshotLogEntriesMin &&
+      entries >= keyspace.size * logEntriesPerKeyMin &&
+      entries >= keyspace.usedBytes * logEntriesPerByteMin
+    );
+  }
+
+  /** True when a snapshot is being written, or the next start would apply entries for longer than one takes. */
+  isDueAtStop({ staging }: Readonly<RaftState>, { keyspace }: StateMachine): boolean {
+    if (staging) return staging.leaderId === null;
+    return this.#appliedBytes >= this.#bytesMin(keyspace.usedBytes) * stopShare;
+  }
+
+  #bytesMin(stateBytes: number): number {
+    return Math.max(this.#options.snapshotLogBytesMin, stateBytes);
   }
 
   #isCalm(nowMs: number, growthMax: number): boolean {

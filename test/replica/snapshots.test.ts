@@ -63,6 +63,30 @@ test('a large store waits for more entries before it is written again (5.1)', ()
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
+test('a store with few but large keys waits for more entries too (5.1)', () => {
+  const node = oneReplica({ snapshotLogEntriesMin: 10 });
+  const client = connection();
+  node.send(client, `set large ${'x'.repeat(25_000)}`);
+  const indexes = new Set<number>();
+  for (let write = 0; write < 120; write += 1) {
+    node.send(client, 'set key y');
+    node.run();
+    indexes.add(node.store.state.snapshot.index);
+  }
+  assert.deepEqual([...indexes], [0, 50, 100]);
+});
+
+test('a stop wants a snapshot only after a long log, and none once it is taken', () => {
+  const node = oneReplica({ snapshotLogBytesMin: 64 * 2000 });
+  writeValues(node, 3);
+  assert.equal(node.replica.wantsSnapshotAtStop, false);
+  writeValues(node, 1);
+  assert.equal(node.replica.wantsSnapshotAtStop, true);
+  node.sendAdmin({ type: 'snapshot' });
+  node.run();
+  assert.equal(node.replica.wantsSnapshotAtStop, false);
+});
+
 test('a snapshot is taken after a number of applied bytes (5.1)', () => {
   const node = oneReplica({ snapshotLogBytesMin: 2000 });
   writeValues(node, 3);

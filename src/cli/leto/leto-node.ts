@@ -149,7 +149,7 @@ export class LetoNode implements Closable {
     const { signal } = this.#forced;
     if (signal.aborted) return;
     const timedOut = setTimeout(handOverMsMax, null, { signal }).catch(() => {});
-    await Promise.race([node.handOver(), timedOut]);
+    await Promise.race([Promise.all([node.handOver(), node.shortenLog()]), timedOut]);
     this.#forced.abort();
   }
 

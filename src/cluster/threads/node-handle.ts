@@ -234,15 +234,15 @@ export class NodeHandle {
    * @throws {LetoError} LETO_NODE_STATE when the node is dead already
    */
   async stop(): Promise<void> {
-    await this.#checked('stop')?.stop({ handsOver: true });
+    await this.#checked('stop')?.stop({ handsOver: true, keepsData: true });
   }
 
   /** Ends the life, at once if `isForced`, and then closes the disk. No life begins after that. */
-  async close(isForced: boolean): Promise<void> {
+  async close(isForced: boolean, keepsData = false): Promise<void> {
     this.#isClosed = true;
     await this.#repairing?.catch(() => {});
     if (isForced) await this.#life?.kill();
-    else await this.#life?.stop({ handsOver: false });
+    else await this.#life?.stop({ handsOver: false, keepsData });
     await this.#disk.close();
   }
 

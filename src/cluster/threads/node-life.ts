@@ -219,9 +219,9 @@ export class NodeLife {
   }
 
   /** Asks the node to close its sockets and end. Kills it when it takes too long. */
-  async stop({ handsOver }: { readonly handsOver: boolean }): Promise<void> {
+  async stop(how: { readonly handsOver: boolean; readonly keepsData: boolean }): Promise<void> {
     this.#unblockThread();
-    this.post({ type: 'stop', handsOver });
+    this.post({ type: 'stop', ...how });
     const timer = setTimeout(() => void this.kill(), stopMsMax);
     await this.death;
     clearTimeout(timer);

@@ -55,9 +55,9 @@ export type ToNode<Port> =
   | { readonly type: 'watch'; readonly isWatched: boolean }
   /**
    * Ends the life gracefully. With `handsOver`, a leader transfers its leadership first, and clients get the answers
-   * to what is under way.
+   * to what is under way. With `keepsData`, a node with a long log takes a snapshot for its next start.
    */
-  | { readonly type: 'stop'; readonly handsOver: boolean };
+  | { readonly type: 'stop'; readonly handsOver: boolean; readonly keepsData: boolean };
 
 /** The ports on which a node listens. Null when it does not offer that protocol. */
 export interface NodePorts {
