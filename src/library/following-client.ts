@@ -48,7 +48,8 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
 
   return new FollowingClient({
     Connector: leaderConnector(AbstractConnector, cluster, access),
-    retryStrategy: () => (cluster.isClosed ? null : retryMs),
+    // The connector itself waits for a leader, so the first attempts need hardly any pause.
+    retryStrategy: (attempt) => (cluster.isClosed ? null : Math.min(2 ** attempt, retryMs)),
     maxRetriesPerRequest: null,
     reconnectOnError: ({ message }) => (notLeading.test(message) ? 2 : false),
     ...access,

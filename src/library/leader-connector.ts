@@ -9,7 +9,7 @@ import type { AbstractConnector } from 'ioredis';
 import type { LocalCluster } from '../cluster/index.js';
 import { type ClientAccess, type ClusterView, leaderOf, type NodeView } from '../control/index.js';
 
-/** Elections take a few hundred milliseconds, so a client looks for the next leader that often. */
+/** The longest pause of a client between two attempts to connect. */
 export const retryMs = 50;
 
 /** The message by which ioredis and the libraries that use it know the end of a client. */

@@ -19,17 +19,19 @@ import {
 } from './log-record.js';
 import { type Synced, SyncedMark } from './synced-mark.js';
 
-/** Where the next record goes, and what it continues. */
+type Changing<T> = { -readonly [K in keyof T]: T[K] };
+
+/** Where the next record goes, and what it continues. An appender moves its own copy on with each record. */
 export interface LogEnd {
   /** The folder of the store. */
   readonly location: string;
   readonly storeMark: number;
   readonly segmentPath: string;
   readonly segmentBytes: number;
-  readonly position: number;
-  readonly chainEnd: ChainEnd;
-  readonly stored: StoredState;
-  readonly synced: Synced;
+  position: number;
+  chainEnd: ChainEnd;
+  readonly stored: Changing<StoredState>;
+  readonly synced: Changing<Synced>;
 }
 
 /** A larger write would keep the node from its heartbeats while it is copied and summed. */
@@ -91,19 +93,13 @@ export class LogAppender {
   }
 
   #advance({ hardState, runs, length, end }: LogRecord): void {
-    const { position, stored, synced } = this.#end;
-    this.#end = {
-      ...this.#end,
-      position: alignRecord(position + length),
-      chainEnd: end,
-      stored: {
-        ...stored,
-        hardState: hardState ?? stored.hardState,
-        lastIndex: runs.at(-1)?.lastIndex ?? stored.lastIndex,
-      },
-      synced: { ...synced, records: end.number },
-    };
-    this.#mark.write(this.#end.synced);
+    const { stored, synced } = this.#end;
+    this.#end.position = alignRecord(this.#end.position + length);
+    this.#end.chainEnd = end;
+    stored.hardState = hardState ?? stored.hardState;
+    stored.lastIndex = runs.at(-1)?.lastIndex ?? stored.lastIndex;
+    synced.records = end.number;
+    this.#mark.write(synced);
   }
 
   /** Waits for the write under way, and closes the files. */
