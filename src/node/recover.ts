@@ -20,9 +20,12 @@ export async function recover(disk: DiskClient): Promise<Recovered> {
   const { index } = durable.snapshot;
   if (index === 0) return { durable, machine: undefined };
   const restorer = new StateMachineRestorer();
+  let reading = disk.readSnapshotChunk(index, 0);
   for (let number = 0; ; number += 1) {
-    const read = await disk.readSnapshotChunk(index, number);
-    const chunk = assertPresent(read, `chunk ${number} of the snapshot is missing`);
+    const chunk = assertPresent(await reading, `chunk ${number} of the snapshot is missing`);
+    // The disk thread reads the next chunk meanwhile. If this one is damaged, nobody awaits it.
+    if (!chunk.isLast) reading = disk.readSnapshotChunk(index, number + 1);
+    reading.catch(() => {});
     restorer.take(chunk.data);
     if (chunk.isLast) return { durable, machine: restorer.finish() };
   }

@@ -116,7 +116,10 @@ export class Replica {
     return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
   }
 
-  /** True when a snapshot before a stop would shorten the next start. A short log is left as it is. */
+  /**
+   * True when a snapshot before a stop would shorten the next start. A short log is left as it is.
+   * @internal
+   */
   get wantsSnapshotAtStop(): boolean {
     return this.#snapshotSchedule.isDueAtStop(this.raftState, this.machine);
   }

@@ -22,7 +22,12 @@ import { waitOutShortage } from './files/descriptor-shortage.js';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
 import { encodeMeta, newMeta } from './leveldb/meta-record.js';
-import { type EncodedPersist, encodePersist } from './log/encoded-persist.js';
+import {
+  type EncodedPersist,
+  type EncodedSnapshotPersist,
+  encodePersist,
+  encodeSnapshotPersist,
+} from './log/encoded-persist.js';
 import type { LogEnd } from './log/log-appender.js';
 import { gatherParts, type LogPart } from './log/log-part.js';
 import { type LogRecord, storeMarkOf } from './log/log-record.js';
@@ -186,11 +191,15 @@ export class DiskStore implements LogStore {
    * @throws {LetoError} LETO_DISK_FAILED, or LETO_ASSERTION for a write that Raft would never make
    */
   async persistEncoded(persist: EncodedPersist): Promise<void> {
-    this.#check(persist);
-    await this.#runWrite(async () => this.#disk.write(await this.#prepareChanges(persist)));
+    const snapshot = persist.snapshot && encodeSnapshotPersist(persist.snapshot);
+    checkWrite(this.#stored, toCheckedWrite(persist, snapshot?.install ?? null));
+    if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
+    await this.#runWrite(async () =>
+      this.#disk.write(await this.#prepareChanges(persist, snapshot)),
+    );
     if (this.#disk.hasUnsynced) return;
     this.#log.release(this.#content.meta.start);
-    if (!persist.snapshot?.install) return;
+    if (!snapshot?.install) return;
     // A failure costs no data, only room until the next snapshot.
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
@@ -263,17 +272,14 @@ export class DiskStore implements LogStore {
     return { hardState: this.#log.hardState, snapshot: snapshot.lastIncluded, base, lastIndex };
   }
 
-  #check(persist: EncodedPersist): void {
-    const { snapshot } = persist;
-    checkWrite(this.#stored, toCheckedWrite(persist, snapshot?.install ?? null));
-    if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
-  }
-
   /**
    * The log comes first: when a crash comes between the two, term, vote and entries are there without
    * the chunk, as if Raft had written them alone.
    */
-  async #prepareChanges({ hardState, runs, snapshot }: EncodedPersist): Promise<DiskChange[]> {
+  async #prepareChanges(
+    { hardState, runs }: EncodedPersist,
+    snapshot: EncodedSnapshotPersist | null,
+  ): Promise<DiskChange[]> {
     const changes: DiskChange[] = [];
     if (hardState || runs.length > 0)
       changes.push(...(await this.#log.append({ hardState, runs }, this.#disk.onShortage)));

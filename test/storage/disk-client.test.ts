@@ -94,19 +94,14 @@ test('simultaneous reads of a chunk are one request, and a later read is another
   assert.equal(requests.length, 2);
 });
 
-test('a chunk is posted in a buffer of its own', async (t) => {
+test('a chunk is posted as a string, which leaves no buffer in the thread of the node', async (t) => {
   const { client, disk } = connect(t);
   const [write] = snapshotWrites(point(1, 1), ['x\xff\x00'.repeat(1000)]);
   assert.ok(write);
   client.persist(write, () => {});
   const request = await nextRequest(disk);
-  assert.ok(request.type === 'persist' && request.snapshot);
-  const { chunks, install } = request.snapshot;
-  const chunk = chunks[0];
-  assert.ok(chunk);
-  assert.deepEqual(install, write.snapshot?.install);
-  assert.equal(chunk.bytes.buffer.byteLength, 3000);
-  assert.equal(Buffer.from(chunk.bytes).toString('latin1'), write.snapshot?.chunks[0]?.data);
+  assert.ok(request.type === 'persist');
+  assert.deepEqual(request.snapshot, write.snapshot);
 });
 
 test('a read of more than 32 chunks at a time throws at once', (t) => {

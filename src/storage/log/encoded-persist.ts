@@ -1,6 +1,6 @@
 /**
- * Raft's writes in the form in which they cross to the disk thread: entries as encoded runs, and
- * the chunks of a snapshot as bytes.
+ * Raft's writes in the form in which they cross to the disk thread: entries as encoded runs. The chunks of a snapshot
+ * become buffers only there, because the C library keeps the memory of freed buffers for the thread that made them.
  */
 
 import type { ByteWriter } from '../../codec/index.js';
@@ -12,7 +12,7 @@ import { type EncodedRun, encodeRuns } from './encoded-run.js';
 export interface EncodedPersist {
   readonly hardState: HardState | null;
   readonly runs: readonly EncodedRun[];
-  readonly snapshot: EncodedSnapshotPersist | null;
+  readonly snapshot: SnapshotPersist | null;
 }
 
 /** A `SnapshotPersist` whose chunks are in buffers of their own. */
@@ -23,11 +23,7 @@ export interface EncodedSnapshotPersist {
 
 export function encodePersist(writer: ByteWriter, persist: Persist): EncodedPersist {
   const { hardState, entries, snapshot } = persist;
-  return {
-    hardState,
-    runs: encodeRuns(writer, entries),
-    snapshot: snapshot && encodeSnapshotPersist(snapshot),
-  };
+  return { hardState, runs: encodeRuns(writer, entries), snapshot };
 }
 
 export function encodeSnapshotPersist(persist: SnapshotPersist): EncodedSnapshotPersist {

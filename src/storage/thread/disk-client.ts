@@ -7,20 +7,13 @@ import type { MessagePort } from 'node:worker_threads';
 import { assert, assertPresent, fromErrorData, LetoError, unreachable } from '../../base/index.js';
 import { ByteWriter } from '../../codec/index.js';
 import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../../raft/index.js';
-import {
-  type EncodedPersist,
-  type EncodedSnapshotPersist,
-  encodePersist,
-} from '../log/encoded-persist.js';
+import { type EncodedPersist, encodePersist } from '../log/encoded-persist.js';
 import { LogAppender } from '../log/log-appender.js';
 import { gatherParts, type LogPart } from '../log/log-part.js';
 import type { LogRecord } from '../log/log-record.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
 import { isInForce, type LogLoan } from './log-loan.js';
-
-/** Buffers from this size on are transferred to the disk thread, which is cheaper than a copy. */
-const transferBytesMin = 16 * 1024;
 
 /** The largest number of chunk reads under way, enough for a few per peer. */
 const readsMax = 32;
@@ -81,7 +74,7 @@ export class DiskClient {
     const encoded = encodePersist(this.#writer, persist);
     if (this.#maybeAppend(encoded)) return;
     this.#tellAppended();
-    this.#post({ type: 'persist', ...encoded }, buffersToTransfer(encoded.snapshot));
+    this.#post({ type: 'persist', ...encoded });
   }
 
   #maybeAppend(write: EncodedPersist): boolean {
@@ -166,8 +159,8 @@ export class DiskClient {
     this.#replyHandlers = handlers;
   }
 
-  #post(request: DiskRequest, transfer?: ArrayBuffer[]): void {
-    this.#port.postMessage(request, transfer);
+  #post(request: DiskRequest): void {
+    this.#port.postMessage(request);
   }
 
   #receive(reply: DiskReply): void {
@@ -225,11 +218,6 @@ function newChunkRead(): ChunkRead {
     settle = { resolve, reject };
   });
   return { promise, ...assertPresent(settle, 'a promise without resolvers') };
-}
-
-function buffersToTransfer(snapshot: EncodedSnapshotPersist | null): ArrayBuffer[] {
-  const buffers = snapshot?.chunks.map(({ bytes }) => bytes.buffer) ?? [];
-  return buffers.filter(({ byteLength }) => byteLength >= transferBytesMin);
 }
 
 function threadGoneError(): LetoError {
