@@ -11,8 +11,12 @@ const bundle = loadCachedModule<typeof NodeWorker>(
 const runAndSave: typeof NodeWorker.runNode = async (task) => {
   await bundle.exports.runNode(task);
   // By now the functions of a start and of the user's commands are compiled, and no peer waits for this thread.
-  bundle.saveCache();
+  bundle.saveCache('used');
 };
-const { loadNode: load } = bundle.exports;
+
+/** A cache that is saved after V8's flags have changed serves the restarts of nodes, but not the next start. */
+function load(flagsWillChange: boolean): void {
+  if (flagsWillChange) bundle.saveCache('loaded');
+}
 
 export { load as loadNode, runAndSave as runNode };

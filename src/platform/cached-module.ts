@@ -3,65 +3,69 @@
  * code too, so it needs no other protection. Node's own compile cache exists only from version 22 on.
  */
 
-import { createHash } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash, type Hash } from 'node:crypto';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 
+/** A cache holds the functions that have run until it was saved, so one of code that was `used` is the better. */
+type CacheStage = 'used' | 'loaded';
+
 export interface CachedModule<Exports> {
   readonly exports: Exports;
-  /**
-   * Writes the cache, unless there was a usable one. It holds the functions that have run until then, and no data. A
-   * folder that cannot be written only makes the next start slower.
-   */
-  saveCache(): void;
+  /** Writes the cache, unless there is one. A folder that cannot be written only makes the next start slower. */
+  saveCache(stage: CacheStage): void;
 }
 
 const digestBytes = 32;
 
 export function loadCachedModule<Exports>(path: string): CachedModule<Exports> {
   const source = readFileSync(path);
-  const cachePath = `${path}.cache`;
-  const cachedData = readCache(cachePath, source);
+  // V8 itself compares only the length of the source, and may crash on a damaged cache.
+  const hash = createHash('sha256').update(`${process.version} ${process.arch}`).update(source);
+  const cachedData =
+    readCache(cacheOf(path, 'used'), hash) ?? readCache(cacheOf(path, 'loaded'), hash);
   const script = new Script(`(function (module, require) {${source.toString()}\n})`, {
     filename: path,
     ...(cachedData && { cachedData }),
   });
   const module = { exports: {} as Exports };
   script.runInThisContext()(module, createRequire(path));
-  let unsavedSource = cachedData && !script.cachedDataRejected ? null : source;
-  const saveCache = () => {
-    if (unsavedSource) writeCache(cachePath, unsavedSource, script);
-    unsavedSource = null;
+  const saveCache = (stage: CacheStage) => {
+    const cachePath = cacheOf(path, stage);
+    if (![cachePath, cacheOf(path, 'used')].some(existsSync)) writeCache(cachePath, hash, script);
   };
   return { exports: module.exports, saveCache };
 }
 
-/** V8 itself compares only the length of the source, and may crash on a damaged cache. */
-function digestOf(source: Buffer, data: Buffer): Buffer {
-  const runtime = `${process.version} ${process.platform} ${process.arch}`;
-  return createHash('sha256').update(runtime).update(source).update(data).digest();
+/** The tag stands for the version of V8 and its flags at this moment. */
+function cacheOf(path: string, stage: CacheStage): string {
+  return `${path}.${cachedDataVersionTag()}.${stage}.cache`;
 }
 
-function readCache(path: string, source: Buffer): Buffer | null {
+/** Deletes a cache that is damaged, or belongs to other code. */
+function readCache(path: string, hash: Hash): Buffer | null {
   try {
     const file = readFileSync(path);
     const data = file.subarray(digestBytes);
-    return digestOf(source, data).equals(file.subarray(0, digestBytes)) ? data : null;
+    if (hash.copy().update(data).digest().equals(file.subarray(0, digestBytes))) return data;
+    rmSync(path);
   } catch {
-    return null;
+    // The code runs without it.
   }
+  return null;
 }
 
-function writeCache(path: string, source: Buffer, script: Script): void {
+function writeCache(path: string, hash: Hash, script: Script): void {
   const temporary = `${path}.${process.pid}-${threadId}`;
   try {
-    // This fails before the work is done where nothing can be written.
+    // Where nothing can be written, this fails before the work is done.
     writeFileSync(temporary, '');
     try {
       const data = script.createCachedData();
-      writeFileSync(temporary, Buffer.concat([digestOf(source, data), data]));
+      writeFileSync(temporary, Buffer.concat([hash.copy().update(data).digest(), data]));
       renameSync(temporary, path);
     } finally {
       rmSync(temporary, { force: true });

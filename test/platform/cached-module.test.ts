@@ -1,7 +1,7 @@
 /** A module runs the same with its code cache, without one, and with one that is damaged or out of date. */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { loadCachedModule } from '../../src/platform/index.js';
@@ -17,19 +17,27 @@ function newModule(t: TestContext): string {
   return path;
 }
 
-function run(path: string): string {
+function run(path: string, stage: 'used' | 'loaded' = 'used'): string {
   const { exports, saveCache } = loadCachedModule<() => string>(path);
   const result = exports();
-  saveCache();
+  saveCache(stage);
   return result;
 }
 
-test('the cache is written once, and used from then on', (t) => {
+function cachesOf(path: string): string[] {
+  const files = readdirSync(dirname(path)).map((name) => join(dirname(path), name));
+  return files.filter((file) => file !== path);
+}
+
+test('the cache is written once, and one of loaded code does not stand in for one of used code', (t) => {
   const path = newModule(t);
+  const files = () => cachesOf(path).map((file) => statSync(file).ino);
+  run(path, 'loaded');
   assert.equal(run(path), 'one');
-  const { ino } = statSync(`${path}.cache`);
-  assert.equal(run(path), 'one');
-  assert.equal(statSync(`${path}.cache`).ino, ino);
+  const written = files();
+  assert.equal(written.length, 2);
+  assert.deepEqual([run(path), run(path, 'loaded')], ['one', 'one']);
+  assert.deepEqual(files(), written);
 });
 
 test('other code of the same length does not get the old cache', (t) => {
@@ -42,17 +50,19 @@ test('other code of the same length does not get the old cache', (t) => {
 test('a damaged cache is replaced', (t) => {
   const path = newModule(t);
   run(path);
-  const sound = readFileSync(`${path}.cache`);
+  const [cache = ''] = cachesOf(path);
+  const sound = readFileSync(cache);
   for (const damaged of [Buffer.alloc(0), sound.subarray(0, 99), Buffer.from(sound).fill(7, 90)]) {
-    writeFileSync(`${path}.cache`, damaged);
+    writeFileSync(cache, damaged);
     assert.equal(run(path), 'one');
-    assert.notDeepEqual(readFileSync(`${path}.cache`), damaged);
+    assert.notDeepEqual(readFileSync(cache), damaged);
   }
 });
 
-test('a cache that cannot be written leaves nothing behind', (t) => {
+test('a cache that cannot be written is no error', (t) => {
   const path = newModule(t);
-  mkdirSync(`${path}.cache`);
-  assert.equal(run(path), 'one');
-  assert.deepEqual(readdirSync(dirname(path)).sort(), ['code.cjs', 'code.cjs.cache']);
+  const { exports, saveCache } = loadCachedModule<() => string>(path);
+  rmSync(dirname(path), { recursive: true });
+  saveCache('used');
+  assert.deepEqual([exports(), existsSync(dirname(path))], ['one', false]);
 });

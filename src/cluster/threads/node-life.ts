@@ -133,7 +133,9 @@ export class NodeLife {
       this.#abort.abort();
     };
     pool.on('error', failToBegin);
-    this.death = this.#untilDead(pool.run(task, { ...options, transferList: [control, disk] }));
+    // The links to the nodes that start with it are posted first. Otherwise its first campaign could reach nobody.
+    const run = () => pool.run(task, { ...options, transferList: [control, disk] });
+    this.death = this.#untilDead(Promise.resolve().then(run));
     void this.death.then(() => pool.off('error', failToBegin));
   }
 

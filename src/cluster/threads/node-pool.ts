@@ -61,7 +61,7 @@ export class NodePool {
     const [idle] = at < 0 ? [] : idlePools.splice(at, 1);
     const pool = idle ?? new NodePool(key, count, threads);
     clearTimeout(pool.#idleTimer);
-    pool.#loaded = pool.#load(threads.node, count);
+    pool.#loaded = pool.#load(threads, count);
     pool.#loaded.catch(() => {});
     return pool;
   }
@@ -75,10 +75,10 @@ export class NodePool {
     return this.#loaded;
   }
 
-  async #load(file: URL, count: number): Promise<void> {
+  async #load({ node: file, onLoaded }: PoolThreads, count: number): Promise<void> {
     const options = { filename: file.href, name: 'loadNode' };
     const loads = await Promise.allSettled(
-      Array.from({ length: count }, () => this.threads.run(null, options)),
+      Array.from({ length: count }, () => this.threads.run(onLoaded !== undefined, options)),
     );
     for (const load of loads) {
       if (load.status === 'rejected') throw fromErrorData(toErrorData(load.reason));

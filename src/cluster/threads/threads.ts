@@ -13,6 +13,6 @@ export interface Threads {
   readonly letProcessEnd?: boolean;
   /** Called when the threads of a new cluster have begun to load their code. */
   readonly onLoading?: () => void;
-  /** Called when they have loaded it, before the first node starts. */
+  /** Called when they have loaded it, before the first node starts. It may change V8's flags. */
   readonly onLoaded?: () => void;
 }
