@@ -13,7 +13,7 @@ import { threadId } from 'node:worker_threads';
 /** A cache holds the functions that have run until it was saved, so one of code that was `used` is the better. */
 type CacheStage = 'used' | 'loaded';
 
-export interface CachedModule<Exports> {
+interface CachedModule<Exports> {
   readonly exports: Exports;
   /** Writes the cache, unless there is one. A folder that cannot be written only makes the next start slower. */
   saveCache(stage: CacheStage): void;

@@ -63,7 +63,7 @@ test("a node's bundle is ASCII, since one other character doubles its size in ea
   assert.deepEqual(
     bundles(['node/node.cjs'])
       .join('')
-      .match(/[^\t\n -~]/g),
+      .match(/\P{ASCII}/gu),
     null,
   );
 });

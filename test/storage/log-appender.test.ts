@@ -9,13 +9,16 @@ import { DiskClient } from '../../src/storage/index.js';
 import { storeMarkOf } from '../../src/storage/log/log-record.js';
 import { readSynced } from '../../src/storage/log/synced-mark.js';
 import type { DiskRequest } from '../../src/storage/thread/disk-messages.js';
+import { turn } from '../helpers/load.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
+import { countCalls } from './count-calls.js';
 import { Disk, persisted } from './disk.js';
 import {
   dataOptions,
   entries,
   hardState,
   logWrite,
+  markIn,
   point,
   segmentIn,
   snapshotWrites,
@@ -57,6 +60,24 @@ test('small writes pass the disk thread by, and the mark counts each before it i
   await client.close();
   await disk.close();
   assert.equal(identityIn(options.folder).writes, 70);
+});
+
+test('while a sync takes long the thread runs on, and neither the mark nor the node hears of the write', async (t) => {
+  const { options, append } = await begin(t);
+  const mark = () => readFileSync(markIn(options.folder), 'hex');
+  const before = mark();
+  const syncs: ((error: null) => void)[] = [];
+  const held = countCalls(t, 'fdatasync');
+  held.mockImplementationOnce((_: number, done: (error: null) => void) => syncs.push(done));
+  let isConfirmed = false;
+  const write = append(1).then(() => {
+    isConfirmed = true;
+  });
+  for (let turns = 0; turns < 20; turns += 1) await turn();
+  assert.deepEqual([syncs.length, isConfirmed, mark()], [1, false, before]);
+  syncs[0]?.(null);
+  await write;
+  assert.notEqual(mark(), before);
 });
 
 test('the two threads continue each other across segments, large writes and snapshots', async (t) => {

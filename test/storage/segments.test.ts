@@ -1,15 +1,15 @@
 /** Tests how a DiskStore writes its segments: what one write costs, and how segments come and go. */
 
 import assert from 'node:assert/strict';
-import fs, { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import { existsSync, fstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import { beforeLog, type LogIndex } from '../../src/raft/index.js';
 import { DataFolder } from '../../src/storage/data-folder.js';
 import type { DiskStore } from '../../src/storage/disk-store.js';
-import { atEnd, temporaryFolder } from '../helpers/resources.js';
+import { temporaryFolder } from '../helpers/resources.js';
+import { countCalls } from './count-calls.js';
 import {
   crashImage,
   dataOptions,
@@ -31,23 +31,16 @@ async function openNew(t: TestContext): Promise<{ folder: string; data: DataFold
   return { folder, data: await DataFolder.open(dataOptions(folder)) };
 }
 
-/** Counts the calls of a synchronous function of the file system, from any module. */
-function countCalls(t: TestContext, name: 'writeSync' | 'fdatasyncSync' | 'ftruncateSync') {
-  const { mock: calls } = mock.method(fs, name);
-  syncBuiltinESMExports();
-  atEnd(t, () => {
-    calls.restore();
-    syncBuiltinESMExports();
-  });
-  return calls;
-}
-
 test('a write is one record, one sync and then the mark, and LevelDB has no part in it', async (t) => {
   const { folder, data } = await openNew(t);
   const writes = countCalls(t, 'writeSync');
-  const syncs = countCalls(t, 'fdatasyncSync');
   const marks = new Set<string>();
-  syncs.mockImplementation(() => {
+  let syncs = 0;
+  countCalls(t, 'fdatasync').mockImplementation((fd: number, done: (error: null) => void) => {
+    setImmediate(done, null);
+    // The mark is synced too, in the background.
+    if (fstatSync(fd).ino !== statSync(segmentIn(folder, 1)).ino) return;
+    syncs += 1;
     assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');
     marks.add(readFileSync(markIn(folder), 'hex'));
   });
@@ -57,7 +50,7 @@ test('a write is one record, one sync and then the mark, and LevelDB has no part
   for (let index = 1; index <= 100; index += 1) {
     await data.store.persist(logWrite(hardState(index), entries(index, 1, index)));
   }
-  assert.deepEqual([writes.callCount(), syncs.callCount(), batch.mock.callCount()], [200, 100, 0]);
+  assert.deepEqual([writes.callCount(), syncs, batch.mock.callCount()], [200, 100, 0]);
   assert.equal(marks.size, 100);
   const after = statSync(segmentIn(folder, 1));
   assert.deepEqual([after.size, after.blocks], [size, blocks], 'the file grew');

@@ -13,7 +13,6 @@ interface OpenFile {
 }
 
 const syncDescriptor = promisify(fsync);
-const syncDescriptorData = promisify(fdatasync);
 
 /** Makes a file durable. Under Yarn's Plug'n'Play a file handle has no `sync` of its own. */
 export function syncFile({ fd }: OpenFile): Promise<void> {
@@ -22,7 +21,9 @@ export function syncFile({ fd }: OpenFile): Promise<void> {
 
 /** Makes the bytes of a file durable, but not its times. */
 export function syncFileData({ fd }: OpenFile): Promise<void> {
-  return syncDescriptorData(fd);
+  return new Promise((resolve, reject) =>
+    fdatasync(fd, (error) => (error ? reject(error) : resolve())),
+  );
 }
 
 /** Replaces the content of a file atomically: it holds either the old text or the new one. */
