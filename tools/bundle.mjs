@@ -79,12 +79,26 @@ const { performance } = require('node:perf_hooks');
 const { Date } = globalThis;
 const queueMicrotask = (task) => void Promise.resolve().then(task);`;
 
-/** One file that `import` and `require` both take, so that a process has one `LetoError`. */
+/** `import` and `require` both take this code, so that a process has one `LetoError`. */
 const library = {
   ...commonJs,
   entryPoints: ['src/library/index.ts'],
-  outfile: 'dist/app/library/index.cjs',
+  outfile: 'dist/app/library/library.cjs',
   banner: { js: `${ownUrl}${ownTime}` },
+};
+
+/** `import` scans all of a CommonJS file for its exports, which takes longer than running it. So the entry is small. */
+const libraryEntry = {
+  ...commonJs,
+  entryPoints: library.entryPoints,
+  outfile: 'dist/app/library/index.cjs',
+  plugins: [
+    {
+      name: 'exports of the bundle',
+      setup: ({ onResolve }) =>
+        onResolve({ filter: /\.js$/ }, () => ({ path: './library.cjs', external: true })),
+    },
+  ],
 };
 
 const page = {
@@ -132,7 +146,9 @@ async function write(options) {
   }
 }
 
-await Promise.all([...programs, ...threads, modules, labModule, library, page, labPage].map(write));
+await Promise.all(
+  [...programs, ...threads, modules, labModule, library, libraryEntry, page, labPage].map(write),
+);
 // The threads are found by the same names in the package and among the compiled sources.
 for (const folder of ['node', 'storage'])
   writeIfChanged(`dist/app/${folder}/package.json`, '{ "type": "commonjs" }\n');

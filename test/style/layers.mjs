@@ -30,7 +30,7 @@ export const layers = {
     'platform',
     'transport',
   ],
-  node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'storage', 'transport'],
+  node: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry', 'server', 'platform', 'storage', 'transport'],
   sentinel: ['base', 'control', 'client', 'transport'],
   cluster: ['base', 'control', 'platform', 'recording'],
   remote: ['base', 'control', 'client', 'cluster'],
