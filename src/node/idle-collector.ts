@@ -5,6 +5,7 @@
  */
 
 import { performance } from 'node:perf_hooks';
+import { getHeapStatistics } from 'node:v8';
 
 const checkIntervalMs = 5000;
 /** A thread is idle when it has worked for less than this share of an interval. */
@@ -36,9 +37,10 @@ export class IdleCollector {
   }
 }
 
+/** `process.memoryUsage` opens a file, and so throws when clients have taken all descriptors. */
 function heapBytes(): number {
-  const { heapTotal, external } = process.memoryUsage();
-  return heapTotal + external;
+  const statistics = getHeapStatistics();
+  return statistics.total_heap_size + statistics.external_memory;
 }
 
 /** Nothing is written to the buffer, so the system gives it no memory. */

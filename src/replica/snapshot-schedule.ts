@@ -9,10 +9,11 @@ import type { ReplicaOptions } from './replica-options.js';
 
 /**
  * The number of entries makes a snapshot due only when there are this many for each key, and for each byte of the
- * state. Otherwise a large store would be written again and again for few writes.
+ * state beyond a small size. Otherwise a large store would be written again and again for few writes.
  */
 const logEntriesPerKeyMin = 1 / 2;
 const logEntriesPerByteMin = 1 / 512;
+const smallStateBytesMax = 1024 * 1024;
 
 /** A stop takes a snapshot when the log has this share of the size that it needs otherwise. */
 const stopShare = 1 / 64;
@@ -62,7 +63,7 @@ export class SnapshotSchedule {
     return (
       entries >= this.#options.snapshotLogEntriesMin &&
       entries >= keyspace.size * logEntriesPerKeyMin &&
-      entries >= keyspace.usedBytes * logEntriesPerByteMin
+      entries >= (keyspace.usedBytes - smallStateBytesMax) * logEntriesPerByteMin
     );
   }
 

@@ -31,6 +31,8 @@ import {
 } from './identity.js';
 import { databaseName, loadLevelDb } from './leveldb/database.js';
 import { claimData, whileUnused } from './leveldb/database-lock.js';
+import { storeMarkOf } from './log/log-record.js';
+import { readSynced } from './log/synced-mark.js';
 import { inspectUnlocked } from './verify/inspect-store.js';
 import { nothingExpected } from './verify/verify-content.js';
 
@@ -233,5 +235,8 @@ async function updateIdentity(
   { storeId, records, batches }: DiskStore,
 ): Promise<void> {
   const { folder, clusterId, nodeId } = options;
-  await writeIdentity(folder, { clusterId, nodeId, storeId, writes: records, batches });
+  // A node that was killed has not reported its last records, but has marked them.
+  const marked = await readSynced(join(folder, databaseName), storeMarkOf(storeId));
+  const writes = Math.max(records, marked.records);
+  await writeIdentity(folder, { clusterId, nodeId, storeId, writes, batches });
 }

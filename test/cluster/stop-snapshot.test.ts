@@ -24,3 +24,16 @@ test('a stop takes a snapshot of a long log, and leaves a short one as it is', a
   }
   assert.deepEqual(snapshotIndexes.map(Math.sign), [0, 0, 1]);
 });
+
+test('a node with a long log and a full disk stops, and does not crash', async (t) => {
+  await using cluster = await startCluster({ nodes: 1, port: 0 });
+  await cluster.waitForReady();
+  const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
+  await client.connect();
+  await client.set('key', 'x'.repeat(2 ** 20));
+  client.disconnect();
+  await cluster.dispatch({ type: 'disk', target: 'n1', fault: { type: 'full' } });
+  await cluster.dispatch({ type: 'stop', target: 'n1' });
+  const { state, error } = cluster.view().nodes[0] ?? {};
+  assert.deepEqual([state, error], ['dead', null]);
+});

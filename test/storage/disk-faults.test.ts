@@ -234,6 +234,17 @@ for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full
   });
 }
 
+test('a stop is no kill to a lying disk, also when the next life overtakes its last request', async (t) => {
+  const disk = new Disk(t, dataOptions(temporaryFolder(t)));
+  disk.setFault({ type: 'lying' });
+  const { client } = disk.begin();
+  await persisted(client, logWrite(hardState(1), entries(1, 2, 1)));
+  await client.close();
+  const next = disk.begin();
+  assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
+  await next.client.close();
+});
+
 test('a lying disk writes what it has confirmed before it is closed', async (t) => {
   for (const end of ['the node ends first', 'the disk is closed first']) {
     const options = dataOptions(temporaryFolder(t));

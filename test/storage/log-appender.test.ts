@@ -41,7 +41,7 @@ async function begin(t: TestContext, onFailed: (error: LetoError) => void = asse
   };
   const append = (index: number, pad = '') =>
     persisted(client, logWrite(hardState(1), entries(index, 1, 1, pad)));
-  return { options, disk, client, requests, append };
+  return { options, disk, port, client, requests, append };
 }
 
 function identityIn(folder: string): { storeId: string; writes: number } {
@@ -60,6 +60,14 @@ test('small writes pass the disk thread by, and the mark counts each before it i
   await client.close();
   await disk.close();
   assert.equal(identityIn(options.folder).writes, 70);
+});
+
+test('the identity also counts the records that a killed node has not reported', async (t) => {
+  const { options, disk, port, append } = await begin(t, () => {});
+  for (let index = 1; index <= 5; index += 1) await append(index);
+  port.close();
+  await disk.close();
+  assert.equal(identityIn(options.folder).writes, 5);
 });
 
 test('while a sync takes long the thread runs on, and neither the mark nor the node hears of the write', async (t) => {

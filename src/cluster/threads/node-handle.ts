@@ -234,7 +234,12 @@ export class NodeHandle {
    * @throws {LetoError} LETO_NODE_STATE when the node is dead already
    */
   async stop(): Promise<void> {
-    await this.#checked('stop')?.stop({ handsOver: true, keepsData: true });
+    await this.#checked('stop')?.stop({ handsOver: true, keepsData: this.#isDiskHealthy });
+  }
+
+  /** A snapshot on a faulty disk would turn a stop into a crash, or make it wait. */
+  get #isDiskHealthy(): boolean {
+    return this.#diskFault.type === 'ok';
   }
 
   /** Ends the life, at once if `isForced`, and then closes the disk. No life begins after that. */
@@ -242,7 +247,7 @@ export class NodeHandle {
     this.#isClosed = true;
     await this.#repairing?.catch(() => {});
     if (isForced) await this.#life?.kill();
-    else await this.#life?.stop({ handsOver: false, keepsData });
+    else await this.#life?.stop({ handsOver: false, keepsData: keepsData && this.#isDiskHealthy });
     await this.#disk.close();
   }
 

@@ -114,9 +114,18 @@ export function memoryOf({ replica, settings, clientMemory }: NodeContext): Node
     keyCount: size,
     logBytes: replica.raftState.log.bytes,
     clientBytes: clientMemory.bytes,
-    processBytes: process.memoryUsage.rss(),
+    processBytes: residentBytes(),
     budget: memoryBudget(settings.maxMemoryBytes),
   };
+}
+
+/** On Linux it is read from a file. While no descriptor is free, the peak stands in for it. */
+function residentBytes(): number {
+  try {
+    return process.memoryUsage.rss();
+  } catch {
+    return process.resourceUsage().maxRSS * 1024;
+  }
 }
 
 function memorySection(context: NodeContext): Fields {

@@ -60,13 +60,15 @@ export async function readSynced(location: string, storeMark: number): Promise<S
 /** Writes the mark of an open store. A failure leaves an older mark or none, so it fails no write of the node. */
 export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
+  readonly #path: string;
   #fd: number | null;
   #timer: NodeJS.Timeout | null = null;
   #syncing: Promise<void> | null = null;
 
   /** Opens the file, or creates it. */
   constructor(location: string, storeMark: number) {
-    this.#fd = openSync(join(location, markName), constants.O_RDWR | constants.O_CREAT, fileMode);
+    this.#path = join(location, markName);
+    this.#fd = openSync(this.#path, constants.O_RDWR | constants.O_CREAT, fileMode);
     this.#bytes.writeUInt32LE(storeMark);
   }
 
@@ -120,6 +122,12 @@ export class SyncedMark {
     const end = () => {
       this.#syncing = null;
     };
-    this.#syncing = syncFileData({ fd: this.#fd }).then(end, end);
+    this.#syncing = this.#syncApart().then(end, end);
+  }
+
+  /** On Windows, a write would wait for a sync through the same descriptor. */
+  async #syncApart(): Promise<void> {
+    const fd = openSync(this.#path, 'r+');
+    await syncFileData({ fd }).finally(() => closeSync(fd));
   }
 }

@@ -4,7 +4,7 @@
  * starts it.
  */
 
-import type { MessagePort } from 'node:worker_threads';
+import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import {
   assertPresent,
   type ErrorData,
@@ -83,6 +83,7 @@ export class DiskServer {
   }
 
   #attach(port: MessagePort): void {
+    this.#handleUnread();
     if (this.#port) this.#endLife();
     if (this.#hasServed) this.#enqueue(() => this.#reopen());
     this.#hasServed = true;
@@ -94,6 +95,15 @@ export class DiskServer {
     port.on('close', () => {
       if (port === this.#port) this.#endLife();
     });
+  }
+
+  /** The supervisor's commands have a port of their own, and can overtake the last requests of a life. */
+  #handleUnread(): void {
+    for (let port = this.#port; port; port = this.#port) {
+      const unread = receiveMessageOnPort(port);
+      if (!unread) return;
+      this.#handleRequest(port, unread.message);
+    }
   }
 
   #detach(): void {
@@ -165,6 +175,7 @@ export class DiskServer {
   }
 
   #close(): void {
+    this.#handleUnread();
     this.#detach();
     this.#setFault({ type: 'ok' });
     this.#enqueue(async () => {
