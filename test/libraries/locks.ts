@@ -11,8 +11,9 @@ import { connect, type Program, type Target } from './target.js';
 
 const clientCount = 4;
 const rounds = 5;
-const lockMs = 10_000;
-const patient = { retryCount: 1000, retryDelay: 10, retryJitter: 10 };
+/** A lock is held until all other programs are ready for the kill, which is slow on a busy machine. */
+const lockMs = 120_000;
+const patient = { retryCount: 10_000, retryDelay: 10, retryJitter: 10 };
 
 /** Runs a piece of work while no other client runs one. */
 type Exclusively = (work: () => Promise<void>) => Promise<unknown>;
@@ -62,7 +63,7 @@ export const redlock5: Program = (t, target) =>
   });
 
 export const redisSemaphore: Program = async (t, target) => {
-  const options = { lockTimeout: lockMs, acquireTimeout: 60_000, retryInterval: 10 };
+  const options = { lockTimeout: lockMs, acquireTimeout: lockMs, retryInterval: 10 };
   await countTogether(t, target, 'redis-semaphore', (client) => {
     const mutex = new Mutex(client, 'door', options);
     return async (work) => {

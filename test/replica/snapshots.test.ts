@@ -64,7 +64,7 @@ test('a large store waits for more entries before it is written again (5.1)', ()
 });
 
 test('a store with few but large keys waits for more entries too (5.1)', () => {
-  const node = oneReplica({ snapshotLogEntriesMin: 10 });
+  const node = oneReplica({ snapshotLogEntriesMin: 10, maxMemoryBytes: 2 ** 24 });
   const client = connection();
   node.send(client, `set large ${'x'.repeat(2 ** 20 + 25_000)}`);
   const indexes = new Set<number>();
