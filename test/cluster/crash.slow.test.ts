@@ -56,10 +56,11 @@ test('a node that crashes while the main thread is busy is reported with its rea
   t.mock.method(
     Piscina.prototype,
     'run',
-    function (this: Piscina, task: NodeTask, options: object) {
+    function (this: Piscina, task: NodeTask | boolean, options: object) {
       const result = run.call(this, task, options);
       // The main thread then learns of the thread's exit before it reads the thread's messages.
-      if (task?.settings.id === 'n2') Atomics.wait(task.pauseCell, 0, 0, 2000);
+      if (typeof task === 'object' && task.settings.id === 'n2')
+        Atomics.wait(task.pauseCell, 0, 0, 2000);
       return result;
     },
   );
