@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -40,4 +41,14 @@ test('every row has figures for us and for a peer, and nothing is left', { skip 
     else assert.ok(Math.min(...figures) >= 0 && Math.min(...figures.slice(0, 2)) > 0, row);
   }
   assert.deepEqual(readdirSync(folder), []);
+});
+
+test('the deprecated --json and --save run the verb bench beside Redis', { skip }, async (t) => {
+  const folder = temporaryFolder(t);
+  const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
+  const flags = ['--rounds', '1', '--seconds', '0.1', '--json', '--save', join(folder, 'saved')];
+  const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
+  assert.match(run.stderr, /deprecated/);
+  assert.ok(JSON.parse(run.stdout).against, run.stdout);
+  assert.deepEqual(readdirSync(folder), ['saved']);
 });

@@ -29,7 +29,10 @@ export function removeFolder(folder: string): void {
 }
 
 /** Starts a program in its own process group, so that its children end with it. */
-export function launch(command: readonly string[], stdout: 'pipe' | 'ignore'): ChildProcess {
+export function launch(
+  command: readonly string[],
+  stdout: 'pipe' | 'ignore' | 'inherit',
+): ChildProcess {
   const [program = '', ...args] = command;
   const child = spawn(program, args, { env, detached: true, stdio: ['ignore', stdout, 'inherit'] });
   running.add(child);

@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
 import { programFile } from '../helpers/program.js';
+import { hasBenchFlag, runBenchVerb } from './bench-verb.js';
 import { failoverSection, startSection, testSection } from './fresh-sections.js';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.js';
 import { givenServers } from './servers.js';
@@ -46,8 +47,7 @@ function preamble({ hasRedis, hasEtcd, nodes, transport }: PeerSettings): string
   ].join('\n');
 }
 
-const settings = readPeerSettings(Object.keys(sections));
-try {
+async function printFigures(settings: PeerSettings): Promise<void> {
   // A wrong address fails now, and not after minutes.
   for (const server of givenServers(settings)) await server.leader(givenServerWaitMs);
   process.stdout.write(`${preamble(settings)}\n`);
@@ -56,6 +56,12 @@ try {
     process.stdout.write(`\n### ${title}\n\n`);
     process.stdout.write(await measure(settings));
   }
+}
+
+try {
+  const args = process.argv.slice(2);
+  if (hasBenchFlag(args)) process.exitCode = await runBenchVerb(args);
+  else await printFigures(readPeerSettings(Object.keys(sections)));
 } catch (error) {
   process.stderr.write(`bench:peers: ${(error as Error).message}\n`);
   process.exit(1);

@@ -134,7 +134,9 @@ export async function startOurs({ nodes, transport }: PeerSettings): Promise<Own
 }
 
 /** Returns one redis-server that syncs each write before it answers, as our nodes do, or none if it is not installed. */
-export async function startRedis({ hasRedis }: PeerSettings): Promise<OwnServer[]> {
+export async function startRedis({
+  hasRedis,
+}: Pick<PeerSettings, 'hasRedis'>): Promise<OwnServer[]> {
   if (!hasRedis) return [];
   const port = await reservePorts(1);
   const dir = newFolder();
