@@ -47,6 +47,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
     else if (message.type === 'note') run.addOutput(`${message.text}\n`);
+    else if (message.type === 'retry') run.retries.push(message.reason);
     else if (message.type === 'complete') isComplete = true;
     else if (message.type !== 'next-file') run.add(message);
     else {

@@ -10,6 +10,8 @@ const slowestCount = 10;
 export class FileRun {
   readonly name: string;
   readonly results: Result[] = [];
+  /** The reason for each time that a test tried something again. */
+  readonly retries: string[] = [];
   readonly #report: Report;
   readonly #skipIsFailure: string | null;
   readonly #beginMs = performance.now();
@@ -89,7 +91,17 @@ export class Report {
         if (result.type === 'failed') this.print(`failed: ${result.title} (${name})`);
       }
     }
+    this.#printRetries();
     this.print(countsOf(this.#runs.flatMap(({ results }) => results)).join(', '));
+  }
+
+  #printRetries(): void {
+    const retries = this.#runs.flatMap(({ name, retries }) =>
+      retries.map((reason) => `${reason} (${name})`),
+    );
+    for (const retry of new Set(retries))
+      this.print(`retried ${retries.filter((other) => other === retry).length}x: ${retry}`);
+    this.print(`${retries.length} ${retries.length === 1 ? 'retry' : 'retries'}`);
   }
 }
 

@@ -15,6 +15,7 @@ export type Message =
   | Result
   | { readonly type: 'began'; readonly title: string }
   | { readonly type: 'note'; readonly text: string }
+  | { readonly type: 'retry'; readonly reason: string }
   | { readonly type: 'next-file' }
   | { readonly type: 'complete' };
 

@@ -58,7 +58,7 @@ test('the checks run with the quick tier, and each file gets a line', async (t) 
   const { code, output } = await start(t, folder).ended;
   assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/a\.test\.ts \(1 passed\)$/m);
   assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/b\.test\.ts \(2 passed\)$/m);
-  assert.match(output, /\nfailed: check:b .*\n4 passed, 1 failed, 0 skipped\n$/);
+  assert.match(output, /\nfailed: check:b .*\n0 retries\n4 passed, 1 failed, 0 skipped\n$/);
   assert.equal(code, 1);
   assert.equal((await start(t, folder, ['raft']).ended).code, 0);
 });
@@ -106,6 +106,21 @@ test('a skip is a failure in the quick tier, and under CI in the slow one', asyn
       [0, '0 passed, 0 failed, 4 skipped'],
     ],
   );
+});
+
+test('the summary counts the retries of each file by their reason', async (t) => {
+  const helper = new URL('../helpers/retries.js', import.meta.url).href;
+  const retrying = (...reasons: string[]) => `import { countRetry } from '${helper}';
+    test('passes', () => ${JSON.stringify(reasons)}.forEach(countRetry));`;
+  const files = { 'e2e/a': retrying('no leader', 'busy', 'no leader'), 'e2e/b': retrying('busy') };
+  const { code, output } = await start(t, project(t, files)).ended;
+  assert.deepEqual(output.match(/^retried .*/gm)?.sort(), [
+    'retried 1x: busy (test/e2e/a.test.ts)',
+    'retried 1x: busy (test/e2e/b.test.ts)',
+    'retried 2x: no leader (test/e2e/a.test.ts)',
+  ]);
+  assert.match(output, /\n4 retries\n2 passed, 0 failed, 0 skipped\n$/);
+  assert.equal(code, 0);
 });
 
 test('a file that hangs is ended, and fails', async (t) => {
