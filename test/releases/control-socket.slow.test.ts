@@ -117,6 +117,8 @@ test('at a cluster of 7d4de23 each verb says in one line to restart it', async (
 for (const [cluster, client] of [
   ['eeee35a', null],
   [null, 'eeee35a'],
+  ['e392ced', null],
+  [null, 'e392ced'],
 ] as const) {
   test(`each verb of ${client ?? 'this build'} works at a cluster of ${cluster ?? 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

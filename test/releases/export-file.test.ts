@@ -1,17 +1,15 @@
 /** A file that `export` wrote opens whole, and no file that is damaged or foreign opens at all. */
 
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { ExportReader, ExportWriter } from '../../src/transfer/index.js';
 import { temporaryFolder } from '../helpers/resources.js';
-import { newerError } from './format-fixtures.js';
+import { fixtureBytes, newerError } from './format-fixtures.js';
 
-const fixture = readFileSync(
-  new URL('../../../test/releases/fixtures/34a1317/export.resp', import.meta.url),
-  'latin1',
-);
+const exportOf = (commit: string) => fixtureBytes(commit, 'export.resp').toString('latin1');
+const fixture = exportOf('34a1317');
 
 async function linesIn(file: string): Promise<string[]> {
   const reader = await ExportReader.open(file);
@@ -29,15 +27,18 @@ function opener(t: TestContext): (text: string) => Promise<string[]> {
   };
 }
 
-test('an export of version 1 yields all its commands', async (t) => {
-  const lines = await opener(t)(fixture);
-  assert.equal(lines.length, fixture.match(/\r\n\*\d+\r\n/g)?.slice(1).length);
-  const names =
-    'DEL FUNCTION HMSET PEXPIREAT RPUSH SADD SELECT SET XADD XCLAIM XDEL XGROUP XSETID XTRIM ZADD';
-  assert.equal([...new Set(lines.map((line) => line.split(' ')[0]))].sort().join(' '), names);
-  for (const line of ['SET text \xff\0', 'ZADD ranks -inf low', 'SELECT 2'])
-    assert.ok(lines.includes(line), line);
-});
+for (const commit of ['34a1317', 'e392ced']) {
+  test(`an export of ${commit} yields all its commands`, async (t) => {
+    const text = exportOf(commit);
+    const lines = await opener(t)(text);
+    assert.equal(lines.length, text.match(/\r\n\*\d+\r\n/g)?.slice(1).length);
+    const names =
+      'DEL FUNCTION HMSET PEXPIREAT RPUSH SADD SELECT SET XADD XCLAIM XDEL XGROUP XSETID XTRIM ZADD';
+    assert.equal([...new Set(lines.map((line) => line.split(' ')[0]))].sort().join(' '), names);
+    for (const line of ['SET text \xff\0', 'ZADD ranks -inf low', 'SELECT 2'])
+      assert.ok(lines.includes(line), line);
+  });
+}
 
 test('an export that is cut off, changed or extended is refused when it is opened', async (t) => {
   const open = opener(t);

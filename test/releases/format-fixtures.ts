@@ -5,9 +5,13 @@ import { gunzipSync } from 'node:zlib';
 
 const fixtures = new URL('../../../test/releases/fixtures/', import.meta.url);
 
-export function fixtureText(commit: string, name: string): string {
+export function fixtureBytes(commit: string, name: string): Buffer {
   const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));
-  return String(name.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+  return name.endsWith('.gz') ? gunzipSync(bytes) : bytes;
+}
+
+export function fixtureText(commit: string, name: string): string {
+  return String(fixtureBytes(commit, name));
 }
 
 /** Matches the error for data of version 99, for `assert.throws`. */

@@ -6,14 +6,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodesOfClass, playChallenge, raftWithout, replayTrace } from '../../src/lab/index.js';
+import { replayLab } from '../../src/library/lab.js';
 import { traceOfFailureDocument } from '../../src/web/index.js';
 import { fromChallengeLink, toChallengeLink } from '../../src/web/page/lab/challenge-link.js';
 import { fixtureText, newerError } from './format-fixtures.js';
+import { releasedStarter } from './released-starters.js';
 
-const links = Object.entries<{ step: number }>(
-  JSON.parse(fixtureText('363f56d', 'challenge-links.json')),
+const links = ['363f56d', 'e392ced'].flatMap((commit) =>
+  Object.entries<{ step: number }>(JSON.parse(fixtureText(commit, 'challenge-links.json'))),
 );
-const failure = fixtureText('363f56d', 'failure-without-player.html');
+const failures = [
+  fixtureText('363f56d', 'failure-without-player.html'),
+  fixtureText('e392ced', 'failure.html.gz'),
+];
 
 test('each link to a solved challenge wins at its step, and is shared again as it was', () => {
   assert.ok(links.length > 0);
@@ -41,10 +46,20 @@ test('a bad link to a challenge says what is wrong', () => {
 });
 
 test('a saved failure still does its harm, and a newer one is called newer', () => {
-  const trace = traceOfFailureDocument(failure);
-  assert.ok(trace);
-  const { harms } = nodesOfClass(raftWithout['vote-restriction'])(replayTrace(trace));
-  assert.ok(harms.some(({ losesWrite }) => losesWrite));
-  const newer = failure.replace('{"version":1,', '{"version":99,');
-  assert.throws(() => traceOfFailureDocument(newer), newerError);
+  for (const failure of failures) {
+    const trace = traceOfFailureDocument(failure);
+    assert.ok(trace);
+    const { harms } = nodesOfClass(raftWithout['vote-restriction'])(replayTrace(trace));
+    assert.ok(harms.some(({ losesWrite }) => losesWrite));
+    const newer = failure.replace('{"version":1,', '{"version":99,');
+    assert.throws(() => traceOfFailureDocument(newer), newerError);
+  }
+});
+
+test('the solution of 0.2.0 serves a read after the steps of a failure that 0.2.0 saved', async (t) => {
+  const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
+  assert.ok(saved);
+  const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
+  const { passed } = await replayLab({ ...releasedStarter(t, 'js', 'solution'), trace });
+  assert.ok(passed);
 });

@@ -68,28 +68,30 @@ class MixedCluster {
   }
 }
 
-test('three nodes of eeee35a are upgraded one by one under writes, and one goes back in between', async (t) => {
-  const secret = join(temporaryFolder(t), 'secret');
-  writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
-  const cluster = await MixedCluster.start(t, 'eeee35a', '-secret-file', secret);
-  const load = new WriteLoad(() => cluster.leaderPort(), 4);
-  t.after(() => load.stop());
-  const steps = [
-    () => cluster.replace(3, 'new'),
-    () => cluster.lead(3),
-    () => cluster.nodes.command(3, 'snapshot'),
-    () => cluster.replace(3, 'old'),
-    ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
-  ];
-  for (const step of steps) {
+for (const commit of ['eeee35a', 'e392ced']) {
+  test(`three nodes of ${commit} are upgraded one by one under writes, and one goes back in between`, async (t) => {
+    const secret = join(temporaryFolder(t), 'secret');
+    writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
+    const cluster = await MixedCluster.start(t, commit, '-secret-file', secret);
+    const load = new WriteLoad(() => cluster.leaderPort(), 4);
+    t.after(() => load.stop());
+    const steps = [
+      () => cluster.replace(3, 'new'),
+      () => cluster.lead(3),
+      () => cluster.nodes.command(3, 'snapshot'),
+      () => cluster.replace(3, 'old'),
+      ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
+    ];
+    for (const step of steps) {
+      await load.acknowledged(200);
+      await step();
+    }
     await load.acknowledged(200);
-    await step();
-  }
-  await load.acknowledged(200);
-  const tally = await load.stop();
-  for (const number of numbers)
-    assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
-});
+    const tally = await load.stop();
+    for (const number of numbers)
+      assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
+  });
+}
 
 test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTINEL FAILOVER', async (t) => {
   const cluster = await MixedCluster.start(t, 'eeee35a');

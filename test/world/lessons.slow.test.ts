@@ -41,8 +41,9 @@ for (const [at, lesson] of readLessons()
 for (const [version, commit] of [
   [1, 'eeee35a'],
   [2, '8f183a8'],
+  [2, 'e392ced'],
 ] as const) {
-  test(`a released lesson of version ${version} runs to its end`, async ({ signal }) => {
+  test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
     assert.equal(lesson.controlsTime, version === 2);
     assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
