@@ -41,6 +41,10 @@ test('an answer may come in pieces, with a BOM, CRLF, blank lines, nulls and fie
   ]);
 });
 
+test('a node may name version 1 of the protocol', () => {
+  assert.deepEqual(newReader().take(done({ protocolVersion: 1 })), newReader().take(done()));
+});
+
 test('each breach of the protocol is named, with what to do', () => {
   const command = { client: 'c1', op: 'set', key: 'x', value: 1 };
   const deep = JSON.parse(`${'['.repeat(50)}${']'.repeat(50)}`);
@@ -48,6 +52,7 @@ test('each breach of the protocol is named, with what to do', () => {
     ['became leader\n', '`became leader`. Only messages go to stdout: to debug, print to stderr'],
     ['{"term":3}\n', 'print to stderr'],
     ['17\n', 'print to stderr'],
+    [done({ protocolVersion: 99, role: 'witness' }), 'version 99 of the protocol'],
     ["{'src': 'n1'}\n", 'json.dumps'],
     ['{\n', 'on one line'],
     [`${done().trim()}${done()}`, 'End each message with a newline'],

@@ -3,6 +3,9 @@
  * Figure 2 of the Raft paper. docs/reference/lab-protocol.md specifies it for those who write a node.
  */
 
+/** A node may name the version that it speaks in `Done`. One that names none speaks version 1. */
+export const protocolVersion = 1;
+
 /** The `src` of timers and of `Init`, and the `dest` of `Done`. */
 export const harnessName = 'lab';
 

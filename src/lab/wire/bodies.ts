@@ -1,7 +1,13 @@
 /** The fields of each line that a node may write. Whatever passes here is safe for the harness, the judge and the pictures. */
 
 import { joinNames } from '../../base/index.js';
-import { type DoneBody, harnessName, type LabAnswer, type LabEntry } from '../harness/protocol.js';
+import {
+  type DoneBody,
+  harnessName,
+  type LabAnswer,
+  type LabEntry,
+  protocolVersion,
+} from '../harness/protocol.js';
 import {
   checkFields,
   checkSpelling,
@@ -127,6 +133,7 @@ export function readEnvelope(
   }
   checkFields('the line', line, envelopeKinds, nodeIds);
   const { dest, body } = line as { dest: string; body: Fields };
+  checkVersion(body);
   const kinds = bodyKinds.get(body.type) ?? refuseType(body);
   const type = body.type as string;
   if (line.src !== src) {
@@ -141,6 +148,14 @@ export function readEnvelope(
   if (type === 'AppendEntriesReply')
     checkFields(type, body, body.success ? successKinds : refusalKinds, nodeIds);
   return { src, dest, body } as unknown as LabAnswer['messages'][number];
+}
+
+/** It comes first, because the lines of a newer node may break any other rule. */
+function checkVersion({ type, protocolVersion: version }: Fields): void {
+  if (type !== 'Done' || typeof version !== 'number' || version <= protocolVersion) return;
+  throw new WireMistake(
+    `It speaks version ${version} of the protocol, and this lab only up to ${protocolVersion}. Upgrade leto-cluster.`,
+  );
 }
 
 function refuseType(body: Fields): never {
