@@ -1,7 +1,7 @@
 /**
  * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay outside, and are
  * listed under "dependencies" in package.json. Only the pages for browsers include their packages, with their
- * licenses. Run by `npm run bundle`.
+ * licenses. Run by `npm run build`.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,48 +1,28 @@
 /**
- * npm's scripts `prepare`, `prepack` and `postpack`: they build the programs however the sources were installed.
+ * npm's scripts `prepare` and `prepack`: they build the programs however the sources were installed.
  * docs/internals/design.md explains what each kind of install needs. Only errors are printed, because Yarn reads the
  * name of the tarball from the output of `npm pack`.
  */
 
-import { execSync } from 'node:child_process';
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, unlinkSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { npm } from './npm.mjs';
 
 const { env } = process;
-const manifestText = readFileSync('package.json', 'utf8');
-const manifest = JSON.parse(manifestText);
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 /** npm sets this variable while it prepares a git URL. */
 const isTemporaryClone = env._PACOTE_NO_PREPARE_ !== undefined;
-/** Holds package.json while a tarball is packed. */
-const savedManifest = 'dist/package.json.saved';
-
-/** Runs npm in this folder, whatever settings the npm that runs this script has passed on. */
-function npm(command) {
-  const here = '--global=false --location=project --dry-run=false --package-lock-only=false';
-  try {
-    execSync(`npm ${command} ${here} --loglevel=error`, { stdio: 'pipe' });
-  } catch ({ stdout, stderr }) {
-    process.stderr.write(`"npm ${command}" failed:\n${stdout}${stderr}`);
-    process.exit(1);
-  }
-}
 
 /** The build tools are missing after `--omit=dev`, under NODE_ENV=production, and in a global install from git. */
-function build() {
+function build({ withTypes }) {
   const quietly = '--ignore-scripts --no-save --no-audit --no-fund';
   const hasTools = existsSync('node_modules/esbuild');
   if (!hasTools) npm(`install --include=dev --include=optional ${quietly}`);
-  npm('run build');
+  // In processes of their own, because Windows cannot delete the tools while they run.
+  for (const script of ['tools/bundle.mjs', ...(withTypes ? ['tools/declarations.mjs'] : [])])
+    execFileSync(process.execPath, [script], { stdio: 'inherit' });
   if (!hasTools && !isTemporaryClone) npm(`prune --omit=dev ${quietly}`);
 }
 
@@ -71,25 +51,19 @@ function prepare() {
   // npm 10 runs `prepare` for `npm pack --ignore-scripts` too.
   if (env.npm_config_ignore_scripts === 'true') return;
   undoGlobalLink();
-  // npm prepares a git URL twice, and a clone again for each `npx` in it.
   const isDependency = env.npm_package_resolved !== undefined;
-  if (!isDependency || !existsSync('dist/app/library/index.d.cts')) build();
+  // npm prepares a git URL twice, a clone again for each `npx` in it, and anything again after `prepack`.
+  const isBuilt = existsSync('dist/app/library/index.d.cts');
+  if (isBuilt && (isDependency || env.npm_command === 'pack')) return;
+  // Whoever installs the packages of a clone wants to run it. Anyone else imports it.
+  const isOwnInstall = /^(ci|install)$/.test(env.npm_command) && !isDependency && !isTemporaryClone;
+  build({ withTypes: !isOwnInstall });
 }
 
-/** A tarball is built already, and npm would warn its users about a `prepare` script. */
-function prepack() {
-  rmSync('dist/app', { recursive: true, force: true });
-  build();
-  // A run that was interrupted has saved the complete file already.
-  if (!manifest.scripts.prepare) return;
-  writeFileSync(savedManifest, manifestText);
-  delete manifest.scripts.prepare;
-  delete manifest.bundleDependencies;
-  writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
+/** Earlier builds have left chunks that nothing loads. */
+async function prepack() {
+  await rm('dist/app', { recursive: true, force: true });
+  build({ withTypes: true });
 }
 
-function postpack() {
-  if (existsSync(savedManifest)) renameSync(savedManifest, 'package.json');
-}
-
-({ prepare, prepack, postpack })[process.argv[2]]();
+await { prepare, prepack }[process.argv[2]]();

@@ -1,6 +1,6 @@
 /**
  * Turns each TypeScript file into JavaScript in dist, for the tests and the tools. It checks no types, and so
- * takes a second: `npm run check:types` checks them.
+ * takes a second: `npm run check` checks them.
  */
 
 import { existsSync, readdirSync, rmSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { writeIfChanged } from './write-if-changed.mjs';
 
 const folders = ['src', 'test', 'tools'];
 
-/** Leaves out the packages of tools/site. */
+/** Leaves out installed packages. */
 function filesIn(folder) {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true })

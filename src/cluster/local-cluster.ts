@@ -30,10 +30,11 @@ import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
 
+/** The bundles, also for a cluster that a test starts from the compiled sources: they load far sooner. */
 const defaultThreads: Threads = {
-  node: new URL('../node/worker.js', import.meta.url),
-  disk: new URL('../storage/disk-worker.js', import.meta.url),
-  keeper: new URL('../sentinel/index.js', import.meta.url),
+  node: new URL('../../app/node/worker.js', import.meta.url),
+  disk: new URL('../../app/storage/disk-worker.js', import.meta.url),
+  keeper: new URL('../../app/sentinel/index.js', import.meta.url),
 };
 
 /** The only place that tells engines apart. */

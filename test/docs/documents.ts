@@ -1,18 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
-import { root } from '../style/source-files.js';
+import { join } from 'node:path';
+import { filesIn, root } from '../style/source-files.js';
 import { type Block, blocksOf } from './markdown.js';
 
 /** Every document of the project, as a path from the root. */
 export function documents(): string[] {
-  const nested = ['docs', 'src', 'test'].flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
-      join(folder, name),
-    ),
-  );
+  const nested = ['docs', 'src', 'test'].flatMap((folder) => filesIn(folder));
   return [...readdirSync(root), ...nested, 'examples/README.md']
     .filter((name) => name.endsWith('.md'))
-    .map((name) => name.replaceAll(sep, '/'))
     .sort();
 }
 
@@ -26,7 +21,7 @@ export function blocksOfDocument(name: string): Block[] {
 
 /** The text of every recipe in the folder of examples. */
 export function recipes(): string[] {
-  return readdirSync(join(root, 'examples'), { recursive: true, encoding: 'utf8' })
+  return filesIn('examples')
     .filter((name) => name.endsWith('.test.js'))
-    .map((name) => readDocument(join('examples', name)));
+    .map(readDocument);
 }

@@ -4,11 +4,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { homePage } from '../../tools/site/home-page.js';
 import { buildSite } from '../../tools/site/site.js';
+import { checkTypes } from '../style/run-check.js';
 import { readDocument } from './documents.js';
 import { anchorsIn, linksIn, withoutCode } from './links.js';
 
 const { pages, sidebar } = await buildSite();
 const anchors = new Map(pages.map(({ path, text }) => [`${path}.md`, anchorsIn(text)]));
+
+test('the code of the site type-checks', () => checkTypes('tools/site'));
 
 test('every link of the site leads to a page, and to a heading on it', () => {
   const broken = pages.flatMap(({ path, text }) =>

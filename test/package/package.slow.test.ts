@@ -1,4 +1,4 @@
-/** The package as its users get it. `npm run test:recipes` installs it in a project for each example. */
+/** The package as its users get it. examples.nightly.test.ts installs it in a project for each example. */
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -49,7 +49,7 @@ function linkedFiles(document: string): string[] {
   );
 }
 
-const compiler = join(root, 'node_modules/typescript/bin/tsc');
+const compiler = join(root, 'test/node_modules/typescript/bin/tsc');
 const strictWithoutNode = ['--strict', '--noEmit', '--module', 'nodenext', '--typeRoots', 'none'];
 
 /** It uses every export of release 7d4de23. */

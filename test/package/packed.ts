@@ -1,7 +1,8 @@
-/** Packs this package as `npm pack` does, but from what is built already, and gives it to projects. */
+/** Packs this package as `npm run pack` does, but from what is built already, and gives it to projects. */
 
-import { exec, execFile } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { exec, execFile, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../style/source-files.js';
@@ -20,12 +21,17 @@ export const declaredPackages = Object.keys({
   ...manifest.peerDependencies,
 }).sort();
 
+/** For `test`'s `skip`: false when packages can be installed, otherwise the reason to skip. */
+export function offline(): string | false {
+  const line = 'npm view fastest-levenshtein version --prefer-online --fetch-retries=0';
+  const { status } = spawnSync(line, { shell: true, stdio: 'ignore', timeout: 60_000 });
+  return status === 0 ? false : 'the npm registry cannot be reached';
+}
+
 /** Packs the package into `folder`, and returns the path of the tarball. */
 export async function pack(folder: string): Promise<string> {
-  const line = `npm pack --ignore-scripts --pack-destination "${folder}"`;
-  const { stdout } = await executeLine(line, { cwd: root });
-  // npm 10 announces the script `prepare` first.
-  return join(folder, stdout.trim().split('\n').at(-1) ?? '');
+  const { stdout } = await execute(process.execPath, ['tools/pack.mjs', folder], { cwd: root });
+  return stdout.trim();
 }
 
 export async function unpack(tarball: string, folder: string): Promise<void> {
@@ -40,7 +46,7 @@ export async function createProject(
   tarball: string,
 ): Promise<string> {
   const project = join(folder, example);
-  cpSync(join(root, 'examples', example), project, { recursive: true });
+  await cp(join(root, 'examples', example), project, { recursive: true });
   const modules = join(project, 'node_modules');
   await unpack(tarball, join(modules, 'leto-cluster'));
   for (const name of declaredPackages)

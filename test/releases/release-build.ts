@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -47,9 +47,8 @@ async function checkOut(commit: string, folder: string): Promise<void> {
 
 /** Later commits run from a bundle, earlier ones from the output of the compiler. */
 async function compile(folder: string): Promise<void> {
-  const { scripts } = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'));
-  if (scripts.bundle) {
-    await run('npm run bundle', { cwd: folder, shell: true });
+  if (existsSync(join(folder, 'tools/bundle.mjs'))) {
+    await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;
   }
   const files = await readdir(join(folder, 'src'), { recursive: true });

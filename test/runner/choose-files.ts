@@ -1,58 +1,59 @@
 /**
- * Which test files run, and in which order. A file whose name ends in `.slow.test.ts` belongs to
- * `npm run test:all`, every other one to `npm test`. Files are named from the folder `test`, as in
+ * Which test files run, in which order, and which share a process. Files are named from the folder `test`, as in
  * `raft/election.test.ts`.
  */
 
-import { readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
 import { distance } from 'fastest-levenshtein';
+import { filesIn } from '../style/source-files.js';
+
+/** A file's name says its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
+export const tiers = ['quick', 'slow', 'nightly'] as const;
+
+type Tier = (typeof tiers)[number];
 
 /** These folders use no sockets, threads or files. The quickest come first. */
 const pureFolders = [
   ...['base', 'codec', 'telemetry', 'lesson', 'scenarios', 'control', 'lua', 'raft', 'resp'],
   ...['replica', 'world', 'kv'],
 ];
-/**
- * The files of each of these share a process, since starting one takes longer than most of them run. So a
- * test in them undoes what it mocks, and has no `after` at the top level.
- */
-const sharingFolders = [
-  ...pureFolders,
-  ...['check', 'node', 'recording', 'server', 'sim', 'storage', 'transport', 'tui'],
-];
 /** These start whole clusters or programs, and come last. */
 const lateFolders = ['cli', 'library', 'cluster', 'releases', 'e2e'];
 
 export class UnknownName extends Error {}
 
-export function isSlow(file: string): boolean {
-  return file.endsWith('.slow.test.ts');
+export function tierOf(file: string): Tier {
+  return tiers.find((tier) => file.endsWith(`.${tier}.test.ts`)) ?? 'quick';
 }
 
 function folderOf(file: string): string {
   return file.split('/')[0] ?? '';
 }
 
-/** Returns all test files, the quick ones first. The sources decide, not what is compiled. */
+/**
+ * Returns all test files. The nightly ones come first, because each takes minutes and would otherwise run alone at
+ * the end. The sources decide, not what is compiled.
+ */
 export function allFiles(): string[] {
   const rank = (file: string) => {
+    if (tierOf(file) === 'nightly') return -1;
     const pure = pureFolders.indexOf(folderOf(file));
     return pure >= 0 ? pure : pureFolders.length + 1 + lateFolders.indexOf(folderOf(file));
   };
-  return readdirSync('test', { recursive: true, encoding: 'utf8' })
+  return filesIn('test', '.')
     .filter((file) => file.endsWith('.test.ts'))
-    .map((file) => file.replaceAll('\\', '/'))
+    .map((file) => file.slice('test/'.length))
     .sort()
     .sort((a, b) => rank(a) - rank(b));
 }
 
 /**
- * Returns the files of a tier, or those that `names` mean. A folder means its files of the tier, or all if it
- * has none of that tier. A file is taken whatever its tier.
+ * Returns the files of some tiers, or those that `names` mean. A folder means its files of these tiers, or all if it
+ * has none of them. A file is taken whatever its tier.
  */
-export function chooseFiles(all: string[], names: string[], tier: 'quick' | 'slow'): string[] {
-  const isOfTier = (file: string) => isSlow(file) === (tier === 'slow');
+export function chooseFiles(all: string[], names: string[], wanted: readonly Tier[]): string[] {
+  const isOfTier = (file: string) => wanted.includes(tierOf(file));
   if (names.length === 0) return all.filter(isOfTier);
   const chosen = names.flatMap((name) => {
     const path = pathOf(name);
@@ -65,18 +66,26 @@ export function chooseFiles(all: string[], names: string[], tier: 'quick' | 'slo
   return all.filter((file) => chosen.includes(file));
 }
 
-/** Returns the files in groups, each of which runs in one process. */
+/**
+ * Returns the files in groups, each of which runs in one process. The quick files of a folder share one, because
+ * starting it takes longer than most of them run. So a test undoes what it mocks.
+ */
 export function groupsOf(files: readonly string[]): string[][] {
   const groups = new Map<string, string[]>();
   for (const file of files) {
-    const key = sharingFolders.includes(folderOf(file)) && !isSlow(file) ? folderOf(file) : file;
+    const key = tierOf(file) === 'quick' && !endsWithProcess(file) ? folderOf(file) : file;
     groups.set(key, [...(groups.get(key) ?? []), file]);
   }
   return [...groups.values()];
 }
 
+/** What the tests of such a file share is released only when the process ends. */
+function endsWithProcess(file: string): boolean {
+  return readFileSync(`test/${file}`, 'utf8').includes('fileEnding()');
+}
+
 export function isPure(file: string): boolean {
-  return pureFolders.includes(folderOf(file)) && !isSlow(file);
+  return pureFolders.includes(folderOf(file)) && tierOf(file) === 'quick';
 }
 
 function pathOf(name: string): string {
@@ -88,7 +97,7 @@ function pathOf(name: string): string {
 }
 
 function stemOf(file: string): string {
-  return file.replace(/(\.slow)?(\.test)?(\.[jt]s)?$/, '');
+  return file.replace(/(\.slow|\.nightly)?(\.test)?(\.[jt]s)?$/, '');
 }
 
 function unknownName(all: readonly string[], name: string): UnknownName {

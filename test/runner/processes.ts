@@ -1,4 +1,4 @@
-/** Runs test files and checks as processes, and leaves nothing behind that they started. */
+/** Runs test files and scripts as processes, and leaves nothing behind that they started. */
 
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -67,13 +67,13 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
   if (waiting.length > 0) await runFiles(waiting, rules, report);
 }
 
-/** Runs the command of a script in package.json. It counts as one test. */
-export async function runScript(name: string, command: string, report: Report): Promise<void> {
-  const run = new FileRun(report, `npm run ${name}`, null);
-  const child = start(command, [], { shell: true, stdio: ['ignore', 'pipe', 'pipe'] });
+/** Runs a script for Node with its arguments. It counts as one test. */
+export async function runScript(line: string, report: Report): Promise<void> {
+  const run = new FileRun(report, line, null);
+  const child = start(process.execPath, line.split(' '), { stdio: ['ignore', 'pipe', 'pipe'] });
   const failure = await ended(child, (text) => run.addOutput(text));
-  if (failure === null) run.add({ type: 'passed', title: name });
-  else run.fail(name, failure);
+  if (failure === null) run.add({ type: 'passed', title: line });
+  else run.fail(line, failure);
   run.finish();
 }
 

@@ -6,7 +6,7 @@ import type { Result } from './reporter.js';
 const outputCharsMax = 20_000;
 const slowestCount = 10;
 
-/** The run of one test file, or of one check. */
+/** The run of one test file, or of one script. */
 export class FileRun {
   readonly name: string;
   readonly results: Result[] = [];

@@ -1,19 +1,24 @@
 /**
  * The test runner, for the project in the current folder.
  *
- *     run-tests.js                 the checks and the quick tier: `npm test`
- *     run-tests.js --slow          the slow tier: `npm run test:all`
- *     run-tests.js --pure          the pure folders: `npm run test:fast`
- *     run-tests.js raft e2e/leto   only these folders and files
+ *     run-tests.js                    the quick tier: `npm test`
+ *     run-tests.js --slow --nightly   these tiers instead: `npm run test:all`
+ *     run-tests.js --pure             only the folders that use no sockets, threads or files
+ *     run-tests.js raft e2e/leto      only these folders and files
  */
 
-import { readFileSync } from 'node:fs';
 import { availableParallelism, constants } from 'node:os';
-import { allFiles, chooseFiles, groupsOf, isPure, isSlow, UnknownName } from './choose-files.js';
+import {
+  allFiles,
+  chooseFiles,
+  groupsOf,
+  isPure,
+  tierOf,
+  tiers,
+  UnknownName,
+} from './choose-files.js';
 import { type FileRules, killAll, runFiles, runScript } from './processes.js';
 import { Report } from './report.js';
-
-type Job = () => Promise<void>;
 
 /**
  * How many processes run at once. That keeps all cores busy while some tests wait. More would leave nodes
@@ -23,8 +28,9 @@ const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 
 /** Scripts that must have run before some slow tests, and the files that need each. */
 const preparations: Readonly<Record<string, RegExp>> = {
-  'build:types': /^(docs|package)\/.*\.slow\.test\.ts$/,
-  'site:tools': /^docs\/(api|site)\.slow\.test\.ts$/,
+  'tools/install.mjs test': /\.(slow|nightly)\.test\.ts$/,
+  'tools/declarations.mjs': /^(docs|package)\/.*\.(slow|nightly)\.test\.ts$/,
+  'tools/install.mjs tools/site': /^docs\/(api|site)\.slow\.test\.ts$/,
 };
 
 /** These run last, one at a time: they blame every election on the product, and other tests can hold up a leader. */
@@ -39,8 +45,6 @@ const slowRules: FileRules = {
   skipIsFailure: /^(|0|false)$/.test(process.env.CI ?? '') ? null : 'under CI every test must run',
 };
 
-const scripts: Record<string, string> = JSON.parse(readFileSync('package.json', 'utf8')).scripts;
-
 process.once('exit', killAll);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.on(signal, () => process.exit(128 + constants.signals[signal]));
@@ -54,35 +58,29 @@ try {
 }
 
 async function runTests(args: readonly string[]): Promise<number> {
-  const names = args.filter((arg) => arg !== '--slow' && arg !== '--pure');
-  const chosen = chooseFiles(allFiles(), names, args.includes('--slow') ? 'slow' : 'quick');
+  const flags = [...tiers, 'pure'].map((word) => `--${word}`);
+  const names = args.filter((arg) => !flags.includes(arg));
+  const wanted = tiers.filter((tier) => args.includes(`--${tier}`));
+  const chosen = chooseFiles(allFiles(), names, wanted.length > 0 ? wanted : ['quick']);
   const files = args.includes('--pure') ? chosen.filter(isPure) : chosen;
-  const checks = Object.keys(scripts).filter((name) => args.length === 0 && /^check:/.test(name));
-  const builds = preparationsOf(files);
-  const report = new Report(files.length + checks.length + builds.length, print);
-  const script = (name: string) => runScript(name, scripts[name] ?? '', report);
+  const scripts = preparationsOf(files);
+  const report = new Report(files.length + scripts.length, print);
 
-  const started = new Map<string, Promise<void>>();
-  const jobOf = (group: string[]) => async () => {
-    await Promise.all(preparationsOf(group).map((name) => started.get(name)));
-    await runFiles(group, group.some(isSlow) ? slowRules : quickRules, report);
-  };
-  const jobs: Job[] = [
-    ...groupsOf(files.filter(isPure)).map(jobOf),
-    ...builds.map((name) => async () => {
-      started.set(name, script(name));
-      await started.get(name);
-    }),
-    ...checks.map((name) => () => script(name)),
-    ...groupsOf(files.filter((file) => !isPure(file) && !filesAlone.includes(file))).map(jobOf),
-  ];
-  const work = async () => {
-    for (let job = jobs.shift(); job; job = jobs.shift()) await job();
-  };
-  await Promise.all(Array.from({ length: jobsAtOnce }, work));
-  for (const file of files.filter((name) => filesAlone.includes(name))) await jobOf([file])();
+  await Promise.all(scripts.map((line) => runScript(line, report)));
+  if (!report.hasFailed) await runGroups(files, report);
   report.printSummary();
   return report.hasFailed ? 1 : 0;
+}
+
+async function runGroups(files: readonly string[], report: Report): Promise<void> {
+  const run = (group: string[]) =>
+    runFiles(group, tierOf(group[0] ?? '') === 'quick' ? quickRules : slowRules, report);
+  const waiting = groupsOf(files.filter((file) => !filesAlone.includes(file)));
+  const work = async () => {
+    for (let group = waiting.shift(); group; group = waiting.shift()) await run(group);
+  };
+  await Promise.all(Array.from({ length: jobsAtOnce }, work));
+  for (const file of files.filter((name) => filesAlone.includes(name))) await run([file]);
 }
 
 function preparationsOf(files: readonly string[]): string[] {

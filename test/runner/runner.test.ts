@@ -16,14 +16,15 @@ import { Report } from './report.js';
 const runner = fileURLToPath(new URL('run-tests.js', import.meta.url));
 const passes = "test('passes', () => {});";
 
-/** Writes a project with these test files, whose code may use `test` and `describe`. */
-function project(t: TestContext, files: Record<string, string>, scripts = {}): string {
+/** Writes a project with these test files, whose code may use `test` and `describe`, and this script for installing. */
+function project(t: TestContext, files: Record<string, string>, install = ''): string {
   const folder = temporaryFolder(t);
   const write = (path: string, text: string) => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   };
-  write('package.json', JSON.stringify({ type: 'module', scripts }));
+  write('package.json', JSON.stringify({ type: 'module' }));
+  write('tools/install.mjs', install);
   for (const [name, code] of Object.entries(files)) {
     write(`test/${name}.test.ts`, '');
     write(`dist/test/${name}.test.js`, `import { describe, test } from 'node:test';\n${code}`);
@@ -42,25 +43,47 @@ function start(t: TestContext, cwd: string, args: string[] = [], CI = '') {
 test('a name means a folder or a file, however it is written', () => {
   const all = ['raft/log.test.ts', 'raft/long.slow.test.ts', 'redis/acl.slow.test.ts'];
   const [log, long, acl] = all;
-  assert.deepEqual(chooseFiles(all, [], 'quick'), [log]);
-  assert.deepEqual(chooseFiles(all, [], 'slow'), [long, acl]);
+  assert.deepEqual(chooseFiles(all, [], ['quick']), [log]);
+  assert.deepEqual(chooseFiles(all, [], ['slow']), [long, acl]);
   for (const name of ['raft', './test/raft/', 'test\\raft', 'raft/log', 'test/raft/log.test.ts'])
-    assert.deepEqual(chooseFiles(all, [name], 'quick'), [log], name);
-  assert.deepEqual(chooseFiles(all, ['raft'], 'slow'), [long]);
-  assert.deepEqual(chooseFiles(all, ['redis', 'raft/long', 'raft', 'raft/log'], 'quick'), all);
-  assert.throws(() => chooseFiles(all, ['rafd'], 'quick'), /called rafd; nearest: raft,/);
-  assert.throws(() => chooseFiles(all, ['acl'], 'quick'), /nearest: redis\/acl,/);
+    assert.deepEqual(chooseFiles(all, [name], ['quick']), [log], name);
+  assert.deepEqual(chooseFiles(all, ['raft'], ['slow']), [long]);
+  assert.deepEqual(chooseFiles(all, ['redis', 'raft/long', 'raft', 'raft/log'], ['quick']), all);
+  assert.throws(() => chooseFiles(all, ['rafd'], ['quick']), /called rafd; nearest: raft,/);
+  assert.throws(() => chooseFiles(all, ['acl'], ['quick']), /nearest: redis\/acl,/);
 });
 
-test('the checks run with the quick tier, and each file gets a line', async (t) => {
-  const files = { 'raft/a': passes, 'raft/b': passes + passes, 'e2e/c.slow': 'throw 1;' };
-  const folder = project(t, files, { 'check:a': 'exit 0', 'check:b': 'exit 3' });
-  const { code, output } = await start(t, folder).ended;
-  assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/a\.test\.ts \(1 passed\)$/m);
-  assert.match(output, /^\d\/4 ok .* s {2}test\/raft\/b\.test\.ts \(2 passed\)$/m);
-  assert.match(output, /\nfailed: check:b .*\n0 retries\n4 passed, 1 failed, 0 skipped\n$/);
+test('a run has the tiers that it names, and each file gets a line', async (t) => {
+  const files = {
+    'raft/a': passes,
+    'raft/b': passes + passes,
+    'e2e/c.slow': passes,
+    'e2e/d.nightly': passes,
+  };
+  const folder = project(t, files);
+  const ran = async (...args: string[]) => {
+    const { code, output } = await start(t, folder, args).ended;
+    assert.equal(code, 0, output);
+    return output.match(/(?<=^\d\/\d ok .* s {2}).*/gm)?.sort();
+  };
+  const [slow, nightly, install] = [
+    'test/e2e/c.slow.test.ts',
+    'test/e2e/d.nightly.test.ts',
+    'tools/install.mjs test',
+  ].map((name) => `${name} (1 passed)`);
+  assert.deepEqual(await ran(), [
+    'test/raft/a.test.ts (1 passed)',
+    'test/raft/b.test.ts (2 passed)',
+  ]);
+  assert.deepEqual(await ran('--slow'), [slow, install]);
+  assert.deepEqual(await ran('--slow', '--nightly'), [slow, nightly, install]);
+});
+
+test('no slow test runs when its packages cannot be installed', async (t) => {
+  const folder = project(t, { 'e2e/a.slow': passes }, "throw new Error('no network');");
+  const { code, output } = await start(t, folder, ['--slow']).ended;
+  assert.match(output, /Error: no network.*\n0 retries\n0 passed, 1 failed, 0 skipped\n$/s);
   assert.equal(code, 1);
-  assert.equal((await start(t, folder, ['raft']).ended).code, 0);
 });
 
 test('a file that fails, crashes, exits or has no tests fails, and the next ones run', async (t) => {
@@ -102,8 +125,8 @@ test('a skip is a failure in the quick tier, and under CI in the slow one', asyn
     outcomes.map(({ code, output }) => [code, output.split('\n').at(-2)]),
     [
       [1, '0 passed, 4 failed, 0 skipped'],
-      [1, '0 passed, 4 failed, 0 skipped'],
-      [0, '0 passed, 0 failed, 4 skipped'],
+      [1, '1 passed, 4 failed, 0 skipped'],
+      [0, '1 passed, 0 failed, 4 skipped'],
     ],
   );
 });

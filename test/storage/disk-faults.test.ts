@@ -266,7 +266,7 @@ class Handle {
 
   constructor(t: TestContext, options: DataOptions) {
     this.#t = t;
-    const url = new URL('../../src/storage/disk-worker.js', import.meta.url);
+    const url = new URL('../../app/storage/disk-worker.js', import.meta.url);
     this.#disk = new DiskHandle(url, options);
     atEnd(t, () => this.#disk.close());
   }

@@ -16,7 +16,7 @@ export class Disk {
   readonly #clients: DiskClient[] = [];
 
   constructor(t: TestContext, options: DataOptions) {
-    const url = new URL('../../src/storage/disk-worker.js', import.meta.url);
+    const url = new URL('../../app/storage/disk-worker.js', import.meta.url);
     const worker = new Worker(url);
     const exit = once(worker, 'exit');
     const { port1, port2 } = new MessageChannel();

@@ -1,6 +1,6 @@
 /**
  * The layer rules, from one table: which folder of src may import which, and the one home of each
- * package. Type-only imports count. Run by `npm run check:layers`.
+ * package. Type-only imports count. Run by imports.slow.test.ts.
  */
 export const layers = {
   base: [],
@@ -196,6 +196,8 @@ export default {
     skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     doNotFollow: { path: 'node_modules' },
+    // These files are copied elsewhere before they run.
+    exclude: { path: '^test/(releases/fixtures/|windows/user-checks)' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],
       conditionNames: ['import', 'types', 'node', 'default'],

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { root, sourceFiles } from './source-files.js';
 
 /**
  * What anybody may expect of a Raft store, by subject: elections (E), replication and commit (R),
@@ -11,13 +11,11 @@ import { fileURLToPath } from 'node:url';
  */
 const promises = { E: 13, R: 11, S: 8, P: 7, M: 6, C: 10 } as const;
 
-const sources = fileURLToPath(new URL('../../../test/', import.meta.url));
-
 function provenPromises(): Set<string> {
   const proven = new Set<string>();
-  for (const name of readdirSync(sources, { recursive: true, encoding: 'utf8' })) {
+  for (const name of sourceFiles('test')) {
     if (!name.endsWith('.test.ts')) continue;
-    const text = readFileSync(join(sources, name), 'utf8');
+    const text = readFileSync(join(root, name), 'utf8');
     for (const [, promise] of text.matchAll(/\[([ERSPMC]\d+)\]/g)) proven.add(promise ?? '');
   }
   return proven;

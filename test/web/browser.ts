@@ -5,6 +5,8 @@ import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { type Ending, endWithTest } from '../helpers/resources.js';
 
+export type { Locator, Page } from 'playwright-core';
+
 /** Nothing that a browser does on its own account belongs into a test. */
 const quietFlags = [
   '--disable-background-networking',

@@ -1,0 +1,159 @@
+/**
+ * Installs the working tree in each way that the manual names, with the real npm, and runs the main job. Packages come
+ * from npm's cache or the registry, as with `npm ci`. The paths contain spaces.
+ */
+
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { before, describe, type TestContext, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import type { Status } from '../../src/control/index.js';
+import { patiently, until } from '../helpers/leto.js';
+import { connectTo } from '../helpers/load.js';
+import { reservePorts } from '../helpers/ports.js';
+import { atEnd, fileEnding, temporaryFolder } from '../helpers/resources.js';
+import { missing } from '../helpers/tools.js';
+import { root } from '../style/source-files.js';
+import { execute, executeLine, offline } from './packed.js';
+
+const folder = temporaryFolder(fileEnding(), 'install');
+const repository = join(folder, 'source');
+const prefix = join(folder, 'global packages');
+const cache = join(folder, 'npm cache');
+const sources = { tarball: '', 'git URL': `git+${pathToFileURL(repository)}` };
+
+/** As in a user's terminal: without the variables and the PATH entries that `npm test` has added. */
+const env: NodeJS.ProcessEnv = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(npm_|path$)/i.test(name)),
+  ),
+  PATH: [join(prefix, 'bin'), prefix, ...(process.env.PATH ?? '').split(delimiter)]
+    .filter((entry) => !entry.includes('node_modules'))
+    .join(delimiter),
+  LETO_CLUSTER_HOME: join(folder, 'home'),
+  npm_config_cache: cache,
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+};
+
+/** Runs a line in the system's shell, and returns its output. */
+function shell(line: string, cwd: string) {
+  return executeLine(line, { cwd, env });
+}
+
+/** Shares npm's downloads, but not what npx installs or npm logs, which would stay behind. */
+async function shareDownloads(): Promise<void> {
+  const { stdout } = await executeLine('npm config get cache');
+  const downloads = join(stdout.trim(), '_cacache');
+  for (const each of [downloads, cache]) mkdirSync(each, { recursive: true });
+  symlinkSync(downloads, join(cache, '_cacache'), 'junction');
+}
+
+/** Commits the files of the working tree, including those that are changed or new, to a new repository. */
+async function commitWorkingTree(): Promise<void> {
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const { stdout } = await execute('git', list, { cwd: root });
+  for (const file of stdout.split('\0')) {
+    if (file && existsSync(join(root, file))) cpSync(join(root, file), join(repository, file));
+  }
+  const author = '-c user.name=test -c user.email=test@localhost -c commit.gpgsign=false';
+  await shell(`git init -q && git add -A && git ${author} commit -q -m sources`, repository);
+}
+
+async function packRepository(): Promise<string> {
+  symlinkSync(join(root, 'node_modules'), join(repository, 'node_modules'), 'junction');
+  const { stdout } = await shell(`npm pack --silent --pack-destination "${folder}"`, repository);
+  return `file:${join(folder, stdout.trim())}`;
+}
+
+function newFolder(name: string): string {
+  mkdirSync(join(folder, name));
+  return join(folder, name);
+}
+
+async function setAndGet(t: TestContext, port: number) {
+  const client = connectTo(t, port);
+  await until(() =>
+    client.connect().then(
+      () => true,
+      () => false,
+    ),
+  );
+  await patiently(() => client.set('greeting', 'hello'));
+  assert.equal(await patiently(() => client.get('greeting')), 'hello');
+  return client;
+}
+
+/** Runs both programs. `cluster` and `leto` are what a user types to start each. */
+async function runPrograms(t: TestContext, cwd: string, cluster: string, leto: string) {
+  const port = await reservePorts(5);
+  const { stdout } = await shell(`${cluster} up -d -p ${port} --failover fast --json`, cwd);
+  atEnd(t, () => shell(`${cluster} down`, cwd));
+  const { leader, nodes }: Status = JSON.parse(stdout);
+  await setAndGet(t, nodes.find(({ id }) => id === leader)?.respPort ?? 0);
+
+  const addresses = `-listen 127.0.0.1:${port + 3} -raftbind 127.0.0.1:${port + 4}`;
+  const running = shell(`${leto} -id n1 -raftdir data ${addresses}`, cwd);
+  const client = await Promise.race([
+    setAndGet(t, port + 3),
+    running.then(({ stderr }) => assert.fail(`leto has ended: ${stderr}`)),
+  ]);
+  // A signal to the shell would not reach the program.
+  process.kill(Number(/process_id:(\d+)/.exec(await client.info('server'))?.[1]), 'SIGKILL');
+  await assert.rejects(running);
+}
+
+const libraryJob = `
+import { startCluster } from 'leto-cluster';
+const cluster = await startCluster({ electionTimeoutMs: [1000, 2000] });
+const client = cluster.client();
+await client.set('greeting', 'hello');
+process.stdout.write(await client.get('greeting'));
+await cluster.close();`;
+
+describe('installing', { skip: missing('git') || offline() }, () => {
+  before(async () => {
+    await Promise.all([shareDownloads(), commitWorkingTree()]);
+    sources.tarball = await packRepository();
+  });
+
+  test('packing leaves the sources as they were', async () => {
+    assert.equal((await shell('git status --porcelain', repository)).stdout, '');
+  });
+
+  for (const kind of ['tarball', 'git URL'] as const) {
+    test(`a ${kind} in a project runs the programs and the library`, async (t) => {
+      const cwd = newFolder(`project with ${kind}`);
+      writeFileSync(join(cwd, 'package.json'), '{}');
+      writeFileSync(join(cwd, 'job.mjs'), libraryJob);
+      await shell(`npm install --save-dev ioredis "${sources[kind]}"`, cwd);
+      await runPrograms(t, cwd, 'npx --no leto-cluster', 'npx --no -- leto');
+      assert.equal((await shell('node job.mjs', cwd)).stdout, 'hello');
+    });
+
+    test(`a ${kind} that is installed globally runs the programs`, async (t) => {
+      const cwd = newFolder(`global ${kind}`);
+      // The second install replaces the first, as an upgrade does.
+      await shell(`npm install --global --prefix "${prefix}" "${sources[kind]}"`, cwd);
+      await runPrograms(t, cwd, 'leto-cluster', 'leto');
+      await shell(`npm ls --all --global --prefix "${prefix}"`, cwd);
+    });
+
+    test(`npx runs the programs from a ${kind}`, async (t) => {
+      const source = `"${sources[kind]}"`;
+      const leto = `npx --yes --package ${source} leto`;
+      await runPrograms(t, newFolder(`npx ${kind}`), `npx --yes ${source}`, leto);
+    });
+  }
+
+  test('installing the tarball runs no script, so npm has none to warn about', () => {
+    const file = join(folder, 'project with tarball/node_modules/leto-cluster/package.json');
+    const { scripts } = JSON.parse(readFileSync(file, 'utf8'));
+    const atInstall = ['preinstall', 'install', 'postinstall', 'prepare'];
+    assert.deepEqual(
+      atInstall.filter((name) => name in scripts),
+      [],
+    );
+  });
+});

@@ -1,0 +1,18 @@
+/** Installs the packages of `test` or `tools/site`, and shows them to the compiled code: `node tools/install.mjs test`. */
+
+import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { installPackages } from './npm.mjs';
+
+const [folder] = process.argv.slice(2);
+installPackages(folder);
+
+// The compiled code runs from dist, and looks for its packages there.
+const link = join('dist', folder, 'node_modules');
+if (!existsSync(link)) {
+  // A link that leads nowhere is left after the clone has moved.
+  await rm(link, { force: true });
+  mkdirSync(join('dist', folder), { recursive: true });
+  symlinkSync(resolve(folder, 'node_modules'), link, 'junction');
+}

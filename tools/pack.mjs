@@ -1,0 +1,34 @@
+/**
+ * Writes the tarball for users, from what is built: `npm run pack -- [folder]`, for which npm first runs `prepack`. It
+ * packs a copy, whose package.json lacks what only an install from git needs. docs/internals/design.md says why.
+ */
+
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { npm } from './npm.mjs';
+
+const destination = resolve(process.argv[2] ?? '.');
+const { scripts, bundleDependencies, devDependencies, ...manifest } = JSON.parse(
+  readFileSync('package.json', 'utf8'),
+);
+
+/** npm 12 prints an object with a field for each package, and earlier versions a list. */
+function pack(flags, cwd) {
+  return Object.values(JSON.parse(npm(`pack --json --ignore-scripts ${flags}`, cwd)))[0];
+}
+
+mkdirSync(destination, { recursive: true });
+const staging = mkdtempSync(join('dist', 'package-'));
+try {
+  for (const { path } of pack('--dry-run').files) {
+    mkdirSync(dirname(join(staging, path)), { recursive: true });
+    copyFileSync(path, join(staging, path));
+  }
+  const published = { ...manifest, scripts: { start: scripts.start } };
+  writeFileSync(join(staging, 'package.json'), `${JSON.stringify(published, null, 2)}\n`);
+  const { filename } = pack(`--pack-destination "${destination}"`, staging);
+  process.stdout.write(`${join(destination, filename)}\n`);
+} finally {
+  await rm(staging, { recursive: true, force: true });
+}

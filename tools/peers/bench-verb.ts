@@ -1,0 +1,26 @@
+/** The deprecated use of `bench:peers`: with a flag that only `leto-cluster bench` has, it runs that beside a redis-server. */
+
+import { once } from 'node:events';
+import { programFile } from '../../test/helpers/program.js';
+import { missing } from '../../test/helpers/tools.js';
+import { launch } from './processes.js';
+import { startRedis } from './servers.js';
+
+export function hasBenchFlag(args: readonly string[]): boolean {
+  return args.some((arg) => /^--(save|json|name|no-color)(=|$)/.test(arg));
+}
+
+/** Resolves with the exit code. */
+export async function runBenchVerb(args: readonly string[]): Promise<number> {
+  const [redis] = await startRedis({ hasRedis: !missing('redis-server') });
+  if (!redis)
+    throw new Error('redis-server is not installed; on Debian: apt-get install redis-server');
+  process.stderr.write(
+    'bench:peers: these flags are deprecated; use leto-cluster bench --against\n',
+  );
+  const { host, port } = await redis.leader();
+  const command = [process.execPath, programFile, 'bench', '--against', `${host}:${port}`];
+  const [code] = await once(launch([...command, ...args], 'inherit'), 'exit');
+  await redis.close();
+  return code ?? 1;
+}

@@ -1,0 +1,68 @@
+/** Runs `npm run bench:peers`. Its standard output is the last section of docs/performance.md. */
+
+import { spawnSync } from 'node:child_process';
+import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
+import { programFile } from '../../test/helpers/program.js';
+import { hasBenchFlag, runBenchVerb } from './bench-verb.js';
+import { failoverSection, startSection, testSection } from './fresh-sections.js';
+import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.js';
+import { givenServers } from './servers.js';
+import { type PeerSettings, readPeerSettings } from './settings.js';
+
+const sections = {
+  start: ['Start', startSection],
+  test: ['A whole test', testSection],
+  failover: ['Failover', failoverSection],
+  first: ['The first commands', firstSection],
+  throughput: ['Throughput', throughputSection],
+  restart: ['Restart, disk and memory', restartSection],
+  value: ['Memory after a 64 MiB value', valueSection],
+} as const;
+
+const givenServerWaitMs = 2000;
+
+function outputOf(program: string, ...args: string[]): string {
+  return spawnSync(program, args, { encoding: 'utf8' }).stdout ?? '';
+}
+
+function versionOf(program: string, ...args: string[]): string {
+  return /\d+\.\d+\.\d+/.exec(outputOf(program, ...args, '--version'))?.[0] ?? 'of unknown version';
+}
+
+function preamble({ hasRedis, hasEtcd, nodes, transport }: PeerSettings): string {
+  const fileSystem = outputOf('df', '--output=fstype', tmpdir()).split('\n')[1] ?? 'unknown';
+  const memoryGiB = Math.round(totalmem() / 2 ** 30);
+  const peer = (name: string, isInstalled: boolean, debianPackage: string) =>
+    isInstalled
+      ? `- ${name} ${versionOf(name)}`
+      : `- Skipped ${name}, which is not installed. On Debian: \`apt-get install ${debianPackage}\``;
+  return [
+    '## Figures\n',
+    `- Command: \`${['npm run bench:peers', ...process.argv.slice(2)].join(' ').replace(' -', ' -- -')}\``,
+    `- Hardware: ${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${memoryGiB} GiB, file system ${fileSystem}`,
+    `- ${type()} ${machine()}, Node.js ${process.versions.node}, load average ${loadavg()[0]?.toFixed(2)} at the start`,
+    `- leto-cluster ${versionOf(process.execPath, programFile)}, ${nodes} nodes, transport \`${transport}\``,
+    peer('redis-server', hasRedis, 'redis-server'),
+    peer('etcd', hasEtcd, 'etcd-server'),
+  ].join('\n');
+}
+
+async function printFigures(settings: PeerSettings): Promise<void> {
+  // A wrong address fails now, and not after minutes.
+  for (const server of givenServers(settings)) await server.leader(givenServerWaitMs);
+  process.stdout.write(`${preamble(settings)}\n`);
+  for (const [name, [title, measure]] of Object.entries(sections)) {
+    if (settings.only && !settings.only.includes(name)) continue;
+    process.stdout.write(`\n### ${title}\n\n`);
+    process.stdout.write(await measure(settings));
+  }
+}
+
+try {
+  const args = process.argv.slice(2);
+  if (hasBenchFlag(args)) process.exitCode = await runBenchVerb(args);
+  else await printFigures(readPeerSettings(Object.keys(sections)));
+} catch (error) {
+  process.stderr.write(`bench:peers: ${(error as Error).message}\n`);
+  process.exit(1);
+}

@@ -1,0 +1,152 @@
+/** The RESP servers that get the load: our cluster and redis-server, each in its own process, and those of `--against`. */
+
+import { type ChildProcess, spawnSync } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ClientConnection, type RespReply } from '../../src/client/index.js';
+import type { Address } from '../../src/control/index.js';
+import { reservePorts } from '../../test/helpers/ports.js';
+import { programFile } from '../../test/helpers/program.js';
+import { type Load, type LoadFigures, sendLoad } from './load.js';
+import { endProcess, launch, newFolder, removeFolder } from './processes.js';
+import type { PeerSettings } from './settings.js';
+import { memoryMiB } from './usage.js';
+
+const writableMsMax = 60_000;
+const retryMs = 5;
+/** An election spoils a load, and a busy machine may cause one. */
+const loadAttemptsMax = 3;
+
+async function askAt(address: Address, words: string[], signal?: AbortSignal): Promise<RespReply> {
+  const connection = await ClientConnection.open(address, writableMsMax, signal);
+  const reply = await connection.ask(words).finally(() => connection.close());
+  if (reply.type === 'error') throw new Error(`${words[0]} got ${JSON.stringify(reply.text)}`);
+  return reply;
+}
+
+export class RespServer {
+  constructor(
+    readonly name: string,
+    private readonly nodes: readonly Address[],
+  ) {}
+
+  /** Resolves with the first node that acknowledges a write, of the key `bench:probe`. */
+  async leader(waitMs = writableMsMax): Promise<Address> {
+    const over = new AbortController();
+    const timer = setTimeout(() => over.abort(), waitMs);
+    let refusal = 'no answer';
+    const probe = async (node: Address): Promise<Address> => {
+      for (; ; await sleep(retryMs, null, over)) {
+        try {
+          await askAt(node, ['SET', 'bench:probe', '1'], over.signal);
+          return node;
+        } catch (error) {
+          if (!over.signal.aborted) refusal = (error as Error).message;
+        }
+      }
+    };
+    try {
+      return await Promise.any(this.nodes.map(probe));
+    } catch {
+      throw new Error(`${this.name} takes no writes: ${refusal}`);
+    } finally {
+      clearTimeout(timer);
+      over.abort();
+    }
+  }
+
+  async ask(...words: string[]): Promise<RespReply> {
+    return askAt(await this.leader(), words);
+  }
+
+  async load(load: Load): Promise<LoadFigures> {
+    for (let attempt = 1; ; attempt += 1) {
+      const leader = await this.leader();
+      try {
+        return await sendLoad(leader, load);
+      } catch (error) {
+        const message = `${this.name}: ${(error as Error).message}`;
+        if (attempt === loadAttemptsMax) throw new Error(message);
+        process.stderr.write(`${message}; repeating the load\n`);
+      }
+    }
+  }
+
+  /** Writes each key. */
+  fill(keys: number, valueBytes: number): Promise<LoadFigures> {
+    return this.load({ op: 'set', clients: 50, pipeline: 16, valueBytes, keys, count: keys });
+  }
+}
+
+/** A server that this run has started. */
+export class OwnServer extends RespServer {
+  #process: ChildProcess;
+
+  constructor(
+    name: string,
+    ports: readonly number[],
+    private readonly folder: string,
+    private readonly command: readonly string[],
+  ) {
+    const nodes = ports.map((port) => ({ host: '127.0.0.1', port }));
+    super(name, nodes);
+    this.#process = launch(command, 'ignore');
+  }
+
+  memoryMiB(field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
+    return memoryMiB(this.#process.pid, field);
+  }
+
+  diskMiB(): number {
+    const { stdout } = spawnSync('du', ['-sk', this.folder], { encoding: 'utf8' });
+    return Number.parseInt(stdout, 10) / 1024;
+  }
+
+  /** Stops gracefully and starts again. `startMs` ends at the first acknowledged write. */
+  async restart(): Promise<{ stopMs: number; startMs: number }> {
+    const beganMs = performance.now();
+    await endProcess(this.#process, 'SIGTERM');
+    const stoppedMs = performance.now();
+    this.#process = launch(this.command, 'ignore');
+    await this.leader();
+    return { stopMs: stoppedMs - beganMs, startMs: performance.now() - stoppedMs };
+  }
+
+  async close(): Promise<void> {
+    await endProcess(this.#process, 'SIGKILL');
+    removeFolder(this.folder);
+  }
+}
+
+function flagsOf(values: Record<string, string | number>): string[] {
+  return Object.entries(values).flatMap(([name, value]) => [`--${name}`, String(value)]);
+}
+
+export async function startOurs({ nodes, transport }: PeerSettings): Promise<OwnServer> {
+  const port = await reservePorts(2 * nodes);
+  const folder = newFolder();
+  const raftPort = transport === 'tcp' ? { 'raft-port': port + nodes } : {};
+  const flags = flagsOf({ name: `at-${port}`, nodes, transport, port, ...raftPort });
+  const command = [process.execPath, programFile, 'up', '--headless', '--data-dir', folder];
+  const ports = Array.from({ length: nodes }, (_, at) => port + at);
+  const server = new OwnServer('leto-cluster', ports, folder, [...command, ...flags]);
+  await server.leader();
+  return server;
+}
+
+/** Returns one redis-server that syncs each write before it answers, as our nodes do, or none if it is not installed. */
+export async function startRedis({
+  hasRedis,
+}: Pick<PeerSettings, 'hasRedis'>): Promise<OwnServer[]> {
+  if (!hasRedis) return [];
+  const port = await reservePorts(1);
+  const dir = newFolder();
+  const persistence = { appendonly: 'yes', appendfsync: 'always', save: '' };
+  const flags = flagsOf({ port, dir, bind: '127.0.0.1', ...persistence });
+  const server = new OwnServer('redis-server', [port], dir, ['redis-server', ...flags]);
+  await server.leader();
+  return [server];
+}
+
+export function givenServers({ against }: PeerSettings): RespServer[] {
+  return against.map(({ name, address }) => new RespServer(name, [address]));
+}

@@ -1,0 +1,71 @@
+/** The flags of `bench:peers`. */
+
+import { Command, InvalidArgumentError, Option } from 'commander';
+import type { Address } from '../../src/control/index.js';
+import { missing } from '../../test/helpers/tools.js';
+import { keysMax } from './load.js';
+
+export interface PeerSettings {
+  readonly only?: readonly string[];
+  /** Each section has its own default. */
+  readonly rounds?: number;
+  readonly seconds: number;
+  readonly keys: readonly number[];
+  readonly against: readonly { readonly name: string; readonly address: Address }[];
+  readonly nodes: number;
+  readonly transport: string;
+  readonly hasRedis: boolean;
+  readonly hasEtcd: boolean;
+}
+
+function wholeNumber(min: number, max: number): (text: string) => number {
+  return (text) => {
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(`Give a whole number from ${min} to ${max}.`);
+  };
+}
+
+function parseSeconds(text: string): number {
+  if (Number(text) > 0 && Number(text) <= 60) return Number(text);
+  throw new InvalidArgumentError('Give a number above 0, up to 60.');
+}
+
+function addServer(text: string, servers: PeerSettings['against']): PeerSettings['against'] {
+  const [, name, host, port] = /^(?:([\w .-]+)=)?\[?([\w.:-]+?)\]?:(\d+)$/.exec(text) ?? [];
+  if (!host || !port) throw new InvalidArgumentError('Give host:port, or name=host:port.');
+  return [
+    ...servers,
+    { name: name ?? text, address: { host, port: wholeNumber(1, 65_535)(port) } },
+  ];
+}
+
+/** Ends the process after `--help`, and at a wrong flag. */
+export function readPeerSettings(sections: readonly string[]): PeerSettings {
+  const flags = new Command('npm run bench:peers --')
+    .description('Measures the tables of docs/performance.md.')
+    .addOption(new Option('--only <section...>', 'run only these sections').choices(sections))
+    .option('--rounds <count>', 'rounds per figure (default: 3 or 5)', wholeNumber(1, 100))
+    .option('--seconds <count>', 'length of a load; waits scale with it', parseSeconds, 1)
+    .option(
+      '--keys <counts>',
+      'sizes for restart, with commas; the smallest also limits the other sections',
+      (text) => text.split(',').map(wholeNumber(1, keysMax)),
+      [100_000, 1_000_000],
+    )
+    .option(
+      '--against <[name=]host:port>',
+      'another RESP server, repeatable; its keys bench:* are overwritten',
+      addServer,
+      [],
+    )
+    .option('-n, --nodes <count>', 'nodes of our cluster', wholeNumber(3, 9), 3)
+    .addOption(
+      new Option('--transport <kind>', 'transport between our nodes')
+        .choices(['message-port', 'tcp'])
+        .default('message-port'),
+    )
+    .showHelpAfterError()
+    .parse()
+    .opts<Omit<PeerSettings, 'hasRedis' | 'hasEtcd'>>();
+  return { ...flags, hasRedis: !missing('redis-server'), hasEtcd: !missing('etcd') };
+}

@@ -1,0 +1,98 @@
+/** Takes all measurements of a profile, one after the other, each in the middle of a steady load. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { type BenchCell, type CellResult, runCell } from '../../src/check/bench-cell.js';
+import { ClientConnection } from '../../src/client/index.js';
+import type { Ending } from '../../test/helpers/resources.js';
+import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
+import { beginSyscalls, type Syscalls } from './syscalls.js';
+
+/** The load goes on after the end of a measurement for this long, so that it covers all of it. */
+const tailSeconds = 0.5;
+const replyTimeoutMs = 10_000;
+
+interface Durations {
+  /** The load before a measurement fills the keys of GET, opens connections and lets V8 optimize. */
+  readonly leadSeconds: number;
+  readonly seconds: number;
+}
+
+/** What was measured while the process handled `commands` commands. */
+interface Measured<T> {
+  readonly result: T;
+  readonly commands: number;
+  readonly load: CellResult;
+}
+
+export interface ProfileRun {
+  readonly counts: Measured<ThreadResults<'counts'>>;
+  readonly cpu: Measured<ThreadResults<'cpu'>>;
+  readonly allocations: Measured<ThreadResults<'allocations'>>;
+  readonly survivors: Measured<ThreadResults<'survivors'>>;
+  /** For the threads of the leader; empty where system calls cannot be counted. */
+  readonly syscalls: ReadonlyMap<string, Measured<Syscalls>>;
+}
+
+export class Profiler {
+  readonly #process: ProfiledProcess;
+  readonly #cell: BenchCell;
+  readonly #durations: Durations;
+
+  constructor(process: ProfiledProcess, cell: BenchCell, durations: Durations) {
+    this.#process = process;
+    this.#cell = cell;
+    this.#durations = durations;
+  }
+
+  /** `t` ends the programs that count system calls. */
+  async run(t: Ending, countsSyscalls: boolean): Promise<ProfileRun> {
+    const { leader } = this.#process;
+    const counts = await this.#underLoad(() => this.#process.begin('counts'));
+    const cpu = await this.#underLoad(() => this.#process.begin('cpu'));
+    const allocations = await this.#underLoad(() => this.#process.begin('allocations'));
+    const survivors = await this.#underLoad(() => this.#process.begin('survivors'));
+    const syscalls = new Map<string, Measured<Syscalls>>();
+    for (const thread of countsSyscalls ? [leader] : []) {
+      const id = this.#process.linuxIdOf(thread);
+      syscalls.set(thread, await this.#underLoad(() => beginSyscalls(t, id)));
+    }
+    return { counts, cpu, allocations, survivors, syscalls };
+  }
+
+  /** @throws {Error} when commands were refused: then the leader has changed */
+  async #underLoad<T>(begin: () => Promise<() => Promise<T>>): Promise<Measured<T>> {
+    const { leadSeconds, seconds } = this.#durations;
+    const { signal } = new AbortController();
+    const loadSeconds = leadSeconds + seconds + tailSeconds;
+    let isMeasured = false;
+    const loadOn = async (): Promise<CellResult> => {
+      const load = await runCell(
+        async () => this.#process.address,
+        this.#cell,
+        loadSeconds,
+        signal,
+      );
+      // On a busy machine a measurement may begin late, and must not find the process idle.
+      return isMeasured || load.refused > 0 ? load : loadOn();
+    };
+    const running = loadOn();
+    await pause(1000 * leadSeconds);
+    const end = await begin();
+    const commandsBefore = await this.#commandsProcessed();
+    await pause(1000 * seconds);
+    const commands = (await this.#commandsProcessed()) - commandsBefore;
+    const result = await end();
+    isMeasured = true;
+    const load = await running;
+    if (load.refused > 0) throw new Error('the leader changed during the measurement; try again');
+    return { result, commands, load };
+  }
+
+  async #commandsProcessed(): Promise<number> {
+    const connection = await ClientConnection.open(this.#process.address, replyTimeoutMs);
+    const reply = await connection.ask(['INFO', 'stats']);
+    connection.close();
+    const text = reply.type === 'bulk' ? reply.bytes : '';
+    return Number(/^total_commands_processed:(\d+)/m.exec(text)?.[1]);
+  }
+}

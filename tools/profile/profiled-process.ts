@@ -1,0 +1,121 @@
+/** Starts the process under test (server.ts), and asks the probes in its threads for measurements. */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Inserter } from '../../src/check/inserter.js';
+import type { Address, TransportKind } from '../../src/control/index.js';
+import { reservePorts } from '../../test/helpers/ports.js';
+import { type Ending, endWithTest, temporaryFolder } from '../../test/helpers/resources.js';
+import type { Measurement, ProbeReply, ProbeRequest, Results } from './probe.js';
+import type { ServerOptions, ServerReady } from './server.js';
+
+interface ProcessOptions {
+  /** True for one `leto` instead of a cluster. */
+  readonly isLeto: boolean;
+  readonly nodes: number;
+  readonly transport: TransportKind;
+}
+
+/** The results of a measurement by the name of the thread: `n1`, `disk` or `supervisor`. */
+export type ThreadResults<M extends Measurement> = ReadonlyMap<string, Results[M]>;
+
+const probe = new URL('./probe.js', import.meta.url).href;
+const server = fileURLToPath(new URL('./server.js', import.meta.url));
+
+export class ProfiledProcess {
+  readonly leader: string;
+  readonly address: Address;
+  readonly #child: ChildProcess;
+  readonly #threadCount: number;
+  readonly #linuxIds = new Map<string, number>();
+
+  private constructor(child: ChildProcess, { leader, port }: ServerReady, threadCount: number) {
+    this.#child = child;
+    this.leader = leader;
+    this.address = { host: '127.0.0.1', port };
+    this.#threadCount = threadCount;
+  }
+
+  /** Resolves once it acknowledges writes. */
+  static async start(t: Ending, options: ProcessOptions): Promise<ProfiledProcess> {
+    const { isLeto, nodes } = options;
+    const { child, ready } = await (isLeto ? startLeto(t) : startCluster(t, options));
+    // Each node has a thread, and so have the disks together and the supervisor of a cluster.
+    const started = new ProfiledProcess(child, ready, isLeto ? 2 : nodes + 2);
+    const inserter = new Inserter([started.address], new AbortController().signal);
+    await inserter.insert([{ key: 'first', value: 'write' }]);
+    inserter.close();
+    return started;
+  }
+
+  /** Begins a measurement in all threads. The function that it returns ends it. */
+  async begin<M extends Measurement>(measurement: M): Promise<() => Promise<ThreadResults<M>>> {
+    await this.#ask({ begin: measurement });
+    return async () => {
+      const replies = (await this.#ask('end')) as ProbeReply<M>[];
+      return new Map(replies.map(({ thread, result }) => [thread, result as Results[M]]));
+    };
+  }
+
+  /** Returns a thread's id in Linux, by which strace finds it; zero on another system. */
+  linuxIdOf(thread: string): number {
+    return this.#linuxIds.get(thread) ?? 0;
+  }
+
+  async #ask(request: ProbeRequest): Promise<ProbeReply[]> {
+    const replies: ProbeReply[] = [];
+    const collect = (reply: ProbeReply) => replies.push(reply);
+    this.#child.on('message', collect);
+    this.#child.send(request);
+    while (replies.length < this.#threadCount) await nextMessage(this.#child);
+    this.#child.off('message', collect);
+    for (const { thread, linuxId } of replies) this.#linuxIds.set(thread, linuxId);
+    return replies.sort((a, b) => a.thread.localeCompare(b.thread));
+  }
+}
+
+interface Started {
+  readonly child: ChildProcess;
+  readonly ready: ServerReady;
+}
+
+async function startCluster(t: Ending, { nodes, transport }: ProcessOptions): Promise<Started> {
+  const child = spawnServer(t, { type: 'cluster', nodes, transport });
+  return { child, ready: (await nextMessage(child)) as ServerReady };
+}
+
+async function startLeto(t: Ending): Promise<Started> {
+  const port = await reservePorts(2);
+  const folder = join(temporaryFolder(t, 'profile'), 'n1');
+  const ports = ['-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
+  const child = spawnServer(t, { type: 'leto', args: ['-id', 'n1', '-raftdir', folder, ...ports] });
+  return { child, ready: { leader: 'n1', port } };
+}
+
+function spawnServer(t: Ending, options: ServerOptions): ChildProcess {
+  const args = ['--import', probe, server, JSON.stringify(options)];
+  const child = spawn(process.execPath, args, {
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    serialization: 'advanced',
+    env: { ...process.env, LETO_THREAD_OPTIONS: `--import ${probe}` },
+  });
+  return endWithTest(t, child);
+}
+
+/** @throws {Error} when the process ends before it has sent another message */
+async function nextMessage(child: ChildProcess): Promise<unknown> {
+  const waiting = new AbortController();
+  const { signal } = waiting;
+  const ended = once(child, 'exit', { signal }).then(() => {
+    throw new Error('the process under test has ended');
+  });
+  try {
+    const [message] = await Promise.race([once(child, 'message', { signal }), ended]);
+    return message;
+  } finally {
+    waiting.abort();
+    ended.catch(() => {});
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Runs `npm run profile -- --load set-50x16`: profiles a cluster, or with --leto one `leto`, under one
+ * load. docs/internals/profiling.md explains what it prints and the files that it writes.
+ */
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import type { BenchCell } from '../../src/check/bench-cell.js';
+import type { TransportKind } from '../../src/control/index.js';
+import { Endings } from '../../test/helpers/resources.js';
+import { type ProfileRun, Profiler } from './measure.js';
+import { profileText } from './profile-report.js';
+import { ProfiledProcess } from './profiled-process.js';
+import { whyNoSyscalls } from './syscalls.js';
+
+const { values } = parseArgs({
+  options: {
+    load: { type: 'string', default: 'set-1' },
+    bytes: { type: 'string', default: '64' },
+    seconds: { type: 'string', default: '3' },
+    nodes: { type: 'string', default: '3' },
+    transport: { type: 'string', default: 'message-port' },
+    leto: { type: 'boolean', default: false },
+    out: { type: 'string', default: 'profiles' },
+  },
+});
+
+const leadSeconds = 2;
+
+/** Reads a load such as `set-50x16`: SET by 50 clients, each with 16 commands in a pipeline. */
+function readLoad(text: string): BenchCell {
+  const [, op, clients, pipeline = '1'] = /^(set|get)-(\d+)(?:x(\d+))?$/.exec(text) ?? [];
+  if (!op) {
+    process.stderr.write(`--load must be like set-1, set-50x16 or get-50, not ${text}\n`);
+    process.exit(2);
+  }
+  return {
+    op: op as BenchCell['op'],
+    clients: Number(clients),
+    pipeline: Number(pipeline),
+    valueBytes: Number(values.bytes),
+  };
+}
+
+/** Writes the CPU profile of each thread. Chrome's DevTools, VS Code and speedscope open it. */
+function writeFiles({ cpu }: ProfileRun): string {
+  const folder = resolve(values.out, values.load);
+  mkdirSync(folder, { recursive: true });
+  for (const [thread, profile] of cpu.result) {
+    const file = join(folder, thread.replace(' ', '-'));
+    writeFileSync(`${file}.cpuprofile`, JSON.stringify(profile));
+  }
+  return folder;
+}
+
+const cell = readLoad(values.load);
+
+async function profile(endings: Endings): Promise<string> {
+  const server = await ProfiledProcess.start(endings, {
+    isLeto: values.leto,
+    nodes: Number(values.nodes),
+    transport: values.transport as TransportKind,
+  });
+  const why = whyNoSyscalls();
+  const durations = { leadSeconds, seconds: Number(values.seconds) };
+  const run = await new Profiler(server, cell, durations).run(endings, why === null);
+  return [
+    profileText(run, server.leader),
+    ...(why === null ? [] : ['', why]),
+    '',
+    `CPU profiles: ${writeFiles(run)}\n`,
+  ].join('\n');
+}
+
+const endings = new Endings();
+try {
+  process.stdout.write(await profile(endings));
+} finally {
+  await endings.run();
+}

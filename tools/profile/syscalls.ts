@@ -1,0 +1,58 @@
+/** Counts the system calls of one thread with strace, which exists on Linux alone. */
+
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type Ending, endWithTest } from '../../test/helpers/resources.js';
+
+/** The number of calls by name. */
+export type Syscalls = ReadonlyMap<string, number>;
+
+/** Returns why system calls cannot be counted here; null when they can. */
+export function whyNoSyscalls(): string | null {
+  if (process.platform !== 'linux') return 'System calls are counted on Linux only.';
+  const { error } = spawnSync('strace', ['-V'], { stdio: 'ignore' });
+  if (error) return 'System calls are not counted: install strace.';
+  if (process.getuid?.() === 0 || readAttachRule() === '0') return null;
+  return 'System calls are not counted: strace may attach only after `sudo sysctl kernel.yama.ptrace_scope=0`.';
+}
+
+/** Returns 0 where a user may trace all of his processes. */
+function readAttachRule(): string {
+  try {
+    return readFileSync('/proc/sys/kernel/yama/ptrace_scope', 'utf8').trim();
+  } catch {
+    return '0';
+  }
+}
+
+/**
+ * Begins to count the calls of a thread, which runs much slower meanwhile. The function that it
+ * returns ends it.
+ * @throws {Error} when the system does not let strace attach
+ */
+export async function beginSyscalls(t: Ending, linuxId: number): Promise<() => Promise<Syscalls>> {
+  const strace = endWithTest(t, spawn('strace', ['-c', '-p', String(linuxId)]));
+  let output = '';
+  strace.stderr.on('data', (chunk) => {
+    output += chunk;
+  });
+  const closed = once(strace, 'close');
+  while (!output.includes('attached')) {
+    await Promise.race([once(strace.stderr, 'data'), closed]);
+    if (strace.exitCode !== null) throw new Error(`strace cannot attach: ${output.trim()}`);
+  }
+  return async () => {
+    strace.kill('SIGINT');
+    await closed;
+    return readSummary(output);
+  };
+}
+
+/** Reads the table of `strace -c`: time, seconds, microseconds a call, calls, perhaps errors, name. */
+function readSummary(text: string): Syscalls {
+  const rows = text.matchAll(/^ *[\d.]+ +[\d.]+ +\d+ +(\d+) +(?:\d+ +)?(\w+)$/gm);
+  return new Map(
+    [...rows].flatMap(([, calls, name = '']) => (name === 'total' ? [] : [[name, Number(calls)]])),
+  );
+}

@@ -1,0 +1,109 @@
+/** Builds what a tool needs and runs it: `npm run tool -- <name> [arguments]`. Without a name it lists the tools. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+
+// A step is a script for Node with its arguments. The last step of a tool also gets the user's.
+const build = ['tools/transpile.mjs', 'tools/bundle.mjs'];
+const buildWithTestPackages = [...build, 'tools/install.mjs test'];
+const vitepress = 'tools/site/node_modules/vitepress/bin/vitepress.js';
+
+/** These have an npm script of the same name. */
+const scripts = {
+  test: [...build, 'dist/test/runner/run-tests.js'],
+  docs: [...build, 'dist/tools/reference/write-pages.js'],
+  sim: ['tools/transpile.mjs', 'dist/test/sim/run-sim.js'],
+  'bench:peers': [...build, 'dist/tools/peers/run-peers.js'],
+};
+
+const tools = {
+  soak: {
+    purpose: 'kill nodes again and again under writes, and check that none is lost',
+    steps: [...build, 'dist/tools/soak/run-soak.js'],
+  },
+  application: {
+    purpose: 'do the same under a sample web shop',
+    steps: [...buildWithTestPackages, 'dist/tools/soak/run-application.js'],
+  },
+  monkey: {
+    purpose: 'press random keys in the terminal UI; needs tmux',
+    steps: [...build, 'dist/tools/soak/run-monkey.js'],
+  },
+  'monkey:page': {
+    purpose: 'click at random on the page; needs Chromium',
+    steps: [...buildWithTestPackages, 'dist/tools/soak/run-page-monkey.js'],
+  },
+  fuzz: {
+    purpose: 'look for a command or script that throws, or costs far more than it is charged',
+    steps: ['tools/transpile.mjs', 'dist/test/fuzz/run-fuzz.js'],
+  },
+  profile: {
+    purpose: 'profile a cluster under one load',
+    steps: [...build, 'dist/tools/profile/run-profile.js'],
+  },
+  failovers: {
+    purpose: "measure the manual's table of clients and faults; needs Redis and redis-py",
+    steps: [...buildWithTestPackages, 'dist/test/libraries/run-failovers.js'],
+  },
+  'redis-suite': {
+    purpose: "run Redis's own tests from a source tree of Redis; needs tclsh",
+    steps: [...build, 'dist/test/redis/run-redis-suite.js'],
+  },
+  'lab:bugs': {
+    purpose: 'print how soon the lab catches each planted bug',
+    steps: [...build, 'dist/test/lab/run-bugs.js'],
+  },
+  windows: {
+    purpose: 'try the package with a Windows build of Node; needs Wine',
+    steps: [...build, 'dist/test/windows/run-windows.js'],
+  },
+  native: {
+    purpose: 'try the package in the same way on this system',
+    steps: [...build, 'dist/test/windows/run-windows.js --native'],
+  },
+  site: {
+    purpose: 'build the documentation site in dist/site/html',
+    steps: [
+      ...build,
+      'tools/declarations.mjs',
+      'tools/install.mjs tools/site',
+      'dist/tools/site/write-site.js',
+      `${vitepress} build docs`,
+    ],
+  },
+  'site:preview': {
+    purpose: 'serve the site that was built last',
+    steps: ['tools/install.mjs tools/site', `${vitepress} preview docs`],
+  },
+};
+
+function usage() {
+  const lines = Object.entries(tools).map(
+    ([name, { purpose }]) => `  ${name.padEnd(14)}${purpose}`,
+  );
+  return `Usage: npm run tool -- <name> [arguments]\n\n${lines.join('\n')}\n`;
+}
+
+async function runSteps(steps, args) {
+  let child;
+  // The terminal sends Ctrl-C to the tool too, which needs time to clean up.
+  process.on('SIGINT', () => {});
+  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
+  for (const step of steps) {
+    const words = [...step.split(' '), ...(step === steps.at(-1) ? args : [])];
+    child = spawn(process.execPath, words, { stdio: 'inherit' });
+    const [code] = await once(child, 'exit');
+    if (code !== 0) return code ?? 1;
+  }
+  return 0;
+}
+
+const [name, ...args] = process.argv.slice(2);
+if (name === undefined || name === '--help') {
+  process.stdout.write(usage());
+} else if (Object.hasOwn(scripts, name) || Object.hasOwn(tools, name)) {
+  process.exitCode = await runSteps(scripts[name] ?? tools[name].steps, args);
+} else {
+  process.stderr.write(`There is no tool "${name}".\n${usage()}`);
+  process.exitCode = 2;
+}

@@ -1,0 +1,189 @@
+/**
+ * Clicks and types at random on the page for minutes. The browser may complain of nothing, and once all that was
+ * broken is repaired, the page must show what the cluster's status says.
+ */
+
+import { Prng } from '../../src/base/prng.js';
+import { webSourceOf } from '../../src/cli/cluster/show/web-page.js';
+import { LocalCluster } from '../../src/cluster/index.js';
+import type { Intent } from '../../src/control/index.js';
+import { WebServer } from '../../src/web/index.js';
+import { turn } from '../../test/helpers/load.js';
+import { Endings, endWithTest } from '../../test/helpers/resources.js';
+import { type Locator, openBrowser, type Page } from '../../test/web/browser.js';
+
+/** What the browser knows of an element, whose types the tests do not have. */
+interface Labelled {
+  readonly ariaLabel: string | null;
+}
+
+interface PageMonkeyOptions {
+  readonly minutes: number;
+  readonly seed: number;
+  /** Called after each minute with the number of deeds so far. */
+  readonly onRest: (minute: number, deeds: number) => void;
+}
+
+const sizes = [
+  { width: 1280, height: 720 },
+  { width: 1920, height: 1080 },
+  { width: 390, height: 844 },
+] as const;
+/** All keys of the page but R, which would write recordings to this folder. */
+const keys = [
+  ' ',
+  'n',
+  '[',
+  ']',
+  'w',
+  '?',
+  'Escape',
+  'ArrowUp',
+  'ArrowDown',
+  'Enter',
+  'Tab',
+  'N',
+].concat([...'xrpihteVsLuaATkj']);
+const lines = ['set a b', 'get a', 'incr n', 'kill leader', 'x y z', '"', 'raft log', 'why 3'];
+const nodesKept = 3;
+/** How long a click may wait for its target, which may have gone in the meantime. */
+const clickMsMax = 500;
+/** How long the page may still have requests under way that break what is being repaired. */
+const repairMsMax = 30_000;
+/** How long the page may take to show what the status says. */
+const comparisonMsMax = 30_000;
+
+/** Returns what the browser complained about, and whether the page at last showed something else than the status. */
+export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonly string[]> {
+  const { minutes, seed, onRest } = options;
+  const endings = new Endings();
+  try {
+    const cluster = await endWithTest(endings, LocalCluster.start({ port: 0 }));
+    const source = webSourceOf(cluster, {});
+    const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+    const { address } = await endWithTest(endings, started);
+    const browser = await openBrowser(endings);
+    const page = await browser.newPage({ viewport: sizes[0] });
+    const complaints: string[] = [];
+    page.on('console', (message) => complaints.push(message.text()));
+    page.on('pageerror', (error) => complaints.push(error.stack ?? error.message));
+    await page.goto(address.presenter);
+    const prng = new Prng(seed);
+    let deeds = 0;
+    try {
+      for (let minute = 1; minute <= minutes; minute += 1) {
+        const endMs = performance.now() + 60_000;
+        for (; performance.now() < endMs; deeds += 1) await act(page, prng);
+        await repairSurely(cluster);
+        await compare(page, cluster);
+        onRest(minute, deeds);
+      }
+    } catch (error) {
+      // A page that has failed can show nothing right: what it said before tells why.
+      complaints.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    }
+    return complaints;
+  } finally {
+    await endings.run();
+  }
+}
+
+async function act(page: Page, prng: Prng): Promise<void> {
+  const chance = prng.below(20);
+  if (chance < 9) await page.keyboard.press(pick(prng, keys));
+  else if (chance < 14) await clickAny(page.locator('button:visible, [role=button]:visible'), prng);
+  else if (chance < 16) await chooseAny(page.locator('select:visible'), prng);
+  else if (chance < 18) await drawLine(page, prng);
+  else if (chance < 19) await page.setViewportSize(pick(prng, sizes));
+  else {
+    await page.keyboard.press(':');
+    await page.keyboard.type(`${pick(prng, lines)}\n`);
+    await page.keyboard.press('Escape');
+  }
+}
+
+/** What is hidden behind a dialog, or has just gone, cannot be clicked, and need not be. */
+async function clickAny(targets: Locator, prng: Prng): Promise<void> {
+  const count = await targets.count();
+  if (count === 0) return;
+  const target = targets.nth(prng.below(count));
+  await target.click({ timeout: clickMsMax }).catch(() => {});
+}
+
+async function chooseAny(lists: Locator, prng: Prng): Promise<void> {
+  const count = await lists.count();
+  if (count === 0) return;
+  const list = lists.nth(prng.below(count));
+  const options = await list.locator('option').count();
+  await list.selectOption({ index: prng.below(options) }, { timeout: clickMsMax }).catch(() => {});
+}
+
+async function drawLine(page: Page, prng: Prng): Promise<void> {
+  const box = await page.locator('.stage').boundingBox();
+  if (!box) return;
+  const place = () =>
+    [box.x + prng.below(Math.ceil(box.width)), box.y + prng.below(Math.ceil(box.height))] as const;
+  await page.mouse.move(...place());
+  await page.mouse.down();
+  await page.mouse.move(...place());
+  await page.mouse.up();
+}
+
+function pick<T>(prng: Prng, values: readonly T[]): T {
+  return values[prng.below(values.length)] as T;
+}
+
+async function repairSurely(cluster: LocalCluster): Promise<void> {
+  const endMs = performance.now() + repairMsMax;
+  for (;;) {
+    try {
+      await repair(cluster);
+      return;
+    } catch (error) {
+      if (performance.now() > endMs) throw error;
+      await turn();
+    }
+  }
+}
+
+/** Restores a few healthy nodes. */
+async function repair(cluster: LocalCluster): Promise<void> {
+  const intents: readonly Intent[] = [
+    { type: 'speed', factor: 1 },
+    { type: 'heal' },
+    { type: 'resume', target: 'all' },
+    { type: 'restart', target: 'all' },
+  ];
+  for (const intent of intents) await cluster.dispatch(intent);
+  for (const { node } of cluster.status().faults.disks) {
+    await cluster.dispatch({ type: 'disk', target: node, fault: { type: 'ok' } });
+  }
+  await cluster.dispatch({ type: 'restart', target: 'all' });
+  await cluster.waitForReady();
+  for (const { id } of cluster.status().nodes.slice(nodesKept)) {
+    await cluster.dispatch({ type: 'remove', target: id });
+  }
+  await cluster.waitForReady();
+}
+
+/** Waits until the page shows the nodes in their roles and terms, which late clicks may still change. */
+async function compare(page: Page, cluster: LocalCluster): Promise<void> {
+  await page.keyboard.press('Escape');
+  await page.locator('dialog').waitFor({ state: 'detached' });
+  const back = page.getByRole('button', { name: 'Back to now' });
+  if ((await back.count()) > 0) await back.click();
+  const endMs = performance.now() + comparisonMsMax;
+  for (;;) {
+    const shown = await page
+      .locator('[data-node]')
+      .evaluateAll((nodes) => nodes.map((node) => (node as unknown as Labelled).ariaLabel));
+    const { nodes } = cluster.status();
+    const isRight = ({ id, term, role }: (typeof nodes)[number]) =>
+      shown.some((label) => label?.startsWith(`${id} term ${term} `) && label.endsWith(` ${role}`));
+    if (shown.length === nodes.length && nodes.every(isRight)) return;
+    if (performance.now() > endMs) {
+      const real = nodes.map(({ id, term, role }) => `${id} term ${term} ${role}`);
+      throw new Error(`the page shows ${shown.join(', ')}, and the status ${real.join(', ')}`);
+    }
+  }
+}

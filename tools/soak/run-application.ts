@@ -1,0 +1,48 @@
+/**
+ * Runs a web shop while the leader is killed again and again: `npm run application -- --seconds 300 --every
+ * 10`. The shop is connected to a learner, a node that never leads and passes everything on. The exit
+ * code is 1 when something was lost or done twice.
+ */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { startCluster } from '../../src/library/index.js';
+import { Endings, endWithTest } from '../../test/helpers/resources.js';
+import { Shop } from '../../test/libraries/application.js';
+
+const { values } = parseArgs({
+  options: {
+    seconds: { type: 'string', default: '300' },
+    every: { type: 'string', default: '10' },
+  },
+});
+const downMs = 1000;
+
+const endings = new Endings();
+const cluster = await endWithTest(endings, startCluster({ follower: 'proxy' }));
+const { nodes } = await cluster.add({ learner: true });
+const gateway = cluster.node(nodes[0] as string);
+await cluster.waitForReady();
+
+const shop = await Shop.open(endings, gateway.port);
+const endMs = performance.now() + Number(values.seconds) * 1000;
+let killCount = 0;
+while (performance.now() < endMs) {
+  await pause(Number(values.every) * 1000 - downMs);
+  const leader = await cluster.leader();
+  await leader.kill();
+  killCount += 1;
+  await pause(downMs);
+  await leader.restart();
+  const { confirmed, failed } = shop.figures;
+  process.stdout.write(
+    `\r${killCount} leaders killed, ${confirmed} orders confirmed, ${failed} failed `,
+  );
+}
+const { confirmed, failed, lost, twice, gapMsMax } = await shop.close();
+process.stdout.write(
+  `\r${killCount} leaders killed in ${values.seconds} s, ${confirmed} orders confirmed, ${failed} failed, ` +
+    `${lost} lost, ${twice} done twice, longest gap ${Math.round(gapMsMax)} ms\n`,
+);
+await endings.run();
+process.exitCode = lost + twice === 0 ? 0 : 1;
