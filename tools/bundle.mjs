@@ -105,7 +105,8 @@ const page = {
   ...common,
   entryPoints: ['src/web/page/page.tsx', 'src/web/page/page.css'],
   platform: 'browser',
-  target: 'es2022',
+  // docs/reference/platforms.md lists these. esbuild rewrites syntax and adds prefixes, but supplies no missing API.
+  target: ['es2022', 'safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
   format: 'esm',
   minify: true,
   // `licensesIn` appends the licenses in full.

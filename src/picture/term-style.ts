@@ -5,15 +5,22 @@ import { figureStyle } from './figure-style.js';
  *
  * A hue means a term and nothing else, and red means a fault or a loss, so no term is red or orange. Terms that follow
  * each other are far apart in hue. Each has a contrast of 4.5 or more, and of 7 on a projector.
+ *
+ * `var(--light, a) var(--dark, b)` stands in for `light-dark(a, b)`, which Safari lacks before 17.5 and esbuild does not
+ * rewrite. The switch that is `initial` yields its fallback, and the empty one yields nothing.
  */
 export const termStyle = `
+:root { --light: initial; --dark: ; }
+@media (prefers-color-scheme: dark) {
+  :root { --light: ; --dark: initial; }
+}
 :root {
-  --term-1: light-dark(#2456d6, #8ab4ff);
-  --term-2: light-dark(#856000, #ecc94b);
-  --term-3: light-dark(#0b6e66, #5fdccb);
-  --term-4: light-dark(#6238d1, #bba4ff);
-  --term-5: light-dark(#42700e, #a5dc62);
-  --term-0: light-dark(#a21caf, #f29cf5);
+  --term-1: var(--light, #2456d6) var(--dark, #8ab4ff);
+  --term-2: var(--light, #856000) var(--dark, #ecc94b);
+  --term-3: var(--light, #0b6e66) var(--dark, #5fdccb);
+  --term-4: var(--light, #6238d1) var(--dark, #bba4ff);
+  --term-5: var(--light, #42700e) var(--dark, #a5dc62);
+  --term-0: var(--light, #a21caf) var(--dark, #f29cf5);
 }
 [data-theme="projector"] {
   --term-1: #1a45b8;

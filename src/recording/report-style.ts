@@ -9,7 +9,7 @@ export const reportStyle = `
   :root { --panel: #17191c; --ink: #e8eaed; --quiet: #a3a8ae; --rule: #3c4043; --alert: #ffa198; }
 }
 @media print {
-  :root { color-scheme: light; }
+  :root { color-scheme: light; --light: initial; --dark: ; }
   .figure-rows { zoom: 0.62; }
   * { print-color-adjust: exact; -webkit-print-color-adjust: exact; }
   main { max-width: none; }
