@@ -32,6 +32,11 @@ export const ErrorCode = {
    */
   LETO_CLUSTER_RUNNING: 'LETO_CLUSTER_RUNNING',
   /**
+   * A cluster with this name may be running, but its control socket cannot be opened, usually because another user
+   * or an administrator started it. Nothing was changed. Repeat the command as that user.
+   */
+  LETO_CLUSTER_UNREACHABLE: 'LETO_CLUSTER_UNREACHABLE',
+  /**
    * Stored data fails its checksum, is incomplete or is malformed. Restore it from a backup, or remove the
    * node and add a new one, which fetches everything from the leader. Never start a node on part of its data.
    */

@@ -15,9 +15,11 @@ export {
   checkHomeVersion,
   clusterHome,
   forgetCluster,
+  isClusterRunning,
   knownClusterNames,
   logPath,
   makeClusterHome,
+  openLog,
   readHomeRecord,
   stoppedDataDirOf,
 } from './socket/home.js';

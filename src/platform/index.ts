@@ -25,7 +25,13 @@ export { ownProcess, stateOfProcess } from './process-name.js';
 export { type ProgramTree, startProgramTree } from './program-tree.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
-export { codeOrMessageOf, isDescriptorShortage, isMissing, pathExists } from './system-errors.js';
+export {
+  codeOrMessageOf,
+  isDenied,
+  isDescriptorShortage,
+  isMissing,
+  pathExists,
+} from './system-errors.js';
 export {
   encodeAs,
   type FileKind,

@@ -7,7 +7,8 @@ import { once } from 'node:events';
 import { chmod } from 'node:fs/promises';
 import { connect, type Server, type Socket } from 'node:net';
 import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.js';
-import { isWindows } from './system.js';
+import { codeOf, isWindows } from './system.js';
+import { isMissing } from './system-errors.js';
 
 /** Every Unix system allows a socket's path this length. */
 export const socketPathBytesMax = 103;
@@ -38,8 +39,24 @@ export async function listenLocally(
   return () => server.close();
 }
 
-/** @throws the error of the system when nothing listens at the path */
-export async function connectLocally(path: string): Promise<Socket> {
+/**
+ * Resolves to null when the owner of the path is gone: the socket is not found, or refuses the connection.
+ * @throws any other error of the system, such as denied access, after which the owner may well be running
+ */
+export async function connectLocally(path: string): Promise<Socket | null> {
+  try {
+    return await openSocket(path).catch((error) => {
+      // An owner that is just ending resets the connections that it has not accepted yet.
+      if (codeOf(error) === 'ECONNRESET') return openSocket(path);
+      throw error;
+    });
+  } catch (error) {
+    if (isMissing(error) || codeOf(error) === 'ECONNREFUSED') return null;
+    throw error;
+  }
+}
+
+async function openSocket(path: string): Promise<Socket> {
   if (isWindows) return connectToPipe(path);
   const socket = connect(path);
   await once(socket, 'connect');

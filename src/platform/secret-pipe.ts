@@ -61,7 +61,7 @@ function awaitSecret(socket: Socket, secret: Buffer, accept: (socket: Socket) =>
 
 export async function connectToPipe(path: string): Promise<Socket> {
   const text = await readFile(path, 'utf8');
-  if (text.length <= secretCharacters) throw new Error(`${path} names no pipe`);
+  if (text.length <= secretCharacters) throw new Error('the file names no pipe');
   const socket = connect({ path: text.slice(secretCharacters) });
   await once(socket, 'connect');
   socket.write(text.slice(0, secretCharacters));

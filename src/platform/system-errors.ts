@@ -9,6 +9,11 @@ export function isMissing(error: unknown): boolean {
   return codeOf(error) === 'ENOENT' || codeOf(error) === 'ENOTDIR';
 }
 
+/** True when this user lacks a permission. Windows says EPERM where the others say EACCES. */
+export function isDenied(error: unknown): boolean {
+  return codeOf(error) === 'EACCES' || codeOf(error) === 'EPERM';
+}
+
 /**
  * Unlike `existsSync`, this does not take a file that it may not see for a missing one.
  * @throws the error of the system

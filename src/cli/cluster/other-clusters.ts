@@ -1,6 +1,6 @@
 /** Helps a user who gave no `--name` to the clusters that do run, such as that of a lesson. */
 
-import { ControlClient, knownClusterNames } from '../../cluster/index.js';
+import { isClusterRunning, knownClusterNames } from '../../cluster/index.js';
 import { commandLineFor, quoteWord } from '../../control/index.js';
 
 const namesShownMax = 3;
@@ -13,9 +13,9 @@ export async function adviceOnOtherClusters(words: readonly string[]): Promise<s
   if (words.some((word) => /^--name(?:=|$)/.test(word))) return null;
   const names: string[] = [];
   for (const name of (await knownClusterNames().catch(() => [])).sort()) {
-    const client = await ControlClient.connect(name).catch(() => null);
-    client?.close();
-    if (client && names.push(name) === namesShownMax) break;
+    // A cluster that cannot be reached is of no help.
+    const isReached = await isClusterRunning(name).catch(() => false);
+    if (isReached && names.push(name) === namesShownMax) break;
   }
   const line = words.map(quoteWord).join(' ');
   const ways = names.map((name) => `for the cluster ${name}, type: ${commandLineFor(name, line)}`);

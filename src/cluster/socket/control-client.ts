@@ -17,7 +17,6 @@ import {
   type Status,
   type Telemetry,
 } from '../../control/index.js';
-import { connectLocally } from '../../platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import {
   controlVersion,
@@ -26,7 +25,7 @@ import {
   type SentLine,
   toMessageConnection,
 } from './control-protocol.js';
-import { socketPath } from './home.js';
+import { connectToCluster } from './home.js';
 import { RemoteView } from './remote-view.js';
 
 /** How the protocol of a cluster relates to that of this build. */
@@ -52,9 +51,12 @@ export class ControlClient {
     this.#connection.listen();
   }
 
-  /** @throws {LetoError} LETO_NO_SUCH_CLUSTER when no cluster of this name is running */
+  /**
+   * @throws {LetoError} LETO_NO_SUCH_CLUSTER when no cluster of this name is running, LETO_CLUSTER_UNREACHABLE when
+   * that is unknown
+   */
   static async connect(name: string): Promise<ControlClient> {
-    const socket = await connectLocally(socketPath(name)).catch(() => null);
+    const socket = await connectToCluster(name);
     if (socket === null) {
       const start = commandLineFor(name, 'up');
       const message = `no cluster named ${name} is running; start it with: ${start}`;

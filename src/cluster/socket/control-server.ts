@@ -9,7 +9,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../../base/index.js';
 import { commandLineFor } from '../../control/index.js';
-import { connectLocally, listenLocally } from '../../platform/index.js';
+import { listenLocally } from '../../platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import { ControlFeed } from './control-feed.js';
 import {
@@ -22,6 +22,7 @@ import {
 import {
   checkHomeVersion,
   forgetCluster,
+  isClusterRunning,
   makeClusterHome,
   readHomeRecord,
   socketPath,
@@ -63,8 +64,8 @@ export class ControlServer {
    * Claims the socket. `onDown` is called when a client asks to stop the cluster; that client waits
    * until `release` closes its connection.
    * @throws {LetoError} LETO_CLUSTER_RUNNING when a cluster of this name is running already,
-   * LETO_DATA_UNWRITABLE, LETO_BAD_OPTION when the path is too long, LETO_DATA_FOREIGN when a newer build
-   * has a cluster of this name
+   * LETO_CLUSTER_UNREACHABLE when one may be, LETO_DATA_UNWRITABLE, LETO_BAD_OPTION when the path is too long,
+   * LETO_DATA_FOREIGN when a newer build has a cluster of this name
    */
   static async claim(name: string, onDown: () => void): Promise<ControlServer> {
     const path = socketPath(name);
@@ -72,7 +73,7 @@ export class ControlServer {
     await makeClusterHome(name);
     const server = new ControlServer(name, onDown);
     if (!(await server.#listen(path))) {
-      if (await isListening(path)) throw alreadyRunning(name);
+      if (await isClusterRunning(name)) throw alreadyRunning(name);
       await rm(path, { force: true });
       if (!(await server.#listen(path))) throw alreadyRunning(name);
     }
@@ -191,13 +192,6 @@ export class ControlServer {
       return toResponseError(error);
     }
   }
-}
-
-/** Resolves to true when a process listens on the socket. */
-async function isListening(path: string): Promise<boolean> {
-  const socket = await connectLocally(path).catch(() => null);
-  socket?.on('error', () => {}).destroy();
-  return socket !== null;
 }
 
 function alreadyRunning(name: string): LetoError {

@@ -4,19 +4,22 @@
  * data itself is in cluster-folder.ts.
  */
 
-import { existsSync } from 'node:fs';
+import { openSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
+import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { badOption, checkFormatVersion, LetoError } from '../../base/index.js';
 import {
   checkPathNames,
   codeOrMessageOf,
+  connectLocally,
   createFolder,
   deleteFolder,
   deleteFolderIfEmpty,
   fitsSocket,
   homeOfUser,
   isClutter,
+  isDenied,
   isMissing,
   renamePath,
   userPath,
@@ -52,6 +55,30 @@ export function socketPath(name: string): string {
   throw new LetoError('LETO_BAD_OPTION', message);
 }
 
+/**
+ * Connects to the control socket of a name. Resolves to null only when it is certain that no cluster runs under it.
+ * @throws {LetoError} LETO_CLUSTER_UNREACHABLE, or as `socketPath` does
+ */
+export async function connectToCluster(name: string): Promise<Socket | null> {
+  const path = socketPath(name);
+  try {
+    return await connectLocally(path);
+  } catch (error) {
+    const advice = isDenied(error)
+      ? 'repeat this as the user or administrator who started it'
+      : 'try again';
+    const message = `cluster ${name} may be running, but its socket ${path} can't be opened (${codeOrMessageOf(error)}); ${advice}, or delete that file if the cluster has ended`;
+    throw new LetoError('LETO_CLUSTER_UNREACHABLE', message);
+  }
+}
+
+/** @throws {LetoError} as `connectToCluster` does */
+export async function isClusterRunning(name: string): Promise<boolean> {
+  const socket = await connectToCluster(name);
+  socket?.on('error', () => {}).destroy();
+  return socket !== null;
+}
+
 export function logPath(name: string): string {
   return join(clusterHome(name), 'up.log');
 }
@@ -77,6 +104,18 @@ export function stoppedDataDirOf(record: HomeRecord | null): string | null {
 const recordName = 'home.json';
 /** A record without a version has version 1. */
 const formatVersion = 1;
+
+/**
+ * Opens the log of `up -d` for appending, and returns its descriptor.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE
+ */
+export function openLog(name: string): number {
+  try {
+    return openSync(logPath(name), 'a', 0o600);
+  } catch (error) {
+    throw unusableError(logPath(name), 'write to', error);
+  }
+}
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE, or LETO_BAD_OPTION for a name that no folder may have */
 export async function makeClusterHome(name: string): Promise<void> {
@@ -163,9 +202,8 @@ export async function forgetCluster(name: string): Promise<void> {
  * @throws {LetoError} LETO_DATA_UNWRITABLE
  */
 export async function knownClusterNames(): Promise<string[]> {
-  if (!existsSync(homeFolder())) return [];
   const entries = await readdir(homeFolder(), { withFileTypes: true }).catch((error) => {
-    if (isNoFolder(error)) return [];
+    if (isMissing(error)) return [];
     throw unusableError(homeFolder(), 'read', error);
   });
   return entries

@@ -5,7 +5,7 @@
 
 import { type Command, InvalidArgumentError } from 'commander';
 import { LetoError } from '../../../base/index.js';
-import { ControlClient, LocalCluster } from '../../../cluster/index.js';
+import { isClusterRunning, LocalCluster } from '../../../cluster/index.js';
 import {
   type Address,
   type ClientAccess,
@@ -147,14 +147,7 @@ async function servePage(
 /** Reports why the connection closed: the cluster ended, or this terminal read too slowly. */
 async function reportDisconnect(name: string, closed: Promise<void>): Promise<void> {
   await closed;
-  const isRunning = await ControlClient.connect(name).then(
-    (client) => {
-      client.close();
-      return true;
-    },
-    () => false,
-  );
-  if (!isRunning) {
+  if (!(await isClusterRunning(name))) {
     print(`cluster ${name} has ended`);
     return;
   }

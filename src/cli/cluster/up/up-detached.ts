@@ -2,8 +2,13 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { openSync } from 'node:fs';
-import { logPath, makeClusterHome, processOptions } from '../../../cluster/index.js';
+import {
+  isClusterRunning,
+  logPath,
+  makeClusterHome,
+  openLog,
+  processOptions,
+} from '../../../cluster/index.js';
 import { planCluster, type Status } from '../../../control/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
@@ -32,8 +37,10 @@ export async function upDetached(
   const { options, warnings } = readClusterOptions(flags, name);
   planCluster(options);
   for (const warning of warnings) printError(warning);
+  // Where the socket cannot be used, this says why before a folder and a log are made for nothing.
+  await isClusterRunning(name);
   await makeClusterHome(name);
-  const log = openSync(logPath(name), 'a', 0o600);
+  const log = openLog(name);
   const { execArgv, env } = processOptions();
   const child = spawn(process.execPath, [...execArgv, ...argv.slice(1)], {
     detached: true,

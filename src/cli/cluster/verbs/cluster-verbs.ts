@@ -11,7 +11,8 @@ import {
   stoppedDataDirOf,
 } from '../../../cluster/index.js';
 import { type ClusterEvent, defaultClusterName } from '../../../control/index.js';
-import { print, printJson } from '../../shell/output.js';
+import { exitCodeOf } from '../../shell/exit-codes.js';
+import { print, printError, printJson, reportError } from '../../shell/output.js';
 import { adviceOnOtherClusters } from '../other-clusters.js';
 import { alignColumns, statusTable } from './status-table.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
@@ -75,7 +76,7 @@ export function eventLine(event: ClusterEvent): string {
 
 interface ClusterLine {
   readonly name: string;
-  readonly state: 'running' | 'stopped';
+  readonly state: 'running' | 'stopped' | 'unreachable';
   readonly nodes: number | null;
   readonly leader: string | null;
   readonly port: number | null;
@@ -104,19 +105,32 @@ async function clusterLine(name: string): Promise<ClusterLine | null> {
     return { name, state: 'running', nodes: nodes?.length ?? null, leader, port, dataDir };
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;
+    const unknown = { nodes: null, leader: null, port: null };
+    if (error.code === 'LETO_CLUSTER_UNREACHABLE') {
+      printError(error.message);
+      return { name, state: 'unreachable', ...unknown, dataDir: record?.dataDir ?? null };
+    }
     const dataDir = stoppedDataDirOf(record);
-    if (dataDir === null) return null;
-    return { name, state: 'stopped', nodes: null, leader: null, port: null, dataDir };
+    return dataDir === null ? null : { name, state: 'stopped', ...unknown, dataDir };
   }
 }
 
 async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> {
   const names = all ? await knownClusterNames() : [name];
   const stopped: string[] = [];
-  for (const each of names) if (await stop(each)) stopped.push(each);
+  let hasFailed = false;
+  // One cluster that cannot be stopped must not keep the others running.
+  const reportOrThrow = (error: unknown) => {
+    if (!all) throw error;
+    reportError(error);
+    process.exitCode = exitCodeOf(error);
+    hasFailed = true;
+    return false;
+  };
+  for (const each of names) if (await stop(each).catch(reportOrThrow)) stopped.push(each);
   if (json) printJson({ stopped });
   else if (stopped.length > 0) print(`stopped ${stopped.join(', ')}`);
-  else {
+  else if (!hasFailed) {
     const advice = name === defaultClusterName ? await adviceOnOtherClusters(['down']) : null;
     print(advice === null ? 'nothing was running' : `${name} was not running; ${advice}`);
   }

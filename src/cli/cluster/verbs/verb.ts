@@ -42,7 +42,7 @@ export function globalOptionsOf(command: Command): GlobalOptions {
 
 /**
  * Connects to a running cluster, and closes the connection when `ask` has settled.
- * @throws {LetoError} LETO_NO_SUCH_CLUSTER; LETO_BAD_OPTION when the name is not valid
+ * @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE; LETO_BAD_OPTION when the name is not valid
  */
 export async function withCluster<T>(
   name: string,
