@@ -4,7 +4,7 @@
  */
 
 import { createHash, type Hash } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
@@ -51,7 +51,7 @@ function readCache(path: string, hash: Hash): Buffer | null {
     const file = readFileSync(path);
     const data = file.subarray(digestBytes);
     if (hash.copy().update(data).digest().equals(file.subarray(0, digestBytes))) return data;
-    rmSync(path);
+    unlinkSync(path);
   } catch {
     // The code runs without it.
   }
@@ -67,8 +67,8 @@ function writeCache(path: string, hash: Hash, script: Script): void {
       const data = script.createCachedData();
       writeFileSync(temporary, Buffer.concat([hash.copy().update(data).digest(), data]));
       renameSync(temporary, path);
-    } finally {
-      rmSync(temporary, { force: true });
+    } catch {
+      unlinkSync(temporary);
     }
   } catch {
     // The code runs without it.

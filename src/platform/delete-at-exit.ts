@@ -1,7 +1,10 @@
 /** Files and folders that must not outlive the process, such as temporary data or a backup that is half written. */
 
-import { readdirSync, rmSync } from 'node:fs';
+import { lstatSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
+
+/** A thread may add a file to a folder while it is being deleted. */
+const triesMax = 3;
 
 const paths = new Set<string>();
 
@@ -17,28 +20,25 @@ export function keepAtExit(path: string): void {
 }
 
 function deleteAll(): void {
-  for (const path of paths) deleteWhatIsFree(path);
+  for (const path of paths) {
+    for (let tries = 0; tries < triesMax; tries += 1) if (deleteWhatIsFree(path)) break;
+  }
 }
 
 /**
+ * Returns true when it has deleted the path. Links are not followed.
+ *
  * Other threads still run at exit. On Windows the files that LevelDB has open cannot be deleted, and waiting would not
  * free them. They must not keep the large files beside them.
  */
-function deleteWhatIsFree(path: string, isFolder = true): void {
-  if (tryToDelete(path) || !isFolder) return;
+function deleteWhatIsFree(path: string): boolean {
   try {
-    for (const entry of readdirSync(path, { withFileTypes: true }))
-      deleteWhatIsFree(join(path, entry.name), entry.isDirectory());
-  } catch {
-    return;
-  }
-  // A thread may have added a file during the first try.
-  tryToDelete(path);
-}
-
-function tryToDelete(path: string): boolean {
-  try {
-    rmSync(path, { recursive: true, force: true });
+    if (lstatSync(path).isDirectory()) {
+      for (const name of readdirSync(path)) deleteWhatIsFree(join(path, name));
+      rmdirSync(path);
+    } else {
+      unlinkSync(path);
+    }
     return true;
   } catch {
     return false;

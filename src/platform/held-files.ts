@@ -4,10 +4,11 @@
  * so every system retries.
  */
 
-import { renameSync, rmSync } from 'node:fs';
+import { renameSync, unlinkSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { codeOf } from './system.js';
+import { isMissing } from './system-errors.js';
 
 /** The pauses between tries, 2 s in all. A permanent error has the same code, and is thrown after the last one. */
 const pausesMs = [5, 15, 30, 50, 100, 200, 400, 400, 400, 400];
@@ -61,7 +62,11 @@ export function deleteFile(path: string): Promise<void> {
 }
 
 export function deleteFileSync(path: string): void {
-  retryWhileHeldSync(() => rmSync(path, { force: true }));
+  try {
+    retryWhileHeldSync(() => unlinkSync(path));
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
 }
 
 /** Deletes a folder with everything in it, if it exists. */

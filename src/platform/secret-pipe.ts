@@ -6,7 +6,7 @@
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { unlinkSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { connect, type Server, type Socket } from 'node:net';
 
@@ -38,7 +38,7 @@ export async function listenOnPipe(
   return () => {
     server.close();
     try {
-      rmSync(path);
+      unlinkSync(path);
     } catch {
       // The next owner finds that the file leads nowhere, and deletes it.
     }

@@ -5,7 +5,8 @@
 
 import { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import type { Server, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -94,7 +95,7 @@ export function fileEnding(): Ending {
 export function temporaryFolder(t: Ending, name = 'test'): string {
   const folder = mkdtempSync(join(tmpdir(), `leto-${name}-`));
   // Windows releases the files of a process that was killed a little later.
-  atEnd(t, () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+  atEnd(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
   return folder;
 }
 

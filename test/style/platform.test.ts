@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root, sourceFiles } from './source-files.js';
@@ -13,4 +13,18 @@ test('only src/platform asks which system this is', () => {
   assert.ok(files.includes('src/platform/system.ts'));
   const others = files.filter((file) => !file.startsWith('src/platform/'));
   assert.deepEqual(others, []);
+});
+
+// On Windows, with a path that is not ASCII, they do nothing or abort the process: rmSync in Node 23.0 to 24.13
+// (nodejs/node#56049), and cpSync in Node 22 and 24 (nodejs/node#61878). Use rm, cp, unlinkSync or copyFileSync.
+test('what runs on Windows calls neither rmSync nor cpSync', () => {
+  const files = ['src', 'bin', 'starters', 'test/windows'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.[cm]?[jt]sx?$/.test(name))
+      .map((name) => join(folder, name)),
+  );
+  const callers = [...files, 'test/helpers/resources.ts'].filter((file) =>
+    /\b(rm|cp)Sync\b/.test(readFileSync(join(root, file), 'utf8')),
+  );
+  assert.deepEqual(callers, []);
 });

@@ -5,7 +5,8 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, cpSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { isWindows } from '../../src/platform/system.js';
@@ -46,10 +47,10 @@ async function install(tarball: string, project: string): Promise<void> {
   mkdirSync(modules, { recursive: true });
   await unpack(tarball, join(modules, 'leto-cluster'));
   for (const path of packagesAtRunTime()) {
-    cpSync(path, join(project, relative(root, path)), { recursive: true });
+    await cp(path, join(project, relative(root, path)), { recursive: true });
   }
   for (const file of ['user-checks.mjs', 'programs.mjs'])
-    cpSync(join(root, 'test/windows', file), join(project, file));
+    await cp(join(root, 'test/windows', file), join(project, file));
 }
 
 /** Returns the folders of the dependencies, of ioredis, and of all that they need. */

@@ -2,11 +2,16 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Option } from 'commander';
-import { folderForBrowser, usesXdgOpen } from '../../../platform/index.js';
+import {
+  deleteAtExit,
+  deleteFolder,
+  folderForBrowser,
+  usesXdgOpen,
+} from '../../../platform/index.js';
 
 /** How long to watch for an opener that fails. One that still runs then is the browser itself. */
 const openingMsMax = 2000;
@@ -61,8 +66,8 @@ function writeRedirect(address: string): string {
 <a href="${address}">Open the page</a>
 `;
   writeFileSync(file, html, { mode: 0o600 });
-  const remove = () => rmSync(folder, { recursive: true, force: true });
-  process.once('exit', remove);
-  setTimeout(remove, readingMsMax).unref();
+  deleteAtExit(folder);
+  // What the browser still holds is left to the exit.
+  setTimeout(() => deleteFolder(folder).catch(() => {}), readingMsMax).unref();
   return file;
 }
