@@ -28,3 +28,13 @@ test('what runs on Windows calls neither rmSync nor cpSync', () => {
   );
   assert.deepEqual(callers, []);
 });
+
+test('no example takes a port that macOS holds for AirPlay', () => {
+  const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join('docs', name));
+  const files = [...sourceFiles('src'), ...pages, 'README.md'].filter((file) =>
+    /(port|-p|--web) [57]000\b|\S:[57]000\b/.test(readFileSync(join(root, file), 'utf8')),
+  );
+  assert.deepEqual(files, []);
+});

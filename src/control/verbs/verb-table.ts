@@ -53,7 +53,7 @@ const table = [
     examples: [
       'up',
       'up -n 5 --data-dir ./data',
-      'up -d --name demo --port 7000',
+      'up -d --name demo --port 6400',
       'up --web',
       'up --json --election-timeout 1000-2000',
       'up --record run.jsonl',
