@@ -92,8 +92,8 @@ export function fileEnding(): Ending {
 }
 
 /** Creates a folder that is removed when the test ends. */
-export function temporaryFolder(t: Ending, name = 'test'): string {
-  const folder = mkdtempSync(join(tmpdir(), `leto-${name}-`));
+export function temporaryFolder(t: Ending, name = 'test', parent = tmpdir()): string {
+  const folder = mkdtempSync(join(parent, `leto-${name}-`));
   // Windows releases the files of a process that was killed a little later.
   atEnd(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
   return folder;

@@ -8,6 +8,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { isWindows } from '../../src/platform/system.js';
 import { reservePorts } from '../helpers/ports.js';
@@ -26,8 +27,10 @@ const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
 
 try {
-  const folder = temporaryFolder(endings, 'windows');
   const isNative = isWindows || process.argv.includes('--native');
+  // The control sockets lie 82 bytes below the parent. A Mac's TMPDIR has 48, and a socket's path at most 103.
+  const parent = isNative && !isWindows ? '/tmp' : tmpdir();
+  const folder = temporaryFolder(endings, 'windows', parent);
   const machine = isNative
     ? { drive: folder, node: [process.execPath] as const, env: process.env }
     : await startWine(endings, folder);
