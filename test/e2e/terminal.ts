@@ -3,8 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { turn } from '../helpers/load.js';
+import { setTimeout as pause } from 'node:timers/promises';
 import { atEnd, type Ending } from '../helpers/resources.js';
+
+/** Each look at the screen starts a process, which takes CPU time from the program under test. */
+const lookIntervalMs = 25;
 
 export class Terminal {
   /** No name is used twice: a server that is still ending would take the new session with it. */
@@ -63,7 +66,7 @@ export class Terminal {
     for (;;) {
       const screen = this.screen();
       if (pattern.test(screen)) return screen;
-      await turn();
+      await pause(lookIntervalMs);
     }
   }
 

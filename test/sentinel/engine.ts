@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import type { TestContext } from 'node:test';
 import { type StartOptions, startCluster } from '../../src/library/index.js';
-import { turn } from '../helpers/load.js';
 import { endWithTest } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
 
@@ -12,8 +11,4 @@ export const skip = missing('redis-server') || (!existsSync('/proc/self/cwd') &&
 export function start(t: TestContext, options: StartOptions = {}) {
   const electionTimeoutMs = [1000, 1600] as const;
   return endWithTest(t, startCluster({ engine: 'sentinel', electionTimeoutMs, ...options }));
-}
-
-export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await turn();
 }

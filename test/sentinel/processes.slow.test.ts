@@ -8,12 +8,12 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
+import { until } from '../helpers/leto.js';
 import { holdPort } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../helpers/resources.js';
 import { redisCli } from '../helpers/tools.js';
-
-import { skip, start, until } from './engine.js';
+import { skip, start } from './engine.js';
 
 function processesIn(folder: string): string[] {
   return readdirSync('/proc').filter((pid) => {
