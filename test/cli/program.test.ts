@@ -10,12 +10,13 @@ import { connectTo } from '../helpers/load.js';
 import { holdPort, reservePorts } from '../helpers/ports.js';
 import { fileAppears, Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
 test('a cluster in the background: up, status, kill, restart, events, ps, down', async () => {
   const port = await reservePorts(3);
-  const up = await program.run('up', '-d', '--port', String(port), '--json');
+  const up = await program.run('up', '-d', '--port', String(port), '--json', ...steadyFlags);
   assert.equal(up.code, 0, up.stderr);
   const started = JSON.parse(up.stdout) as Status;
   assert.equal(started.ready, true);
@@ -30,7 +31,7 @@ test('a cluster in the background: up, status, kill, restart, events, ps, down',
   const table = await program.run('status');
   assert.match(table.stdout, new RegExp(`n3 +running .*127\\.0\\.0\\.1:${port + 2}`));
 
-  assert.equal((await program.runPatiently('kill', 'leader')).code, 0);
+  assert.equal((await program.run('kill', 'leader')).code, 0);
   const afterKill = JSON.parse((await program.run('status', '--json')).stdout) as Status;
   const dead = afterKill.nodes.find(({ state }) => state === 'dead')?.id ?? '';
   assert.equal((await program.run('kill', dead)).code, 1);
@@ -54,7 +55,8 @@ test('a cluster in the background: up, status, kill, restart, events, ps, down',
 test('down keeps the data of a cluster, and destroy deletes it', async (t) => {
   const dataDir = join(program.home, 'data');
   const port = String(await reservePorts(3));
-  const up = () => program.run('up', '-d', '--name', 'keep', '--port', port, '--data-dir', dataDir);
+  const flags = ['-n', '1', '--name', 'keep', '--port', port, '--data-dir', dataDir];
+  const up = () => program.run('up', '-d', ...flags);
   assert.equal((await up()).code, 0);
   const client = connectTo(t, Number(port));
   await client.connect();
@@ -81,6 +83,7 @@ test('in the foreground without a terminal: one line per event, a ready-file, a 
     '--json',
     '--ready-file',
     readyFile,
+    ...steadyFlags,
   );
   let stdout = '';
   child.stdout?.on('data', (chunk) => {
@@ -104,8 +107,7 @@ test('in the foreground without a terminal: one line per event, a ready-file, a 
 });
 
 test('a second cluster of the same name is refused, and the first keeps running', async () => {
-  const port = await reservePorts(3);
-  assert.equal((await program.run('up', '-d', '--name', 'twin', '--port', String(port))).code, 0);
+  assert.equal((await program.run('up', '-d', '-n', '1', '--name', 'twin', '--port', '0')).code, 0);
   const other = String(await reservePorts(3));
   for (const flags of [['-d'], ['--headless']]) {
     const second = await program.run('up', ...flags, '--name', 'twin', '--port', other);

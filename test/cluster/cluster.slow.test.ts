@@ -10,7 +10,8 @@ import { leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
 import { clusterPorts, holdPort, reservePorts } from '../helpers/ports.js';
 import { endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
-import { assertEqualLogs, readAnyhow, writeAnyhow } from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
+import { assertEqualLogs, read, writeToLeader } from './fault-cluster.js';
 
 const folder = temporaryFolder(fileEnding());
 
@@ -39,7 +40,7 @@ test('a cluster may be closed more than once', async (t) => {
 });
 
 test('a cluster that closes while a node is added leaves nothing', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   const added = assert.rejects(cluster.add());
   await cluster.close();
@@ -51,16 +52,16 @@ test('a cluster that closes while a node is added leaves nothing', async (t) => 
 test('data in a given folder outlive the cluster, and the next one continues with them', async () => {
   const dataDir = join(folder, 'kept');
   for (const round of [1, 2, 3]) {
-    await using cluster = await LocalCluster.start({ port: 0, dataDir });
+    await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, dataDir });
     await cluster.waitForReady();
-    const before = await readAnyhow(cluster, 'n1', 'round');
+    const before = await read(cluster, 'n1', 'round');
     assert.equal(before, round === 1 ? null : `${round - 1}`);
-    await writeAnyhow(cluster, 'round', `${round}`);
+    await writeToLeader(cluster, 'round', `${round}`);
   }
 });
 
 test('a restarted node keeps its port and comes back with the whole log', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);
@@ -75,7 +76,7 @@ test('a restarted node keeps its port and comes back with the whole log', async 
 });
 
 test('a call says which nodes it concerned, also when it named the leader', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { nodes } = await cluster.pause('leader');
   const paused = cluster.status().nodes.filter(({ state }) => state === 'paused');
@@ -88,7 +89,7 @@ test('a call says which nodes it concerned, also when it named the leader', asyn
 
 test('a node that cannot start is not added, and can be added later', async (t) => {
   const port = await reservePorts(4);
-  await using cluster = await LocalCluster.start({ port });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port });
   await cluster.waitForReady();
   const program = endWithTest(t, createServer()).listen(port + 3, '127.0.0.1');
   await once(program, 'listening');
@@ -100,7 +101,7 @@ test('a node that cannot start is not added, and can be added later', async (t) 
 });
 
 test('a new voter knows that it is one when the call returns, also over slow links', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.add({ learner: true });
   for (const from of ['n1', 'n2', 'n3']) {
@@ -111,7 +112,7 @@ test('a new voter knows that it is one when the call returns, also over slow lin
 });
 
 test('an action that is not possible is refused with a code and a reason', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await assert.rejects(cluster.kill('n7'), { code: 'LETO_NO_SUCH_NODE', message: /n1, n2, n3/ });
   await assert.rejects(cluster.restart('n1'), {
@@ -127,7 +128,7 @@ test('an action that is not possible is refused with a code and a reason', async
 });
 
 test('a wait that times out names what it waited for', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.kill('all');
   const message = /^timed out after 0\.05 s waiting for the cluster to be ready/;
   await assert.rejects(cluster.waitForReady(50), { code: 'LETO_TIMED_OUT', message });
@@ -169,7 +170,7 @@ test('data of a cluster of three are refused when five nodes are asked for', asy
 
 test('a data folder that another cluster uses is refused', async (t) => {
   const dataDir = join(folder, 'shared');
-  await using first = await LocalCluster.start({ port: 0, dataDir });
+  await using first = await LocalCluster.start({ ...steadyTiming, port: 0, dataDir });
   await assert.rejects(endWithTest(t, LocalCluster.start({ port: 0, dataDir })), {
     code: 'LETO_DATA_LOCKED',
   });
@@ -198,11 +199,18 @@ for (const { what, path } of losses) {
   test(`a node that lost ${what} stays dead and says why, and runs once it is restored [P6]`, async (t) => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
     await (
-      await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))
+      await endWithTest(
+        t,
+        LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), dataDir }),
+      )
     ).close();
     const lost = join(dataDir, ...path);
     await rename(lost, `${lost}.aside`);
-    await using cluster = await LocalCluster.start({ ...(await clusterPorts()), dataDir });
+    await using cluster = await LocalCluster.start({
+      ...steadyTiming,
+      ...(await clusterPorts()),
+      dataDir,
+    });
     const n2 = cluster.view().nodes[1];
     assert.equal(n2?.state, 'dead');
     assert.match(n2?.error ?? '', /n2.* is damaged: .*; this node stays down/);
@@ -223,7 +231,7 @@ test('a node whose data cannot be read stays dead, and fails the start only if n
     await mkdir(join(dataDir, id, 'node.json'));
   };
   await spoil('n2');
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, dataDir }));
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0, dataDir }));
   const { nodes } = cluster.view();
   assert.deepEqual(
     nodes.map(({ state }) => state),
@@ -241,7 +249,11 @@ test('a restart of all nodes goes on to its end, also when one of them cannot st
   const dataDir = join(folder, 'damaged');
   await (await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))).close();
   await rm(join(dataDir, 'n2', 'raft-log'), { recursive: true });
-  await using cluster = await LocalCluster.start({ ...(await clusterPorts()), dataDir });
+  await using cluster = await LocalCluster.start({
+    ...steadyTiming,
+    ...(await clusterPorts()),
+    dataDir,
+  });
   await cluster.kill('all');
   await assert.rejects(cluster.restart('all'), { code: 'LETO_DATA_DAMAGED' });
   const states = cluster.view().nodes.map(({ state }) => state);

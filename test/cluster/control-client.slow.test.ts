@@ -7,6 +7,7 @@ import { socketPath } from '../../src/cluster/socket/home.js';
 import { turn } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { atEnd, endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { patienceMs } from './fault-cluster.js';
 
 const name = 'remote';
@@ -17,7 +18,10 @@ before(async () => {
   process.env.LETO_CLUSTER_HOME = temporaryFolder(file);
   server = await ControlServer.claim(name, () => {});
   atEnd(file, () => server.release(false));
-  cluster = await endWithTest(file, LocalCluster.start({ ...(await clusterPorts()), name }));
+  cluster = await endWithTest(
+    file,
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), name }),
+  );
   await server.serve(cluster);
   await cluster.waitForReady(patienceMs);
 });

@@ -7,7 +7,8 @@ import { leaderOf } from '../../src/control/index.js';
 import type { NodeTask } from '../../src/node/worker.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
-import { patienceMs, writeAnyhow } from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
+import { patienceMs, writeToLeader } from './fault-cluster.js';
 
 const threads = {
   node: new URL('./fixture-worker.js', import.meta.url),
@@ -16,7 +17,7 @@ const threads = {
 };
 
 async function startWithFault(name: string): Promise<LocalCluster> {
-  return LocalCluster.start({ name, ...(await clusterPorts()) }, threads);
+  return LocalCluster.start({ ...steadyTiming, name, ...(await clusterPorts()) }, threads);
 }
 
 function n2(cluster: LocalCluster) {
@@ -28,7 +29,7 @@ function n2(cluster: LocalCluster) {
 async function assertOthersServe(cluster: LocalCluster): Promise<void> {
   const others = (id: string | undefined) => id === 'n1' || id === 'n3';
   await cluster.waitUntil((view) => others(leaderOf(view)?.id), patienceMs, 'a leader');
-  await writeAnyhow(cluster, 'a', 'b');
+  await writeToLeader(cluster, 'a', 'b');
 }
 
 const crashes = [

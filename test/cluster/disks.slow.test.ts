@@ -3,13 +3,14 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { clusterPorts } from '../helpers/ports.js';
+import { steadyTiming } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   patienceMs,
-  readAnyhow,
+  read,
   withClient,
   write,
-  writeAnyhow,
+  writeToLeader,
 } from './fault-cluster.js';
 
 function untilDead(cluster: LocalCluster, id: string): Promise<void> {
@@ -22,16 +23,16 @@ for (const { type, says } of [
   { type: 'failing', says: /disk/ },
 ] as const) {
   test(`a node whose disk is ${type} crashes with a reason, until the fault is removed [P4]`, async () => {
-    await using cluster = await LocalCluster.start(await clusterPorts());
+    await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
     await cluster.waitForReady();
     const broken = 'n2';
     await cluster.disk(broken, { type });
-    await writeAnyhow(cluster, 'first', 'value');
+    await writeToLeader(cluster, 'first', 'value');
     await untilDead(cluster, broken);
     assert.match(cluster.status().nodes[1]?.error ?? '', says);
     // The node may crash before it serves clients, or right after.
     await cluster.restart(broken).catch(() => {});
-    await writeAnyhow(cluster, 'second', 'value');
+    await writeToLeader(cluster, 'second', 'value');
     await untilDead(cluster, broken);
     await cluster.disk(broken, { type: 'ok' });
     await cluster.restart(broken);
@@ -40,16 +41,13 @@ for (const { type, says } of [
 }
 
 test('with slow disks a leader is elected, and commits', async () => {
-  await using cluster = await LocalCluster.start({
-    ...(await clusterPorts()),
-    electionTimeoutMs: [1000, 2000],
-  });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   for (const id of ['n1', 'n2', 'n3']) await cluster.disk(id, { type: 'slow', delayMs: 50 });
   const old = await leaderAfter(cluster, null);
   await cluster.kill(old);
   await leaderAfter(cluster, old);
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeToLeader(cluster, 'key', 'value');
   await cluster.restart(old);
   await assertEqualLogs(cluster);
 });
@@ -77,10 +75,10 @@ test('a lying disk loses an acknowledged write at the next kill; a healthy one d
 });
 
 test('the next leader replicates again what a lying disk has lost', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeToLeader(cluster, 'key', 'value');
   // Otherwise a node that never had the entry could be elected with the vote of the one that lost it.
   await assertEqualLogs(cluster);
   await cluster.kill('n1');
@@ -90,7 +88,7 @@ test('the next leader replicates again what a lying disk has lost', async () => 
   await leaderAfter(cluster, believer);
   await cluster.restart(believer);
   await assertEqualLogs(cluster);
-  assert.equal(await readAnyhow(cluster, 'n1', 'key'), 'value');
+  assert.equal(await read(cluster, 'n1', 'key'), 'value');
 });
 
 test('an invalid disk fault is refused with a code, and changes nothing', async () => {

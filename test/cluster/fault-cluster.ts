@@ -8,16 +8,6 @@ import { openClient, turn } from '../helpers/load.js';
 
 export const patienceMs = 60_000;
 
-/**
- * Slows time down, and resolves with the leader. A busy machine delays heartbeats by real time, so that
- * there is no election now but those that the test causes.
- */
-export async function keepLeader(cluster: LocalCluster): Promise<string> {
-  await cluster.speed(0.05);
-  await cluster.waitForReady(patienceMs);
-  return leaderAfter(cluster, null);
-}
-
 export async function untilRole(
   cluster: LocalCluster,
   id: string,
@@ -51,30 +41,12 @@ export async function write(cluster: LocalCluster, id: string, key: string, valu
   });
 }
 
-/**
- * Writes through the current leader until it is acknowledged: links may be slow or lossy, and on a busy
- * machine an election may come at any time.
- */
-export function writeAnyhow(cluster: LocalCluster, key: string, value: string): Promise<void> {
-  return repeatedly(async () => write(cluster, await leaderAfter(cluster, null), key, value));
+export async function writeToLeader(cluster: LocalCluster, key: string, value: string) {
+  await write(cluster, await leaderAfter(cluster, null), key, value);
 }
 
-/** Reads a key at one node, and again while that node knows no leader. */
-export function readAnyhow(cluster: LocalCluster, id: string, key: string): Promise<string | null> {
-  return repeatedly(() => withClient(cluster, id, (client) => client.get(key)));
-}
-
-/** Acts until nothing refuses it. A wrong answer is not tried again. */
-async function repeatedly<T>(act: () => Promise<T>): Promise<T> {
-  const endMs = performance.now() + patienceMs;
-  for (;;) {
-    try {
-      return await act();
-    } catch (error) {
-      if (error instanceof assert.AssertionError || performance.now() > endMs) throw error;
-      await turn();
-    }
-  }
+export function read(cluster: LocalCluster, id: string, key: string): Promise<string | null> {
+  return withClient(cluster, id, (client) => client.get(key));
 }
 
 /** Waits until all nodes have the same log and have applied it; fails when they never do. */

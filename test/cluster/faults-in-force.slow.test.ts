@@ -6,6 +6,7 @@ import { Redis } from 'ioredis';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { until } from '../helpers/leto.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 /** Enough for a request that follows a fault to overtake it in most rounds, if it can. */
 const rounds = 20;
@@ -20,7 +21,10 @@ function keepBusy(client: Redis): Promise<unknown> {
 
 for (const transport of ['message-port', 'tcp'] as const) {
   test(`nothing that follows a cut crosses it, over ${transport}`, async (t) => {
-    const cluster = await endWithTest(t, LocalCluster.start({ port: 0, transport }));
+    const cluster = await endWithTest(
+      t,
+      LocalCluster.start({ ...steadyTiming, port: 0, transport }),
+    );
     await cluster.waitForReady();
     const [publisher, listener] = cluster
       .addresses()

@@ -5,17 +5,14 @@ import { leaderOf, linesKeptMax, type Telemetry } from '../../src/control/index.
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
-import {
-  keepLeader,
-  othersThan,
-  patienceMs,
-  withClient,
-  write,
-  writeAnyhow,
-} from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
+import { othersThan, patienceMs, withClient, write, writeToLeader } from './fault-cluster.js';
 
 async function startReady(t: TestContext, nodes = 3): Promise<LocalCluster> {
-  const cluster = await endWithTest(t, LocalCluster.start({ nodes, ...(await clusterPorts()) }));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, nodes, ...(await clusterPorts()) }),
+  );
   await cluster.waitForReady(patienceMs);
   return cluster;
 }
@@ -41,13 +38,13 @@ test('nodes report messages only while watched, also in lives that begin meanwhi
   stop();
   assert.deepEqual(cluster.view().rates, []);
   const before = seen.length;
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeToLeader(cluster, 'key', 'value');
   assert.equal(seen.length, before);
 });
 
 test('messages on a cut link are reported as lost', async (t) => {
   const cluster = await startReady(t);
-  const leader = await keepLeader(cluster);
+  const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
   const stop = cluster.watch(() => {});
   await cluster.cut(leader, other, { oneWay: true });
@@ -82,7 +79,7 @@ test('a node reports how fast its disk syncs, and while watched its election tim
 
 test('a node answers a question from its own state, without Raft', async (t) => {
   const cluster = await startReady(t);
-  const leader = await keepLeader(cluster);
+  const leader = await leaderAfter(cluster, null);
   await write(cluster, leader, 'city', 'Bern');
   const [other = ''] = othersThan(cluster, leader);
   await cluster.isolate(other);

@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
+import { leaderAfter } from '../helpers/lasting-leader.js';
 import { holdPort, reservePorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { ask } from '../server/http-node.js';
-import { keepLeader } from './fault-cluster.js';
 
 test('HTTP is off by default', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   assert.deepEqual(
     cluster.status().nodes.map(({ httpPort }) => httpPort),
     [null, null, null],
@@ -16,7 +17,7 @@ test('HTTP is off by default', async () => {
 
 test('HTTP ports count up from the first one, and survive restarts', async () => {
   const httpPort = await reservePorts(3);
-  await using cluster = await LocalCluster.start({ port: 0, httpPort });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, httpPort });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort);
   assert.deepEqual(ports(), [httpPort, httpPort + 1, httpPort + 2]);
@@ -26,7 +27,7 @@ test('HTTP ports count up from the first one, and survive restarts', async () =>
 });
 
 test('a node keeps its free port through restarts, and an added node gets one', async () => {
-  await using cluster = await LocalCluster.start({ port: 0, httpPort: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);
   const before = ports();
@@ -35,7 +36,8 @@ test('a node keeps its free port through restarts, and an added node gets one', 
   await cluster.restart('n1');
   assert.deepEqual(ports(), before);
   await cluster.add();
-  const leader = await keepLeader(cluster);
+  await cluster.waitForReady();
+  const leader = await leaderAfter(cluster, null);
   const { status, headers } = await ask(ports()[3] ?? 0, 'PUT /db/a', 'x');
   if (leader === 'n4') return assert.equal(status, 200);
   assert.equal(status, 307);
@@ -45,12 +47,13 @@ test('a node keeps its free port through restarts, and an added node gets one', 
 
 test('GET /status of a node equals what the cluster says about it', async () => {
   await using cluster = await LocalCluster.start({
+    ...steadyTiming,
     nodes: 3,
     port: 0,
     httpPort: 0,
     transport: 'tcp',
   });
-  await keepLeader(cluster);
+  await cluster.waitForReady();
   for (const known of cluster.status().nodes) {
     const { text } = await ask(known.httpPort ?? 0, 'GET /status');
     const told = JSON.parse(text);
@@ -73,8 +76,9 @@ test('the error for an HTTP port in use names the port and the option to change 
 });
 
 test('a leader that is stopped gracefully answers only 200 or 307 to HTTP writes', async () => {
-  await using cluster = await LocalCluster.start({ port: 0, httpPort: 0 });
-  const leader = await keepLeader(cluster);
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, httpPort: 0 });
+  await cluster.waitForReady();
+  const leader = await leaderAfter(cluster, null);
   const { httpPort } = cluster.view().nodes.find(({ id }) => id === leader) ?? {};
   const statuses: number[] = [];
   const writing = (async () => {

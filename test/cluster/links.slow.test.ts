@@ -3,18 +3,25 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import type { ClusterOptions, TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { patiently } from '../helpers/leto.js';
 import { clusterPorts } from '../helpers/ports.js';
+import { steadyTimeouts, steadyTiming } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   othersThan,
-  readAnyhow,
+  read,
   untilRole,
   withClient,
-  writeAnyhow,
+  writeToLeader,
 } from './fault-cluster.js';
 
 /** The answers that a write may get when it is not acknowledged. */
 const notAcknowledged = /UNCERTAIN|not leader/;
+
+/** Short timeouts and lossy links let an election come at any time, so this retries what one refuses. */
+function writeAnyhow(cluster: LocalCluster, key: string, value: string): Promise<void> {
+  return patiently(() => writeToLeader(cluster, key, value));
+}
 
 type Fact = readonly [
   fact: string,
@@ -22,9 +29,7 @@ type Fact = readonly [
   options?: ClusterOptions,
 ];
 
-/** Time-outs so long that the link delays do not depose a working leader. */
-const patient: ClusterOptions = { electionTimeoutMs: [1000, 2000] };
-
+/** Partitions end only by election timeouts, so they keep the short default. Slow and lossy links need longer ones. */
 const facts: readonly Fact[] = [
   ['an isolated leader acknowledges nothing and steps down; the others elect', isolateLeader],
   ['of five nodes in groups of 2 and 3 only the three make progress', splitFive, { nodes: 5 }],
@@ -33,12 +38,12 @@ const facts: readonly Fact[] = [
   [
     'over links with 100 ms of delay or more a leader is elected, and commits',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
-    patient,
+    steadyTimeouts,
   ],
   [
     'over links that drop 30% of messages a leader is elected, and commits',
     (cluster) => electOver(cluster, { drop: 0.3 }),
-    patient,
+    steadyTimeouts,
   ],
 ];
 
@@ -72,7 +77,7 @@ async function isolateLeader(cluster: LocalCluster): Promise<void> {
   await writeAnyhow(cluster, 'key', 'of the next');
   await cluster.heal();
   await cluster.waitForReady();
-  assert.equal(await readAnyhow(cluster, old, 'key'), 'of the next');
+  assert.equal(await patiently(() => read(cluster, old, 'key')), 'of the next');
 }
 
 async function splitFive(cluster: LocalCluster): Promise<void> {
@@ -88,7 +93,7 @@ async function splitFive(cluster: LocalCluster): Promise<void> {
   await writeAnyhow(cluster, 'key', 'of the three');
   await cluster.heal();
   await cluster.waitForReady();
-  assert.equal(await readAnyhow(cluster, friend, 'key'), 'of the three');
+  assert.equal(await patiently(() => read(cluster, friend, 'key')), 'of the three');
 }
 
 async function deafenFollower(cluster: LocalCluster): Promise<void> {
@@ -128,7 +133,7 @@ async function electOver(
 }
 
 test('a node that is added under the id of a removed, isolated node has healthy links', async () => {
-  await using cluster = await LocalCluster.start({ nodes: 4, port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, nodes: 4, port: 0 });
   await cluster.waitForReady();
   await cluster.isolate('n4');
   await cluster.remove('n4');

@@ -4,12 +4,13 @@ import { LocalCluster } from '../../src/cluster/index.js';
 import { isReady, leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
-import { writeAnyhow } from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
+import { writeToLeader } from './fault-cluster.js';
 
 const writes = 20_000;
 
 test('without a quorum every write is answered, and writes succeed once it is back [C10]', async (t) => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);
@@ -36,11 +37,11 @@ test('without a quorum every write is answered, and writes succeed once it is ba
 
   await cluster.restart('all');
   await cluster.waitUntil(isReady, 60_000, 'the cluster to be ready again');
-  await writeAnyhow(cluster, 'back', 'again');
+  await writeToLeader(cluster, 'back', 'again');
 });
 
 test('without a leader, verbs that need one say why at the same time, and a snapshot is taken', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const [one, ...others] = cluster.status().nodes.map(({ id }) => id);
   const [two = '', three = ''] = others;

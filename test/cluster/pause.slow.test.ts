@@ -5,13 +5,14 @@ import type { ClusterView, ReadMode, TransportKind } from '../../src/control/ind
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTimeouts, steadyTiming } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   othersThan,
   patienceMs,
-  readAnyhow,
+  read,
   withClient,
-  writeAnyhow,
+  writeToLeader,
 } from './fault-cluster.js';
 
 function stateOf(cluster: LocalCluster, id: string): string | undefined {
@@ -30,37 +31,42 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
       test(`a ${reads} read that waited in the socket of a paused leader is not stale`, async () => {
         await using cluster = await LocalCluster.start({
+          ...steadyTimeouts,
           ...(await clusterPorts()),
           transport,
           reads,
         });
         await cluster.waitForReady();
-        await writeAnyhow(cluster, 'key', 'old');
+        await writeToLeader(cluster, 'key', 'old');
         const old = await leaderAfter(cluster, null);
         await withClient(cluster, old, async (client) => {
           await cluster.pause(old);
           assert.equal(stateOf(cluster, old), 'paused');
           const answers = Promise.allSettled([client.get('key'), client.set('other', 'x')]);
           await leaderAfter(cluster, old);
-          await writeAnyhow(cluster, 'key', 'new');
+          await writeToLeader(cluster, 'key', 'new');
           await cluster.resume(old);
           assert.equal(stateOf(cluster, old), 'running');
-          const [read] = await answers;
-          if (read.status === 'fulfilled') assert.equal(read.value, 'new');
-          else assert.match(String(read.reason), /not leader|UNCERTAIN/);
+          const [waited] = await answers;
+          if (waited.status === 'fulfilled') assert.equal(waited.value, 'new');
+          else assert.match(String(waited.reason), /not leader|UNCERTAIN/);
         });
         await assertEqualLogs(cluster);
-        assert.equal(await readAnyhow(cluster, old, 'key'), 'new');
+        assert.equal(await read(cluster, old, 'key'), 'new');
       });
     }
 
     test('a resumed node catches up with everything that it missed', async () => {
-      await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
+      await using cluster = await LocalCluster.start({
+        ...steadyTiming,
+        ...(await clusterPorts()),
+        transport,
+      });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
       const paused = leader === 'n1' ? 'n2' : 'n1';
       await cluster.pause(paused);
-      for (let at = 0; at < 100; at += 1) await writeAnyhow(cluster, `key:${at}`, 'value');
+      for (let at = 0; at < 100; at += 1) await writeToLeader(cluster, `key:${at}`, 'value');
       await cluster.resume('all');
       await assertEqualLogs(cluster);
       const own = eventsOf(cluster, paused);
@@ -68,7 +74,11 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     });
 
     test('a paused node can be killed and restarted', async () => {
-      await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
+      await using cluster = await LocalCluster.start({
+        ...steadyTiming,
+        ...(await clusterPorts()),
+        transport,
+      });
       await cluster.waitForReady();
       for (let life = 0; life < 3; life += 1) {
         await cluster.pause('n2');
@@ -82,7 +92,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
 }
 
 test('a pause or resume that is not possible is refused with a code and a reason', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
   await assert.rejects(cluster.resume('n1'), refused(/n1 is not paused/));
@@ -98,7 +108,7 @@ test('a pause or resume that is not possible is refused with a code and a reason
 });
 
 test('pauses and resumes that overlap leave the cluster healthy', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
     const resume = cluster.resume('n1');
@@ -110,7 +120,7 @@ test('pauses and resumes that overlap leave the cluster healthy', async () => {
 });
 
 test('a node that is paused again before it has resumed is paused, and all three calls return', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await Promise.all([cluster.pause('n1'), cluster.resume('n1'), cluster.pause('n1')]);
   assert.equal(stateOf(cluster, 'n1'), 'paused');
   await cluster.resume('n1');
@@ -118,7 +128,7 @@ test('a node that is paused again before it has resumed is paused, and all three
 });
 
 test('a change of members goes on at the next leader when its own is paused in the middle', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);
   for (const other of othersThan(cluster, old)) await cluster.cut(old, other, { oneWay: true });
@@ -132,7 +142,7 @@ test('a change of members goes on at the next leader when its own is paused in t
 });
 
 test('closing a cluster gracefully resumes a paused node and stops it', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close();
@@ -140,7 +150,7 @@ test('closing a cluster gracefully resumes a paused node and stops it', async (t
 });
 
 test('closing a cluster by force kills a paused node', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close({ force: true });
@@ -155,7 +165,10 @@ function threadResourceCount(): number {
 
 test('a cluster with many faults leaves no thread and no port behind', async (t) => {
   const before = threadResourceCount();
-  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) }),
+  );
   await cluster.waitForReady();
   assert.ok(threadResourceCount() > before);
   await cluster.link('n1', 'n2', { delayMs: 5000 });
@@ -170,7 +183,7 @@ test('a cluster with many faults leaves no thread and no port behind', async (t)
 });
 
 test('a paused node refuses admin commands, and `all` skips it', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await assert.rejects(cluster.snapshot('n2'), { code: 'LETO_NODE_STATE', message: /paused/ });

@@ -6,6 +6,7 @@ import { openRecording } from '../../src/cli/cluster/show/open-recording.js';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 test('of two recordings that begin at the same time one is refused', async (t) => {
   const folder = temporaryFolder(t);
@@ -21,7 +22,10 @@ test('of two recordings that begin at the same time one is refused', async (t) =
 
 test('a running cluster is recorded from any time on, until it is told to stop', async (t) => {
   const file = join(temporaryFolder(t), 'run.jsonl');
-  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) }),
+  );
   await cluster.waitForReady();
   const stop = () => cluster.dispatch({ type: 'record', isOn: false });
   await assert.rejects(stop(), { code: 'LETO_NODE_STATE', message: /nothing is being recorded/ });

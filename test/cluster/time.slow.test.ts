@@ -5,21 +5,24 @@ import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { type ClusterEvent, leaderOf, type TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
+import { retryUntil } from '../helpers/leto.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
+import { countRetry } from '../helpers/retries.js';
+import { steadyTimeouts } from '../helpers/timing.js';
 import {
   assertEqualLogs,
-  keepLeader,
   othersThan,
   patienceMs,
   withClient,
-  writeAnyhow,
+  writeToLeader,
 } from './fault-cluster.js';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
 /** More steps than any of these tests needs. */
 const stepsMax = 200;
 
+/** The timers are the subject here, so the cluster has the product's default timing. */
 async function readyCluster(
   t: TestContext,
   transport: TransportKind,
@@ -34,20 +37,32 @@ async function readyCluster(
 }
 
 /**
+ * Slows time down, and resolves with the leader. A busy machine delays heartbeats by real time, so that
+ * there is no election now but those that the test causes.
+ */
+async function keepLeader(cluster: LocalCluster): Promise<string> {
+  await cluster.speed(0.05);
+  await cluster.waitForReady(patienceMs);
+  return leaderAfter(cluster, null);
+}
+
+/**
  * Stops time while all nodes follow one leader, and resolves with it. On a busy machine the stop may come in
  * the middle of an election, which would then last for ever.
  */
 async function stopTime(cluster: LocalCluster): Promise<string> {
-  for (;;) {
+  await retryUntil('time stopped during an election', async () => {
     await cluster.waitForReady(patienceMs);
     await cluster.speed(0);
     const { nodes } = cluster.status();
     const leader = nodes.find(({ role }) => role === 'leader');
     const follows = (node: (typeof nodes)[number]) =>
       node.term === leader?.term && node.leader === leader?.id;
-    if (leader && nodes.every(follows)) return leader.id;
+    if (leader && nodes.every(follows)) return true;
     await cluster.speed(1);
-  }
+    return false;
+  });
+  return leaderAfter(cluster, null);
 }
 
 function rolesOf(cluster: LocalCluster): string {
@@ -171,6 +186,7 @@ async function assertLossSplits(
       return;
     } catch (error) {
       if (failures === failuresMax) throw error;
+      countRetry('the vote did not split');
     }
     await Promise.all([cluster.heal(), cluster.resume('all'), cluster.restart('all')]);
     await cluster.waitForReady(patienceMs);
@@ -314,17 +330,17 @@ test('a cluster whose time is stopped closes even while a client waits', async (
 });
 
 test('a leader that was paused while time ran faster serves no lease read of old values', async (t) => {
-  const starting = LocalCluster.start({ port: 0, nodes: 3, reads: 'lease' });
+  const starting = LocalCluster.start({ ...steadyTimeouts, port: 0, nodes: 3, reads: 'lease' });
   const cluster = await endWithTest(t, starting);
   await cluster.waitForReady();
-  await writeAnyhow(cluster, 'k', 'old');
+  await writeToLeader(cluster, 'k', 'old');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0.01);
   await cluster.isolate(old);
   await cluster.pause(old);
   await cluster.speed(1);
   await leaderAfter(cluster, old);
-  await writeAnyhow(cluster, 'k', 'new');
+  await writeToLeader(cluster, 'k', 'new');
   await cluster.speed(0.01);
   // The request waits in the socket when the node resumes.
   const { respPort } = cluster.status().nodes.find(({ id }) => id === old) ?? {};

@@ -3,10 +3,13 @@ import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { endWithTest } from '../helpers/resources.js';
-import { keepLeader } from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 async function readyCluster(t: TestContext): Promise<LocalCluster> {
-  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) }),
+  );
   await cluster.waitForReady();
   return cluster;
 }
@@ -53,7 +56,7 @@ test('undo skips what somebody has repaired since, and brings back healed links'
 
 test('an alignment that waits for the leader to be lost is shown, and can be undone', async (t) => {
   const cluster = await readyCluster(t);
-  await keepLeader(cluster);
+
   await cluster.align();
   assert.equal(cluster.status().faults.alignArmed, true);
   await cluster.dispatch({ type: 'undo' });

@@ -7,7 +7,8 @@ import type { Biography } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { turn } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
-import { keepLeader, withClient, write, writeAnyhow } from './fault-cluster.js';
+import { steadyTiming } from '../helpers/timing.js';
+import { withClient, write } from './fault-cluster.js';
 
 const uncertain = /UNCERTAIN/;
 
@@ -29,26 +30,17 @@ const lastIndexOf = (cluster: LocalCluster, id: string) =>
 
 /** Writes to a leader that is cut off. Resolves with its id and the index of the entry. */
 async function writeInVain(cluster: LocalCluster): Promise<{ old: string; index: number }> {
-  for (;;) {
-    const old = await leaderAfter(cluster, null);
-    await cluster.isolate(old);
-    const error = await withClient(cluster, old, (client) => client.set('k', 'v')).then(
-      () => null,
-      (reason: Error) => reason,
-    );
-    if (uncertain.test(error?.message ?? '')) {
-      return { old, index: lastIndexOf(cluster, old) };
-    }
-    await cluster.heal();
-    await cluster.waitForReady();
-  }
+  const old = await leaderAfter(cluster, null);
+  await cluster.isolate(old);
+  await assert.rejects(write(cluster, old, 'k', 'v'), uncertain);
+  return { old, index: lastIndexOf(cluster, old) };
 }
 
 test('an entry that a partition cost is told whole: holder, client, answer and what replaced it', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { old, index } = await writeInVain(cluster);
-  await writeAnyhow(cluster, 'k', 'other');
+  await write(cluster, await leaderAfter(cluster, old), 'k', 'other');
   await cluster.heal();
   const dropped = (biography: Biography) =>
     biography.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
@@ -65,9 +57,9 @@ test('an entry that a partition cost is told whole: holder, client, answer and w
 });
 
 test('a killed leader takes no knowledge with it, and its client is known to have no answer', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
-  const old = await keepLeader(cluster);
+  const old = await leaderAfter(cluster, null);
   await cluster.isolate(old);
   await withClient(cluster, old, async (client) => {
     const before = lastIndexOf(cluster, old);
@@ -84,15 +76,15 @@ test('a killed leader takes no knowledge with it, and its client is known to hav
 });
 
 test('a committed entry is known after a snapshot that covers it, and after restarts', async () => {
-  await using cluster = await LocalCluster.start(await clusterPorts());
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
-  const leader = await keepLeader(cluster);
+  const leader = await leaderAfter(cluster, null);
   await write(cluster, leader, 'k', 'v');
   const log = await cluster.ask({ type: 'log', node: leader, from: null, to: null });
   const index = log.entries.find(({ command }) => command === 'SET k v')?.index ?? 0;
   await cluster.snapshot('all');
   await cluster.kill('all');
-  await cluster.speed(1);
+
   await cluster.restart('all');
   const [entry] = (await cluster.why(index)).entries;
   assert.equal(entry?.fate, 'committed');

@@ -7,6 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { raftdPorts } from '../../src/cli/leto/flags.js';
 import { reservePorts, reserveRaftdPorts } from '../helpers/ports.js';
+import { countRetry } from '../helpers/retries.js';
 import { root } from '../style/source-files.js';
 import { type Block, commandsOf } from './markdown.js';
 
@@ -83,6 +84,7 @@ export class Walk {
     let differences = await this.#follow(block);
     for (let attempt = 1; attempt < attemptsMax; attempt += 1) {
       if (!differences.some((text) => leaderless.test(text))) break;
+      countRetry('another node led than the document supposes');
       await this.#letFirstNodeLead();
       differences = await this.#follow(block);
     }

@@ -6,6 +6,7 @@ import type { Status } from '../../src/control/index.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program, programFile } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
@@ -22,7 +23,7 @@ function attach(t: TestContext): Terminal {
 
 test('attach shows a cluster of another process, and leaves it running', options, async (t) => {
   const port = String(await reservePorts(3));
-  assert.equal((await program.run('up', '-d', '-p', port)).code, 0);
+  assert.equal((await program.run('up', '-d', '-p', port, ...steadyFlags)).code, 0);
   const terminal = attach(t);
   await terminal.shows(/serving, 3 of 3 nodes/);
   await terminal.shows(/> n1/);

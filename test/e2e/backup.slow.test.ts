@@ -7,18 +7,25 @@ import { rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes, LetoProcess, patiently, until } from '../helpers/leto.js';
+import { LetoNodes, LetoProcess, until } from '../helpers/leto.js';
 import { connectTo, missingOn, WriteLoad } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { countRetry } from '../helpers/retries.js';
+import { steadyFlags } from '../helpers/timing.js';
+
+const backupAttemptsMax = 10;
 
 /** Takes a backup, and another one when an election was in its way, which is all that a user can do. */
 async function backUp(run: () => LetoProcess): Promise<LetoProcess> {
-  for (;;) {
-    const backup = run();
-    if ((await backup.ended()) === 0 || !backup.log.includes('not leader')) return backup;
+  let backup = run();
+  for (let attempt = 1; attempt < backupAttemptsMax; attempt += 1) {
+    if ((await backup.ended()) === 0 || !backup.log.includes('not leader')) break;
+    countRetry('a backup was refused');
+    backup = run();
   }
+  return backup;
 }
 
 test('three nodes are backed up under load, all are lost, and a new cluster has every write', async (t) => {
@@ -67,7 +74,7 @@ test('leto-cluster: a backup of one node becomes a cluster of three', async (t) 
   const program = await Program.create(t);
   const port = await reservePorts(4);
   const file = join(program.home, 'backup');
-  const up = ['up', '-d', '--port', `${port}`];
+  const up = ['up', '-d', '--port', `${port}`, ...steadyFlags];
   assert.equal((await program.run(...up, '-n', '1')).code, 0);
   const client = connectTo(t, port);
   await client.connect();
@@ -86,7 +93,7 @@ test('leto-cluster: a backup of one node becomes a cluster of three', async (t) 
   for (const at of [0, 1, 2]) {
     const reader = connectTo(t, port + at);
     await reader.connect();
-    assert.equal(await patiently(() => reader.get('a')), '1');
+    assert.equal(await reader.get('a'), '1');
   }
 });
 

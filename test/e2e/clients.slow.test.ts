@@ -8,8 +8,8 @@ import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf } from '../../src/control/index.js';
-import { lastingLeader } from '../helpers/lasting-leader.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { missing, redisCli } from '../helpers/tools.js';
 
 const run = promisify(execFile);
@@ -19,7 +19,7 @@ let cluster: LocalCluster;
 let leaderPort = 0;
 let followerPort = 0;
 before(async () => {
-  cluster = await endWithTest(file, LocalCluster.start({ port: 0, ...lastingLeader }));
+  cluster = await endWithTest(file, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   leaderPort = leader?.respPort ?? 0;

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { type MessageNote, termOf } from '../../src/control/index.js';
+import { retryUntil } from '../helpers/leto.js';
 import { turn } from '../helpers/load.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
@@ -21,7 +22,8 @@ before(async () => {
   program = Program.create(file);
   const size = { columns: 120, rows: 40 };
   const env = { NO_COLOR: undefined };
-  cockpit = await Cockpit.open(file, { program, nodes: 5, ...size, env });
+  // An audience sees the product's default timing.
+  cockpit = await Cockpit.open(file, { program, nodes: 5, ...size, env, timing: [] });
 });
 
 const reportOf = (id: string) => cockpit.view().nodes.find((node) => node.id === id)?.report;
@@ -36,7 +38,7 @@ test(
     await cockpit.isSeen(/ {2}0\.5x/, '1', '[');
     await cockpit.isSeen(/ {2}0\.2x/, '[');
     await cockpit.isSeen(/ {2}0\.1x/, '[');
-    for (let isCut = false; !isCut; ) {
+    await retryUntil('the leader stepped down before it was written to', async () => {
       await cockpit.untilReady();
       const leader = cockpit.leader();
       const others = cockpit.view().nodes.flatMap(({ id }) => (id === leader ? [] : [id]));
@@ -49,10 +51,11 @@ test(
       }
       await cockpit.isSeen(/ {2}writing/, 'w');
       await cockpit.until(() => isAhead(leader) || reportOf(leader)?.role !== 'leader');
-      isCut = isAhead(leader);
+      const isCut = isAhead(leader);
       await cockpit.isSeen(/^leto-cluster (?!.*writing)/, 'w');
       if (!isCut) await cockpit.isSeen(/links, messages per second: no faults/, 'h');
-    }
+      return isCut;
+    });
     for (const speed of ['0.2', '0.5', '1']) {
       await cockpit.isSeen(new RegExp(`you did: leto-cluster speed ${speed}\n`), ']');
     }
@@ -72,14 +75,14 @@ function isAhead(id: string): boolean {
 }
 
 test('an election can be stepped through, message by message', options, async () => {
-  for (;;) {
+  await retryUntil('time stopped during an election', async () => {
     await cockpit.untilReady();
     await cockpit.isSeen(/time is stopped: n runs the first/, '1', 'Space');
     await cockpit.until(({ held }) => held.length > 0);
-    if (cockpit.leader() !== '') break;
-    // An election began just before.
+    if (cockpit.leader() !== '') return true;
     await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
-  }
+    return false;
+  });
   const term = termOf(cockpit.view());
   await cockpit.isSeen(/you did: leto-cluster kill leader/, 'L');
   await cockpit.until(() => cockpit.leader() === '');

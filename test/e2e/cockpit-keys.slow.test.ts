@@ -5,6 +5,7 @@ import { rmSync, statSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { keyBindings } from '../../src/control/index.js';
 import { eventRuns, runWords } from '../../src/picture/index.js';
+import { retryUntil } from '../helpers/leto.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
@@ -70,17 +71,11 @@ test(
   't transfers leadership to the selected node, s makes it take a snapshot',
   options,
   async () => {
-    let id = '';
-    await cockpit.does('transfer', ['t'], async () => {
-      id = follower();
-      await cockpit.select(id);
-    });
-    // An election may have made it the leader before.
-    await cockpit.until(
-      ({ events }) =>
-        cockpit.leader() === id ||
-        events.some(({ event, target }) => event === 'transferStarted' && target === id),
-    );
+    await cockpit.untilReady();
+    const id = follower();
+    await cockpit.select(id);
+    await cockpit.does('transfer', ['t']);
+    await cockpit.until(() => cockpit.leader() === id);
     await cockpit.does('snapshot', ['s']);
     await cockpit.until(() => (node(id)?.report?.snapshotIndex ?? 0) > 0);
   },
@@ -147,7 +142,9 @@ test(
 );
 
 test('e makes one election timer expire, and R starts and stops a recording', options, async () => {
-  await cockpit.does('timeout', ['e'], () => cockpit.select(follower()));
+  await cockpit.untilReady();
+  await cockpit.select(follower());
+  await cockpit.does('timeout', ['e']);
   await cockpit.isSeen(/REC 0:0[1-9]/, 'R');
   await cockpit.until(({ faults }) => faults.recording !== null);
   const { file = '' } = cockpit.view().faults.recording ?? {};
@@ -170,12 +167,12 @@ async function step(): Promise<void> {
  */
 async function actOnMessage(key: string, verb: string): Promise<void> {
   const done = `you did: leto-cluster ${verb} `;
-  for (let isDone = false; !isDone; ) {
+  await retryUntil('a key met a timer instead of a message', async () => {
     do await step();
     while (cockpit.view().held[0]?.type !== 'message');
     const answer = new RegExp(`${done}|failed: leto-cluster ${verb}|this is a timer`);
-    isDone = (await cockpit.isSeen(answer, key)).includes(done);
-  }
+    return (await cockpit.isSeen(answer, key)).includes(done);
+  });
 }
 
 test('while time is stopped a held event is chosen, delayed, lost and run', options, async () => {
@@ -227,28 +224,23 @@ test(
     await cockpit.until(() => node('n4') === undefined);
     await cockpit.does('add --learner', ['A']);
     await cockpit.until(() => isVoter() === false);
-    await cockpit.does('promote n4', ['V'], () => cockpit.select('n4'));
+    await cockpit.select('n4');
+    await cockpit.does('promote n4', ['V']);
     await cockpit.until(() => isVoter() === true);
-    await cockpit.does('remove n4', ['d', 'y'], () => cockpit.select('n4'));
+    await cockpit.select('n4');
+    await cockpit.does('remove n4', ['d', 'y']);
     await cockpit.until(({ nodes }) => nodes.length === 3);
   },
 );
 
 test(': sends a command to the selected node, arrows recall the last one', options, async () => {
-  for (let isDone = false; !isDone; ) {
-    await cockpit.untilReady();
-    await cockpit.select(cockpit.leader());
-    const screen = await cockpit.isSeen(/n\d> set a "b c"\n(OK|✗)/, ':', 'set a "b c"', 'Enter');
-    isDone = screen.includes('\nOK');
-  }
+  await cockpit.untilReady();
+  await cockpit.select(cockpit.leader());
+  const written = await cockpit.isSeen(/n\d> set a "b c"\n(OK|✗)/, ':', 'set a "b c"', 'Enter');
+  assert.match(written, /\nOK/);
   await cockpit.isSeen(/> set a "b c"_/, ':', 'Up');
   await cockpit.isSeen(/> get a_/, 'C-u', 'get a');
-  let screen = await cockpit.isSeen(/> get a\n("b c"|✗)/, 'Enter');
-  // An election refuses reads too.
-  while (!screen.includes('> get a\n"b c"')) {
-    await cockpit.untilReady();
-    screen = await cockpit.isSeen(/> get a\n("b c"|✗)/, ':', 'get a', 'Enter');
-  }
+  assert.match(await cockpit.isSeen(/> get a\n("b c"|✗)/, 'Enter'), /> get a\n"b c"/);
 });
 
 test(': takes verbs with completion, and > sends any word to the node', options, async () => {

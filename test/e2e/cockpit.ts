@@ -2,12 +2,14 @@
  * Drives the terminal UI of a real cluster by keys, and reads its view through the control socket.
  */
 
+import assert from 'node:assert/strict';
 import { ControlClient } from '../../src/cluster/index.js';
 import { type ClusterView, isReady, leaderOf } from '../../src/control/index.js';
 import { turn } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { type Program, programFile } from '../helpers/program.js';
 import { type Ending, endWithTest } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { Terminal } from './terminal.js';
 
 interface CockpitOptions {
@@ -16,6 +18,8 @@ interface CockpitOptions {
   readonly columns: number;
   readonly rows: number;
   readonly env?: NodeJS.ProcessEnv;
+  /** The flags for the timing of the cluster; `steadyFlags` by default. */
+  readonly timing?: readonly string[];
 }
 
 export class Cockpit {
@@ -30,11 +34,11 @@ export class Cockpit {
   }
 
   static async open(t: Ending, options: CockpitOptions): Promise<Cockpit> {
-    const { program, nodes, columns, rows } = options;
+    const { program, nodes, columns, rows, timing = steadyFlags } = options;
     const env = { ...program.env, TERM: 'xterm-256color', ...options.env };
     const terminal = new Terminal(t, columns, rows, env);
     const port = await reservePorts(nodes + 1);
-    const command = `${process.execPath} ${programFile} up -n ${nodes} -p ${port}`;
+    const command = `${process.execPath} ${programFile} up -n ${nodes} -p ${port} ${timing.join(' ')}`;
     terminal.keys(`${command} 2>${program.home}/stderr; echo ended with $?`, 'Enter');
     await terminal.shows(/serving, (\d) of \1 nodes/);
     process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
@@ -76,24 +80,18 @@ export class Cockpit {
     await this.isSeen(new RegExp(`^> ${id} `, 'm'), ...Array.from({ length: at }, () => 'j'));
   }
 
-  /**
-   * Presses keys until their command succeeds, since it may need a leader while there is none.
-   * `prepare` runs before each attempt.
-   */
-  async does(command: string, keys: readonly string[], prepare = async () => {}): Promise<void> {
-    for (;;) {
-      await this.untilReady();
-      await prepare();
-      // Clears the message line, so that an earlier command is not taken for this one.
-      await this.isSeen(/time is running; press space to stop it/, 'n');
-      // A confirmation that arrives together with its key would count as pasted.
-      const isConfirmed = keys.at(-1) === 'y';
-      if (isConfirmed) await this.isSeen(/\(y\/N\)/, ...keys.slice(0, -1));
-      const screen = await this.isSeen(
-        new RegExp(`^(you did|failed): leto-cluster ${command}`, 'm'),
-        ...(isConfirmed ? ['y'] : keys),
-      );
-      if (/^you did/m.test(screen)) return;
-    }
+  /** Presses keys once the cluster is ready, and checks that their command succeeds. */
+  async does(command: string, keys: readonly string[]): Promise<void> {
+    await this.untilReady();
+    // Clears the message line, so that an earlier command is not taken for this one.
+    await this.isSeen(/time is running; press space to stop it/, 'n');
+    // A confirmation that arrives together with its key would count as pasted.
+    const isConfirmed = keys.at(-1) === 'y';
+    if (isConfirmed) await this.isSeen(/\(y\/N\)/, ...keys.slice(0, -1));
+    const screen = await this.isSeen(
+      new RegExp(`^(you did|failed): leto-cluster ${command}`, 'm'),
+      ...(isConfirmed ? ['y'] : keys),
+    );
+    assert.match(screen, /^you did/m);
   }
 }

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { until } from '../helpers/leto.js';
 import { Program } from '../helpers/program.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 interface StatusDocument {
   readonly leader: string | null;
@@ -19,7 +21,7 @@ interface StatusDocument {
 test('`up -d` runs without a damaged node, exits with 4, and remove and add replace it', async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
-  const start = ['up', '-d', '--port', '0', '--data-dir', dataDir, '--json'];
+  const start = ['up', '-d', '--port', '0', '--data-dir', dataDir, '--json', ...steadyFlags];
   assert.equal((await program.run(...start)).code, 0);
   assert.equal((await program.run('down')).code, 0);
   rmSync(join(dataDir, 'n2', 'raft-log', 'CURRENT'));
@@ -47,7 +49,9 @@ test('`up -d` runs without a damaged node, exits with 4, and remove and add repl
   );
   const effects = { isolate: 'running', pause: 'paused', kill: 'dead' };
   for (const [verb, state] of Object.entries(effects)) {
-    const met = JSON.parse((await program.runPatiently(verb, 'leader', '--json')).stdout);
+    // The fault before may have deposed the leader.
+    await until(async () => JSON.parse((await program.run('status', '--json')).stdout).ready);
+    const met = JSON.parse((await program.run(verb, 'leader', '--json')).stdout);
     assert.deepEqual([met.verb, met.nodes.length], [verb, 1]);
     const [id] = met.nodes;
     const { nodes, links } = JSON.parse(

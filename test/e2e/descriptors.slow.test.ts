@@ -7,10 +7,10 @@ import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
 import { encodeRequest } from '../../src/resp/index.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program, programFile } from '../helpers/program.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 const openFilesMax = 256;
 const clientCount = 600;
@@ -43,7 +43,7 @@ async function firstAnswer(port: number, t: TestContext): Promise<string> {
 test('more clients than files cost no node its disk, its peers or its restart', async (t) => {
   const program = Program.create(t);
   const port = await reservePorts(3);
-  await upWithFewFiles(program, t, '--port', `${port}`, ...lastingLeaderFlags);
+  await upWithFewFiles(program, t, '--port', `${port}`, ...steadyFlags);
   const before = await statusOf(program);
   const answers = await Promise.all(
     Array.from({ length: clientCount }, (_, at) => firstAnswer(port + (at % 3), t)),

@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { patiently, until } from '../helpers/leto.js';
+import { until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 /** The first thread that rounds a certain number gets it wrong, and no other ever does. */
 const plantedBug = `
@@ -36,10 +37,19 @@ for (const transport of ['message-port', 'tcp']) {
       return stdout;
     };
     const ports = ['-p', `${port}`, '--raft-port', `${raftPort}`];
-    await run('up', '-d', ...ports, '--transport', transport, '--follower', 'proxy');
+    await run(
+      'up',
+      '-d',
+      ...ports,
+      '--transport',
+      transport,
+      '--follower',
+      'proxy',
+      ...steadyFlags,
+    );
     const client = connectTo(t, port);
     await client.connect();
-    await patiently(() => client.set('k', 0));
+    await client.set('k', 0);
     // The node that answers may be the one that stops.
     await client.eval("redis.call('set', 'k', math.floor(ARGV[1]))", 0, 4711.5).catch(() => {});
 
@@ -65,7 +75,7 @@ for (const transport of ['message-port', 'tcp']) {
     for (const { respPort } of nodes) {
       const reader = connectTo(t, respPort);
       await reader.connect();
-      assert.equal(await patiently(() => reader.get('k')), '4711');
+      assert.equal(await reader.get('k'), '4711');
     }
   });
 }

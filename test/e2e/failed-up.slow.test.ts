@@ -24,11 +24,14 @@ async function listed(program: Program): Promise<Line[]> {
   }));
 }
 
+/** Names and folders do not depend on the size of a cluster, and one node starts fastest. */
+const upAlone = ['up', '-d', '-n', '1', '--port', '0'];
+
 /** Returns a program with a stopped cluster, and the data folder of that cluster. */
 async function withStopped(t: TestContext): Promise<[Program, string]> {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
-  const { code, stderr } = await program.run('up', '-d', '--port', '0', '--data-dir', dataDir);
+  const { code, stderr } = await program.run(...upAlone, '--data-dir', dataDir);
   assert.equal(code, 0, stderr);
   assert.equal((await program.run('down')).code, 0);
   return [program, dataDir];
@@ -126,11 +129,11 @@ test('a command that fails leaves the file that it would have written', async (t
 test('a temporary cluster gives its name back to the stopped one', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
-  assert.equal((await program.run('up', '-d', '--port', '0')).code, 0);
+  assert.equal((await program.run(...upAlone)).code, 0);
   assert.equal((await listed(program))[0]?.state, 'running');
   assert.equal((await program.run('destroy')).code, 0);
   assert.deepEqual(await listed(program), stopped);
-  assert.equal((await program.run('up', '-d', '--port', '0')).code, 0);
+  assert.equal((await program.run(...upAlone)).code, 0);
   assert.equal((await program.run('down')).code, 0);
   assert.deepEqual(await listed(program), stopped);
   assert.match((await program.run('destroy')).stdout, /destroyed default and its data/);

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
-import { LetoProcess, patiently, until } from '../helpers/leto.js';
+import { LetoProcess, until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 /** Makes the host throw when a script calls one certain command. The message quotes a value, as V8's often do. */
 const plantedBug = `
@@ -31,14 +31,14 @@ test('an entry that stops every node is named, and the state before it is restor
   t.after(() => Object.assign(process.env, { NODE_OPTIONS: options, LETO_THREAD_OPTIONS: '' }));
   const port = await reservePorts(4);
   const up = (folder: string, ...flags: string[]) =>
-    program.run('up', '-d', '-p', `${port}`, '--data-dir', folder, ...flags);
-  const { leader } = JSON.parse((await up(data, '--json', ...lastingLeaderFlags)).stdout);
+    program.run('up', '-d', '-p', `${port}`, '--data-dir', folder, ...steadyFlags, ...flags);
+  const { leader } = JSON.parse((await up(data, '--json')).stdout);
   const client = connectTo(t, port + Number(leader.slice(1)) - 1);
   await client.connect();
-  await patiently(() => client.set('kept', 'yes'));
-  await patiently(() =>
-    client.eval("redis.call('set', 'half', 1) redis.call(ARGV[1])", 0, 'secret-word'),
-  ).catch(() => {});
+  await client.set('kept', 'yes');
+  await client
+    .eval("redis.call('set', 'half', 1) redis.call(ARGV[1])", 0, 'secret-word')
+    .catch(() => {});
 
   const failure =
     /cannot apply the log entry at index (\d+) \(EVAL\): RangeError in String\.planted\. .* -before-index \1"/;
@@ -72,5 +72,5 @@ test('an entry that stops every node is named, and the state before it is restor
   assert.equal((await up(rescued)).code, 0);
   const reader = connectTo(t, port);
   await reader.connect();
-  assert.deepEqual(await patiently(() => reader.mget('kept', 'half')), ['yes', null]);
+  assert.deepEqual(await reader.mget('kept', 'half'), ['yes', null]);
 });

@@ -7,18 +7,18 @@ import { isReady } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { leaderIn, missingOn, WriteLoad } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { testKilledLeaders, testKillOfAll } from './kills.js';
 
 const patienceMs = 60_000;
 
-testKilledLeaders('message-port', 20);
+// With the product's default timing, followers notice a dead leader only by their election timeouts.
+testKilledLeaders('message-port', 20, {});
 testKilledLeaders('tcp', 20);
 testKillOfAll('tcp');
 
 test('leaders are stopped gracefully under writes, and no write is left uncertain (3.10)', async () => {
-  // A late heartbeat would depose a leader with writes. A transfer must end before a stop takes too long.
-  const electionTimeoutMs = [2000, 4000] as const;
-  await using cluster = await LocalCluster.start({ ...(await clusterPorts()), electionTimeoutMs });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);
   for (let round = 0; round < 10; round += 1) {

@@ -7,6 +7,7 @@ import type { Status } from '../../src/control/index.js';
 import { reservePorts } from '../helpers/ports.js';
 import { fileAppears, Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
@@ -25,7 +26,8 @@ async function done(...args: string[]): Promise<string> {
 test('a cluster recovers from pause, cut, partition, isolate, link and disk', async () => {
   const readyFile = join(program.home, 'ready.json');
   const port = String(await reservePorts(5));
-  const up = program.start('up', '--headless', '-n', '5', '-p', port, '--ready-file', readyFile);
+  const flags = ['-n', '5', '-p', port, '--ready-file', readyFile, ...steadyFlags];
+  const up = program.start('up', '--headless', ...flags);
   await fileAppears(readyFile);
 
   await breakLinks();

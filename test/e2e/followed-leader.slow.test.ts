@@ -10,8 +10,9 @@ import { Cluster as ClusterClient, Redis } from 'ioredis';
 import { createCluster } from 'redis';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { type ClusterView, type FollowerMode, leaderOf } from '../../src/control/index.js';
-import { leaderAfter, transferTo } from '../helpers/lasting-leader.js';
+import { leaderAfter } from '../helpers/lasting-leader.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 interface Counter {
   incr(key: string): Promise<number>;
@@ -21,7 +22,7 @@ const host = '127.0.0.1';
 
 /** Starts a cluster, and returns the ports of its nodes and a function that kills the leader. */
 async function startFor(t: TestContext, follower: FollowerMode) {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, follower }));
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0, follower }));
   await cluster.waitForReady();
   return {
     ports: cluster.addresses().map(({ port }) => port),
@@ -79,7 +80,10 @@ test('ioredis as a client of Redis Sentinel', async (t) => {
 });
 
 test('a plain client of a leader that loses its leadership, which notices nothing', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, follower: 'proxy' }));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
+  );
   await cluster.waitForReady();
   const leader = await leaderAfter(cluster, null);
   const { port } = cluster.addresses().find(({ id }) => id === leader) ?? {};
@@ -101,7 +105,10 @@ test('a plain client of a leader that loses its leadership, which notices nothin
 });
 
 test('plain clients of a node that begins to lead, which notice nothing', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, follower: 'proxy' }));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
+  );
   await cluster.waitForReady();
   const { leader } = cluster.status();
   const next = cluster.addresses().find(({ id }) => id !== leader);
@@ -111,7 +118,7 @@ test('plain clients of a node that begins to lead, which notice nothing', async 
   const client = connect();
   await client.incr('count');
   const taken = names.map((name) => connect().blpop(name, 0));
-  await transferTo(cluster, next.id);
+  await cluster.transfer(next.id);
   for (const name of names) await client.rpush(name, name);
   assert.deepEqual(
     await Promise.all(taken),
@@ -125,7 +132,10 @@ test('plain clients of a node that begins to lead, which notice nothing', async 
 });
 
 test('a plain client of a follower that forwards, which notices nothing', async (t) => {
-  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, follower: 'proxy' }));
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
+  );
   await cluster.waitForReady();
   const { leader, nodes } = await cluster.status();
   const follower = nodes.find(({ id }) => id !== leader);

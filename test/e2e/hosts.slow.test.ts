@@ -15,7 +15,7 @@ import { Workload } from '../../src/check/workload.js';
 import { ClientConnection, type RespReply } from '../../src/client/index.js';
 import type { Address } from '../../src/control/index.js';
 import { judge } from '../../src/linearizability/judge.js';
-import { LetoProcess } from '../helpers/leto.js';
+import { LetoProcess, until } from '../helpers/leto.js';
 import { turn } from '../helpers/load.js';
 import { atEnd, temporaryFolder } from '../helpers/resources.js';
 import { Hosts, withoutHosts } from './hosts.js';
@@ -72,7 +72,7 @@ class LetoHosts {
 
   /** Resolves when the host has noticed that it does not hear this leader. Another may lead by then. */
   async untilLost(host: number, leader: number): Promise<void> {
-    while ((await this.leaderKnownTo(host)) === leader) await turn();
+    await until(async () => (await this.leaderKnownTo(host)) !== leader);
   }
 
   /** Resolves with the leader that the host names; null when it knows none. */
@@ -152,7 +152,7 @@ class Load {
 
 async function untilRead(reader: Requester, key: string, address: Address): Promise<void> {
   const plan = { op: 'get', key, value: null, expected: null } as const;
-  while ((await reader.perform(plan, address))?.ok !== true) await turn();
+  await until(async () => (await reader.perform(plan, address))?.ok === true);
 }
 
 /** Cuts links; resolves when the nodes have reacted to that. */

@@ -6,12 +6,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
 import { curl, type HttpReply } from '../helpers/http.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { until } from '../helpers/leto.js';
-import { turn } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { fileAppears, Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 
 const program = Program.create(fileEnding());
@@ -38,23 +37,11 @@ const asks: readonly (readonly [name: string, ask: Ask, skip: string | false])[]
   ['curl', askByCurl, missing('curl')],
 ];
 
-/** Repeats a request during an election, which is all that a user can do. */
-function patient(ask: Ask): Ask {
-  return async (...request) => {
-    for (;;) {
-      const reply = await ask(...request);
-      if (![0, 503, 504].includes(reply.status)) return reply;
-      await turn();
-    }
-  };
-}
-
 async function status(): Promise<Status> {
   return JSON.parse((await program.run('status', '--json')).stdout) as Status;
 }
 
-for (const [name, askOnce, skip] of asks) {
-  const ask = patient(askOnce);
+for (const [name, ask, skip] of asks) {
   test(`${name}: a write at one node is read at all nodes, also after the leader is killed`, {
     skip,
   }, async (t) => {
@@ -62,7 +49,7 @@ for (const [name, askOnce, skip] of asks) {
     const ports = await reservePorts(6);
     const up = program.start(
       ...['up', '--headless', '-p', `${ports}`, '--http-port', `${ports + 3}`],
-      ...['--ready-file', readyFile],
+      ...['--ready-file', readyFile, ...steadyFlags],
     );
     t.after(() => program.run('down', '--all'));
     await fileAppears(readyFile);
@@ -81,19 +68,16 @@ for (const [name, askOnce, skip] of asks) {
 
     const old = leader ?? '';
     assert.equal((await program.run('kill', old)).code, 0);
-    assert.equal((await askOnce('GET', `${urls.get(old)}/healthz`)).status, 0);
+    assert.equal((await ask('GET', `${urls.get(old)}/healthz`)).status, 0);
     // Until the next leader is elected, the answer is 503 or a redirection to the dead leader.
-    assert.equal((await ask('PUT', `${urls.get(follower)}/db/a`, 'two')).status, 200);
+    await until(async () => (await ask('PUT', `${urls.get(follower)}/db/a`, 'two')).status === 200);
     assert.equal((await program.run('restart', old)).code, 0);
-    assert.equal((await ask('GET', `${urls.get(old)}/healthz`)).status, 200);
+    await until(async () => (await ask('GET', `${urls.get(old)}/healthz`)).status === 200);
     assert.deepEqual(await ask('GET', `${urls.get(old)}/db/a`), { status: 200, body: 'two' });
     const told = JSON.parse((await ask('GET', `${urls.get(old)}/status`)).body);
     assert.deepEqual([told.id, told.state], [old, 'running']);
-    // A repeated DELETE may find no key the second time.
-    await until(async () => {
-      await ask('PUT', `${urls.get(old)}/db/a`, 'three');
-      return (await ask('DELETE', `${urls.get(old)}/db/a`)).status === 200;
-    });
+    assert.equal((await ask('PUT', `${urls.get(old)}/db/a`, 'three')).status, 200);
+    assert.equal((await ask('DELETE', `${urls.get(old)}/db/a`)).status, 200);
     for (const url of urls.values()) assert.equal((await ask('GET', `${url}/db/a`)).status, 404);
 
     up.kill('SIGTERM');
@@ -107,7 +91,7 @@ test('a follower replies raft.Server: Not current leader, with the URL of the le
   const passwordFile = join(program.home, 'password');
   await writeFile(passwordFile, 'sesame\n', { mode: 0o600 });
   const flags = ['-p', `${ports}`, '--http-port', `${ports + 3}`, '--password-file', passwordFile];
-  const { code, stderr } = await program.run('up', '-d', ...flags, ...lastingLeaderFlags);
+  const { code, stderr } = await program.run('up', '-d', ...flags, ...steadyFlags);
   assert.equal(code, 0, stderr);
   const { nodes, leader } = await status();
   const follower = nodes.find(({ id }) => id !== leader);

@@ -1,23 +1,22 @@
 /** `leto-cluster up` killed with SIGKILL, and started again. */
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
-import { patiently } from '../helpers/leto.js';
 import { connectTo, turn } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
-import { Program } from '../helpers/program.js';
+import { fileAppears, Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
 test('kill -9 of the whole program during writes loses no acknowledged write [P1]', async (t) => {
   const port = await reservePorts(3);
-  const flags = ['--port', String(port), '--data-dir', join(program.home, 'data')];
-  const child = program.start('up', '--headless', ...flags, ...lastingLeaderFlags);
-  const status = await untilReady();
+  const flags = ['--port', String(port), '--data-dir', join(program.home, 'data'), ...steadyFlags];
+  const { child, status } = await startReady('kept', ...flags);
   const leader = status.nodes.find(({ id }) => id === status.leader);
   const acknowledged: string[] = [];
   const writing = writeUntilGone(t, leader?.respPort ?? 0, acknowledged);
@@ -31,7 +30,7 @@ test('kill -9 of the whole program during writes loses no acknowledged write [P1
   for (const at of [0, 1, 2]) {
     const client = connectTo(t, port + at);
     await client.connect();
-    const values = await patiently(() => client.mget(acknowledged));
+    const values = await client.mget(acknowledged);
     assert.deepEqual(values, acknowledged);
     client.disconnect();
   }
@@ -40,23 +39,22 @@ test('kill -9 of the whole program during writes loses no acknowledged write [P1
 
 test('the next start of the same name deletes the temporary data of a killed program', async () => {
   const port = String(await reservePorts(3));
-  const child = program.start('up', '--headless', '--port', port);
-  const { nodes } = await untilReady();
+  const { child, status } = await startReady('temporary', '-n', '1', '--port', port);
   child.kill('SIGKILL');
   await program.ended(child);
-  const up = await program.run('up', '-d', '--port', port, '--json');
+  const up = await program.run('up', '-d', '-n', '1', '--port', port, '--json');
   assert.equal(up.code, 0, up.stderr);
   const again = JSON.parse(up.stdout) as Status;
-  assert.notEqual(again.nodes[0]?.dataDir, nodes[0]?.dataDir);
+  assert.notEqual(again.nodes[0]?.dataDir, status.nodes[0]?.dataDir);
   await program.run('down');
 });
 
-async function untilReady(): Promise<Status> {
-  for (;;) {
-    const { code, stdout } = await program.run('status', '--json');
-    const status = code === 0 ? (JSON.parse(stdout) as Status) : null;
-    if (status?.ready) return status;
-  }
+/** Starts a cluster in the foreground. A killed program leaves its ready-file, so each needs another name. */
+async function startReady(fileName: string, ...flags: string[]) {
+  const readyFile = join(program.home, `${fileName}.json`);
+  const child = program.start('up', '--headless', '--ready-file', readyFile, ...flags);
+  await fileAppears(readyFile);
+  return { child, status: JSON.parse(await readFile(readyFile, 'utf8')) as Status };
 }
 
 async function writeUntilGone(t: TestContext, port: number, acknowledged: string[]): Promise<void> {

@@ -3,16 +3,25 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
-import { isReady, type TransportKind } from '../../src/control/index.js';
+import { type ClusterOptions, isReady, type TransportKind } from '../../src/control/index.js';
 import { leaderAfter } from '../helpers/lasting-leader.js';
 import { leaderIn, missingOn, WriteLoad } from '../helpers/load.js';
 import { clusterPorts } from '../helpers/ports.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 const patienceMs = 60_000;
 
-export function testKilledLeaders(transport: TransportKind, rounds: number): void {
+export function testKilledLeaders(
+  transport: TransportKind,
+  rounds: number,
+  timing: ClusterOptions = steadyTiming,
+): void {
   test(`${transport}: ${rounds} leaders are killed under writes, and no acknowledged write is lost`, async () => {
-    await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
+    await using cluster = await LocalCluster.start({
+      ...timing,
+      ...(await clusterPorts()),
+      transport,
+    });
     await cluster.waitForReady();
     const load = new WriteLoad(leaderIn(cluster), 4);
     for (let round = 0; round < rounds; round += 1) {
@@ -31,7 +40,11 @@ export function testKilledLeaders(transport: TransportKind, rounds: number): voi
 
 export function testKillOfAll(transport: TransportKind): void {
   test(`${transport}: all nodes are killed under writes, and no acknowledged write is lost`, async () => {
-    await using cluster = await LocalCluster.start({ ...(await clusterPorts()), transport });
+    await using cluster = await LocalCluster.start({
+      ...steadyTiming,
+      ...(await clusterPorts()),
+      transport,
+    });
     await cluster.waitForReady();
     const load = new WriteLoad(leaderIn(cluster), 4);
     await load.acknowledged(200);

@@ -6,7 +6,6 @@ import type { Redis } from 'ioredis';
 import { LocalCluster } from '../../src/cluster/index.js';
 import type { TransportKind } from '../../src/control/index.js';
 import { keepsTerm } from '../helpers/lasting-leader.js';
-import { patiently } from '../helpers/leto.js';
 import { leaderIn, openClient, WriteLoad } from '../helpers/load.js';
 import { endWithTest } from '../helpers/resources.js';
 
@@ -38,9 +37,11 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       assert.equal(load.tally.unknown, unknown);
     });
     await load.stop();
+    await cluster.waitForReady();
+
     for (const { id, port: nodePort } of cluster.addresses()) {
       const reader = await connectedTo(nodePort, t);
-      const read = await patiently(() => reader.getBuffer('large'));
+      const read = await reader.getBuffer('large');
       assert.equal(read?.equals(value), true, id);
     }
   });

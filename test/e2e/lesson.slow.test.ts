@@ -7,6 +7,7 @@ import { describe, test } from 'node:test';
 import { readLessons } from '../../src/cli/cluster/lesson/lesson-files.js';
 import type { Status } from '../../src/control/index.js';
 import { needsRedis, type TimedLessonEvent } from '../../src/lesson/index.js';
+import { retryUntil } from '../helpers/leto.js';
 import { turn } from '../helpers/load.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
@@ -92,7 +93,13 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
   const file = join(program.home, 'student.md');
   const { child, closed, says, output } = startLesson('election', '--json', '--report', file);
   await says(/"type":"step","number":1/);
-  assert.equal((await program.runPatiently('--name', 'lesson', 'kill', 'leader')).code, 0);
+  // A lesson has its own timing.
+  await retryUntil('there was no leader', async () => {
+    const { code, stderr } = await program.run('--name', 'lesson', 'kill', 'leader');
+    if (stderr.includes('there is no leader now')) return false;
+    assert.equal(code, 0, stderr);
+    return true;
+  });
   await says(/"type":"step","number":2/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":3/);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { crc32c } from '../../src/base/crc.js';
 import { listen } from '../../src/transport/index.js';
-import { LetoNodes, LetoProcess } from '../helpers/leto.js';
+import { LetoNodes, LetoProcess, until } from '../helpers/leto.js';
 import { atEnd, endWithTest, temporaryFolder } from '../helpers/resources.js';
 import { cannotMount, mount } from '../helpers/small-disk.js';
 
@@ -141,7 +141,7 @@ test('a full disk ends its node with one error line, and the other two keep work
     third.log,
     /^leto: the disk failed a write to .*[Nn]o space left on device.*free some space/m,
   );
-  while (!(await isWritten('on')));
+  await until(() => isWritten('on'));
   await nodes.answers(2, 'on', 'get', 'a');
 });
 

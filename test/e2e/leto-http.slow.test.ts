@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { curl } from '../helpers/http.js';
-import { LetoNodes, until } from '../helpers/leto.js';
+import { LetoNodes, retryUntil } from '../helpers/leto.js';
 import { missing } from '../helpers/tools.js';
 import { ask } from '../server/http-node.js';
 
@@ -22,7 +22,7 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   await first.says(new RegExp(`HTTP at 127\\.0\\.0\\.1:${nodes.httpPort(1)}, peers at`));
   const request = { method: 'POST', body: 'one' };
   const text = 'raft.Server: Not current leader';
-  await until(async () => {
+  await retryUntil('the leader changed', async () => {
     const [leader, follower] = await nodes.roles();
     const told = await nodes.http(follower, '/db/a', { ...request, redirect: 'manual' });
     const location = `http://127.0.0.1:${nodes.httpPort(leader)}/db/a`;
@@ -38,10 +38,14 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
 
   await t.test('curl -L follows the redirection', { skip: missing('curl') }, async () => {
     const url = `http://localhost:${nodes.httpPort(3)}/db/a`;
-    await until(
+    await retryUntil(
+      'an HTTP request was refused',
       async () => (await curl('-L', '-X', 'PUT', '--data-binary', 'two', url)).status === 200,
     );
-    await until(async () => (await curl('-L', url)).body === 'two');
+    await retryUntil(
+      'an HTTP request was refused',
+      async () => (await curl('-L', url)).body === 'two',
+    );
   });
   await t.test('the error of a port in use names the flag', async () => {
     const port = nodes.httpPort(1);
@@ -60,7 +64,7 @@ test('a follower says that its leader has no HTTP, and redirects to it once it h
   await second.says(/has joined/);
   const text =
     'raft.Server: Not current leader: the leader id1 serves no HTTP; start it with -http';
-  await until(async () => {
+  await retryUntil('the leader changed', async () => {
     await nodes.command(1, 'del', 'a');
     await nodes.ask(2, 'raft', 'transfer', 'id1');
     const told = await nodes.http(2, '/db/a', { method: 'PUT', body: 'x' });

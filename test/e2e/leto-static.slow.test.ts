@@ -16,6 +16,7 @@ async function startAll(t: TestContext) {
     await process.says(/has no data in .* with the same --cluster/);
   }
   for (const process of processes.values()) await process.says(/ is running: /);
+  await nodes.serveHttp(1, 2, 3);
   const get = (number: number) => processes.get(number) as LetoProcess;
   return { nodes, get };
 }
@@ -34,6 +35,7 @@ test("goraft's kvapi: /set works on any node, /get on all, and a majority keeps 
   await Promise.all([1, 2, 3].map((number) => get(number).end('SIGKILL')));
   nodes.runStatic(2);
   nodes.runStatic(3);
+  await nodes.serveHttp(2, 3);
   assert.equal((await nodes.http(2, '/get?key=k2')).text, 'v2');
   assert.equal((await nodes.http(3, '/set?key=k2&value=again')).status, 200);
 });
@@ -42,6 +44,7 @@ test('a member that lost its folder is refused, and comes back with LEAVE and -j
   const { nodes, get } = await startAll(t);
   assert.equal((await nodes.http(1, '/set?key=a&value=1')).status, 200);
   await get(2).end('SIGKILL');
+  await nodes.serveHttp(1, 3);
   assert.equal((await nodes.http(1, '/set?key=b&value=2')).status, 200);
   await rm(join(nodes.folder, 'node-2'), { recursive: true });
 
@@ -58,6 +61,7 @@ test('a member that lost its folder is refused, and comes back with LEAVE and -j
   assert.equal((await nodes.http(2, '/get?key=b')).text, '2');
   assert.equal(await back.end('SIGTERM'), 0);
   nodes.runStatic(2);
+  await nodes.serveHttp(2);
   assert.equal((await nodes.http(2, '/get?key=a')).text, '1');
 });
 

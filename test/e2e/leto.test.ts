@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes, until } from '../helpers/leto.js';
+import { LetoNodes, retryUntil } from '../helpers/leto.js';
 
 test('raftd: nodes with data come back after a kill of all, with -join or without', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -15,7 +15,7 @@ test('raftd: nodes with data come back after a kill of all, with -join or withou
   nodes.run(2, '-join', `:${nodes.respPort(3)}`);
   nodes.run(3);
   for (const number of [1, 2, 3]) {
-    await nodes.leader(number);
+    await nodes.answers(number, keys.length, 'dbsize');
     assert.deepEqual(await nodes.askPatiently(number, 'mget', ...keys), keys);
   }
 });
@@ -61,8 +61,10 @@ test('a member comes back only with its data, and is found on another port', asy
   nodes.run(3, ...moved);
   await nodes.leader(4);
   const hint = `not leader, leader is id3 at 127.0.0.1:${nodes.respPort(4)}`;
-  await until(async () => {
-    for (const number of [1, 2]) await nodes.ask(number, 'raft', 'transfer', 'id3');
+  await retryUntil('a transfer failed', async () => {
+    const leader = await nodes.leader(1);
+    if (leader !== 3) await nodes.ask(leader, 'raft', 'transfer', 'id3');
+    await nodes.leader(1);
     return (await nodes.ask(1, 'set', 'a', '1')) === hint;
   });
 });

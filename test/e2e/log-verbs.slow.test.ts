@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
 import type { Biography, LogAnswer, Status } from '../../src/control/index.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { connectTo } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
@@ -20,9 +20,7 @@ async function done(...args: string[]): Promise<string> {
 
 test('log shows entries, logs shows the lines of a node and its death, and both report errors', async (t) => {
   const port = String(await reservePorts(3));
-  const status = JSON.parse(
-    await done('up', '-d', '-p', port, '--json', ...lastingLeaderFlags),
-  ) as Status;
+  const status = JSON.parse(await done('up', '-d', '-p', port, '--json', ...steadyFlags)) as Status;
   const leader = status.leader ?? '';
   const client = connectTo(t, status.nodes.find(({ id }) => id === leader)?.respPort ?? 0);
   await client.connect();

@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import type { TransportKind } from '../../src/control/index.js';
-import { leaderAfter, transferTo } from '../helpers/lasting-leader.js';
+import { leaderAfter } from '../helpers/lasting-leader.js';
 import { leaderIn, missingOn, WriteLoad } from '../helpers/load.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 /** Resolves when all members have applied the same index. */
 async function untilSame(cluster: LocalCluster): Promise<void> {
@@ -18,7 +19,12 @@ async function untilSame(cluster: LocalCluster): Promise<void> {
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   test(`${transport}: a cluster grows from 1 to 5 nodes and shrinks to 3 under writes, and loses none (4.1)`, async () => {
-    await using cluster = await LocalCluster.start({ port: 0, transport, nodes: 1 });
+    await using cluster = await LocalCluster.start({
+      ...steadyTiming,
+      port: 0,
+      transport,
+      nodes: 1,
+    });
     await cluster.waitForReady();
     const load = new WriteLoad(leaderIn(cluster), 4);
     const change = async (action: () => Promise<unknown>) => {
@@ -32,7 +38,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       assert.equal(node?.state, 'running');
     }
     await change(() => cluster.snapshot('all'));
-    await change(() => transferTo(cluster, 'n4'));
+    await change(() => cluster.transfer('n4'));
     const removed: string[] = [];
     const remove = async (id: string) => removed.push(...(await cluster.remove(id)).nodes);
     await change(async () => remove(await leaderAfter(cluster, null)));
@@ -48,11 +54,11 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
 }
 
 test('a removed node comes back with its data, and catches up from a snapshot', async () => {
-  await using cluster = await LocalCluster.start({ port: 0 });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);
   await load.acknowledged(200);
-  await cluster.transfer('n1').catch(() => {});
+
   await cluster.remove('n3');
   await load.acknowledged(50);
   await cluster.snapshot('all');

@@ -6,10 +6,14 @@ import { Redis } from 'ioredis';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { until } from '../helpers/leto.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 for (const transport of ['message-port', 'tcp'] as const) {
   test(`a message is heard at every node that the network reaches, over ${transport}`, async (t) => {
-    const cluster = await endWithTest(t, LocalCluster.start({ port: 0, transport }));
+    const cluster = await endWithTest(
+      t,
+      LocalCluster.start({ ...steadyTiming, port: 0, transport }),
+    );
     await cluster.waitForReady();
     const [publisher, ...listeners] = cluster
       .addresses()

@@ -12,6 +12,7 @@ import { connectTo, turn } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program, programFile } from '../helpers/program.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
@@ -38,25 +39,17 @@ async function set(port: number, value: string): Promise<string> {
 /** n1 leads and is cut off with a write; another leader writes; the links heal. */
 before(async () => {
   const port = await reservePorts(3);
-  await done('up', '-d', '-p', String(port));
+  await done('up', '-d', '-p', String(port), ...steadyFlags);
   process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
   const client = await endWithTest(file, ControlClient.connect('default'));
   const seen = await client.watch();
   const until = async (holds: (view: ClusterView) => boolean) => {
     while (!holds(seen.view())) await turn();
   };
-  for (let answer = ''; !answer.startsWith('UNCERTAIN'); ) {
-    await client.dispatch({ type: 'heal' });
-    await client.waitForReady(60_000);
-    if (leaderOf(seen.view())?.id !== 'n1') {
-      await client.dispatch({ type: 'transfer', target: 'n1' }).catch(() => {});
-      continue;
-    }
-    await client.dispatch({ type: 'isolate', target: 'n1' });
-    answer = await set(port, 'v');
-  }
+  await client.dispatch({ type: 'isolate', target: 'n1' });
+  assert.match(await set(port, 'v'), /^UNCERTAIN/);
   await until((view) => (leaderOf(view)?.id ?? 'n1') !== 'n1');
-  while ((await set(leaderOf(seen.view())?.respPort ?? 0, 'other')) !== 'OK') await turn();
+  assert.equal(await set(leaderOf(seen.view())?.respPort ?? 0, 'other'), 'OK');
   await client.dispatch({ type: 'heal' });
   await until(({ dropped }) => dropped.length > 0);
 });

@@ -10,6 +10,7 @@ import { turn } from '../helpers/load.js';
 import { holdPort, reservePorts } from '../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../helpers/program.js';
 import { fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
@@ -31,12 +32,12 @@ test(
   async () => {
     const ready = join(program.home, 'ready.json');
     const port = String(await reservePorts(3));
-    const flags = ['--json', '-p', port, '--record', file, '--ready-file', ready];
+    const flags = ['--json', '-p', port, '--record', file, '--ready-file', ready, ...steadyFlags];
     const up = program.start('up', ...flags);
     const printed: string[] = [];
     up.stdout?.on('data', (chunk) => printed.push(String(chunk)));
     await fileAppears(ready);
-    assert.equal((await program.runPatiently('kill', 'leader')).code, 0);
+    assert.equal((await program.run('kill', 'leader')).code, 0);
     assert.equal((await program.run('restart', 'all')).code, 0);
     assert.equal((await program.run('down')).code, 0);
     const code = await program.ended(up);

@@ -8,7 +8,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { LetoNodes, type LetoProcess, until } from '../helpers/leto.js';
+import { LetoNodes, type LetoProcess, retryUntil, until } from '../helpers/leto.js';
 
 const done: [status: number, text: string] = [200, ''];
 
@@ -19,6 +19,7 @@ async function start(t: TestContext, ...members: [number, ...number[]]) {
   const run = (number: number): LetoProcess =>
     nodes.runStatic(number, '--cluster', list, '--listen', `:${nodes.respPort(number)}`);
   const processes = new Map(members.map((member) => [member, run(member)]));
+  await nodes.serveHttp(...members);
   const leader = await nodes.leader(members[0]);
   const followers = members.filter((member) => member !== leader);
   const get = (number: number) => processes.get(number) as LetoProcess;
@@ -27,7 +28,7 @@ async function start(t: TestContext, ...members: [number, ...number[]]) {
 
 test("goraft's caveat: with one of two nodes dead, writes are refused in time, until it is back", async (t) => {
   const { nodes, run, get } = await start(t, 1, 2);
-  await nodes.httpAnswers(1, done, '/set?key=a&value=1');
+  assert.equal((await nodes.http(1, '/set?key=a&value=1')).status, 200);
   const leader = await nodes.leader(1);
   const other = 3 - leader;
   await get(other).end('SIGKILL');
@@ -88,21 +89,22 @@ test('problems that users of goraft met', async (t) => {
   });
 
   await t.test('goraft: a follower answers /get, and sends /set on to the leader', async () => {
-    await until(async () => {
+    await retryUntil('the leader changed', async () => {
       const leads = await nodes.leader(0);
       const follower = all.find((number) => number !== leads) as number;
       const told = await nodes.http(follower, '/set?key=a&value=1', { redirect: 'manual' });
       return told.status === 307 && told.text === 'raft.Server: Not current leader';
     });
-    await nodes.httpAnswers(one, done, '/set?key=a&value=1');
+    assert.equal((await nodes.http(one, '/set?key=a&value=1')).status, 200);
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
   });
 
   await t.test('goraft: a value of more than 112 bytes does not end the process', async () => {
     for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
       const body = 'x'.repeat(bytes);
-      await nodes.httpAnswers(one, done, `/db/${bytes}`, { method: 'POST', body });
-      await nodes.httpAnswers(one, [200, body], `/get?key=${bytes}`);
+      assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
+      const { status, text } = await nodes.http(one, `/get?key=${bytes}`);
+      assert.deepEqual([status, text], [200, body]);
     }
   });
 

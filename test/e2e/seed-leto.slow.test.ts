@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { LetoNodes, LetoProcess, patiently, until } from '../helpers/leto.js';
+import { LetoNodes, LetoProcess, patiently, retryUntil, until } from '../helpers/leto.js';
 import { connectTo } from '../helpers/load.js';
 import { endWithTest } from '../helpers/resources.js';
 import { missing, redisCli } from '../helpers/tools.js';
@@ -24,12 +24,12 @@ test(
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     for (const number of [1, 2, 3]) assert.equal(await get(number), 'bar');
     // A repeated DELETE may find no key the second time.
-    await until(async () => {
+    await retryUntil('the leader changed', async () => {
       assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
       return (await cli(await nodes.leader(1), 'delete', 'foo')) === '1';
     });
     assert.equal(await get(3), '');
-    await until(async () => {
+    await retryUntil('the leader changed', async () => {
       const [leader, follower] = await nodes.roles();
       const hint = `not leader, leader is id${leader} at 127.0.0.1:${nodes.respPort(leader)}`;
       return (await cli(follower, 'set', 'foo', 'bar')) === hint;
@@ -50,6 +50,7 @@ test(
       ending.log,
       wasLeader(ending) ? /id\d starts transferring leadership to id\d/ : /is stopping/,
     );
+    await until(async () => (await nodes.leader(follower)) !== leader);
     const set = async () => cli(await nodes.leader(follower), 'set', 'foo', 'baz');
     assert.equal(await patiently(() => set().catch(() => 'not leader')), 'OK');
     nodes.run(leader);
@@ -118,7 +119,7 @@ test('problems that clients of Leto met', async (t) => {
   await t.test('Leto: DEL and DELETE return how many keys they removed', async () => {
     assert.equal(await atLeader((leader) => leader.del('missing')), 0);
     // A repeated DELETE may find no key the second time.
-    await until(async () => {
+    await retryUntil('the leader changed', async () => {
       assert.equal(await atLeader((leader) => leader.set('empty', '')), 'OK');
       return (await atLeader((leader) => leader.call('delete', 'empty'))) === 1;
     });
@@ -154,7 +155,7 @@ test('problems that clients of Leto met', async (t) => {
     async () => {
       const bytes = lines.map((line) => `${line}\r\n`).join('');
       let received = '';
-      await until(async () => {
+      await retryUntil('the leader changed', async () => {
         received = await talk(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
         return !/^-(not leader|UNCERTAIN)/m.test(received);
       });
@@ -197,7 +198,9 @@ test('Leto: a deleted key does not come back on a node that installs a snapshot'
   for (const number of [1, 2]) {
     await nodes.answers(number, 9, 'dbsize');
     // It may have taken one by itself after so many writes.
-    await until(async () => /^(OK|nothing new)/.test(`${await nodes.ask(number, 'snapshot')}`));
+    await retryUntil('a snapshot was refused', async () =>
+      /^(OK|nothing new)/.test(`${await nodes.ask(number, 'snapshot')}`),
+    );
   }
   const back = nodes.run(3, '-debug');
   await back.says(/id3 installed id[12]'s snapshot/);

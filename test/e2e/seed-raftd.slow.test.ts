@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { curl, type HttpReply } from '../helpers/http.js';
-import { LetoNodes, until } from '../helpers/leto.js';
+import { LetoNodes, retryUntil } from '../helpers/leto.js';
 import { missing } from '../helpers/tools.js';
 
 const skip = missing('curl');
@@ -30,7 +30,7 @@ async function three(t: TestContext) {
 /** Repeats a request during an election, which is all that a user can do. */
 async function patiently(...words: string[]): Promise<HttpReply> {
   let reply: HttpReply = { status: 0, body: '' };
-  await until(async () => {
+  await retryUntil('an HTTP request was refused', async () => {
     reply = await curl(...words);
     return ![0, 503, 504].includes(reply.status);
   });
@@ -44,14 +44,14 @@ test("the walk through raftd's README: POST, GET on all, kill -9 of the leader, 
 }, async (t) => {
   const { nodes, run, urls, processes } = await three(t);
   const urlsByRole = async () => (await nodes.roles()).map((number) => urlOf(nodes, number));
-  await until(async () => {
+  await retryUntil('the leader changed', async () => {
     const [leader] = await urlsByRole();
     return (await patiently('-XPOST', `${leader}/db/foo`, '-d', 'bar')).status === written.status;
   });
   for (const url of urls) {
     assert.deepEqual(await patiently(`${url}/db/foo`), { status: 200, body: 'bar' });
   }
-  await until(async () => {
+  await retryUntil('the leader changed', async () => {
     const [, follower] = await urlsByRole();
     const { status, body } = await patiently('-XPOST', `${follower}/db/foo`, '-d', 'baz');
     return status === 307 && body === 'raft.Server: Not current leader';
@@ -61,6 +61,7 @@ test("the walk through raftd's README: POST, GET on all, kill -9 of the leader, 
 
   const [killed, ...others] = await nodes.roles();
   await processes[killed - 1]?.end('SIGKILL');
+  await nodes.serveHttp(...others);
   for (const number of others) {
     const expected = { status: 200, body: 'baz' };
     assert.deepEqual(await patiently(`${urlOf(nodes, number)}/db/foo`), expected);
@@ -70,6 +71,7 @@ test("the walk through raftd's README: POST, GET on all, kill -9 of the leader, 
     assert.deepEqual(await patiently('-L', url, '-d', 'qux'), written);
   }
   run(killed);
+  await nodes.serveHttp(killed);
   const expected = { status: 200, body: 'qux' };
   assert.deepEqual(await patiently(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
@@ -86,7 +88,7 @@ test('problems that clients of raftd met', { skip }, async (t) => {
 
   await t.test('raftd: a key can be deleted', async () => {
     // A repeated DELETE may find no key the second time.
-    await until(async () => {
+    await retryUntil('the leader changed', async () => {
       await patiently('-L', '-XPOST', `${one}/db/empty`);
       return (await patiently('-L', '-XDELETE', `${three_}/db/empty`)).status === 200;
     });
@@ -114,6 +116,7 @@ test('problems that clients of raftd met', { skip }, async (t) => {
     assert.equal(await nodes.ask(1, 'snapshot'), 'OK');
     await processes[0]?.end('SIGKILL');
     const again = run(1, '-join', `:${nodes.respPort(2)}`);
+    await nodes.serveHttp(1);
     assert.deepEqual(await patiently(`${one}/db/count`), { status: 200, body: '9' });
     assert.doesNotMatch(again.log, /^leto: /m);
   });

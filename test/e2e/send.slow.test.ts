@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { Program, programFile } from '../helpers/program.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { execute } from '../package/packed.js';
 
 test('send prints replies as redis-cli does, and fails when one is an error', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'password');
   writeFileSync(file, 'pässword\n', { mode: 0o600 });
-  await program.run('up', '-d', '--port', '0', '--password-file', file, ...lastingLeaderFlags);
+  await program.run('up', '-d', '--port', '0', '--password-file', file, ...steadyFlags);
   const send = async (...words: string[]) => {
     const { code, stdout, stderr } = await program.run('send', '--password-file', file, ...words);
     return [code, (stdout + stderr).trim()];

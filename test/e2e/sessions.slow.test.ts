@@ -6,15 +6,15 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf } from '../../src/control/index.js';
 import { encodeRequest } from '../../src/resp/index.js';
-import { lastingLeader } from '../helpers/lasting-leader.js';
 import { connectTo } from '../helpers/load.js';
 import { endWithTest } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 const patienceMs = 60_000;
 const once = encodeRequest(['RAFT', 'SESSION', 'shop-7', '1']) + encodeRequest(['INCR', 'orders']);
 
 test('goraft: an INCR repeated after a lost reply is applied once (6.3)', async (t) => {
-  await using cluster = await LocalCluster.start({ port: 0, failover: 'fast', ...lastingLeader });
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);

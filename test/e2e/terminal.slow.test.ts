@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { ControlClient } from '../../src/cluster/index.js';
 import type { NodeStatus, Status } from '../../src/control/index.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
+import { until } from '../helpers/leto.js';
 import { turn } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program, programFile } from '../helpers/program.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
@@ -39,7 +40,7 @@ async function open(t: TestContext, columns: number, rows: number): Promise<Term
     TERM: 'xterm-256color',
   });
   const port = await reservePorts(3);
-  const flags = ['-p', port, ...lastingLeaderFlags, '--failover', 'fast'].join(' ');
+  const flags = ['-p', port, ...steadyFlags].join(' ');
   terminal.keys(`${process.execPath} ${programFile} up ${flags}; echo ended with $?`, 'Enter');
   await terminal.shows(/serving, (\d) of \1 nodes/);
   return terminal;
@@ -178,7 +179,7 @@ test('after kill -9 the documented line restores the terminal', options, async (
   signal('SIGKILL');
   await terminal.shows(/ended with 137/);
   terminal.keys('reset; tput rmcup', 'C-j');
-  while (terminal.modes().isAlternate) await turn();
+  await until(() => !terminal.modes().isAlternate);
   terminal.keys('clear; echo shell $((6 * 7))', 'Enter');
   await terminal.shows(/^shell 42/);
   assert.deepEqual(terminal.modes(), { isAlternate: false, hasCursor: true, hasMouse: false });

@@ -6,11 +6,11 @@ import { test } from 'node:test';
 import type { Status } from '../../src/control/index.js';
 import { Authority } from '../helpers/certificates.js';
 import { curl } from '../helpers/http.js';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { connectTo } from '../helpers/load.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { askByTls, lacksTls } from '../helpers/redis-cli.js';
+import { steadyFlags } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 
 const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
@@ -22,7 +22,7 @@ test('up --tls-cert serves all clients by TLS, and status says so', { skip }, as
   const tls = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca];
   const half = await program.run('up', '-d', ...tls.slice(0, 4));
   assert.match(half.stderr, /TLS needs all of --tls-cert, --tls-key and --tls-ca/);
-  const flags = ['-p', `${ports}`, '--http-port', `${ports + 3}`, ...lastingLeaderFlags];
+  const flags = ['-p', `${ports}`, '--http-port', `${ports + 3}`, ...steadyFlags];
   const up = await program.run('up', '-d', ...flags, ...tls);
   assert.equal(up.code, 0, up.stderr);
   assert.match(

@@ -7,7 +7,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
 import { LocalCluster } from '../../src/cluster/index.js';
-import { leaderAfter, transferTo } from '../helpers/lasting-leader.js';
+import { leaderAfter } from '../helpers/lasting-leader.js';
+import { retryUntil } from '../helpers/leto.js';
 import { turn } from '../helpers/load.js';
 import { endWithTest } from '../helpers/resources.js';
 
@@ -73,9 +74,19 @@ class Writer {
   }
 }
 
+/** Transfers the leadership to a node, which may be too late to take over within the short timeout. */
+function transferTo(cluster: LocalCluster, id: string): Promise<void> {
+  const leads = async () => (await leaderAfter(cluster, null)) === id;
+  return retryUntil('a transfer failed', async () => {
+    if (!(await leads())) await cluster.transfer(id).catch(() => {});
+    return leads();
+  });
+}
+
 const failuresPerLeader = 3;
 
 test('writes that are passed on keep their order through transfers', async (t) => {
+  // Each transfer that is made to fail lasts an election timeout.
   const options = { port: 0, follower: 'proxy', electionTimeoutMs: [100, 200] } as const;
   const cluster = await endWithTest(t, LocalCluster.start(options));
   await cluster.waitForReady();

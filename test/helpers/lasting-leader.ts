@@ -1,16 +1,8 @@
-/**
- * For tests whose subject is not an election: on a busy machine a heartbeat may be late at any time, and
- * then another node leads.
- */
+/** Waits for the leader of a cluster, and checks that it lasts. */
 
 import type { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf } from '../../src/control/index.js';
-
-/** With these options a node keeps its leadership while the machine holds it up for seconds. */
-export const lastingLeader = { electionTimeoutMs: [5000, 10_000] } as const;
-
-/** The same for `leto-cluster up`. */
-export const lastingLeaderFlags = ['--election-timeout', lastingLeader.electionTimeoutMs.join('-')];
+import { countRetry } from './retries.js';
 
 const patienceMs = 60_000;
 const attemptsMax = 5;
@@ -20,11 +12,6 @@ export async function leaderAfter(cluster: LocalCluster, before: string | null):
   const id = () => leaderOf(cluster.view())?.id ?? before;
   await cluster.waitUntil(() => id() !== before, patienceMs, 'a leader');
   return id() ?? '';
-}
-
-/** Transfers the leadership to a node, again and again while it does not take over in time. */
-export async function transferTo(cluster: LocalCluster, id: string): Promise<void> {
-  while ((await leaderAfter(cluster, null)) !== id) await cluster.transfer(id).catch(() => {});
 }
 
 /**
@@ -51,5 +38,6 @@ export async function keepsTerm(
     }
     if (attempt === attemptsMax)
       throw new Error(`the term rose in each of ${attemptsMax} attempts`);
+    countRetry('the term rose');
   }
 }

@@ -10,12 +10,15 @@ import type { Redis } from 'ioredis';
 import { type ClientAccess, openClient } from './load.js';
 import { reservePorts } from './ports.js';
 import { atEnd, type Ending, temporaryFolder } from './resources.js';
+import { countRetry } from './retries.js';
 
 const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 /** How long a test waits for something before it fails instead of hanging. */
 const patienceMs = 60_000;
-/** The pause between two attempts, since the processes under test need the machine too. */
-const pollIntervalMs = 10;
+/** The pause between two looks at a condition, since the processes under test need the machine too. */
+const pollIntervalMs = 25;
+/** The pause before a retry: an election then costs a few retries, not dozens. */
+const retryPauseMs = 100;
 
 interface SpawnOptions {
   readonly cwd?: string;
@@ -163,25 +166,42 @@ export class LetoNodes {
     return this.#start([...own, '-v', ...args], { cwd: this.folder });
   }
 
-  /** Sends an HTTP request, again and again while the node is down or there is no leader. */
+  /** Sends an HTTP request, and retries it while the node is down or there is no leader. */
   async http(number: number, path: string, options: RequestInit = {}): Promise<HttpReply> {
     let reply: HttpReply | null = null;
-    await until(async () => {
-      reply = await askHttp(`http://127.0.0.1:${this.httpPort(number)}${path}`, options);
+    await retryUntil('an HTTP request was refused', async () => {
+      reply = await askHttp(this.#url(number, path), options);
       return reply !== null && reply.status !== 504 && !isNoLeader(reply);
     });
     return reply as unknown as HttpReply;
+  }
+
+  #url(number: number, path: string): string {
+    return `http://127.0.0.1:${this.httpPort(number)}${path}`;
+  }
+
+  /**
+   * Resolves when the HTTP port of each node serves linearizable reads. A test calls it after it has started or
+   * killed nodes, so that the election which it caused is not counted as retries.
+   */
+  async serveHttp(...numbers: number[]): Promise<void> {
+    for (const number of numbers) {
+      await until(
+        async () => (await askHttp(this.#url(number, '/db/no-such-key'), {}))?.status === 404,
+      );
+    }
   }
 
   /** Resolves when the HTTP port replies with this status and text. */
   async httpAnswers(
     number: number,
     [status, text]: [status: number, text: string],
-    ...request: [path: string, options?: RequestInit]
+    path: string,
+    options: RequestInit = {},
   ): Promise<void> {
     await until(async () => {
-      const reply = await this.http(number, ...request);
-      return reply.status === status && reply.text === text;
+      const reply = await askHttp(this.#url(number, path), options);
+      return reply?.status === status && reply.text === text;
     });
   }
 
@@ -219,9 +239,9 @@ export class LetoNodes {
     return [leader, one, two];
   }
 
-  /** Sends a command to the leader that `number` names, until it succeeds. */
+  /** Sends a command to the leader that `number` names, and retries it until it succeeds. */
   async command(number: number, ...words: [string, ...string[]]): Promise<void> {
-    await until(async () => {
+    await retryUntil('a command was refused', async () => {
       const answer = await this.ask(await this.leader(number), ...words).catch(() => null);
       return answer === 'OK' || typeof answer === 'number';
     });
@@ -276,10 +296,23 @@ export async function until(holds: () => boolean | Promise<boolean>): Promise<vo
   }
 }
 
-/** Repeats a command during an election, which is all that a user can do. */
+/**
+ * Repeats something that an election can spoil until it succeeds, and counts each repetition as a retry. `leto`
+ * processes need it: they have no flag for a longer election timeout.
+ */
+export async function retryUntil(reason: string, succeeds: () => Promise<boolean>): Promise<void> {
+  const deadlineMs = performance.now() + patienceMs;
+  while (!(await succeeds())) {
+    if (performance.now() > deadlineMs) throw new Error(`gave up after retries: ${reason}`);
+    countRetry(reason);
+    await pause(retryPauseMs);
+  }
+}
+
+/** Retries a command during an election, which is all that a user can do. */
 export async function patiently<T>(ask: () => Promise<T>): Promise<T> {
   let answer: T | null = null;
-  await until(async () => {
+  await retryUntil('a command was refused', async () => {
     try {
       answer = await ask();
     } catch (error) {

@@ -1,10 +1,12 @@
 /** Write load on a cluster, and the check that no acknowledged write is lost. */
 
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
 import type { LocalCluster } from '../../src/cluster/index.js';
 import { leaderOf } from '../../src/control/index.js';
 import { type Ending, endWithTest } from './resources.js';
+import { countRetry } from './retries.js';
 
 /** The writes that were acknowledged, and how many others were refused or are uncertain. */
 export interface Tally {
@@ -124,6 +126,8 @@ export function turn(): Promise<void> {
 }
 
 const keysPerRead = 500;
+const readAttemptsMax = 300;
+const readPauseMs = 100;
 
 /** Returns the keys of acknowledged writes that linearizable reads at a node do not find. */
 export async function missingOn(port: number, tally: Tally): Promise<string[]> {
@@ -142,12 +146,13 @@ export async function missingOn(port: number, tally: Tally): Promise<string[]> {
 
 /** Reads the keys, and repeats the read during an election, when none is served. */
 async function readAll(client: Redis, keys: string[]): Promise<(string | null)[]> {
-  for (;;) {
+  for (let attempt = 1; ; attempt += 1) {
     try {
       return await client.mget(keys);
     } catch (error) {
-      if (!/not leader/.test(String(error))) throw error;
-      await turn();
+      if (!/not leader/.test(String(error)) || attempt === readAttemptsMax) throw error;
+      countRetry('a read was refused');
+      await pause(readPauseMs);
     }
   }
 }

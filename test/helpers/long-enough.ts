@@ -1,5 +1,7 @@
 /** For tests of programs that run for a given time. How much they get done depends on the machine. */
 
+import { countRetry } from './retries.js';
+
 const attemptsMax = 5;
 
 /**
@@ -12,6 +14,7 @@ export async function runLongEnough<Result>(
   isEnough: (result: Result) => boolean,
 ): Promise<Result> {
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
+    if (attempt > 0) countRetry('too little happened in a timed run');
     const result = await run(seconds * 2 ** attempt);
     if (isEnough(result)) return result;
   }

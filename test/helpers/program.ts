@@ -62,14 +62,6 @@ export class Program {
     });
     return { code: await this.ended(child), ...output };
   }
-
-  /** As `run`, for a verb about `leader`: repeats it during an election, which is all that a user can do. */
-  async runPatiently(...args: string[]): Promise<Outcome> {
-    for (;;) {
-      const outcome = await this.run(...args);
-      if (!outcome.stderr.includes('there is no leader now')) return outcome;
-    }
-  }
 }
 
 export async function fileAppears(file: string): Promise<void> {

@@ -7,6 +7,8 @@ import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
 import { startCluster } from '../../src/library/index.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { countRetry } from '../helpers/retries.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { cacheManager, keyv, unstorage } from './caches.js';
 import { ioredis, iovalkey, nodeRedis, scanIterators, streams, watch } from './clients.js';
@@ -44,9 +46,6 @@ const programs: Readonly<Record<string, Program>> = {
 /** Those that allow for clients which lose their connection together with the leader. */
 const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
 
-/** The death of the leader is noticed at once, and a busy machine causes no other election. */
-const calm = { electionTimeoutMs: [1000, 2000], failover: 'fast' } as const;
-
 const file = fileEnding();
 
 async function runOnRedis() {
@@ -64,7 +63,7 @@ const attemptsMax = 2;
 /** Runs the programs at a follower, which passes on what the leader must do. */
 async function runAtFollower() {
   for (let attempt = 1; ; attempt += 1) {
-    const cluster = await endWithTest(file, startCluster({ ...calm, follower: 'proxy' }));
+    const cluster = await endWithTest(file, startCluster({ ...steadyTiming, follower: 'proxy' }));
     await cluster.waitForReady();
     const { leader, nodes } = cluster.status();
     const port = nodes.find(({ id }) => id !== leader)?.respPort;
@@ -77,6 +76,7 @@ async function runAtFollower() {
     const longestMs = gap.end();
     const hasFailed = [...outcomes.values()].some(({ status }) => status === 'rejected');
     if (!hasFailed || longestMs < electionMsMax || attempt === attemptsMax) return outcomes;
+    countRetry('an election took too long');
     await cluster.close();
   }
 }
@@ -102,7 +102,7 @@ class LeaderlessTime {
 }
 
 async function runWithSentinel() {
-  const cluster = await endWithTest(file, startCluster({ ...calm, follower: 'readonly' }));
+  const cluster = await endWithTest(file, startCluster({ ...steadyTiming, follower: 'readonly' }));
   await cluster.waitForReady();
   const { port } = await cluster.leader();
   const sentinels = cluster.status().nodes.map((node) => ({ host, port: node.respPort ?? 0 }));

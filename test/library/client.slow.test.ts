@@ -6,12 +6,13 @@ import { before, test } from 'node:test';
 import { type Cluster, startCluster } from '../../src/library/index.js';
 import { Authority } from '../helpers/certificates.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 
 const ending = fileEnding();
 let cluster: Cluster;
 before(async () => {
-  cluster = await endWithTest(ending, startCluster());
+  cluster = await endWithTest(ending, startCluster(steadyTiming));
 });
 
 test('an error that was caught is over, whether its command waited for a connection or not', async () => {
@@ -34,7 +35,7 @@ test('the client goes on while its leader is paused', async () => {
 });
 
 test('a client and its duplicates follow the leader, and end with the cluster', async (t) => {
-  const other = await endWithTest(t, startCluster());
+  const other = await endWithTest(t, startCluster(steadyTiming));
   const client = other.client();
   const subscriber = client.duplicate();
   await subscriber.subscribe('news');

@@ -1,17 +1,19 @@
-/** What `startCluster` of the package returns. All tests of this file share one cluster. */
+/** What `startCluster` of the package returns. Most tests of this file share one cluster. */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { type Cluster, startCluster } from '../../src/library/index.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 
 const ending = fileEnding();
 let cluster: Cluster;
 before(async () => {
-  cluster = await endWithTest(ending, startCluster());
+  cluster = await endWithTest(ending, startCluster(steadyTiming));
 });
 
 test('a cluster serves writes as soon as it has started, without any option', async () => {
+  await using cluster = await startCluster();
   assert.equal(await cluster.client().set('a', 'b'), 'OK');
   assert.equal(cluster.urls.length, 3);
   assert.ok(cluster.urls.includes(cluster.url));
@@ -25,11 +27,9 @@ test('the client follows the leader through a kill and a transfer', async () => 
   await old.kill();
   assert.equal(await client.incr('count'), 2);
   await old.restart();
-  // A node that must take over gets little time for it, by the clock of the cluster.
-  await cluster.speed(0.1);
+
   await cluster.waitForReady();
   await cluster.transfer(old.id);
-  await cluster.speed(1);
   assert.equal(await client.incr('count'), 3);
 });
 

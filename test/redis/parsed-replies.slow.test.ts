@@ -13,6 +13,7 @@ import { startCluster } from '../../src/library/index.js';
 import { CommandDrawer } from '../fuzz/command-drawer.js';
 import { formsByName } from '../fuzz/command-forms.js';
 import { endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { RedisPeer } from './peers.js';
 import type { ReplyTree } from './reply-text.js';
@@ -26,7 +27,7 @@ const ending = fileEnding();
 let started: ReturnType<typeof startServers> | undefined;
 
 async function startServers() {
-  const cluster = await endWithTest(ending, startCluster({ electionTimeoutMs: [5000, 10_000] }));
+  const cluster = await endWithTest(ending, startCluster(steadyTiming));
   const { port: leader } = await cluster.leader();
   const follower = cluster.addresses().find(({ port }) => port !== leader)?.port ?? assert.fail();
   const flags = () => ['--dir', temporaryFolder(ending), '--repl-diskless-sync-delay', '0'];

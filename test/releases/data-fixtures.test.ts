@@ -7,8 +7,9 @@ import { type TestContext, test } from 'node:test';
 import { createClusterData } from '../../src/cluster/index.js';
 import type * as Library from '../../src/library/index.js';
 import { describeData, restoreBackup } from '../../src/node/index.js';
-import { LetoNodes, patiently } from '../helpers/leto.js';
+import { LetoNodes } from '../helpers/leto.js';
 import { temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import {
   backupName,
   type DataFixture,
@@ -71,15 +72,10 @@ async function withLeto(t: TestContext, flags: readonly string[], use: Use): Pro
 
 /** Runs a cluster, and calls `use` for each of `leaders` while it leads. */
 async function withCluster(dataDir: string, leaders: readonly string[], use: Use): Promise<void> {
-  // An election on a busy machine would make a comparison begin anew.
-  const timing = leaders.length > 1 ? { electionTimeoutMs: [1000, 2000] as const } : {};
-  await using cluster = await startCluster({ dataDir, ...timing });
+  await using cluster = await startCluster({ ...steadyTiming, dataDir });
   for (const id of leaders) {
-    await patiently(async () => {
-      const leader = await cluster.leader();
-      if (leader.id !== id) await withConnection(leader.port, (ask) => ask('raft', 'transfer', id));
-      await use(cluster.node(id).port);
-    });
+    if ((await cluster.leader()).id !== id) await cluster.transfer(id);
+    await use(cluster.node(id).port);
   }
 }
 

@@ -9,6 +9,7 @@ import { leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
 import { holdPort, reservePorts } from '../helpers/ports.js';
 import { fileEnding, temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { startCluster } from './library-helpers.js';
 
 const folder = temporaryFolder(fileEnding());
@@ -40,7 +41,7 @@ test('closing twice is closing once', async () => {
 test('data in a folder of its own outlive the cluster, and go on with it', async (t) => {
   const dataDir = join(folder, 'kept');
   for (const round of [1, 2, 3]) {
-    await using cluster = await startCluster({ port: 0, dataDir });
+    await using cluster = await startCluster({ ...steadyTiming, port: 0, dataDir });
     await cluster.waitForReady();
     const client = connectTo(t, leaderOf(cluster.view())?.respPort ?? 0);
     await client.connect();
@@ -50,7 +51,7 @@ test('data in a folder of its own outlive the cluster, and go on with it', async
 });
 
 test('a restarted node keeps its port and comes back with the whole log', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);
@@ -66,7 +67,7 @@ test('a restarted node keeps its port and comes back with the whole log', async 
 });
 
 test('what can not be done is refused with a code and says why', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await assert.rejects(cluster.kill('n7'), { code: 'LETO_NO_SUCH_NODE', message: /n1, n2, n3/ });
   await assert.rejects(cluster.restart('n1'), { code: 'LETO_NODE_STATE', message: /running/ });
@@ -79,7 +80,7 @@ test('what can not be done is refused with a code and says why', async () => {
 });
 
 test('waiting in vain ends with what was waited for', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.kill('all');
   await assert.rejects(cluster.waitForReady(50), { code: 'LETO_TIMED_OUT', message: /ready/ });
 });
@@ -117,7 +118,7 @@ test('data of three nodes are not opened as five', async () => {
 
 test('two clusters do not share a data folder', async () => {
   const dataDir = join(folder, 'shared');
-  await using first = await startCluster({ port: 0, dataDir });
+  await using first = await startCluster({ ...steadyTiming, port: 0, dataDir });
   await assert.rejects(startCluster({ port: 0, dataDir }), { code: 'LETO_DATA_LOCKED' });
   await first.waitForReady();
 });
@@ -134,7 +135,7 @@ for (const { what, path } of losses) {
     await (await startCluster({ port: 0, dataDir })).close();
     const lost = join(dataDir, ...path);
     await rename(lost, `${lost}.aside`);
-    await using cluster = await startCluster({ port: 0, dataDir });
+    await using cluster = await startCluster({ ...steadyTiming, port: 0, dataDir });
     const n2 = cluster.view().nodes[1];
     assert.equal(n2?.state, 'dead');
     assert.match(n2?.error ?? '', /n2.* is damaged: .*; this node stays down/);

@@ -5,6 +5,7 @@ import { before, test } from 'node:test';
 import type * as library from '../../src/library/index.js';
 import { turn } from '../helpers/load.js';
 import { atEnd, endWithTest, fileEnding, temporaryFolder } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { type Cluster, leto, patienceMs, startCluster } from './library-helpers.js';
 
 const { ControlClient, ControlServer } = leto;
@@ -16,7 +17,7 @@ let cluster: Cluster;
 let server: library.ControlServer;
 before(async () => {
   server = await ControlServer.take(name, () => {});
-  cluster = await startCluster({ port: 0, name });
+  cluster = await startCluster({ ...steadyTiming, port: 0, name });
   await server.serve(cluster);
   await cluster.waitForReady(patienceMs);
 });

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { steadyTiming } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   type Cluster,
@@ -23,7 +24,7 @@ for (const { type, says } of [
   { type: 'failing', says: /disk/ },
 ] as const) {
   test(`a node whose disk is ${type} crashes and says so, each time, until its disk is mended`, async () => {
-    await using cluster = await startCluster({ port: 0 });
+    await using cluster = await startCluster({ ...steadyTiming, port: 0 });
     await cluster.waitForReady();
     const broken = 'n2';
     await cluster.disk(broken, { type });
@@ -41,7 +42,7 @@ for (const { type, says } of [
 }
 
 test('with slow disks a leader is elected, and commits', async () => {
-  await using cluster = await startCluster({ port: 0, electionTimeoutMs: [1000, 2000] });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   for (const id of ['n1', 'n2', 'n3']) await cluster.disk(id, { type: 'slow', delayMs: 50 });
   const old = await leaderAfter(cluster, null);
@@ -75,7 +76,7 @@ test('a lying disk loses an acknowledged write at the next kill, and an honest o
 });
 
 test('a node that has lost what its disk lied about is given it again by the next leader', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
   await writeAnyhow(cluster, 'key', 'value');

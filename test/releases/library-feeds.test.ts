@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf, linesKeptMax, type Telemetry } from '../../src/control/index.js';
-import { lastingLeader } from '../helpers/lasting-leader.js';
+import { steadyTiming } from '../helpers/timing.js';
 import {
   type Cluster,
   leaderAfter,
@@ -15,7 +15,7 @@ import {
 } from './library-helpers.js';
 
 async function startReady(nodes = 3): Promise<Cluster> {
-  const cluster = await startCluster({ nodes, port: 0, ...lastingLeader });
+  const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });
   await cluster.waitForReady(patienceMs);
   return cluster;
 }

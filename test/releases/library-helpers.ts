@@ -10,6 +10,7 @@ import type { Redis } from 'ioredis';
 import { leaderOf } from '../../src/control/index.js';
 import type * as library from '../../src/library/index.js';
 import { openClient, turn } from '../helpers/load.js';
+import { countRetry } from '../helpers/retries.js';
 
 /** The types come from the source, since the tests do not build the declarations of the package. */
 export const leto: typeof library = createRequire(import.meta.url)('leto-cluster');
@@ -62,6 +63,7 @@ export async function writeAnyhow(cluster: Cluster, key: string, value: string):
       return;
     } catch (error) {
       if (error instanceof assert.AssertionError) throw error;
+      countRetry('a write was refused');
       await turn();
     }
   }

@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf } from '../../src/control/index.js';
 import { holdPort, reservePorts } from '../helpers/ports.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { ask } from '../server/http-node.js';
 import { startCluster } from './library-helpers.js';
 
 test('there is no HTTP unless it is asked for', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   assert.deepEqual(
     cluster.status().nodes.map(({ httpPort }) => httpPort),
     [null, null, null],
@@ -17,7 +18,7 @@ test('there is no HTTP unless it is asked for', async () => {
 
 test('HTTP ports are counted up from the first, and kept through restarts', async () => {
   const httpPort = await reservePorts(3);
-  await using cluster = await startCluster({ port: 0, httpPort });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort);
   assert.deepEqual(ports(), [httpPort, httpPort + 1, httpPort + 2]);
@@ -27,7 +28,7 @@ test('HTTP ports are counted up from the first, and kept through restarts', asyn
 });
 
 test('free ports stay the node’s own, and a member that is added has one', async () => {
-  await using cluster = await startCluster({ port: 0, httpPort: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);
   const before = ports();
@@ -44,7 +45,13 @@ test('free ports stay the node’s own, and a member that is added has one', asy
 });
 
 test('a node tells by HTTP what the cluster tells of it', async () => {
-  await using cluster = await startCluster({ nodes: 3, port: 0, httpPort: 0, transport: 'tcp' });
+  await using cluster = await startCluster({
+    ...steadyTiming,
+    nodes: 3,
+    port: 0,
+    httpPort: 0,
+    transport: 'tcp',
+  });
   await cluster.waitForReady();
   for (const known of cluster.status().nodes) {
     const { text } = await ask(known.httpPort ?? 0, 'GET /status');
@@ -67,7 +74,7 @@ test('an HTTP port that is taken is named, with the option that chooses another'
 });
 
 test('a leader that is stopped kindly answers no HTTP client with doubt', async () => {
-  await using cluster = await startCluster({ port: 0, httpPort: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   const statuses: number[] = [];

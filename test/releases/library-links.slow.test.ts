@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterOptions, TransportKind } from '../../src/control/index.js';
+import { steadyTimeouts, steadyTiming } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   type Cluster,
@@ -24,9 +25,7 @@ type Fact = readonly [
   options?: ClusterOptions,
 ];
 
-/** So slow that a leader that works is not deposed by a delay. */
-const patient: ClusterOptions = { electionTimeoutMs: [1000, 2000] };
-
+/** Partitions end only by election timeouts, so they keep the short default. Slow and lossy links need longer ones. */
 const facts: readonly Fact[] = [
   ['an isolated leader acknowledges nothing and steps down, and the others go on', isolateLeader],
   ['of five nodes in groups of 2 and 3 only the three go on', splitFive, { nodes: 5 }],
@@ -35,12 +34,12 @@ const facts: readonly Fact[] = [
   [
     'over links that take 100 ms and more a leader is elected, and commits',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
-    patient,
+    steadyTimeouts,
   ],
   [
     'over links that lose three messages of ten a leader is elected, and commits',
     (cluster) => electOver(cluster, { drop: 0.3 }),
-    patient,
+    steadyTimeouts,
   ],
 ];
 
@@ -123,7 +122,7 @@ async function electOver(cluster: Cluster, fault: Parameters<Cluster['link']>[2]
 }
 
 test('a node that comes under the name of one that was cut off and left has sound links', async () => {
-  await using cluster = await startCluster({ nodes: 4, port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, nodes: 4, port: 0 });
   await cluster.waitForReady();
   await cluster.isolate('n4');
   await cluster.remove('n4');

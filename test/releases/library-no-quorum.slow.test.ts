@@ -4,12 +4,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isReady, leaderOf } from '../../src/control/index.js';
 import { connectTo } from '../helpers/load.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { startCluster } from './library-helpers.js';
 
 const writes = 20_000;
 
 test('without a quorum each of many writes is answered, and all goes on when it is back', async (t) => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);

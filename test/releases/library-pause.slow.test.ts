@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import type { ReadMode, TransportKind } from '../../src/control/index.js';
+import { steadyTimeouts } from '../helpers/timing.js';
 import {
   assertEqualLogs,
   type Cluster,
@@ -25,7 +26,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   describe(`${transport}: pauses`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
       test(`a ${reads} read that waits in the socket of a paused leader does not come back stale`, async () => {
-        await using cluster = await startCluster({ port: 0, transport, reads });
+        await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport, reads });
         await cluster.waitForReady();
         const old = await leaderAfter(cluster, null);
         await write(cluster, old, 'key', 'old');
@@ -47,7 +48,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     }
 
     test('a paused node hears the others when it goes on, and has all that it missed', async () => {
-      await using cluster = await startCluster({ port: 0, transport });
+      await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
       const paused = leader === 'n1' ? 'n2' : 'n1';
@@ -60,7 +61,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     });
 
     test('a paused node is killed, and lives again', async () => {
-      await using cluster = await startCluster({ port: 0, transport });
+      await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       for (let life = 0; life < 3; life += 1) {
         await cluster.pause('n2');
@@ -74,7 +75,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
 }
 
 test('what can not be paused or resumed is refused with a code, and says why', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
   await assert.rejects(cluster.resume('n1'), refused(/n1 is not paused/));
@@ -90,7 +91,7 @@ test('what can not be paused or resumed is refused with a code, and says why', a
 });
 
 test('pauses and resumes in a hurry come out right', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
     const resume = cluster.resume('n1');
@@ -102,7 +103,7 @@ test('pauses and resumes in a hurry come out right', async () => {
 });
 
 test('a cluster with a paused node is closed kindly: it goes on, and stops', async () => {
-  const cluster = await startCluster({ port: 0 });
+  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close();
@@ -110,7 +111,7 @@ test('a cluster with a paused node is closed kindly: it goes on, and stops', asy
 });
 
 test('a cluster with a paused node is closed by force', async () => {
-  const cluster = await startCluster({ port: 0 });
+  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close({ force: true });
@@ -125,7 +126,7 @@ function threadResourceCount(): number {
 
 test('a cluster that was broken in every way leaves no thread and no port behind', async () => {
   const before = threadResourceCount();
-  const cluster = await startCluster({ port: 0 });
+  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   // Since eeee35a the threads of an open cluster do not keep the process alive either.
   assert.equal(threadResourceCount(), before);
@@ -140,7 +141,7 @@ test('a cluster that was broken in every way leaves no thread and no port behind
 });
 
 test('a paused node takes no order, and is left alone where all are meant', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await assert.rejects(cluster.snapshot('n2'), { code: 'LETO_NODE_STATE', message: /paused/ });

@@ -10,7 +10,7 @@ import { attachToMembers } from '../../src/remote/index.js';
 import type { MemberAccess } from '../../src/remote/member-connection.js';
 import { toTlsDialOptions } from '../../src/transport/index.js';
 import { Authority } from '../helpers/certificates.js';
-import { LetoNodes, until } from '../helpers/leto.js';
+import { LetoNodes, retryUntil, until } from '../helpers/leto.js';
 import { reservePorts } from '../helpers/ports.js';
 import { atEnd, endWithTest } from '../helpers/resources.js';
 import { missing } from '../helpers/tools.js';
@@ -40,10 +40,12 @@ test('attach follows members that join, fail and leave, also of the earlier rele
   await shows('id1 running', 'id2 running', 'id3 running');
   await tells(/^id3 (has joined as|is now) a voter$/);
 
-  await until(async () => {
-    await cluster.dispatch({ type: 'transfer', target: 'id2' }).catch(() => {});
-    return leaderOf(cluster.view())?.id === 'id2' && isReady(cluster.view());
-  });
+  await until(() => isReady(cluster.view()));
+  const id2Leads = () => leaderOf(cluster.view())?.id === 'id2';
+  await retryUntil('a transfer failed', () =>
+    cluster.dispatch({ type: 'transfer', target: 'id2' }).then(() => true, id2Leads),
+  );
+  await until(() => id2Leads() && isReady(cluster.view()));
   const { termStartIndex: from, term } = leaderOf(cluster.view())?.report ?? assert.fail();
   const { entries } = await cluster.ask({ type: 'log', node: 'id1', from, to: from });
   assert.deepEqual(

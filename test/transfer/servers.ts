@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { Redis } from 'ioredis';
-import { lastingLeaderFlags } from '../helpers/lasting-leader.js';
 import { reservePorts } from '../helpers/ports.js';
 import { Program } from '../helpers/program.js';
 import { atEnd, type Ending, endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { steadyFlags } from '../helpers/timing.js';
 
 interface TestServer {
   readonly port: number;
@@ -44,25 +44,16 @@ export async function startRedis(t: Ending, ...flags: string[]): Promise<TestSer
 export async function startProgram(t: Ending, ...flags: string[]) {
   const program = Program.create(t);
   const port = await reservePorts(3);
-  const up = [
-    'up',
-    '-d',
-    '--port',
-    `${port}`,
-    '--follower',
-    'proxy',
-    ...lastingLeaderFlags,
-    ...flags,
-  ];
+  const up = ['up', '-d', '--port', `${port}`, '--follower', 'proxy', ...steadyFlags, ...flags];
   const { code, stderr } = await program.run(...up);
   assert.equal(code, 0, stderr);
   const succeeds = async (...args: string[]) => {
-    const outcome = await program.runPatiently(...args);
+    const outcome = await program.run(...args);
     assert.equal(outcome.code, 0, outcome.stderr);
     return outcome;
   };
   const fails = async (pattern: RegExp, ...args: string[]) => {
-    const outcome = await program.runPatiently(...args);
+    const outcome = await program.run(...args);
     assert.match(outcome.stderr, pattern);
     assert.notEqual(outcome.code, 0);
     return outcome;

@@ -9,6 +9,7 @@ import { LocalCluster } from '../../src/cluster/index.js';
 import type { NodeStatus, Status } from '../../src/control/index.js';
 import { WebServer } from '../../src/web/index.js';
 import { endWithTest, fileEnding } from '../helpers/resources.js';
+import { steadyTiming } from '../helpers/timing.js';
 import { missing } from '../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
 
@@ -16,9 +17,6 @@ const options = { skip: missing('chromium'), timeout: 300_000 };
 
 /** How long the cluster may take for what a click asked for. */
 const patienceMs = 60_000;
-/** How often something is asked for again that an election can undo, and how long each time may take. */
-const attemptsMax = 20;
-const attemptMsMax = 3000;
 
 interface Shown {
   readonly cluster: LocalCluster;
@@ -37,7 +35,7 @@ function show(): Promise<Shown> {
 }
 
 async function open(): Promise<Shown> {
-  const cluster = await endWithTest(end, LocalCluster.start({ port: 0 }));
+  const cluster = await endWithTest(end, LocalCluster.start({ ...steadyTiming, port: 0 }));
   const source = webSourceOf(cluster, {});
   const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
   const server = await endWithTest(end, started);
@@ -91,20 +89,6 @@ test('a click kills the leader, and another one restarts it', options, async () 
   await stateIs(cluster, leader, 'running');
 });
 
-/**
- * Clicks until the node leads. A transfer fails when its target is late, and an election may come first,
- * which takes the button away.
- */
-async function makeLeader({ cluster, page }: Shown, id: string): Promise<void> {
-  const button = page.getByRole('button', { name: 'Make leader', exact: true });
-  const leads = () => cluster.status().leader === id;
-  for (let attempts = 0; attempts < attemptsMax && !leads(); attempts += 1) {
-    await button.click({ timeout: attemptMsMax }).catch(() => {});
-    await cluster.waitUntil(leads, attemptMsMax, 'the new leader').catch(() => {});
-  }
-  assert.ok(leads(), `${id} does not lead`);
-}
-
 test('each button of a node does what it says', options, async () => {
   const { cluster, page } = await show();
   await cluster.waitForReady(patienceMs);
@@ -123,7 +107,8 @@ test('each button of a node does what it says', options, async () => {
   await page.getByLabel('Disk').selectOption('ok');
   await statusSays(cluster, ({ faults }) => faults.disks.length === 0);
   await cluster.waitForReady(patienceMs);
-  await makeLeader(await show(), follower);
+  await press(page, 'Make leader');
+  await statusSays(cluster, ({ leader }) => leader === follower);
 });
 
 test('a line that is drawn between the nodes parts them', options, async () => {
@@ -160,19 +145,14 @@ test('the command line completes and checks a verb as the terminal does', option
   await statusSays(cluster, ({ links }) => links.length === 0);
 });
 
-/** Types a write for the leader, and types it again when an election has refused it. */
+/** Types the first command of the page, a write for the leader. */
 async function write({ cluster, page }: Shown, line: string): Promise<void> {
-  const replies = page.getByRole('log').locator('p');
-  // The page shows the last three replies.
-  for (let attempt = 0; attempt < 3; attempt += 1) {
-    await cluster.waitForReady(patienceMs);
-    await select(page, cluster.status().leader ?? '');
-    await page.keyboard.press(':');
-    await page.keyboard.type(`${line}\n`);
-    const reply = replies.nth(attempt).locator('.success, .failure, .uncertain');
-    if ((await reply.textContent()) === 'OK') return;
-  }
-  assert.fail(`no leader has accepted "${line}"`);
+  await cluster.waitForReady(patienceMs);
+  await select(page, cluster.status().leader ?? '');
+  await page.keyboard.press(':');
+  await page.keyboard.type(`${line}\n`);
+  const reply = page.getByRole('log').locator('p').first();
+  assert.equal(await reply.locator('.success, .failure, .uncertain').textContent(), 'OK');
 }
 
 test('a command is answered, is seen in the logs, and has a biography', options, async () => {
@@ -356,7 +336,7 @@ test(
   'a page whose cluster has ended stops looking live, and keeps its past',
   options,
   async (t) => {
-    const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+    const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
     const started = WebServer.start({
       source: webSourceOf(cluster, {}),
       host: '127.0.0.1',
