@@ -4,8 +4,8 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /source
 COPY . .
-# `npm pack` builds the programs.
-RUN npm ci --ignore-scripts && npm pack
+# `npm run pack` builds the programs.
+RUN npm ci --ignore-scripts && npm run pack
 
 FROM node:24-bookworm-slim
 # curl is for the health check, redis-cli for `docker exec` and `kubectl exec`.

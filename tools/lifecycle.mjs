@@ -52,12 +52,14 @@ function prepare() {
   if (env.npm_config_ignore_scripts === 'true') return;
   undoGlobalLink();
   const isDependency = env.npm_package_resolved !== undefined;
-  // npm prepares a git URL twice, a clone again for each `npx` in it, and anything again after `prepack`.
-  const isBuilt = existsSync('dist/app/library/index.d.cts');
-  if (isBuilt && (isDependency || env.npm_command === 'pack')) return;
-  // Whoever installs the packages of a clone wants to run it. Anyone else imports it.
-  const isOwnInstall = /^(ci|install)$/.test(env.npm_command) && !isDependency && !isTemporaryClone;
-  build({ withTypes: !isOwnInstall });
+  // `npm ci` and `npx` in a clone only run the programs. Any other install may be imported.
+  const isOnlyRun =
+    !isTemporaryClone &&
+    (env.npm_command === 'exec' || (/^(ci|install)$/.test(env.npm_command) && !isDependency));
+  // npm prepares a git URL twice, a clone again for each `npx` in it, and anything after `prepack`.
+  const isRepeated = isDependency || env.npm_command === 'pack';
+  const lastFile = isOnlyRun ? 'dist/app/library/index.cjs' : 'dist/app/library/index.d.cts';
+  if (!isRepeated || !existsSync(lastFile)) build({ withTypes: !isOnlyRun });
 }
 
 /** Earlier builds have left chunks that nothing loads. */

@@ -6,30 +6,30 @@ on:
   schedule:
     - cron: '17 3 * * *'
 
+permissions:
+  contents: read
+
 jobs:
-  test:
-    if: github.event_name != 'schedule'
+  linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
+    timeout-minutes: 90
+    # The script needs Debian and root. Network namespaces and small disks need privileges,
+    # and without an init process nothing reaps the processes that the tests kill.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init --shm-size 1g
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # Some tests build earlier releases from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      # The checkout belongs to the runner's user.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: npm ci
-      - run: npm test
-      # The image has chromium, curl, openssl and systemd.
-      - run: sudo apt-get update && sudo apt-get install -y redis-server redis-tools tmux iproute2 strace
-      # Network namespaces and small disks need root.
-      - run: sudo --preserve-env env "PATH=$PATH" npm run test:all
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: sh .ci/run ${{ github.event_name == 'schedule' && '--all' || '' }}
 
   laptops:
     if: github.event_name != 'schedule'
@@ -41,24 +41,26 @@ jobs:
         os: [macos-latest, windows-latest]
         node: [22, 24, 26]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - run: npm run check:style
-      - run: npm run test:native
-      - run: npm run test:fast
-      - run: npm test -- platform library/options library/mocked-time cluster/node-options cluster/secret-pipe
+      # PowerShell may remove the `--`.
+      - shell: bash
+        run: |
+          npm run tool -- native
+          npm test -- --pure
+          npm test -- style platform library/options library/mocked-time cluster/node-options cluster/secret-pipe
 
   fresh-seeds:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm

@@ -1,6 +1,6 @@
 /**
  * The files of the folder `deploy` for systemd and Compose: what they start runs, under the conditions that they
- * are for. Kubernetes is in kubernetes.slow.test.ts.
+ * are for. Kubernetes is in kubernetes.nightly.test.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -29,7 +29,7 @@ async function curl(within: readonly string[], ...words: string[]): Promise<stri
 
 test('systemd accepts the unit', { skip: missing('systemd-analyze') }, (t) => {
   const unit = join(temporaryFolder(t), 'leto.service');
-  writeFileSync(unit, deployed('leto.service').replace('/usr/local/bin/leto', process.execPath));
+  writeFileSync(unit, deployed('leto.service'));
   const { status, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
   assert.deepEqual([status, stderr], [0, '']);
 });

@@ -71,7 +71,7 @@ export function runSeeds(target: FuzzTarget, firstSeed: number, count: number): 
 }
 
 export function repeatCommand({ name }: FuzzTarget, seed: number): string {
-  return `npm run fuzz -- --target ${name} --seed ${seed} --cases 1`;
+  return `npm run tool -- fuzz --target ${name} --seed ${seed} --cases 1`;
 }
 
 /** An ordinary script: it calls functions and commands, and makes tables and strings. */

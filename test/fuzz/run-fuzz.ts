@@ -1,5 +1,5 @@
 /**
- * Runs the fuzzer: `npm run fuzz -- --minutes 20 --seed 1`. `--target` chooses one target, and `--cases` ends the run
+ * Runs the fuzzer: `npm run tool -- fuzz --minutes 20 --seed 1`. `--target` chooses one target, and `--cases` ends the run
  * after that many seeds. The exit code is 1 when a command threw, hung, or took far longer than it was charged.
  */
 
@@ -44,7 +44,7 @@ const targets = allTargets.filter(({ name }) => name === (values.target ?? name)
 const [minutes, firstSeed, seedsMax] = [+values.minutes, +values.seed, +values.cases];
 if (targets.length === 0 || !(minutes > 0 && Number.isSafeInteger(firstSeed) && seedsMax > 0)) {
   const names = allTargets.map(({ name }) => name).join('|');
-  print(`usage: npm run fuzz -- [--minutes N] [--seed S] [--cases N] [--target ${names}]`);
+  print(`usage: npm run tool -- fuzz [--minutes N] [--seed S] [--cases N] [--target ${names}]`);
   process.exit(2);
 }
 

@@ -1,7 +1,7 @@
 /**
  * Prints how soon each planted bug is caught in its stage, and in how many steps: the worst of ten seeds.
  *
- *     npm run lab:bugs -- [--seed <first>] [--seeds <count>] [--processes] [<part of a name>]
+ *     npm run tool -- lab:bugs [--seed <first>] [--seeds <count>] [--processes] [<part of a name>]
  *
  * `--processes` adds the seconds of a whole check through child processes, with the slowest seed. `--correct` runs the correct
  * variants instead.

@@ -15,6 +15,10 @@ test('clients get through faults as the docs say', { skip }, async () => {
   const measured = await measureTable((row, setup, fault) =>
     documentedCell(row, setup, fault)?.startsWith('stuck') ? patienceMs.stuck : patienceMs.recovers,
   );
-  assert.deepEqual(measured.split('\n'), documentedTable().split('\n'), 'run `npm run failovers`');
+  assert.deepEqual(
+    measured.split('\n'),
+    documentedTable().split('\n'),
+    'run `npm run tool -- failovers`',
+  );
   assert.doesNotMatch(measured, /\| leto-cluster \|.*loses writes/);
 });

@@ -1,4 +1,4 @@
-/** Measures the table of clients and faults, and writes it into docs/guides/clients.md: `npm run failovers`. */
+/** Measures the table of clients and faults, and writes it into docs/guides/clients.md: `npm run tool -- failovers`. */
 
 import { documentTable, measureTable } from './failovers/table.js';
 

@@ -1,6 +1,6 @@
 /**
  * Runs Redis's own test suite against a cluster, in the mode for servers that it has not started:
- * `npm run redis-suite -- <path of the source of Redis> [unit ...]`. It needs `tclsh`, and prints for each
+ * `npm run tool -- redis-suite <path of the source of Redis> [unit ...]`. It needs `tclsh`, and prints for each
  * unit how many tests pass, and which do not. docs/reference/compatibility.md says why.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Lets the build of a commit write fixtures of data directories and backups (data-fixture.ts):
  *
- *     npm run build:test && node dist/test/releases/run-write-fixtures.js <commit> [<name of one fixture>]
+ *     node tools/transpile.mjs && node dist/test/releases/run-write-fixtures.js <commit> [<name of one fixture>]
  *
  * A commit that is not listed here counts as a release with all features of data-contents.ts. No `leto-cluster` or
  * `leto` is stopped cleanly: each fixture is what `kill -9` has left.

@@ -1,4 +1,4 @@
-/** Makes the report of the public surface from the code. surface.test.ts says what it is for. */
+/** Makes the report of the public surface from the code. surface.slow.test.ts says what it is for. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

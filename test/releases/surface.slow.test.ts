@@ -3,7 +3,7 @@
  * report of today's, so that every change shows in review. Each folder in it holds what one release published,
  * which must all still be there. Those folders are never written again.
  *
- * - After a change: `UPDATE_SURFACE=1 npm test -- test/releases/surface.test.ts`
+ * - After a change: `UPDATE_SURFACE=1 npm test -- releases/surface`
  * - At a release: the same with `FREEZE_SURFACE=<version>`, which adds its folder.
  */
 
@@ -17,7 +17,7 @@ import { namesInHelp } from './surface-programs.js';
 import { makeReport, toText } from './surface-report.js';
 
 const folder = join(root, 'test/releases/surface');
-const update = 'UPDATE_SURFACE=1 npm test -- test/releases/surface.test.ts';
+const update = 'UPDATE_SURFACE=1 npm test -- releases/surface';
 
 /** What a release published and eeee35a contradicts. CHANGELOG.md lists each under "Breaking". */
 const contradicted: Readonly<Record<string, RegExp>> = {

@@ -1,4 +1,4 @@
-/** `npm run profile`, with measurements so short that only their form counts. */
+/** `npm run tool -- profile`, with measurements so short that only their form counts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
 /**
- * `npm run test:windows`: runs user-checks.mjs against the packed package with a Windows build of Node. On Linux
+ * `npm run tool -- windows`: runs user-checks.mjs against the packed package with a Windows build of Node. On Linux
  * that runs under Wine. With `--native`, and on Windows, the same checks run with this Node.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Runs `npm run profile -- --load set-50x16`: profiles a cluster, or with --leto one `leto`, under one
+ * Runs `npm run tool -- profile --load set-50x16`: profiles a cluster, or with --leto one `leto`, under one
  * load. docs/internals/profiling.md explains what it prints and the files that it writes.
  */
 

@@ -130,7 +130,7 @@ export class Api {
       [new TSConfigReader()],
     );
     const project = await app.convert();
-    if (!project) throw new Error('typedoc cannot read the library; run npm run build first');
+    if (!project) throw new Error('typedoc cannot read the library; run npm run tool -- site');
     // The editor shows what replaces a deprecated name. A newcomer need not read about it.
     for (const each of project.getReflectionsByKind(ReflectionKind.All)) {
       if (each.isDeprecated()) project.removeReflection(each);

@@ -1,4 +1,4 @@
-/** Writes the pages of the site as Markdown, for VitePress to build. Run by `npm run build:site`. */
+/** Writes the pages of the site as Markdown, for VitePress to build. Run by `npm run tool -- site`. */
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

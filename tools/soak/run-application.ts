@@ -1,5 +1,5 @@
 /**
- * Runs a web shop while the leader is killed again and again: `npm run application -- --seconds 300 --every
+ * Runs a web shop while the leader is killed again and again: `npm run tool -- application --seconds 300 --every
  * 10`. The shop is connected to a learner, a node that never leads and passes everything on. The exit
  * code is 1 when something was lost or done twice.
  */

@@ -1,5 +1,5 @@
 /**
- * Runs the monkey: `npm run monkey -- --minutes 30 --seed 1`. The exit code is 1 when the program
+ * Runs the monkey: `npm run tool -- monkey --minutes 30 --seed 1`. The exit code is 1 when the program
  * did not end well.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Runs the monkey on the page: `npm run monkey:page -- --minutes 5 --seed 1`. The exit code is 1 when the browser
+ * Runs the monkey on the page: `npm run tool -- monkey:page --minutes 5 --seed 1`. The exit code is 1 when the browser
  * complained, or the page showed something else than the cluster's status.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Runs the soak: `npm run soak -- --kills 2000 --seed 1`, with --processes on `leto` processes. The
+ * Runs the soak: `npm run tool -- soak --kills 2000 --seed 1`, with --processes on `leto` processes. The
  * exit code is 1 when a write was lost or a node crashed.
  */
 

@@ -7,7 +7,7 @@ import { type Setup, setups, type TableFault, tableFaults } from './servers.js';
 import { type Patience, runTrials, type TableCell } from './trial.js';
 
 const page = new URL('../../../../docs/guides/clients.md', import.meta.url);
-const tablePattern = /(?<=<!-- npm run failovers writes this table -->\n)(\|.*\n)*/;
+const tablePattern = /(?<=<!-- npm run tool -- failovers writes this table -->\n)(\|.*\n)*/;
 
 export function documentedTable(): string {
   return tablePattern.exec(readFileSync(page, 'utf8'))?.[0] ?? '';

@@ -1,6 +1,6 @@
 /**
  * Planted bugs: replicas that misbehave on purpose, to prove that the checkers notice. The bugs
- * themselves are in the *-mutants.ts files; mutants.slow.test.ts runs them.
+ * themselves are in the *-mutants.ts files; mutants.nightly.test.ts runs them.
  */
 
 import type { Message, RaftState } from '../../../src/raft/index.js';
