@@ -5,6 +5,9 @@ import { gunzipSync } from 'node:zlib';
 
 const fixtures = new URL('../../../test/releases/fixtures/', import.meta.url);
 
+/** The quick tier opens the data of this commit, and the slow tier that of all others. */
+export const latestRelease = 'e392ced';
+
 export function fixtureBytes(commit: string, name: string): Buffer {
   const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));
   return name.endsWith('.gz') ? gunzipSync(bytes) : bytes;

@@ -13,13 +13,13 @@ export const tiers = ['quick', 'slow', 'nightly'] as const;
 
 type Tier = (typeof tiers)[number];
 
-/** These folders use no sockets, threads or files. The quickest come first. */
+/** These folders use no sockets, threads or files. */
 const pureFolders = [
   ...['base', 'codec', 'telemetry', 'lesson', 'scenarios', 'control', 'lua', 'raft', 'resp'],
   ...['replica', 'world', 'kv'],
 ];
-/** These start whole clusters or programs, and come last. */
-const lateFolders = ['cli', 'library', 'cluster', 'releases', 'e2e'];
+/** These take longest, so they start first, and none of them runs alone at the end. */
+const longFolders = ['storage', 'kv', 'style', 'releases', 'server', 'tui', 'e2e', 'web', 'docs'];
 
 export class UnknownName extends Error {}
 
@@ -31,15 +31,12 @@ function folderOf(file: string): string {
   return file.split('/')[0] ?? '';
 }
 
-/**
- * Returns all test files. The nightly ones come first, because each takes minutes and would otherwise run alone at
- * the end. The sources decide, not what is compiled.
- */
+/** Returns all test files, the longest first. The sources decide, not what is compiled. */
 export function allFiles(): string[] {
   const rank = (file: string) => {
     if (tierOf(file) === 'nightly') return -1;
-    const pure = pureFolders.indexOf(folderOf(file));
-    return pure >= 0 ? pure : pureFolders.length + 1 + lateFolders.indexOf(folderOf(file));
+    const at = longFolders.indexOf(folderOf(file));
+    return at >= 0 ? at : longFolders.length;
   };
   return filesIn('test', '.')
     .filter((file) => file.endsWith('.test.ts'))
@@ -86,6 +83,11 @@ function endsWithProcess(file: string): boolean {
 
 export function isPure(file: string): boolean {
   return pureFolders.includes(folderOf(file)) && tierOf(file) === 'quick';
+}
+
+/** True when the file spends its time computing in its main thread, or is quick. */
+export function computes(file: string): boolean {
+  return tierOf(file) === 'quick' || [...pureFolders, 'sim', 'lab'].includes(folderOf(file));
 }
 
 function pathOf(name: string): string {

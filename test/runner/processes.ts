@@ -4,11 +4,19 @@ import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:chi
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { computes } from './choose-files.js';
 import { FileRun, type Report } from './report.js';
 import type { Message } from './reporter.js';
 
 const entry = fileURLToPath(new URL('import-tests.js', import.meta.url));
 const reporter = new URL('reporter.js', import.meta.url).href;
+
+/** With these, code that allocates much needs a quarter less CPU time. They would distort a test of memory. */
+const fastHeapFlags = [
+  '--min-semi-space-size=16',
+  '--max-semi-space-size=64',
+  '--single-threaded-gc',
+];
 
 const isWindows = process.platform === 'win32';
 /** How long output may still come after an exit. A stray process can hold the pipes open for ever. */
@@ -33,7 +41,8 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     return next;
   };
   const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
-  const child = start(process.execPath, [`--test-reporter=${reporter}`, entry, ...compiled], {
+  const flags = [`--test-reporter=${reporter}`, ...(files.every(computes) ? fastHeapFlags : [])];
+  const child = start(process.execPath, [...flags, entry, ...compiled], {
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     env: testEnvironment(),
   });
