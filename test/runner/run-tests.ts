@@ -4,7 +4,7 @@
  *     run-tests.js                    the quick tier: `npm test`
  *     run-tests.js --slow --nightly   these tiers instead: `npm run test:all`
  *     run-tests.js --pure             only the folders that use no sockets, threads or files
- *     run-tests.js raft e2e/leto      only these folders and files
+ *     run-tests.js raft e2e/http      only these folders and files
  */
 
 import { availableParallelism, constants } from 'node:os';

@@ -6,7 +6,7 @@ import { noTotals, runBatch, simulateAll, sumOf } from './parallel.js';
 import { simulate } from './simulation.js';
 
 /** `npm test` runs the seeds up to this one, and `npm run test:all` goes on from there. */
-export const quickSeeds = 200;
+export const quickSeeds = 100;
 export const steps = 1000;
 
 export function testSeeds(first: number, last: number): void {

@@ -69,20 +69,17 @@ for (const scenario of scenarios) {
   for (const size of sizes) {
     const title = `${scenario.name}-${size.columns}x${size.rows}`;
 
-    test(`the screen ${title} equals its golden and stays within its size`, async () => {
+    test(`the screen ${title} fits, equals its golden, and has the same text in colour`, async () => {
       const screen = await screenOf(scenario, size, paintPlain);
       const lines = screen.split('\n');
       assert.equal(lines.length, size.rows - 1);
       for (const line of lines) assert.ok(line.length <= size.columns, line);
       checkGolden(title, screen);
-    });
 
-    test(`the screen ${title} has the same text without colour`, async () => {
-      const plain = await screenOf(scenario, size, paintPlain);
       const coloured = await screenOf(scenario, size, paintFor(8, 'dark'));
-      assert.notEqual(coloured, plain);
-      assert.equal(stripVTControlCharacters(coloured).replace(/ +$/gm, ''), plain);
-      assert.ok(!plain.includes('\x1b'));
+      assert.notEqual(coloured, screen);
+      assert.equal(stripVTControlCharacters(coloured).replace(/ +$/gm, ''), screen);
+      assert.ok(!screen.includes('\x1b'));
     });
   }
 }
