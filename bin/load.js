@@ -11,7 +11,7 @@ export function load(program) {
   return import('../dist/app/cli/index.js').catch((error) => {
     if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
     refuse(
-      'the package is not built; in a clone run "npm ci", otherwise install it again without --ignore-scripts',
+      'the package is not built; in a clone run "npm ci", otherwise install a tarball, or the git URL again with --allow-git=all and without --ignore-scripts',
     );
   });
 }

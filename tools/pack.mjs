@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { npm } from './npm.mjs';
 
 const destination = resolve(process.argv[2] ?? '.');
-const { scripts, bundleDependencies, devDependencies, ...manifest } = JSON.parse(
+const { scripts, bundleDependencies, devDependencies, allowScripts, ...manifest } = JSON.parse(
   readFileSync('package.json', 'utf8'),
 );
 
