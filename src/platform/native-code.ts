@@ -10,7 +10,7 @@ export const nativeTarget: string = `${process.platform}-${process.arch}`;
 
 /** Says how to get a binary of the npm package `name` that runs here. */
 export function nativeBuildAdvice(name: string): string {
-  const rebuild = `run "npm rebuild ${name}" where leto-cluster is installed`;
+  const rebuild = `run "npm rebuild ${name}" where leto-cluster is installed (with npm 12, after "npm install-scripts approve ${name}")`;
   if (isWindows)
     return `use the x64 build of Node.js, which also runs on Arm, or install Python and the Visual Studio C++ build tools and ${rebuild}`;
   if (isMacOs) return `run "xcode-select --install", then ${rebuild}`;

@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -48,6 +48,8 @@ async function checkOut(commit: string, folder: string): Promise<void> {
 /** Later commits run from a bundle, earlier ones from the output of the compiler. */
 async function compile(folder: string): Promise<void> {
   if (existsSync(join(folder, 'tools/bundle.mjs'))) {
+    // Some used rollup, which is among the packages of the tests.
+    await symlink(join(root, 'test/node_modules'), join(folder, 'tools/node_modules'), 'junction');
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;
   }

@@ -15,6 +15,11 @@ import { Container, type MountedFiles, type Pod } from './container.js';
 const roundIntervalMs = 200;
 const restartMsMin = 2000;
 const probeMsMax = 1000;
+/**
+ * `kubectl delete` waits for one pod after the other, and hangs if a pod is replaced by one of the same name just while
+ * it begins to watch it. So pods go one at a time, and not at once, as on a real machine.
+ */
+const removalMsMin = 1000;
 
 interface RunningPod {
   readonly pod: Pod;
@@ -46,6 +51,8 @@ export class Kubelet {
   readonly #freeHosts: number[];
   readonly #folder: string;
   #names = '';
+  /** When a pod last began to end, or was removed. */
+  #endedAtMs = 0;
 
   constructor(t: Ending, api: ApiServer, namespace: string, hosts: Hosts, free: number[]) {
     this.#test = t;
@@ -161,10 +168,14 @@ export class Kubelet {
   async #end({ metadata: { name, uid } }: Pod): Promise<void> {
     const running = this.#pods.get(name);
     if (running) {
-      if (!running.isEnding) void running.container.stop('SIGTERM');
+      if (!running.isEnding) {
+        void running.container.stop('SIGTERM');
+        this.#endedAtMs = performance.now();
+      }
       running.isEnding = true;
       rmSync(join(this.entrances, name), { force: true });
-      if (running.container.isRunning) return;
+      if (running.container.isRunning || performance.now() < this.#endedAtMs + removalMsMin) return;
+      this.#endedAtMs = performance.now();
       this.#pods.delete(name);
       this.#freeHosts.push(running.host);
     }
