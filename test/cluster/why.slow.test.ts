@@ -84,7 +84,6 @@ test('a committed entry is known after a snapshot that covers it, and after rest
   const index = log.entries.find(({ command }) => command === 'SET k v')?.index ?? 0;
   await cluster.snapshot('all');
   await cluster.kill('all');
-
   await cluster.restart('all');
   const [entry] = (await cluster.why(index)).entries;
   assert.equal(entry?.fate, 'committed');

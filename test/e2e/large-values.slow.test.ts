@@ -38,7 +38,6 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     });
     await load.stop();
     await cluster.waitForReady();
-
     for (const { id, port: nodePort } of cluster.addresses()) {
       const reader = await connectedTo(nodePort, t);
       const read = await reader.getBuffer('large');

@@ -58,7 +58,7 @@ test('a removed node comes back with its data, and catches up from a snapshot', 
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);
   await load.acknowledged(200);
-
+  if (cluster.status().leader === 'n3') await cluster.transfer('n1');
   await cluster.remove('n3');
   await load.acknowledged(50);
   await cluster.snapshot('all');

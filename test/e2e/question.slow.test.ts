@@ -46,6 +46,9 @@ before(async () => {
   const until = async (holds: (view: ClusterView) => boolean) => {
     while (!holds(seen.view())) await turn();
   };
+  // Any node may win the first election.
+  if (leaderOf(seen.view())?.id !== 'n1') await client.dispatch({ type: 'transfer', target: 'n1' });
+  await client.waitForReady(60_000);
   await client.dispatch({ type: 'isolate', target: 'n1' });
   assert.match(await set(port, 'v'), /^UNCERTAIN/);
   await until((view) => (leaderOf(view)?.id ?? 'n1') !== 'n1');
