@@ -10,6 +10,9 @@ import { build } from 'esbuild';
 import { exportedModules } from './exports.mjs';
 import { writeIfChanged } from './write-if-changed.mjs';
 
+// esbuild is a Go program that lives for a second. Without collecting garbage it needs a third less time.
+Object.assign(process.env, { GOGC: 'off', GOMEMLIMIT: '512MiB' });
+
 const common = {
   bundle: true,
   metafile: true,
