@@ -19,7 +19,18 @@ const pureFolders = [
   ...['replica', 'world', 'kv'],
 ];
 /** These take longest, so they start first, and none of them runs alone at the end. */
-const longFolders = ['storage', 'kv', 'style', 'releases', 'server', 'tui', 'sim', 'e2e', 'web', 'docs'];
+const longFolders = [
+  'storage',
+  'kv',
+  'style',
+  'releases',
+  'server',
+  'tui',
+  'sim',
+  'e2e',
+  'web',
+  'docs',
+];
 
 export class UnknownName extends Error {}
 
