@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { nextFileTitle } from './reporter.js';
+import { type Message, nextFileTitle } from './reporter.js';
 
 const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
 await import(lifeline.href);
@@ -11,6 +11,7 @@ process.env.NODE_OPTIONS += ` --require ${JSON.stringify(fileURLToPath(lifeline)
 
 for (const [at, file] of process.argv.slice(2).entries()) {
   if (at > 0) await test(nextFileTitle, () => {});
+  process.send?.({ type: 'importing', at } satisfies Message);
   try {
     await import(pathToFileURL(file).href);
   } catch (error) {

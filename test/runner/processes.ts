@@ -47,6 +47,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     env: testEnvironment(),
   });
   let run = begin();
+  let imported = 0;
   let lastTest = 'none';
   let isComplete = false;
   const timer = setTimeout(() => {
@@ -56,7 +57,8 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
     else if (message.type === 'note') run.addOutput(`${message.text}\n`);
-    else if (message.type === 'retry') run.retries.push(message.reason);
+    else if (message.type === 'importing') imported = message.at;
+    else if (message.type === 'retry') report.addRetry(`test/${files[imported]}`, message.reason);
     else if (message.type === 'complete') isComplete = true;
     else if (message.type !== 'next-file') run.add(message);
     else {

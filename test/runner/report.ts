@@ -10,8 +10,6 @@ const slowestCount = 10;
 export class FileRun {
   readonly name: string;
   readonly results: Result[] = [];
-  /** The reason for each time that a test tried something again. */
-  readonly retries: string[] = [];
   readonly #report: Report;
   readonly #skipIsFailure: string | null;
   readonly #beginMs = performance.now();
@@ -60,6 +58,8 @@ export class Report {
   readonly print: (line: string) => void;
   readonly #total: number;
   readonly #runs: FileRun[] = [];
+  /** The reason and the file for each time that a test tried something again. */
+  readonly #retries: string[] = [];
   readonly #beginMs = performance.now();
 
   constructor(total: number, print: (line: string) => void) {
@@ -79,6 +79,10 @@ export class Report {
     this.print(`${place}/${this.#total} ${verdict} ${timeAndName(run)} (${counts.join(', ')})`);
   }
 
+  addRetry(file: string, reason: string): void {
+    this.#retries.push(`${reason} (${file})`);
+  }
+
   printSummary(): void {
     const slowest = this.#runs.toSorted((a, b) => b.seconds - a.seconds).slice(0, slowestCount);
     const seconds = (performance.now() - this.#beginMs) / 1000;
@@ -96,9 +100,7 @@ export class Report {
   }
 
   #printRetries(): void {
-    const retries = this.#runs.flatMap(({ name, retries }) =>
-      retries.map((reason) => `${reason} (${name})`),
-    );
+    const retries = this.#retries;
     for (const retry of new Set(retries))
       this.print(`retried ${retries.filter((other) => other === retry).length}x: ${retry}`);
     this.print(`${retries.length} ${retries.length === 1 ? 'retry' : 'retries'}`);

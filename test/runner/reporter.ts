@@ -15,6 +15,8 @@ export type Message =
   | Result
   | { readonly type: 'began'; readonly title: string }
   | { readonly type: 'note'; readonly text: string }
+  // The tests send these two themselves, so they can overtake the others.
+  | { readonly type: 'importing'; readonly at: number }
   | { readonly type: 'retry'; readonly reason: string }
   | { readonly type: 'next-file' }
   | { readonly type: 'complete' };

@@ -1,6 +1,6 @@
 /**
  * Damages each kind of file that LevelDB keeps in a data folder, and the identity, and checks that the
- * next start refuses the folder. Damage to the log is in segment-damage.test.ts, and
+ * next start refuses the folder. Damage to the log is in segment-damage.slow.test.ts, and
  * damage-table.slow.test.ts cuts, zeroes and removes every file.
  */
 
