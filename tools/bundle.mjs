@@ -153,6 +153,6 @@ async function write(options) {
 await Promise.all(
   [...programs, ...threads, modules, labModule, library, libraryEntry, page, labPage].map(write),
 );
-// The threads are found by the same names in the package and among the compiled sources.
+// The threads are CommonJS, but keep the names ending in .js under which programs find them.
 for (const folder of ['node', 'storage'])
   writeIfChanged(`dist/app/${folder}/package.json`, '{ "type": "commonjs" }\n');

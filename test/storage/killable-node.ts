@@ -1,5 +1,5 @@
 /**
- * The thread of a node that node-kills.slow.test.ts kills: it writes without pause, with a synced write
+ * The thread of a node that node-kills.nightly.test.ts kills: it writes without pause, with a synced write
  * always under way.
  */
 

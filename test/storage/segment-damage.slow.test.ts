@@ -1,6 +1,6 @@
 /**
  * Tears, damages and removes what a data folder keeps of its log, and checks what the next start finds
- * or refuses. Damage to the database is in damage.test.ts.
+ * or refuses. Damage to the database is in damage.slow.test.ts.
  */
 
 import assert from 'node:assert/strict';
