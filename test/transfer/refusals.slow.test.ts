@@ -114,6 +114,8 @@ test('an import that ends half-way says so, and is completed with --force', { sk
   };
   for (const [reason, end] of Object.entries(endings)) {
     await cluster.client.flushall();
+    // Each of the import's twenty or more batches waits for a sync, so it cannot finish before it is ended.
+    await succeeds('disk', 'n1', 'slow', '500');
     const child = program.start('import', redis.url, '--force');
     const stderr = child.stderr?.toArray();
     await until(async () => Number(await cluster.client.dbsize()) > 0);
@@ -121,6 +123,7 @@ test('an import that ends half-way says so, and is completed with --force', { sk
     const remains = `${reason}; the cluster holds an incomplete copy: \\d+ keys .* --force`;
     assert.match(String(await stderr), new RegExp(remains));
     assert.notEqual(await program.ended(child), 0);
+    await succeeds('disk', 'n1', 'ok');
   }
   await succeeds('import', redis.url, '--force');
   assert.equal(await cluster.client.dbsize(), '20000');

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ReplicatedStore } from './run-fresh.js';
+import type { ReplicatedStore } from './replicated-store.js';
 
 /** A follower holds a request for its dead leader, so the client gives up early and asks again. */
 const replyTimeoutMs = 50;

@@ -4,6 +4,7 @@
  */
 
 import type * as Library from '../../src/library/index.js';
+import type { ReplicatedStore } from './replicated-store.js';
 import { memoryMiB, processTree } from './usage.js';
 
 export interface FreshJob {
@@ -15,14 +16,6 @@ export interface FreshJob {
   /** An empty folder and the first of six free ports, for what does not find its own. */
   readonly folder: string;
   readonly port: number;
-}
-
-/** A replicated store with one client, which repeats a request until it succeeds. */
-export interface ReplicatedStore {
-  write(key: string, value: string): Promise<unknown>;
-  read(key: string): Promise<string | null>;
-  killLeader(): Promise<unknown>;
-  close(): Promise<unknown>;
 }
 
 const tasks = { start, floor, test, failover };
