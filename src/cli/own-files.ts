@@ -1,22 +1,18 @@
-/**
- * The files of this package that the programs find by URL. The build joins all modules into a few
- * files, which lie one folder below the root of the code. So a relative URL holds only in a module
- * that does too, like this one.
- */
+/** The files of this package that the programs read at run time. */
 
 import { readFileSync } from 'node:fs';
+import { packageFile } from '../platform/index.js';
 
 /** The code of a disk thread. */
-export const diskWorker = new URL('../storage/disk-worker.js', import.meta.url);
+export const diskWorker = packageFile('dist/app/storage/disk-worker.js');
 
 /** The lessons that come with the program. */
-export const lessonsFolder = new URL('../../../lessons/', import.meta.url);
+export const lessonsFolder = packageFile('lessons/');
 
 /** What `lab init` writes. */
-export const startersFolder = new URL('../../../starters/', import.meta.url);
+export const startersFolder = packageFile('starters/');
 
-const packageFile = new URL('../../../package.json', import.meta.url);
+const manifest: { version: string } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));
 
 /** The version of this package. */
-export const version = (JSON.parse(readFileSync(packageFile, 'utf8')) as { version: string })
-  .version;
+export const { version } = manifest;

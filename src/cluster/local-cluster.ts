@@ -21,6 +21,7 @@ import {
   toStatus,
   withExactNames,
 } from '../control/index.js';
+import { packageFile } from '../platform/index.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { ClusterEngine } from './engine.js';
 import { Operator } from './operator.js';
@@ -32,9 +33,9 @@ import { sharedNowMs } from './watch/board.js';
 
 /** The bundles, also for a cluster that a test starts from the compiled sources: they load far sooner. */
 const defaultThreads: Threads = {
-  node: new URL('../../app/node/worker.js', import.meta.url),
-  disk: new URL('../../app/storage/disk-worker.js', import.meta.url),
-  keeper: new URL('../../app/sentinel/index.js', import.meta.url),
+  node: packageFile('dist/app/node/worker.js'),
+  disk: packageFile('dist/app/storage/disk-worker.js'),
+  keeper: packageFile('dist/app/sentinel/index.js'),
 };
 
 /** The only place that tells engines apart. */

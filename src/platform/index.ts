@@ -20,6 +20,7 @@ export {
 export { isOpenInProcess } from './is-open-in-process.js';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
+export { packageFile } from './package-file.js';
 export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { type ProgramTree, startProgramTree } from './program-tree.js';

@@ -6,9 +6,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { termStyle } from '../picture/index.js';
+import { packageFile } from '../platform/index.js';
 import { baseUrlName, challengesUrlName, lessonsId } from './lessons-id.js';
 
-const builtFolder = new URL('../../app/web/', import.meta.url);
+const builtFolder = packageFile('dist/app/web/');
 
 export interface PageDocument {
   readonly html: string;
