@@ -28,26 +28,28 @@ const shared = {
   ...common,
   format: 'esm',
   splitting: true,
-  outbase: 'src',
+  outbase: 'src/programs',
   outdir: 'dist/app',
   chunkNames: 'chunks/[name]-[hash]',
 };
 
 /** It starts processes, so it shares no file with the modules that a browser loads. */
 const labName = 'library/lab';
-const labModule = { ...shared, splitting: false, entryPoints: [`src/${labName}.ts`] };
+const labModule = { ...shared, splitting: false, entryPoints: [`src/programs/${labName}.ts`] };
 
 /** These are pure, and run in a browser too. */
 const modules = {
   ...shared,
   platform: 'neutral',
-  entryPoints: exportedModules.filter((name) => name !== labName).map((name) => `src/${name}.ts`),
+  entryPoints: exportedModules
+    .filter((name) => name !== labName)
+    .map((name) => `src/programs/${name}.ts`),
 };
 
-const programs = ['src/cli/index.ts', 'src/sentinel/index.ts'].map((file) => ({
-  ...shared,
-  entryPoints: [file],
-}));
+const programs = [
+  { ...shared, entryPoints: ['src/programs/cli/index.ts'] },
+  { ...shared, entryPoints: ['src/engines/sentinel/index.ts'], outbase: 'src/engines' },
+];
 
 const ownUrl = `const ownUrl = require('node:url').pathToFileURL(__filename).href;`;
 const commonJs = {
@@ -63,10 +65,10 @@ const commonJs = {
  * CommonJS, which spares every thread Node's loader for modules, and lets cached-worker.ts use V8's code cache.
  */
 const threads = [
-  { entryPoints: ['src/node/worker.ts'], outfile: 'dist/app/node/node.cjs' },
-  { entryPoints: ['src/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk-worker.js' },
+  { entryPoints: ['src/node/runtime/worker.ts'], outfile: 'dist/app/node/node.cjs' },
+  { entryPoints: ['src/node/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk-worker.js' },
   {
-    entryPoints: ['src/node/cached-worker.ts'],
+    entryPoints: ['src/node/runtime/cached-worker.ts'],
     outfile: 'dist/app/node/worker.js',
     banner: { js: `'use strict';${ownUrl}` },
   },
@@ -85,7 +87,7 @@ const queueMicrotask = (task) => void Promise.resolve().then(task);`;
 /** `import` and `require` both take this code, so that a process has one `LetoError`. */
 const library = {
   ...commonJs,
-  entryPoints: ['src/library/index.ts'],
+  entryPoints: ['src/programs/library/index.ts'],
   outfile: 'dist/app/library/library.cjs',
   banner: { js: `${ownUrl}${ownTime}` },
 };
@@ -106,7 +108,7 @@ const libraryEntry = {
 
 const page = {
   ...common,
-  entryPoints: ['src/web/page/page.tsx', 'src/web/page/page.css'],
+  entryPoints: ['src/screens/web/page/page.tsx', 'src/screens/web/page/page.css'],
   platform: 'browser',
   // docs/reference/platforms.md lists these. esbuild rewrites syntax and adds prefixes, but supplies no missing API.
   target: ['es2022', 'safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
@@ -121,7 +123,10 @@ const page = {
 };
 
 /** A second page, so that neither pays for the code of the other. */
-const labPage = { ...page, entryPoints: ['src/web/page/lab/lab.tsx', 'src/web/page/lab/lab.css'] };
+const labPage = {
+  ...page,
+  entryPoints: ['src/lab/page/browser/lab.tsx', 'src/lab/page/browser/lab.css'],
+};
 
 function licenseOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));

@@ -12,7 +12,7 @@ const vitepress = 'tools/site/node_modules/vitepress/bin/vitepress.js';
 const scripts = {
   test: [...build, 'dist/test/runner/run-tests.js'],
   docs: [...build, 'dist/tools/reference/write-pages.js'],
-  sim: ['tools/transpile.mjs', 'dist/test/sim/run-sim.js'],
+  sim: ['tools/transpile.mjs', 'dist/test/core/sim/run-sim.js'],
   'bench:peers': [...build, 'dist/tools/peers/run-peers.js'],
 };
 
@@ -35,7 +35,7 @@ const tools = {
   },
   fuzz: {
     purpose: 'look for a command or script that throws, or costs far more than it is charged',
-    steps: ['tools/transpile.mjs', 'dist/test/fuzz/run-fuzz.js'],
+    steps: ['tools/transpile.mjs', 'dist/test/core/fuzz/run-fuzz.js'],
   },
   profile: {
     purpose: 'profile a cluster under one load',
@@ -43,23 +43,23 @@ const tools = {
   },
   failovers: {
     purpose: "measure the manual's table of clients and faults; needs Redis and redis-py",
-    steps: [...buildWithTestPackages, 'dist/test/libraries/run-failovers.js'],
+    steps: [...buildWithTestPackages, 'dist/test/product/libraries/run-failovers.js'],
   },
   'redis-suite': {
     purpose: "run Redis's own tests from a source tree of Redis; needs tclsh",
-    steps: [...build, 'dist/test/redis/run-redis-suite.js'],
+    steps: [...build, 'dist/test/product/redis/run-redis-suite.js'],
   },
   'lab:bugs': {
     purpose: 'print how soon the lab catches each planted bug',
-    steps: [...build, 'dist/test/lab/run-bugs.js'],
+    steps: [...build, 'dist/test/lab/harness/run-bugs.js'],
   },
   windows: {
     purpose: 'try the package with a Windows build of Node; needs Wine',
-    steps: [...build, 'dist/test/windows/run-windows.js'],
+    steps: [...build, 'dist/test/product/windows/run-windows.js'],
   },
   native: {
     purpose: 'try the package in the same way on this system',
-    steps: [...build, 'dist/test/windows/run-windows.js --native'],
+    steps: [...build, 'dist/test/product/windows/run-windows.js --native'],
   },
   site: {
     purpose: 'build the documentation site in dist/site/html',

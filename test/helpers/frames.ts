@@ -1,17 +1,22 @@
 /**
  * Checks a frame: one view of a cluster, as a screen, `status`, a recording or a report shows it.
  * Some pictures are impossible in Raft, so a frame that shows one has mixed different instants.
- * test/sim checks what the nodes do.
+ * test/core/sim checks what the nodes do.
  */
 
-import type { ClusterEvent, ClusterView, NodeReport, NodeView } from '../../src/control/index.js';
+import type {
+  ClusterEvent,
+  ClusterView,
+  NodeReport,
+  NodeView,
+} from '../../src/core/control/index.js';
 import {
   isFold,
   type LogCell,
   type LogGrid,
   type LogRow,
   logGrid,
-} from '../../src/picture/index.js';
+} from '../../src/screens/picture/index.js';
 
 interface Running extends NodeView {
   readonly report: NodeReport;

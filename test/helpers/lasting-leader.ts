@@ -1,7 +1,7 @@
 /** Waits for the leader of a cluster, and checks that it lasts. */
 
-import type { LocalCluster } from '../../src/cluster/index.js';
-import { leaderOf } from '../../src/control/index.js';
+import { leaderOf } from '../../src/core/control/index.js';
+import type { LocalCluster } from '../../src/engines/cluster/index.js';
 import { countRetry } from './retries.js';
 
 const patienceMs = 60_000;

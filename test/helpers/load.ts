@@ -3,8 +3,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
-import type { LocalCluster } from '../../src/cluster/index.js';
-import { leaderOf } from '../../src/control/index.js';
+import { leaderOf } from '../../src/core/control/index.js';
+import type { LocalCluster } from '../../src/engines/cluster/index.js';
 import { type Ending, endWithTest } from './resources.js';
 import { countRetry } from './retries.js';
 

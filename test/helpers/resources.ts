@@ -1,6 +1,6 @@
 /**
  * Binds what a test opens to the end of that test, so that a test that fails lets go of everything and
- * its file ends at once. test/style/resources.slow.test.ts finds what is opened without it.
+ * its file ends at once. test/product/style/resources.slow.test.ts finds what is opened without it.
  */
 
 import { ChildProcess } from 'node:child_process';

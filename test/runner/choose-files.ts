@@ -1,12 +1,12 @@
 /**
  * Which test files run, in which order, and which share a process. Files are named from the folder `test`, as in
- * `raft/election.test.ts`.
+ * `core/raft/election.test.ts`.
  */
 
 import { readFileSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
 import { distance } from 'fastest-levenshtein';
-import { filesIn } from '../style/source-files.js';
+import { filesIn } from '../product/style/source-files.js';
 
 /** A file's name says its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
 export const tiers = ['quick', 'slow', 'nightly'] as const;
@@ -38,8 +38,9 @@ export function tierOf(file: string): Tier {
   return tiers.find((tier) => file.endsWith(`.${tier}.test.ts`)) ?? 'quick';
 }
 
+/** Returns `raft` for `core/raft/election.test.ts`. No two groups have a folder of the same name. */
 function folderOf(file: string): string {
-  return file.split('/')[0] ?? '';
+  return posix.basename(posix.dirname(file));
 }
 
 /** Returns all test files, the longest first. The sources decide, not what is compiled. */
@@ -64,7 +65,7 @@ export function chooseFiles(all: string[], names: string[], wanted: readonly Tie
   const isOfTier = (file: string) => wanted.includes(tierOf(file));
   if (names.length === 0) return all.filter(isOfTier);
   const chosen = names.flatMap((name) => {
-    const path = pathOf(name);
+    const path = withGroup(all, pathOf(name));
     if (all.includes(path)) return [path];
     const files = all.filter((file) => `${file}/`.startsWith(path && `${path}/`));
     const meant = files.length > 0 ? files : all.filter((file) => stemOf(file) === stemOf(path));
@@ -98,7 +99,7 @@ export function isPure(file: string): boolean {
 
 /** True when the file spends its time computing in its main thread, or is quick. */
 export function computes(file: string): boolean {
-  return tierOf(file) === 'quick' || [...pureFolders, 'sim', 'lab'].includes(folderOf(file));
+  return tierOf(file) === 'quick' || [...pureFolders, 'sim', 'harness'].includes(folderOf(file));
 }
 
 function pathOf(name: string): string {
@@ -107,6 +108,12 @@ function pathOf(name: string): string {
     .normalize(path)
     .replace(/^(dist\/)?test(\/|$)/, '')
     .replace(/\/$/, '');
+}
+
+/** A name may leave out the group: `raft/log` means `core/raft/log`. */
+function withGroup(all: readonly string[], path: string): string {
+  const file = all.find((each) => folderOf(each) === path.split('/')[0]);
+  return file ? posix.join(file, '../..', path) : path;
 }
 
 function stemOf(file: string): string {

@@ -4,7 +4,7 @@
  *     run-tests.js                    the quick tier: `npm test`
  *     run-tests.js --slow --nightly   these tiers instead: `npm run test:all`
  *     run-tests.js --pure             only the folders that use no sockets, threads or files
- *     run-tests.js raft e2e/http      only these folders and files
+ *     run-tests.js raft e2e/http      only these groups, folders and files
  */
 
 import { availableParallelism, constants } from 'node:os';
@@ -29,12 +29,12 @@ const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 /** Scripts that must have run before some slow tests, and the files that need each. */
 const preparations: Readonly<Record<string, RegExp>> = {
   'tools/install.mjs test': /\.(slow|nightly)\.test\.ts$/,
-  'tools/declarations.mjs': /^(docs|package)\/.*\.(slow|nightly)\.test\.ts$/,
-  'tools/install.mjs tools/site': /^docs\/(api|site)\.slow\.test\.ts$/,
+  'tools/declarations.mjs': /^product\/(docs|package)\/.*\.(slow|nightly)\.test\.ts$/,
+  'tools/install.mjs tools/site': /^product\/docs\/(api|site)\.slow\.test\.ts$/,
 };
 
 /** These run last, one at a time: they blame every election on the product, and other tests can hold up a leader. */
-const filesAlone = ['e2e/long-commands.slow.test.ts'];
+const filesAlone = ['product/e2e/long-commands.slow.test.ts'];
 
 const quickRules: FileRules = {
   msMax: 600_000,

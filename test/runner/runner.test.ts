@@ -41,16 +41,27 @@ function start(t: TestContext, cwd: string, args: string[] = [], CI = '') {
 }
 
 test('a name means a folder or a file, however it is written', () => {
-  const all = ['raft/log.test.ts', 'raft/long.slow.test.ts', 'redis/acl.slow.test.ts'];
+  const all = [
+    'core/raft/log.test.ts',
+    'core/raft/long.slow.test.ts',
+    'product/redis/acl.slow.test.ts',
+  ];
   const [log, long, acl] = all;
   assert.deepEqual(chooseFiles(all, [], ['quick']), [log]);
   assert.deepEqual(chooseFiles(all, [], ['slow']), [long, acl]);
-  for (const name of ['raft', './test/raft/', 'test\\raft', 'raft/log', 'test/raft/log.test.ts'])
+  for (const name of [
+    'core',
+    'raft',
+    './test/core/raft/',
+    'test\\core\\raft',
+    'raft/log',
+    'test/core/raft/log.test.ts',
+  ])
     assert.deepEqual(chooseFiles(all, [name], ['quick']), [log], name);
   assert.deepEqual(chooseFiles(all, ['raft'], ['slow']), [long]);
   assert.deepEqual(chooseFiles(all, ['redis', 'raft/long', 'raft', 'raft/log'], ['quick']), all);
   assert.throws(() => chooseFiles(all, ['rafd'], ['quick']), /called rafd; nearest: raft,/);
-  assert.throws(() => chooseFiles(all, ['acl'], ['quick']), /nearest: redis\/acl,/);
+  assert.throws(() => chooseFiles(all, ['acl'], ['quick']), /nearest: product\/redis\/acl,/);
 });
 
 test('a run has the tiers that it names, and each file gets a line', async (t) => {

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { integerIn } from '../../src/client/index.js';
+import { integerIn } from '../../src/node/client/index.js';
 import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
 import type { PeerSettings } from './settings.js';
 import { comparison, type FigureRow, formatFigure, inRounds } from './tables.js';

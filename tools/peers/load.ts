@@ -7,9 +7,9 @@
 import { randomFillSync } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { percentile } from '../../src/base/index.js';
-import type { BenchCell } from '../../src/check/index.js';
-import type { Address } from '../../src/control/index.js';
+import { percentile } from '../../src/core/base/index.js';
+import type { Address } from '../../src/core/control/index.js';
+import type { BenchCell } from '../../src/programs/check/index.js';
 
 /** It ends after `seconds`, or after about `count` commands, which then take the keys in order. */
 export type Load = BenchCell & { readonly keys: number } & (

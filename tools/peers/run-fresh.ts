@@ -3,7 +3,7 @@
  * loads only what its job needs, and it loads the library as a user does: the built package, by its name.
  */
 
-import type * as Library from '../../src/library/index.js';
+import type * as Library from '../../src/programs/library/index.js';
 import type { ReplicatedStore } from './replicated-store.js';
 import { memoryMiB, processTree } from './usage.js';
 

@@ -2,8 +2,8 @@
 
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClientConnection, type RespReply } from '../../src/client/index.js';
-import type { Address } from '../../src/control/index.js';
+import type { Address } from '../../src/core/control/index.js';
+import { ClientConnection, type RespReply } from '../../src/node/client/index.js';
 import { reservePorts } from '../../test/helpers/ports.js';
 import { programFile } from '../../test/helpers/program.js';
 import { type Load, type LoadFigures, sendLoad } from './load.js';

@@ -1,7 +1,7 @@
 /** The flags of `bench:peers`. */
 
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { Address } from '../../src/control/index.js';
+import type { Address } from '../../src/core/control/index.js';
 import { missing } from '../../test/helpers/tools.js';
 import { keysMax } from './load.js';
 

@@ -16,7 +16,7 @@ export interface CallFrame {
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const sourceMaps = new Map<string, SourceMap | null>();
 
-/** Returns the file and line, such as `src/raft/log.ts:12`; an empty text for native code. */
+/** Returns the file and line, such as `src/core/raft/log.ts:12`; an empty text for native code. */
 export function placeOf({ url, lineNumber, columnNumber }: CallFrame): string {
   const isFile = url.startsWith('file:');
   // V8 names an ES module by its URL, and a CommonJS module by its path.
@@ -29,14 +29,14 @@ export function placeOf({ url, lineNumber, columnNumber }: CallFrame): string {
   return `${path}:${line + 1}`;
 }
 
-/** Returns the part of the program to which a function belongs, such as `src/raft`. */
+/** Returns the part of the program to which a function belongs, such as `src/core/raft`. */
 export function partOf(frame: CallFrame): string {
   if (frame.functionName === '(garbage collector)') return 'garbage collector';
   const place = placeOf(frame);
   if (place === '') return 'native code';
   if (place.startsWith('node:')) return "Node's modules";
   if (place.startsWith('test/')) return 'the profile itself';
-  return /(?:src|node_modules)\/[\w-]+/.exec(place)?.[0] ?? place;
+  return /(?:src\/\w+|node_modules)\/[\w-]+/.exec(place)?.[0] ?? place;
 }
 
 function sourceMapOf(file: string): SourceMap | null {

@@ -1,8 +1,8 @@
 /** Takes all measurements of a profile, one after the other, each in the middle of a steady load. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { type BenchCell, type CellResult, runCell } from '../../src/check/bench-cell.js';
-import { ClientConnection } from '../../src/client/index.js';
+import { ClientConnection } from '../../src/node/client/index.js';
+import { type BenchCell, type CellResult, runCell } from '../../src/programs/check/bench-cell.js';
 import type { Ending } from '../../test/helpers/resources.js';
 import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
 import { beginSyscalls, type Syscalls } from './syscalls.js';

@@ -1,6 +1,6 @@
 /** Formats a profile as text: what each thread does for one command, and the dearest functions. */
 
-import { alignColumns } from '../../src/cli/cluster/verbs/status-table.js';
+import { alignColumns } from '../../src/programs/cli/cluster/verbs/status-table.js';
 import { partOf, placeOf } from './call-frames.js';
 import { allocationTree, type CallNode, costsOf, timeTree, totalOf } from './call-tree.js';
 import type { ProfileRun } from './measure.js';

@@ -6,8 +6,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { BenchCell } from '../../src/check/bench-cell.js';
-import type { TransportKind } from '../../src/control/index.js';
+import type { TransportKind } from '../../src/core/control/index.js';
+import type { BenchCell } from '../../src/programs/check/bench-cell.js';
 import { Endings } from '../../test/helpers/resources.js';
 import { type ProfileRun, Profiler } from './measure.js';
 import { profileText } from './profile-report.js';

@@ -4,9 +4,9 @@
  */
 
 import { BroadcastChannel } from 'node:worker_threads';
-import { runLeto } from '../../src/cli/index.js';
-import { LocalCluster } from '../../src/cluster/local-cluster.js';
-import type { TransportKind } from '../../src/control/index.js';
+import type { TransportKind } from '../../src/core/control/index.js';
+import { LocalCluster } from '../../src/engines/cluster/local-cluster.js';
+import { runLeto } from '../../src/programs/cli/index.js';
 import { channelName, type ProbeReply, type ProbeRequest, thread } from './probe.js';
 
 /** What the process is told by its arguments, as JSON. */
@@ -22,7 +22,7 @@ export interface ServerReady {
 
 const threads = {
   node: new URL('./node-thread.js', import.meta.url),
-  disk: new URL('../../src/storage/disk-worker.js', import.meta.url),
+  disk: new URL('../../src/node/storage/disk-worker.js', import.meta.url),
 };
 
 /** V8 stops a thread for long when it begins or ends a profile, which must not depose the leader. */

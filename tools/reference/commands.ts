@@ -1,9 +1,9 @@
 /** The pages of the Redis commands and of our own, from the definitions that COMMAND and RAFT HELP use. */
 
-import { assertPresent } from '../../src/base/index.js';
-import { categoriesOf, type Usage } from '../../src/kv/index.js';
-import { raftSubcommands } from '../../src/server/commands/raft-commands.js';
-import { commandTable } from '../../src/server/commands/server-commands.js';
+import { assertPresent } from '../../src/core/base/index.js';
+import { categoriesOf, type Usage } from '../../src/core/kv/index.js';
+import { raftSubcommands } from '../../src/node/server/commands/raft-commands.js';
+import { commandTable } from '../../src/node/server/commands/server-commands.js';
 import { codeBlock, plain, table } from './markdown.js';
 
 const commands = [...commandTable.listed()].sort((a, b) => (a.name < b.name ? -1 : 1));

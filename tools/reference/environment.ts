@@ -1,4 +1,4 @@
-/** The page of environment variables. test/docs/reference.test.ts fails when the code reads one that it lacks. */
+/** The page of environment variables. test/product/docs/reference.test.ts fails when the code reads one that it lacks. */
 
 import { table } from './markdown.js';
 

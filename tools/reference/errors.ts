@@ -1,12 +1,12 @@
 /** The page of error codes, made from the comments on `ErrorCode`. */
 
 import { readFileSync } from 'node:fs';
-import { ErrorCode, LetoError } from '../../src/base/index.js';
-import { exitCodeOf } from '../../src/cli/shell/exit-codes.js';
+import { ErrorCode, LetoError } from '../../src/core/base/index.js';
+import { exitCodeOf } from '../../src/programs/cli/shell/exit-codes.js';
 import { table } from './markdown.js';
 
 /** This file runs from dist/tools/reference. */
-const source = new URL('../../../src/base/errors.ts', import.meta.url);
+const source = new URL('../../../src/core/base/errors.ts', import.meta.url);
 
 /** A pattern is enough here, and loading the TypeScript compiler would cost a quick test a second. */
 const commentedCode = /\/\*\*((?:(?!\*\/).)*)\*\/\s+(LETO_\w+):/gs;

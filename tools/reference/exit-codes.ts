@@ -1,6 +1,6 @@
 /** The page of exit codes, with the error codes that lead to each. */
 
-import { exitCodes } from '../../src/cli/shell/exit-codes.js';
+import { exitCodes } from '../../src/programs/cli/shell/exit-codes.js';
 import { errorExplanations } from './errors.js';
 import { table } from './markdown.js';
 

@@ -1,6 +1,6 @@
 /** docs/reference/keys.md, from the table of keys that both screens use. */
 
-import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/control/index.js';
+import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/core/control/index.js';
 import { sentence, table } from './markdown.js';
 
 function keysTable(bindings: readonly KeyBinding[]): string {

@@ -1,6 +1,6 @@
 /** The page of the flags of `leto`, made from the table that its parser and its help use. */
 
-import { type Flag, flags } from '../../src/cli/leto/flags.js';
+import { type Flag, flags } from '../../src/programs/cli/leto/flags.js';
 import { sentence, table } from './markdown.js';
 
 export function letoFlagsPage(): string {

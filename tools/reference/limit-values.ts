@@ -3,84 +3,91 @@
  * it is enforced; when one moves, only its line here changes.
  */
 
-export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/base/index.js';
-export { operationsMax } from '../../src/check/history-recorder.js';
-export { configurationsMax, judgeMsMax } from '../../src/cli/cluster/measure/check.js';
-export { figuresBytesMax } from '../../src/cli/cluster/measure/saved-figures.js';
-export { ownLessonsMax } from '../../src/cli/cluster/show/world-lessons.js';
-export { logBytesMax as backgroundLogBytesMax } from '../../src/cli/cluster/up/background-log.js';
-export { configLineCharsMax } from '../../src/cli/leto/config-file.js';
-export { joinMsMax } from '../../src/cli/leto/leto-node.js';
-export { staticMembersMax } from '../../src/cli/leto/static-members.js';
-export { pemBytesMax } from '../../src/cli/shell/tls-files.js';
-export { eventsKeptMax } from '../../src/control/events/events.js';
+export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/core/base/index.js';
+export { eventsKeptMax } from '../../src/core/control/events/events.js';
 export {
   adminMsMax,
   linesKeptMax,
   memoryBudget,
   nodesMax,
   planCluster,
-} from '../../src/control/index.js';
-export { faultsKeptMax } from '../../src/control/intents/fault-history.js';
-export { ledgerEntriesMin } from '../../src/control/shared/mark-ring.js';
-export { sendLimits } from '../../src/control/verbs/send-line.js';
-export { watchedBytesMax } from '../../src/kv/commands/fingerprint.js';
-export { keysComparedMax } from '../../src/kv/commands/keys/database-commands.js';
-export { nameBytesMax as groupNameBytesMax } from '../../src/kv/commands/streams/group-commands.js';
-export { cellsMax as lcsCellsMax } from '../../src/kv/commands/strings/lcs-command.js';
-export { excessBytesMax } from '../../src/kv/costs/growth.js';
+} from '../../src/core/control/index.js';
+export { faultsKeptMax } from '../../src/core/control/intents/fault-history.js';
+export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.js';
+export { sendLimits } from '../../src/core/control/verbs/send-line.js';
+export { watchedBytesMax } from '../../src/core/kv/commands/fingerprint.js';
+export { keysComparedMax } from '../../src/core/kv/commands/keys/database-commands.js';
+export { nameBytesMax as groupNameBytesMax } from '../../src/core/kv/commands/streams/group-commands.js';
+export { cellsMax as lcsCellsMax } from '../../src/core/kv/commands/strings/lcs-command.js';
+export { excessBytesMax } from '../../src/core/kv/costs/growth.js';
 export {
   allRuleSets,
   databaseCount,
   sessionIdBytesMax,
   transactionWordsMax,
-} from '../../src/kv/index.js';
-export { keptReplyBytesMax, sessionsMax, sessionTtlMs } from '../../src/kv/machine/sessions.js';
+} from '../../src/core/kv/index.js';
+export {
+  keptReplyBytesMax,
+  sessionsMax,
+  sessionTtlMs,
+} from '../../src/core/kv/machine/sessions.js';
 export {
   functionsMax,
   librariesMax,
   libraryBytesMax,
-} from '../../src/kv/store/function-libraries.js';
-export { scriptBytesMax, scriptsMax } from '../../src/kv/store/script-cache.js';
-export { userBytesMax, usersMax } from '../../src/kv/store/users.js';
-export { challengeStepsMax } from '../../src/lab/index.js';
-export { votersMax } from '../../src/lesson/class-votes.js';
-export { lessonLimits } from '../../src/lesson/lesson-limits.js';
-export { unreadEventsMax } from '../../src/library/event-stream.js';
-export { nativeDepthMax, turnoverMax } from '../../src/lua/meter.js';
-export { typedFileBytesMax } from '../../src/platform/index.js';
-export { socketPathBytesMax } from '../../src/platform/local-socket.js';
-export { membersMax } from '../../src/raft/index.js';
-export { recordingInMemoryBytesMax } from '../../src/recording/index.js';
-export { changesQueuedCharsMax, messagesQueuedCharsMax } from '../../src/recording/recorder.js';
-export { recordingLimits } from '../../src/recording/recording-limits.js';
-export { eventsListedMax } from '../../src/recording/report-page.js';
-export { defaultReplicaOptions } from '../../src/replica/index.js';
-export { requestLimits, unauthenticatedLimits } from '../../src/resp/index.js';
-export { lineBytesMax } from '../../src/resp/lines.js';
-export { replyBytesMax } from '../../src/resp/reply-limits.js';
+} from '../../src/core/kv/store/function-libraries.js';
+export { scriptBytesMax, scriptsMax } from '../../src/core/kv/store/script-cache.js';
+export { userBytesMax, usersMax } from '../../src/core/kv/store/users.js';
+export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.js';
+export { membersMax } from '../../src/core/raft/index.js';
+export { defaultReplicaOptions } from '../../src/core/replica/index.js';
+export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.js';
+export {
+  changesQueuedCharsMax,
+  messagesQueuedCharsMax,
+} from '../../src/engines/recording/recorder.js';
+export { recordingLimits } from '../../src/engines/recording/recording-limits.js';
+export { recipeShape } from '../../src/engines/world/check-recipe.js';
+export { actsMax } from '../../src/engines/world/index.js';
+export { advanceMsMax, replayMsMax } from '../../src/engines/world/world.js';
+export { challengeStepsMax } from '../../src/lab/harness/index.js';
+export { typedFileBytesMax } from '../../src/node/platform/index.js';
+export { socketPathBytesMax } from '../../src/node/platform/local-socket.js';
+export { requestLimits, unauthenticatedLimits } from '../../src/node/resp/index.js';
+export { lineBytesMax } from '../../src/node/resp/lines.js';
+export { replyBytesMax } from '../../src/node/resp/reply-limits.js';
 export {
   triesMax as wrongPasswordsMax,
   tryIntervalMs as passwordIntervalMs,
-} from '../../src/server/access/password-guesses.js';
-export { pipelineMax } from '../../src/server/client/answer-queue.js';
-export { smallBytesMax as smallClientBytesMax } from '../../src/server/client/client-memory.js';
-export { pushedBytesMax } from '../../src/server/client/connection.js';
-export { transactionBytesMax } from '../../src/server/client/transaction-queue.js';
-export { httpLimits } from '../../src/server/http/http-server.js';
-export { subscriptionsMax } from '../../src/server/pubsub/subscriptions.js';
-export { clientsMax } from '../../src/server/server-limits.js';
+} from '../../src/node/server/access/password-guesses.js';
+export { pipelineMax } from '../../src/node/server/client/answer-queue.js';
+export { smallBytesMax as smallClientBytesMax } from '../../src/node/server/client/client-memory.js';
+export { pushedBytesMax } from '../../src/node/server/client/connection.js';
+export { transactionBytesMax } from '../../src/node/server/client/transaction-queue.js';
+export { httpLimits } from '../../src/node/server/http/http-server.js';
+export { subscriptionsMax } from '../../src/node/server/pubsub/subscriptions.js';
+export { clientsMax } from '../../src/node/server/server-limits.js';
 export {
   helloTimeoutMs,
   pendingHandshakesMax,
-} from '../../src/transport/tcp-pending-handshakes.js';
-export { viewerWindowMs, viewerWishesMax } from '../../src/web/classroom.js';
-export { recordingBytesMax } from '../../src/web/index.js';
-export { linkLimits } from '../../src/web/page/sources/link-fields.js';
+} from '../../src/node/transport/tcp-pending-handshakes.js';
+export { operationsMax } from '../../src/programs/check/history-recorder.js';
+export { configurationsMax, judgeMsMax } from '../../src/programs/cli/cluster/measure/check.js';
+export { figuresBytesMax } from '../../src/programs/cli/cluster/measure/saved-figures.js';
+export { ownLessonsMax } from '../../src/programs/cli/cluster/show/world-lessons.js';
+export { logBytesMax as backgroundLogBytesMax } from '../../src/programs/cli/cluster/up/background-log.js';
+export { configLineCharsMax } from '../../src/programs/cli/leto/config-file.js';
+export { joinMsMax } from '../../src/programs/cli/leto/leto-node.js';
+export { staticMembersMax } from '../../src/programs/cli/leto/static-members.js';
+export { pemBytesMax } from '../../src/programs/cli/shell/tls-files.js';
+export { unreadEventsMax } from '../../src/programs/library/event-stream.js';
+export { votersMax } from '../../src/screens/lesson/class-votes.js';
+export { lessonLimits } from '../../src/screens/lesson/lesson-limits.js';
+export { linkLimits } from '../../src/screens/picture/link-fields.js';
+export { eventsListedMax } from '../../src/screens/report/report-page.js';
+export { viewerWindowMs, viewerWishesMax } from '../../src/screens/web/classroom.js';
+export { recordingBytesMax } from '../../src/screens/web/index.js';
 export {
   connectionsMax as pageConnectionsMax,
   messageBytesMax as pageMessageBytesMax,
-} from '../../src/web/web-server.js';
-export { recipeShape } from '../../src/world/check-recipe.js';
-export { actsMax } from '../../src/world/index.js';
-export { advanceMsMax, replayMsMax } from '../../src/world/world.js';
+} from '../../src/screens/web/web-server.js';

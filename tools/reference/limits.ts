@@ -1,6 +1,6 @@
 /** The page of the limits that a user can reach. The values come from the code, through limit-values.ts. */
 
-import { assertPresent, type ShapeLimits } from '../../src/base/index.js';
+import { assertPresent, type ShapeLimits } from '../../src/core/base/index.js';
 import * as limits from './limit-values.js';
 import { table } from './markdown.js';
 

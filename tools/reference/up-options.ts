@@ -1,8 +1,12 @@
 /** The page of the options of `up`, made from its help and from their names in `startCluster`. */
 
 import { Command, type Option } from 'commander';
-import { addUpOptions, flagsByOption, type UpFlags } from '../../src/cli/cluster/up/up-options.js';
-import { addGlobalOptions } from '../../src/cli/cluster/verbs/verb.js';
+import {
+  addUpOptions,
+  flagsByOption,
+  type UpFlags,
+} from '../../src/programs/cli/cluster/up/up-options.js';
+import { addGlobalOptions } from '../../src/programs/cli/cluster/verbs/verb.js';
 import { table } from './markdown.js';
 import { optionCells } from './option-rows.js';
 

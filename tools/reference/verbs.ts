@@ -1,9 +1,9 @@
 /** The page of the verbs of `leto-cluster`, made from the table of verbs and from their help. */
 
 import type { Command } from 'commander';
-import { assertPresent } from '../../src/base/index.js';
-import { buildProgram } from '../../src/cli/cluster/program.js';
-import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/control/index.js';
+import { assertPresent } from '../../src/core/base/index.js';
+import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/core/control/index.js';
+import { buildProgram } from '../../src/programs/cli/cluster/program.js';
 import { codeBlock, plain, sentence, table } from './markdown.js';
 import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.js';
 

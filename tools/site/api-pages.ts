@@ -18,7 +18,7 @@ import { MarkdownTheme, MarkdownThemeContext } from 'typedoc-plugin-markdown';
 import { projectFolder } from './documents.js';
 import type { SitePage } from './site-page.js';
 
-/** What package.json exports, by the names of the files in src/library. */
+/** What package.json exports, by the names of the files in src/programs/library. */
 const entries = ['index', 'raft', 'replica', 'world', 'lab'];
 
 /** The signature in code says it all: what is returned, and from which class a method comes. */
@@ -112,7 +112,9 @@ export class Api {
   static async read(): Promise<Api> {
     const app = await Application.bootstrapWithPlugins(
       {
-        entryPoints: entries.map((name) => join(projectFolder, `dist/src/library/${name}.d.ts`)),
+        entryPoints: entries.map((name) =>
+          join(projectFolder, `dist/src/programs/library/${name}.d.ts`),
+        ),
         tsconfig: join(projectFolder, 'tools/site/tsconfig.api.json'),
         plugin: [
           'typedoc-plugin-markdown',

@@ -1,8 +1,11 @@
 /** The lessons as pages. Each begins with a simulated cluster that gives the lesson, and has its text below. */
 
-import { readLessons, readLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
-import { type Lesson, needsRedis } from '../../src/lesson/index.js';
-import { readLessonDocument, type Section } from '../../src/lesson/lesson-document.js';
+import {
+  readLessons,
+  readLessonTexts,
+} from '../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { type Lesson, needsRedis } from '../../src/screens/lesson/index.js';
+import { readLessonDocument, type Section } from '../../src/screens/lesson/lesson-document.js';
 import { codeBlock } from '../reference/markdown.js';
 import type { SitePage } from './site-page.js';
 

@@ -1,6 +1,6 @@
 /** All pages of the site, and its sidebar. */
 
-import { challengesFile } from '../../src/web/index.js';
+import { challengesFile } from '../../src/lab/page/index.js';
 import { Api } from './api-pages.js';
 import { documentFiles, documentPage, placeOf, sourceFilesOf, sourcePage } from './documents.js';
 import { homePage } from './home-page.js';

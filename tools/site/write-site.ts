@@ -2,8 +2,9 @@
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readWorldLessonTexts } from '../../src/cli/cluster/lesson/lesson-files.js';
-import { challengesDocument, challengesFile, pageDocument } from '../../src/web/index.js';
+import { challengesDocument, challengesFile } from '../../src/lab/page/index.js';
+import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { pageDocument } from '../../src/screens/web/index.js';
 import { placeOf, projectFolder } from './documents.js';
 import { buildSite } from './site.js';
 

@@ -3,13 +3,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/base/prng.js';
-import type { Status } from '../../src/control/index.js';
-import { keyBindings } from '../../src/control/index.js';
-import { Terminal } from '../../test/e2e/terminal.js';
+import { Prng } from '../../src/core/base/prng.js';
+import type { Status } from '../../src/core/control/index.js';
+import { keyBindings } from '../../src/core/control/index.js';
 import { reservePorts } from '../../test/helpers/ports.js';
 import { Program, programFile } from '../../test/helpers/program.js';
 import { Endings } from '../../test/helpers/resources.js';
+import { Terminal } from '../../test/product/e2e/terminal.js';
 
 interface MonkeyOptions {
   readonly minutes: number;

@@ -3,14 +3,14 @@
  * broken is repaired, the page must show what the cluster's status says.
  */
 
-import { Prng } from '../../src/base/prng.js';
-import { webSourceOf } from '../../src/cli/cluster/show/web-page.js';
-import { LocalCluster } from '../../src/cluster/index.js';
-import type { Intent } from '../../src/control/index.js';
-import { WebServer } from '../../src/web/index.js';
+import { Prng } from '../../src/core/base/prng.js';
+import type { Intent } from '../../src/core/control/index.js';
+import { LocalCluster } from '../../src/engines/cluster/index.js';
+import { webSourceOf } from '../../src/programs/cli/cluster/show/web-page.js';
+import { WebServer } from '../../src/screens/web/index.js';
 import { turn } from '../../test/helpers/load.js';
 import { Endings, endWithTest } from '../../test/helpers/resources.js';
-import { type Locator, openBrowser, type Page } from '../../test/web/browser.js';
+import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
 /** What the browser knows of an element, whose types the tests do not have. */
 interface Labelled {

@@ -1,7 +1,7 @@
 /** The soak on `leto` processes; soak.ts has the one on threads. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/base/prng.js';
+import { Prng } from '../../src/core/base/prng.js';
 import { LetoNodes, type LetoProcess, until } from '../../test/helpers/leto.js';
 import { missingOn, WriteLoad } from '../../test/helpers/load.js';
 import type { Ending } from '../../test/helpers/resources.js';

@@ -6,9 +6,9 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { startCluster } from '../../src/library/index.js';
+import { startCluster } from '../../src/programs/library/index.js';
 import { Endings, endWithTest } from '../../test/helpers/resources.js';
-import { Shop } from '../../test/libraries/application.js';
+import { Shop } from '../../test/product/libraries/application.js';
 
 const { values } = parseArgs({
   options: {

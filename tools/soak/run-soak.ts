@@ -4,7 +4,7 @@
  */
 
 import { parseArgs } from 'node:util';
-import type { TransportKind } from '../../src/control/index.js';
+import type { TransportKind } from '../../src/core/control/index.js';
 import { Endings } from '../../test/helpers/resources.js';
 import { soakProcesses } from './process-soak.js';
 import { type SoakOptions, type SoakResult, soak } from './soak.js';

@@ -1,9 +1,9 @@
 /** The soak on nodes in threads; process-soak.ts has the one on `leto` processes. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/base/prng.js';
-import { LocalCluster } from '../../src/cluster/index.js';
-import { isReady, type TransportKind } from '../../src/control/index.js';
+import { Prng } from '../../src/core/base/prng.js';
+import { isReady, type TransportKind } from '../../src/core/control/index.js';
+import { LocalCluster } from '../../src/engines/cluster/index.js';
 import { leaderIn, missingOn, type Tally, WriteLoad } from '../../test/helpers/load.js';
 import { clusterPorts } from '../../test/helpers/ports.js';
 

@@ -13,7 +13,7 @@ const lostComments = /\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n+(?=\/\*\*)/g;
 
 /** The comment that opens a file of src. It tells users what they import. */
 function openingCommentOf(name) {
-  return /^\/\*\*[\s\S]*?\*\/\n/.exec(readFileSync(`src/${name}.ts`, 'utf8'))?.[0] ?? '';
+  return /^\/\*\*[\s\S]*?\*\/\n/.exec(readFileSync(`src/programs/${name}.ts`, 'utf8'))?.[0] ?? '';
 }
 
 /** The bundler exports a class as a value even where only its type is exported. */
@@ -29,7 +29,7 @@ function exportTypesAsTypes(code, values) {
 /** Joins the declarations of some files of src, and of all that they import, into one file each. */
 async function join(names, extension) {
   const bundle = await rollup({
-    input: Object.fromEntries(names.map((name) => [name, `dist/src/${name}.d.ts`])),
+    input: Object.fromEntries(names.map((name) => [name, `dist/src/programs/${name}.d.ts`])),
     external: /^(node:|ioredis$|vscode-jsonrpc)/,
     onwarn: () => {},
     plugins: [dts()],

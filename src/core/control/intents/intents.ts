@@ -1,0 +1,118 @@
+/**
+ * Intents: everything that a user can do to a cluster, as data. verbs/verb-table.ts has the verb of
+ * each, and engines/cluster/supervisor.ts carries them out. Disk intents are in events/disk-intent.ts.
+ */
+
+import { LetoError } from '../../base/index.js';
+import type { DiskIntent } from '../events/disk-intent.js';
+
+/** Starts, ends, pauses or resumes nodes. */
+export type NodeIntent =
+  /** `target` is a node, `leader` or `all`. */
+  | { readonly type: 'kill'; readonly target: string }
+  /** `target` is a node or `leader`. A leader transfers its leadership first. */
+  | { readonly type: 'stop'; readonly target: string }
+  /** `target` is a node or `all`; `all` skips the nodes that run. */
+  | { readonly type: 'restart'; readonly target: string }
+  /** `target` is a node or `leader`. */
+  | { readonly type: 'pause'; readonly target: string }
+  /** `target` is a node or `all`; `all` skips the nodes that are not paused. */
+  | { readonly type: 'resume'; readonly target: string };
+
+/** Changes links, in both directions unless `oneWay`. */
+export type LinkIntent =
+  | { readonly type: 'cut'; readonly from: string; readonly to: string; readonly oneWay: boolean }
+  /**
+   * Cuts the links between groups and restores the cut ones inside each group. Unlisted nodes form
+   * one more group.
+   */
+  | { readonly type: 'partition'; readonly groups: readonly (readonly string[])[] }
+  /** `target` is a node or `leader`. Its links to and from all other nodes are cut. */
+  | { readonly type: 'isolate'; readonly target: string }
+  /** Removes the faults of all links, or of the one between two nodes. */
+  | { readonly type: 'heal'; readonly between?: readonly [from: string, to: string] }
+  /** Makes a link lossy or slow (see `LinkFault`); a cut link stays cut. */
+  | {
+      readonly type: 'link';
+      readonly from: string;
+      readonly to: string;
+      readonly oneWay: boolean;
+      readonly drop: number;
+      readonly delayMs: number;
+      readonly jitterMs: number;
+    };
+
+/** Changes the members of the cluster, its leader, or what its logs hold. */
+export type MemberIntent =
+  /** Adds a node. It becomes a voter once it has caught up, unless `learner` is set. */
+  | { readonly type: 'add'; readonly learner: boolean }
+  /** Makes a learner a voter. */
+  | { readonly type: 'promote'; readonly target: string }
+  /** `target` is a node or `leader`. Its data stays on disk, so that it can rejoin. */
+  | { readonly type: 'remove'; readonly target: string }
+  /** Transfers leadership to `target`. */
+  | { readonly type: 'transfer'; readonly target: string }
+  /** `target` is a node, `leader` or `all`. */
+  | { readonly type: 'snapshot'; readonly target: string };
+
+/** Controls the cluster's virtual time. */
+export type TimeIntent =
+  /** `factor` is virtual milliseconds per real one: 1 is real time, at 0 time is stopped. */
+  | { readonly type: 'speed'; readonly factor: number }
+  /** Releases the next `count` held events, one after the other, while time is stopped. */
+  | { readonly type: 'step'; readonly count: number }
+  /**
+   * Makes the election timers of all followers expire at the same instant: now if there is no
+   * leader, otherwise as soon as the leader is killed, paused or cut off.
+   */
+  | { readonly type: 'align' }
+  /** Makes the election timer of a node expire now, whatever it has heard from its leader. */
+  | { readonly type: 'timeout'; readonly target: string }
+  | HeldIntent;
+
+/**
+ * Acts on one held event while time is stopped, out of order. `event` is the number of a message,
+ * or the node of a timer, which can only be run.
+ */
+export interface HeldIntent {
+  /** Runs it now, drops the message, or moves it to the end of the queue. */
+  readonly type: 'run' | 'lose' | 'delay';
+  readonly event: string;
+}
+
+/** Records from now on, or ends the recording when `isOn` is false. */
+interface RecordIntent {
+  readonly type: 'record';
+  readonly isOn: boolean;
+  /** A new file. Without it, one in the working folder of the cluster's process. */
+  readonly file?: string;
+}
+
+/** Undoes the last fault that still has an effect, whoever made it. */
+interface UndoIntent {
+  readonly type: 'undo';
+}
+
+/** Anything that a user can do. Keys of the TUI, verbs and library calls all produce this form. */
+export type Intent =
+  | NodeIntent
+  | LinkIntent
+  | DiskIntent
+  | MemberIntent
+  | TimeIntent
+  | RecordIntent
+  | UndoIntent;
+
+export type TargetIntent = Extract<Intent, { readonly target: string }>;
+
+/**
+ * A program of another version may send an intent that this one does not know. The parameter is
+ * `never` so that a switch over intents does not compile until it handles them all.
+ */
+export function unknownIntent(intent: never): LetoError {
+  const { type } = intent as { readonly type: string };
+  const message = `this cluster does not support ${type}: it runs another version`;
+  return new LetoError('LETO_BAD_OPTION', message);
+}
+
+export const defaultClusterName = 'default';

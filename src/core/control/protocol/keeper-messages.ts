@@ -1,0 +1,52 @@
+/**
+ * The messages between the engine `sentinel` (cluster/sentinel) and its keeper (src/engines/sentinel), the process that runs the
+ * Redis servers and their Sentinels.
+ */
+
+import type { ErrorData } from '../../base/index.js';
+import type { NodeId } from '../../raft/index.js';
+import type { RawEvent } from '../events/events.js';
+import type { FaultyLink } from '../events/link-fault.js';
+import type { NodeView } from '../view/view.js';
+import type { KeysAnswer } from './questions.js';
+
+export interface KeeperPlan {
+  /** `redis-server` or `valkey-server`. */
+  readonly program: string;
+  readonly masterName: string;
+  /** The first one begins as the master. A port is 0 for any free one. */
+  readonly nodes: readonly {
+    readonly id: NodeId;
+    readonly port: number;
+    readonly sentinelPort: number;
+    readonly downAfterMs: number;
+    /** How often its Sentinel asks the others whether the master is down, counted from its own start. */
+    readonly askPeriodMs: number;
+  }[];
+}
+
+export type KeeperOrder =
+  | { readonly type: 'start'; readonly plan: KeeperPlan }
+  | { readonly type: 'kill' | 'restart' | 'pause' | 'resume' | 'transfer'; readonly id: NodeId }
+  | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
+  | { readonly type: 'keys'; readonly id: NodeId; readonly prefix: string; readonly max: number }
+  | { readonly type: 'close' };
+
+export interface ToKeeper {
+  readonly number: number;
+  readonly order: KeeperOrder;
+}
+
+export type KeeperNews =
+  | { readonly type: 'node'; readonly id: NodeId; readonly change: Partial<Omit<NodeView, 'id'>> }
+  | { readonly type: 'event'; readonly id: NodeId; readonly event: RawEvent }
+  | { readonly type: 'lines'; readonly id: NodeId; readonly lines: readonly string[] };
+
+export interface KeeperReply {
+  readonly type: 'done';
+  readonly number: number;
+  readonly error?: ErrorData;
+  readonly keys?: KeysAnswer;
+}
+
+export type FromKeeper = KeeperNews | KeeperReply;

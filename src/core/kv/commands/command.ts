@@ -1,0 +1,282 @@
+/**
+ * The shape of a command of the state machine. Commands that only concern a connection or the
+ * cluster (AUTH, JOIN, RAFT) are not among them; they are in src/node/server/commands.
+ */
+
+import type { ByteString } from '../../base/index.js';
+import type { CommandCost } from '../costs/command-cost.js';
+import type { Reply } from '../replies/reply.js';
+import type { RuleSet } from '../rule-sets.js';
+import type { EventName } from '../store/key-events.js';
+import type { ScriptCache } from '../store/script-cache.js';
+import type { Store } from '../store/store.js';
+
+/** The categories that ACL rules name, such as `+@read`, in the order of ACL CAT. */
+export const categories = [
+  'keyspace',
+  'read',
+  'write',
+  'set',
+  'sortedset',
+  'list',
+  'hash',
+  'string',
+  'bitmap',
+  'hyperloglog',
+  'geo',
+  'stream',
+  'pubsub',
+  'admin',
+  'fast',
+  'slow',
+  'blocking',
+  'dangerous',
+  'connection',
+  'transaction',
+  'scripting',
+] as const;
+
+export type Category = (typeof categories)[number];
+
+/**
+ * What a command does to a key, in Redis's key flags. With `access` it returns or copies the value and needs read
+ * permission; `insert`, `update` and `delete` need write permission.
+ */
+export type KeyFlags =
+  | 'RO'
+  | 'RO access'
+  | 'RW access'
+  | `${'RW' | 'RW access' | 'OW' | 'RM'} ${'insert' | 'update' | 'delete'}`;
+
+/** What the manual says about a command that Redis lacks, in Markdown. */
+export interface Usage {
+  /** What follows the name. */
+  readonly args: string;
+  readonly reply: string;
+  readonly details?: string;
+}
+
+/** What ACL and COMMAND need to know about any command, whether the state machine or the node runs it. */
+export interface AccessFacts {
+  /**
+   * The categories that do not follow from the kind and the group. A command that is not `fast` is `slow`, and `admin`
+   * implies `dangerous`.
+   * @internal
+   */
+  readonly categories?: readonly Category[];
+  /**
+   * True when ACL rules can name the subcommands, as in `config|set`.
+   * @internal
+   */
+  readonly isContainer?: boolean;
+  /**
+   * The subcommands that are in the category `admin`.
+   * @internal
+   */
+  readonly adminSubcommands?: readonly string[];
+  /**
+   * Finds the keys where their positions cannot describe them.
+   * @internal
+   */
+  readonly findKeys?: (args: readonly ByteString[]) => readonly ByteString[];
+  /**
+   * True when options name keys, so that clients must ask COMMAND GETKEYS.
+   * @internal
+   */
+  readonly hasMovableKeys?: boolean;
+  /**
+   * What the command does to all its keys, or to the first and to the others. The default is `RW update` for a write,
+   * and `RO access` for a read.
+   * @internal
+   */
+  readonly access?:
+    | KeyFlags
+    | readonly [first: KeyFlags, others: KeyFlags]
+    | ((args: readonly ByteString[]) => KeyFlags);
+  /**
+   * Returns whether the command reads keys that it does not name. It then needs permission to read all keys.
+   * @internal
+   */
+  readonly readsOtherKeys?: (args: readonly ByteString[]) => boolean;
+  /**
+   * Which arguments are Pub/Sub channels; `patterns` means that all are channel patterns.
+   * @internal
+   */
+  readonly channels?: 'first' | 'all' | 'patterns';
+  /**
+   * Marks a command that only nodes send, and names the client command that it serves. It is not listed, and neither
+   * scripts nor restricted users can run it, because it could get around any rule.
+   * @internal
+   */
+  readonly internalTo?: string;
+  /**
+   * True when CLIENT PAUSE WRITE holds the command although it changes no key, as in Redis.
+   * @internal
+   */
+  readonly isPausedWithWrites?: boolean;
+}
+
+/**
+ * A command of the state machine. Every node runs a write when it applies the entry, so `run` must
+ * depend on the store and the arguments alone. A read must not change the store.
+ */
+export interface CommandSpec extends AccessFacts {
+  /** The name in lower case. */
+  readonly name: string;
+  readonly kind: 'read' | 'write';
+  /** The number of arguments as Redis counts it: including the name; negative means "at least". */
+  readonly arity: number;
+  /**
+   * The arity in Redis 7.0 if it differs. Scripts and transactions keep it under the rule sets of that version.
+   * @internal
+   */
+  readonly arityBefore72?: number;
+  /** The positions of the keys as Redis gives them. Null when the command names no key. */
+  readonly keys: KeyPositions | null;
+  /**
+   * True when the command may grow the store, so that it is refused once memory is full. A function
+   * when that depends on the arguments. It gets `rules` when an entry is applied.
+   */
+  readonly growsMemory: boolean | ((args: readonly ByteString[], rules?: RuleSet) => boolean);
+  /** The group of Redis's documentation that lists it, or would. */
+  readonly group: CommandGroup;
+  /** The version of Redis that had it first. Redis lacks the commands without one. */
+  readonly since?: string;
+  readonly summary: string;
+  /**
+   * Needed for a client command that Redis lacks.
+   * @internal
+   */
+  readonly usage?: Usage;
+  /**
+   * How long the command takes, estimated before it runs.
+   * @internal
+   */
+  readonly cost: CommandCost;
+  /**
+   * The keyspace event for each key that the command changes. The default is the command's name.
+   * @internal
+   */
+  readonly event?: EventName | ((args: readonly ByteString[]) => EventName);
+  /**
+   * Returns whether the command runs a script or a function.
+   * @internal
+   */
+  readonly runsScript?: (args: readonly ByteString[]) => boolean;
+  /**
+   * Returns whether a write may change keys or functions; by default it may. CLIENT PAUSE WRITE holds it if so.
+   * @internal
+   */
+  readonly mayChangeKeys?: (
+    args: readonly ByteString[],
+    scripts: Pick<ScriptCache, 'get' | 'libraries'>,
+  ) => boolean;
+  /**
+   * True when store/undo.ts cannot take back its effect, so that a transaction with it cannot run on trial.
+   * @internal
+   */
+  readonly cannotBeUndone?: boolean;
+  /**
+   * True when Redis refuses it in scripts.
+   * @internal
+   */
+  readonly isRefusedInScripts?: boolean;
+  /** What HELP shows, a line each, for a command with subcommands. */
+  readonly help?: readonly string[];
+  /**
+   * Returns where the arguments say how long the command may wait; its client's next commands must wait as well.
+   * Null when it does not wait.
+   */
+  readonly timeout?: (args: readonly ByteString[]) => TimeoutPlace | null;
+  /** Returns whether the command needs the date, which its entry then holds: log time has none. */
+  readonly needsDate?: (args: readonly ByteString[]) => boolean;
+  /** Returns an error reply for an unknown subcommand, or a wrong number of its arguments: see subcommands.ts. */
+  readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
+  /**
+   * Returns an error reply when the arguments are invalid whatever the store holds, so that such a
+   * command is refused before it is logged. Null when they may be valid.
+   */
+  readonly check?: (args: readonly ByteString[]) => Reply | null;
+  /** `nowMs` is the log time: that of the entry, or for a read by now. */
+  readonly run: (store: Store, args: readonly ByteString[], nowMs: number) => Reply;
+}
+
+/** The place of a timeout among the arguments, where 0 means for ever. */
+export interface TimeoutPlace {
+  /** The first argument is 0. */
+  readonly at: number;
+  readonly unitMs: 1 | 1000;
+}
+
+/**
+ * Positions of keys among the arguments. The first argument is 1; a negative `last` counts back.
+ */
+export interface KeyPositions {
+  readonly first: number;
+  readonly last: number;
+  readonly step: number;
+  /** The position of an argument that tells how many keys follow it. */
+  readonly countAt?: number;
+}
+
+export type CommandGroup =
+  | 'generic'
+  | 'server'
+  | 'transactions'
+  | 'string'
+  | 'bitmap'
+  | 'hash'
+  | 'list'
+  | 'set'
+  | 'sorted-set'
+  | 'stream'
+  | 'hyperloglog'
+  | 'geo'
+  | 'scripting';
+
+/** The positions of commands that name one key, or only keys. */
+export const oneKey: KeyPositions = { first: 1, last: 1, step: 1 };
+export const allKeys: KeyPositions = { first: 1, last: -1, step: 1 };
+
+/** The positions of a command that tells at `countAt` how many keys follow. */
+export function keysAfterCount(countAt: number): KeyPositions {
+  return { first: countAt + 1, last: countAt + 1, step: 1, countAt };
+}
+
+/** A command as a client sent it. `args` does not include the name. */
+export interface Command {
+  readonly spec: CommandSpec;
+  readonly args: readonly ByteString[];
+  /** The number of the database on which it runs; 0 when it is absent. */
+  readonly database?: number;
+}
+
+export type FindCommand = (name: string) => CommandSpec | undefined;
+
+const undeclaredCost: CommandCost = { elements: null };
+
+/** The published type omits `cost`, so a spec that a user of the library has written has none. */
+export function costOf({ cost = undeclaredCost }: CommandSpec): CommandCost {
+  return cost;
+}
+
+export function mayChangeKeys(
+  { spec, args }: Command,
+  scripts: Pick<ScriptCache, 'get' | 'libraries'>,
+): boolean {
+  return spec.kind === 'write' && (spec.mayChangeKeys?.(args, scripts) ?? true);
+}
+
+export function mayGrowMemory({ spec: { growsMemory }, args }: Command, rules?: RuleSet): boolean {
+  return typeof growsMemory === 'function' ? growsMemory(args, rules) : growsMemory;
+}
+
+/** Returns the arity of a command under a rule set, by default the latest. */
+export function arityUnder(rules: RuleSet | undefined, spec: CommandSpec): number {
+  return rules?.redisVersion === '7.0.0' ? (spec.arityBefore72 ?? spec.arity) : spec.arity;
+}
+
+/** Returns whether `argCount` arguments, without the name, fit an arity as Redis counts it. */
+export function hasRightArity(arity: number, argCount: number): boolean {
+  return arity >= 0 ? argCount + 1 === arity : argCount + 1 >= -arity;
+}

@@ -1,0 +1,205 @@
+/**
+ * Transactions: commands that run one after the other, as one command of the log, so that nothing
+ * comes between them and either all or none of them happen. WATCH, MULTI and EXEC, which gather them,
+ * are in src/node/server.
+ */
+
+import { type ByteString, valueBytesMax } from '../../base/index.js';
+import { TransactionVisits } from '../costs/visits.js';
+import { contentBytes } from '../machine/sessions.js';
+import { arrayReply, errorReply, nullReply, type Reply } from '../replies/reply.js';
+import type { RuleSet } from '../rule-sets.js';
+import { findDatabase } from '../store/database-number.js';
+import type { Store } from '../store/store.js';
+import {
+  arityUnder,
+  type Command,
+  type CommandSpec,
+  type FindCommand,
+  hasRightArity,
+  mayGrowMemory,
+} from './command.js';
+import { hasChanged, type WatchedKey } from './fingerprint.js';
+
+/** Commands that run together, unless one of the keys has changed since it was watched. */
+export interface Transaction {
+  readonly watched: readonly WatchedKey[];
+  readonly commands: readonly Command[];
+}
+
+/** The most words of one transaction, names included, so that applying it takes no long turn. */
+export const transactionWordsMax = 64 * 1024;
+
+const malformed = errorReply(
+  'ERR a transaction is the number of watched keys, these keys with their fingerprints, and its ' +
+    'commands, each after its number of words',
+);
+const tooLong = errorReply(
+  `ERR the transaction is too long: at most ${transactionWordsMax} words are allowed`,
+);
+
+/**
+ * How large the replies of a transaction may be together, which is all that a client can be sent. Later ones are not kept,
+ * since each may be another version of a large value. No client sees that, so it holds under all rule sets.
+ */
+const replyBytesMax = 2 * valueBytesMax;
+const replyDropped = errorReply(
+  'ERR the command has run, but the reply of its transaction is too large',
+);
+
+const writes = 'transaction';
+const reads = 'transaction_ro';
+
+/** Returns the name of the command that runs a transaction. */
+export function transactionName({ commands }: Transaction): string {
+  return commands.every(({ spec }) => spec.kind === 'read') ? reads : writes;
+}
+
+/** This word and the number of a database come before commands on another one. They have no reply. */
+const selection = 'select';
+
+/**
+ * Encodes a transaction as the arguments of a command, which runs on the database of the first one.
+ *
+ * @example
+ * // WATCH k, SET a 1, GET a
+ * ['1', 'k', '<fingerprint of k>', '3', 'set', 'a', '1', '2', 'get', 'a']
+ */
+export function transactionArgs({ watched, commands }: Transaction): ByteString[] {
+  const words = [
+    String(watched.length),
+    ...watched.flatMap(({ key, fingerprint }) => [key, fingerprint]),
+  ];
+  let selected = commands[0]?.database ?? 0;
+  for (const { spec, args, database = 0 } of commands) {
+    if (database !== selected) words.push('2', selection, String(database));
+    selected = database;
+    words.push(String(args.length + 1), spec.name);
+    for (const arg of args) words.push(arg);
+  }
+  return words;
+}
+
+/**
+ * Returns the words of each command of a transaction, as far as `args` hold them; null when `name` is
+ * another command's.
+ */
+export function transactionWords(name: string, args: readonly ByteString[]): ByteString[][] | null {
+  if (name !== writes && name !== reads) return null;
+  const commands: ByteString[][] = [];
+  for (let at = 1 + 2 * countOf(args[0]); at < args.length; at += 1 + countOf(args[at])) {
+    commands.push(args.slice(at + 1, at + 1 + countOf(args[at])));
+  }
+  return commands;
+}
+
+/**
+ * Returns the commands that run a transaction. `find` knows the commands that one may hold; a
+ * transaction is not among them.
+ */
+export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
+  const common = { group: 'transactions', arity: -4, keys: null } as const;
+  const decodeAny = (args: readonly ByteString[], rules?: RuleSet) =>
+    decode(args, ['read', 'write'], find, rules);
+  return [
+    {
+      ...common,
+      name: writes,
+      kind: 'write',
+      growsMemory: (args, rules) => {
+        const decoded = decodeAny(args, rules);
+        return 'commands' in decoded && decoded.commands.some((each) => mayGrowMemory(each));
+      },
+      // To look for dates in it would take longer than to log one.
+      needsDate: () => true,
+      summary: 'Runs commands as one, as EXEC does for the commands since MULTI.',
+      internalTo: 'EXEC',
+      cost: { elements: null, multiplies: true },
+      check: (args) => {
+        const decoded = decodeAny(args);
+        return 'commands' in decoded ? null : decoded;
+      },
+      run: (store, args, nowMs) =>
+        runTransaction(
+          store,
+          decode(args, ['read', 'write'], find, store.owner.rules, store.number),
+          nowMs,
+        ),
+    },
+    {
+      ...common,
+      name: reads,
+      kind: 'read',
+      growsMemory: false,
+      summary: 'Runs commands that only read as one.',
+      internalTo: 'EXEC',
+      cost: { elements: null },
+      run: (store, args, nowMs) =>
+        runTransaction(store, decode(args, ['read'], find, store.owner.rules, store.number), nowMs),
+    },
+  ];
+}
+
+/** As in Redis, a command that fails does not undo the others. */
+function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: number): Reply {
+  if (!('commands' in decoded)) return decoded;
+  const { watched, commands } = decoded;
+  if (hasChanged(store, watched)) return nullReply;
+  const refusal = TransactionVisits.refusalOf(commands, store);
+  if (refusal) return refusal;
+  const visits = new TransactionVisits(store);
+  let bytesLeft = replyBytesMax;
+  const replies = commands.map((command) => {
+    const { spec, args, database = 0 } = command;
+    const own = store.owner.database(database);
+    const reply = spec.check?.(args) ?? visits.run(command, own, () => spec.run(own, args, nowMs));
+    if (bytesLeft < 0) return replyDropped;
+    bytesLeft -= contentBytes(reply, bytesLeft);
+    return reply;
+  });
+  return arrayReply(replies);
+}
+
+/**
+ * Returns the transaction, or the error reply when its commands are none of these kinds. `selected` is the
+ * database on which it begins.
+ */
+function decode(
+  args: readonly ByteString[],
+  kinds: readonly CommandSpec['kind'][],
+  find: FindCommand,
+  rules: RuleSet | undefined,
+  selected = 0,
+): Transaction | Reply {
+  if (args.length > transactionWordsMax) return tooLong;
+  const commandsAt = 1 + 2 * countOf(args[0]);
+  if (!(commandsAt <= args.length)) return malformed;
+  const watched: WatchedKey[] = [];
+  for (let at = 1; at < commandsAt; at += 2) {
+    watched.push({ key: args[at] ?? '', fingerprint: args[at + 1] ?? '' });
+  }
+  const commands: Command[] = [];
+  let database = selected;
+  for (let at = commandsAt; at < args.length; ) {
+    const end = at + 1 + countOf(args[at]);
+    const [name = '', ...rest] = args.slice(at + 1, end);
+    const chosen = name === selection ? findDatabase(rest.join(' ')) : null;
+    if (typeof chosen === 'number') {
+      database = chosen;
+      at = end;
+      continue;
+    }
+    const spec = find(name);
+    const isValid =
+      spec && kinds.includes(spec.kind) && hasRightArity(arityUnder(rules, spec), rest.length);
+    if (!isValid || end > args.length) return malformed;
+    commands.push({ spec, args: rest, database });
+    at = end;
+  }
+  return watched.length + commands.length > 0 ? { watched, commands } : malformed;
+}
+
+/** Returns NaN, which no length reaches, when a text is not a count. */
+function countOf(text = ''): number {
+  return /^(0|[1-9][0-9]{0,4})$/.test(text) ? Number(text) : Number.NaN;
+}

@@ -1,0 +1,355 @@
+/**
+ * The replicated state machine: the keys and the client sessions. It knows nothing of Raft;
+ * src/core/replica applies the committed entries to it.
+ */
+
+import { assert, type ByteString } from '../../base/index.js';
+import type { Command } from '../commands/command.js';
+import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
+import { findCommand } from '../commands/table.js';
+import { transactionWords } from '../commands/transaction.js';
+import { foreseenInTransaction, foreseenVisits } from '../costs/foreseen-visits.js';
+import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
+import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
+import { okReply, type Reply } from '../replies/reply.js';
+import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
+import { Keyspace } from '../store/keyspace.js';
+import type { Store } from '../store/store.js';
+import {
+  type CommandMetadata,
+  decodeCommand,
+  decodeMetadata,
+  decodePieces,
+  decodeTime,
+} from './codec.js';
+import { CommandParts, decodePart } from './command-parts.js';
+import { type Session, Sessions } from './sessions.js';
+import { digestOfState } from './state-digest.js';
+import { StateMachineSnapshot } from './state-machine-snapshot.js';
+
+/**
+ * `apply` depends on the state and the entry alone. So all nodes that have applied the same entries
+ * have the same state and have given the same replies.
+ */
+export class StateMachine {
+  readonly keyspace: Keyspace;
+  readonly sessions: Sessions;
+  /** The parts so far of a large command. */
+  readonly parts: CommandParts;
+  /** The rule sets that this machine supports. The current one is part of the state: `keyspace.rules`. */
+  readonly ruleSets: readonly RuleSet[];
+  /** The name of the command that is being estimated or applied, for `entryFailure`. It is not part of the state. */
+  commandName: string | null = null;
+  /** Lets reads within a millisecond draw other random numbers. It is no part of the state. */
+  #readCount = 0;
+  /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
+  #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
+    null;
+  /** The entry that `applyIfShort` has found to be long, and that is still to be applied. */
+  #long: { readonly data: ByteString; readonly foreseenUs: number } | null = null;
+
+  constructor(
+    keyspace = new Keyspace(),
+    sessions = new Sessions(),
+    parts = new CommandParts(),
+    ruleSets = allRuleSets,
+  ) {
+    this.keyspace = keyspace;
+    this.sessions = sessions;
+    this.parts = parts;
+    this.ruleSets = ruleSets;
+  }
+
+  /** Database 0, which most clients use. */
+  get store(): Store {
+    return this.keyspace.database(0);
+  }
+
+  /** The log time in whole ms, the only clock of the state machine: see Store. */
+  get logTimeMs(): number {
+    return this.keyspace.logTimeMs;
+  }
+
+  /**
+   * Applies a committed entry, which holds a command, a part of one, or only a log time, and
+   * returns the reply. A part runs nothing until the last one completes the command. If you still have the command
+   * that was encoded in the entry, you can pass it as `known`, which saves decoding it.
+   * @throws {LetoError} LETO_ASSERTION when the entry is malformed or holds a read, LETO_DATA_FOREIGN when
+   * a newer version of this program has written it
+   * @example if (entry.kind === 'command') machine.apply(entry.data);
+   */
+  apply(data: ByteString, known: Command | null = null): Reply {
+    return this.#apply(data, known, null) as Reply;
+  }
+
+  /**
+   * Applies an entry as `apply` does, unless it turns out to take more than `stepsMax`, which `foreseeEntry` could not
+   * know. Then it changes nothing and returns null. From then on `foreseeEntry` knows, and the next call applies the
+   * entry however long it takes.
+   * @example const reply = machine.applyIfShort(entry.data, null, 500_000);
+   */
+  applyIfShort(data: ByteString, known: Command | null, stepsMax: number): Reply | null {
+    return this.#apply(data, known, this.#long?.data === data ? null : stepsMax);
+  }
+
+  #apply(data: ByteString, known: Command | null, stepsMax: number | null): Reply | null {
+    this.keyspace.dateAheadMs = null;
+    this.#long = null;
+    const foreseen = this.#foreseen;
+    this.#foreseen = null;
+    if (foreseen?.data === data)
+      return this.#tryCommand(data, foreseen.command, foreseen.command, stepsMax);
+    const timeMs = decodeTime(data);
+    if (timeMs !== null) return this.#applyTime(timeMs);
+    const part = decodePart(data);
+    if (part === null) {
+      if (known) return this.#tryCommand(data, known, decodeMetadata(data, known), stepsMax);
+      const command = decodeCommand(data);
+      return this.#tryCommand(data, command, command, stepsMax);
+    }
+    const parts = this.parts.take(part);
+    if (parts === null) return this.#applyTime(part.logTimeMs);
+    const command = decodePieces(parts);
+    this.commandName = command.spec.name;
+    const isLong = stepsMax !== null && this.foresee(command) * stepsPerSlowVisit > stepsMax;
+    const reply = isLong
+      ? this.#postpone(data, command)
+      : this.#tryCommand(data, command, command, stepsMax);
+    if (reply === null) this.parts.putBack(parts);
+    return reply;
+  }
+
+  #tryCommand(
+    data: ByteString,
+    command: Command,
+    metadata: CommandMetadata,
+    stepsMax: number | null,
+  ): Reply | null {
+    if (stepsMax === null || scriptUseOf(command, findCommand) !== 'tried')
+      return this.#applyCommand(command, metadata);
+    const { keyspace, sessions } = this;
+    const { rules, logTimeMs, scripts } = keyspace;
+    const { runCount } = scripts;
+    // A single script is cached only when it has run.
+    const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
+    const expired: Session[] = [];
+    if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
+    const reply = this.#onTrial(stepsMax, () => this.#applyCommand(command, metadata));
+    if (reply !== null) return reply;
+    Object.assign(keyspace, { rules, logTimeMs });
+    scripts.runCount = runCount;
+    restoreScripts?.();
+    sessions.putBack(expired);
+    return this.#postpone(data, command);
+  }
+
+  #postpone(data: ByteString, command: Command): null {
+    this.#long = { data, foreseenUs: this.foresee(command, true) };
+    return null;
+  }
+
+  /** Returns null when a script reaches a limit. Then all that `run` did to the keys is undone. */
+  #onTrial(stepsMax: number, run: () => Reply): Reply | null {
+    const { keyspace } = this;
+    keyspace.trialEndSteps = keyspace.scripts.spentSteps + stepsMax;
+    keyspace.beginUndo();
+    let isEnded = false;
+    try {
+      return run();
+    } catch (error) {
+      if (error !== trialEnded) throw error;
+      isEnded = true;
+      return null;
+    } finally {
+      keyspace.trialEndSteps = null;
+      keyspace.endUndo(isEnded ? 'undo' : 'keep');
+    }
+  }
+
+  #applyCommand(command: Command, metadata: CommandMetadata): Reply {
+    const { logTimeMs, session, dateMs, ruleSet, usedBytesMax } = metadata;
+    this.commandName = command.spec.name;
+    assert(command.spec.kind === 'write', 'the log holds a read', command.spec.name);
+    if (ruleSet !== undefined && ruleSet > this.keyspace.rules.number)
+      this.keyspace.rules = findRuleSet(this.ruleSets, ruleSet);
+    if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
+    this.keyspace.removeExpired();
+    if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
+    if (session === null) return this.runWithin(usedBytesMax, command);
+    return this.sessions.runOnce(session, this.logTimeMs, () =>
+      this.runWithin(usedBytesMax, command),
+    );
+  }
+
+  /**
+   * Runs a command as `run` does, within the memory limit that its entry carries.
+   * @internal
+   */
+  runWithin(usedBytesMax: number | undefined, command: Command): Reply {
+    if (usedBytesMax === undefined) return this.run(command);
+    const { spec, args } = command;
+    const parts = () =>
+      transactionWords(spec.name, args)?.flatMap(([name = '']) => findCommand(name) ?? []) ?? [
+        spec,
+      ];
+    const excessBytes = this.keyspace.usedBytes - usedBytesMax;
+    if (isOutOfMemory(command, this.keyspace.rules, excessBytes, parts)) return outOfMemoryReply;
+    this.keyspace.isFull = excessBytes >= 0;
+    try {
+      return this.run(command);
+    } finally {
+      this.keyspace.isFull = false;
+    }
+  }
+
+  /**
+   * Runs a command on the store at its log time, whether a session has sent it before or not.
+   * @example const reply = machine.run({ spec, args: ['lamp', 'on'] });
+   */
+  run({ spec, args, database = 0 }: Command): Reply {
+    const { keyspace, logTimeMs } = this;
+    keyspace.draws.begin(drawSeed(logTimeMs, keyspace.ownership.changeCount));
+    return runCounted(spec, keyspace.database(database), args, logTimeMs);
+  }
+
+  #applyTime(logTimeMs: number): Reply {
+    if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
+    this.keyspace.removeExpired();
+    return okReply;
+  }
+
+  /**
+   * Runs a read on the current state. The caller decides whether that state is recent enough.
+   * @param nowMs The current log time, which is at or past that of the latest entry; TTL shows it.
+   * @param dateAheadMs How far the date is ahead of log time. Null when it is not known.
+   * @throws {LetoError} LETO_ASSERTION when the command writes
+   * @example const reply = machine.read({ spec, args: ['lamp'] });
+   */
+  read(
+    { spec, args, database = 0 }: Command,
+    nowMs = this.logTimeMs,
+    dateAheadMs: number | null = null,
+  ): Reply {
+    assert(spec.kind === 'read', 'a write was passed as a read', spec.name);
+    this.#readCount += 1;
+    this.keyspace.dateAheadMs = dateAheadMs;
+    this.keyspace.draws.begin(drawSeed(nowMs, this.#readCount));
+    return this.#byLatestRules(() =>
+      runCounted(spec, this.keyspace.database(database), args, nowMs),
+    );
+  }
+
+  /** What changes no state need not be the same on all nodes, so it has the latest limits even in an old log. */
+  #byLatestRules<T>(look: () => T): T {
+    const { keyspace } = this;
+    const { rules } = keyspace;
+    keyspace.rules = this.ruleSets.at(-1) ?? rules;
+    try {
+      return look();
+    } finally {
+      keyspace.rules = rules;
+    }
+  }
+
+  /**
+   * Runs a read as `read` does, unless its scripts take more than `stepsMax`. Then it returns null.
+   * @example const reply = machine.readIfShort({ spec, args: ['lamp'] }, nowMs, null, 500_000);
+   */
+  readIfShort(
+    command: Command,
+    nowMs: number,
+    dateAheadMs: number | null,
+    stepsMax: number,
+  ): Reply | null {
+    if (scriptUseOf(command, findCommand) !== 'tried')
+      return this.read(command, nowMs, dateAheadMs);
+    return this.#onTrial(stepsMax, () => this.read(command, nowMs, dateAheadMs));
+  }
+
+  /**
+   * Estimates how many microseconds an expensive command will take. It returns 0 for other commands, and for
+   * scripts, unless they cannot be tried or `wasLong` on trial.
+   * @example const foreseenUs = machine.foresee({ spec, args: ['lamp'] });
+   */
+  foresee(command: Command, wasLong = false): number {
+    const { spec, args, database = 0 } = command;
+    const store = this.keyspace.database(database);
+    const commands = transactionWords(spec.name, args);
+    const visits = this.#byLatestRules(() =>
+      commands
+        ? foreseenInTransaction(store, commands, findCommand)
+        : foreseenVisits(spec, store, args),
+    );
+    const use = scriptUseOf(command, findCommand, commands);
+    const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
+    // The command may be the one that starts the latest rule set.
+    const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
+    return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
+  }
+
+  /**
+   * Estimates the cost of an entry, as `foresee` does for a command. `known` is that command, when the caller still
+   * has it.
+   * @example const foreseenUs = machine.foreseeEntry(entry);
+   */
+  foreseeEntry(
+    { kind, data }: { readonly kind: string; readonly data: ByteString },
+    known?: Command,
+  ): number {
+    if (this.#long?.data === data) return this.#long.foreseenUs;
+    this.commandName = known?.spec.name ?? null;
+    if (known) return this.foresee(known);
+    const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;
+    if (!isWhole) return 0;
+    this.#foreseen = { data, command: decodeCommand(data) };
+    this.commandName = this.#foreseen.command.spec.name;
+    return this.foresee(this.#foreseen.command);
+  }
+
+  /**
+   * Returns how many steps scripts and long commands have taken since the last call, each about 10 ns long. What a
+   * command takes to read its arguments is not counted.
+   * @example const steps = machine.takeSteps();
+   */
+  takeSteps(): number {
+    const { spentSteps } = this.keyspace.scripts;
+    this.keyspace.scripts.spentSteps = 0;
+    return spentSteps;
+  }
+
+  /**
+   * Returns a digest of the state, which is equal on all nodes that have applied the same entries.
+   * @example const isEqual = machine.digest() === replica.machine.digest();
+   */
+  digest(): number {
+    return digestOfState(this.keyspace, this.sessions);
+  }
+
+  /**
+   * Must be called when a new term begins: no part of an earlier term can follow any more.
+   * @example if (entry.kind === 'noop') machine.termBegins();
+   */
+  termBegins(): void {
+    this.parts.clear();
+  }
+
+  /**
+   * Begins a snapshot of the current state, which is read slice by slice while writes continue. Old
+   * values of keys that change meanwhile are kept in memory until they are read. Only one snapshot
+   * may exist at a time.
+   * @example const snapshot = machine.beginSnapshot();
+   */
+  beginSnapshot(): StateMachineSnapshot {
+    return new StateMachineSnapshot(this.keyspace, this.sessions, this.parts.unfinished);
+  }
+
+  #advanceTo(logTimeMs: number): void {
+    this.keyspace.logTimeMs = logTimeMs;
+    this.sessions.expire(logTimeMs);
+  }
+}
+
+/** Returns a whole number that another time and, for a while, another count make a different one. */
+function drawSeed(timeMs: number, count: number): number {
+  return (timeMs % 2 ** 32) * 2 ** 20 + (count % 2 ** 14) * 2 ** 6;
+}

@@ -1,0 +1,112 @@
+/** The form of a session's reply in a snapshot. The form that clients see is made in src/node/resp. */
+
+import { type ByteString, unreachable } from '../../base/index.js';
+import { parseInt64 } from '../numbers/integers.js';
+import {
+  arrayReply,
+  doubleReply,
+  integerReply,
+  mapReply,
+  nullArrayReply,
+  nullReply,
+  type Reply,
+  type Resp3Array,
+} from './reply.js';
+
+/** The size of the first part of an encoded reply, which names its type. */
+export const replyTypeBytes = 1;
+
+/** The first bytes of arrays, by what RESP3 makes of them. */
+const arrayTypes = { plain: '*', set: '~', pairs: '=', map: '%', push: '>' } as const;
+
+/** The first byte of a reply that is a map in RESP3 and one flat list in RESP2. */
+const mapType = '|';
+
+/**
+ * Encodes the reply to a write: the first byte of its type in RESP3, then its content. The items of an
+ * array follow their lengths, as in `*2::7`, and so do the keys and values of a map.
+ */
+export function encodeSessionReply(reply: Reply): ByteString {
+  switch (reply.type) {
+    case 'simple':
+      return `+${reply.text}`;
+    case 'error':
+      return `-${reply.text}`;
+    case 'integer':
+      return `${typeof reply.value === 'bigint' ? '(' : ':'}${reply.value}`;
+    case 'bulk':
+      return `${reply.resp3 ? ',' : '$'}${reply.bytes}`;
+    case 'null':
+      return reply.replaces ? '_*' : '_';
+    case 'array':
+      return `${arrayTypes[reply.resp3 ?? 'plain']}${reply.items.map(encodeItem).join('')}`;
+    case 'map':
+      return `${mapType}${reply.pairs.flat().map(encodeItem).join('')}`;
+    default:
+      return unreachable(reply);
+  }
+}
+
+/** Decodes what `encodeSessionReply` encoded. Null when the bytes are not a reply. */
+export function decodeSessionReply(bytes: ByteString): Reply | null {
+  const content = bytes.slice(1);
+  switch (bytes.charAt(0)) {
+    case '+':
+      return { type: 'simple', text: content };
+    case '-':
+      return { type: 'error', text: content };
+    // Estimates and counters of streams can exceed 64 bits.
+    case ':':
+      return `${Number(content)}` === content ? integerReply(Number(content)) : null;
+    case '(':
+      return /^(0|-?[1-9][0-9]{0,38})$/.test(content) ? integerReply(BigInt(content)) : null;
+    case '$':
+      return { type: 'bulk', bytes: content };
+    case '_':
+      if (content === '*') return nullArrayReply;
+      return content === '' ? nullReply : null;
+    case ',':
+      return doubleReply(content);
+    case mapType:
+      return mapOf(content);
+    case arrayTypes.plain:
+      return arrayOf(content);
+    case arrayTypes.set:
+      return arrayOf(content, 'set');
+    case arrayTypes.pairs:
+      return arrayOf(content, 'pairs');
+    case arrayTypes.map:
+      return arrayOf(content, 'map');
+    case arrayTypes.push:
+      return arrayOf(content, 'push');
+    default:
+      return null;
+  }
+}
+
+function encodeItem(item: Reply): ByteString {
+  const bytes = encodeSessionReply(item);
+  return `${bytes.length}:${bytes}`;
+}
+
+function mapOf(content: ByteString): Reply | null {
+  const list = arrayOf(content);
+  if (list?.type !== 'array' || list.items.length % 2 === 1) return null;
+  const { items } = list;
+  const keys = items.filter((_, at) => at % 2 === 0);
+  return mapReply(keys.map((key, at) => [key, items[2 * at + 1] as Reply]));
+}
+
+function arrayOf(content: ByteString, resp3?: Resp3Array): Reply | null {
+  const items: Reply[] = [];
+  for (let at = 0; at < content.length; ) {
+    const start = content.indexOf(':', at) + 1;
+    const end = start + Number(parseInt64(content.slice(at, start - 1)) ?? Number.NaN);
+    const item = start > at && end <= content.length ? content.slice(start, end) : '';
+    const reply = decodeSessionReply(item);
+    if (reply === null) return null;
+    items.push(reply);
+    at = end;
+  }
+  return arrayReply(items, resp3);
+}

@@ -1,0 +1,76 @@
+/**
+ * The numbered rules by which entries are applied. A log must replay to the same state in every later version, so
+ * a released rule set never changes. That covers all that decides the effect of a write: the limits here, what a
+ * command is estimated to cost (the `cost` of its spec), and what Lua counts as a step.
+ *
+ * To change any of it, append a rule set and let the code read the difference from `store.owner.rules`.
+ * test/product/releases/rule-sets.test.ts fails when an old one has changed. When a cluster moves on to a new one is decided
+ * in core/replica/rule-set-agreement.ts.
+ */
+
+import { defaultLimits, type ScriptLimits } from '../lua/index.js';
+import { newerVersion } from './encoding/newer-version.js';
+
+export type RedisVersion = '7.0.0' | '7.2.0';
+
+export interface RuleSet {
+  readonly number: number;
+  /** How many elements one command or transaction may look at. A visit takes about a microsecond. */
+  readonly visitsMax: number;
+  /** What one run of a script or function may use. */
+  readonly scriptLimits: ScriptLimits;
+  /** By how much one script may make the store larger, in bytes. */
+  readonly grownBytesMax: number;
+  /** True when bytes count too, and not only arguments and elements: see size-estimates.ts, found-work.ts and growth.ts. */
+  readonly countsSizes: boolean;
+  /** How much one script may publish, in bytes. */
+  readonly publishedBytesMax: number;
+  /** Whether the writes and messages of a script are undone when a limit ends it. */
+  readonly undoesEndedScripts: boolean;
+  /** Commands of Redis that are unknown to scripts. */
+  readonly unknownToScripts: readonly string[];
+  /**
+   * The version of Redis that scripts see. It decides whether ZRANK takes WITHSCORE, and which
+   * fields XINFO has.
+   */
+  readonly redisVersion: RedisVersion;
+}
+
+/** The rules of a log or snapshot that names no others. */
+export const firstRuleSet: RuleSet = {
+  number: 1,
+  visitsMax: 2 ** 22,
+  scriptLimits: defaultLimits,
+  grownBytesMax: 128 * 1024 * 1024,
+  countsSizes: false,
+  publishedBytesMax: Number.POSITIVE_INFINITY,
+  undoesEndedScripts: false,
+  unknownToScripts: ['getrange', 'substr'],
+  redisVersion: '7.0.0',
+};
+
+const secondRuleSet: RuleSet = {
+  ...firstRuleSet,
+  number: 2,
+  // BullMQ's drain() takes about 300 steps a job, and more for a restricted user.
+  scriptLimits: { ...defaultLimits, steps: 80_000_000, isStrict: true },
+  publishedBytesMax: 128 * 1024 * 1024,
+  undoesEndedScripts: true,
+  countsSizes: true,
+  unknownToScripts: [],
+};
+
+const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
+
+/** All that this version supports, in the order of their numbers. */
+export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet, thirdRuleSet];
+
+/**
+ * Returns the rule set that an entry or a snapshot names.
+ * @throws {LetoError} LETO_DATA_FOREIGN when only a newer version supports it
+ */
+export function findRuleSet(supported: readonly RuleSet[], number: number): RuleSet {
+  const found = supported[number - 1];
+  if (!found) throw newerVersion(`the cluster uses rule set ${number}`);
+  return found;
+}

@@ -1,0 +1,72 @@
+/**
+ * The public interface of src/core/raft: other folders import consensus only from here. Readers start
+ * with README.md.
+ * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ */
+
+export {
+  decodeConfiguration,
+  isMember,
+  membersMax,
+  peersOf,
+  sharesAddress,
+} from './configuration.js';
+export type { RaftEvent } from './events.js';
+export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
+export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
+export { bestTransferTarget } from './extensions/transfer.js';
+export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
+export type {
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  LeadershipProof,
+  LongTurn,
+  Message,
+  PreVote,
+  PreVoteReply,
+  ReadIndex,
+  ReadIndexReply,
+  Rejection,
+  RequestVote,
+  RequestVoteReply,
+  TimeoutNow,
+} from './messages.js';
+export { defaultRaftOptions, type RaftOptions } from './options.js';
+export type { Persist, SnapshotInstall, SnapshotPersist } from './persist.js';
+export type { Progress, ProgressMode } from './progress.js';
+export { majority } from './quorum.js';
+export { Raft } from './raft.js';
+export type { Ready } from './ready.js';
+export type {
+  CampaignReason,
+  ConflictReason,
+  FollowerReason,
+  LogEnds,
+  VoteRefusal,
+  VoteTally,
+} from './reasons.js';
+export type { ChunkRequest, RaftState, ReadResult } from './state.js';
+export { tallyOf } from './tally.js';
+export {
+  type AddressesById,
+  beforeLog,
+  type Configuration,
+  type DurableState,
+  type Entry,
+  type EntryKind,
+  entryBytes,
+  type HardState,
+  type LogBase,
+  type LogIndex,
+  type NodeId,
+  nodeId,
+  noTerm,
+  predecessor,
+  type ReadMode,
+  type Role,
+  type SnapshotChunk,
+  successor,
+  type Term,
+} from './types.js';

@@ -1,0 +1,91 @@
+/**
+ * The reasons that events carry, as plain data: the rule that decided, and the facts that it looked
+ * at. events.ts has the events; the sentences that users read are made in src/core/control.
+ * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ */
+
+import type { LogIndex, NodeId, Term } from './types.js';
+
+/** Compares the ends of two logs, as the election restriction does (3.6.1). */
+export interface LogEnds {
+  readonly lastLogIndex: LogIndex;
+  readonly lastLogTerm: Term;
+  readonly candidateLastLogIndex: LogIndex;
+  readonly candidateLastLogTerm: Term;
+}
+
+/** Why a node starts a campaign. Times are virtual milliseconds. */
+export type CampaignReason =
+  /** No leader was heard for the whole election timeout (3.4). */
+  | { readonly type: 'electionTimeout'; readonly timeoutMs: number }
+  /** The user made the election timer expire. */
+  | { readonly type: 'timerForced' }
+  /** A majority has answered that it would vote for this node (9.6). */
+  | ({ readonly type: 'preVotesGranted' } & VoteTally)
+  /** The leader hands over (3.10). */
+  | { readonly type: 'askedByLeader'; readonly leader: NodeId };
+
+/** The votes of a campaign: those who granted theirs, refused it, and have not answered in its term. */
+export interface VoteTally {
+  readonly granted: readonly NodeId[];
+  readonly refused: readonly NodeId[];
+  readonly silent: readonly NodeId[];
+  /** The number of votes that make a majority. */
+  readonly needed: number;
+}
+
+/** Why a node gives its vote: the candidate's log is at least as up to date (3.6.1). */
+export type VoteReason = { readonly type: 'logUpToDate' } & LogEnds;
+
+/** Why a node refuses a vote or a PreVote. */
+export type VoteRefusal =
+  /** The candidate's term is over: the node is in `currentTerm` (3.3). */
+  | { readonly type: 'staleTerm'; readonly currentTerm: Term }
+  /** A node has one vote per term, and `votedFor` has it (3.4). */
+  | { readonly type: 'votedAlready'; readonly votedFor: NodeId }
+  /**
+   * A leader was heard `heardMsAgo` virtual milliseconds ago, which is less than the smallest
+   * election timeout, `protectedMs` (4.2.3). `leader` is null when its term is over.
+   */
+  | {
+      readonly type: 'leaderAlive';
+      readonly leader: NodeId | null;
+      readonly heardMsAgo: number;
+      readonly protectedMs: number;
+    }
+  /** The candidate's log lacks entries that may be committed (3.6.1). */
+  | ({ readonly type: 'logBehind' } & LogEnds);
+
+/** Why a node becomes a follower, and a leader steps down. */
+export type FollowerReason =
+  /** A message of `from` has a higher term (3.3). */
+  | { readonly type: 'higherTerm'; readonly term: Term; readonly from: NodeId }
+  /** The leader had no contact with a majority for `silentMs` virtual milliseconds (6.2). */
+  | { readonly type: 'noMajority'; readonly silentMs: number }
+  /** The leader is no longer a member (4.2.2). */
+  | { readonly type: 'removed' }
+  /** The leader has handed over to `to` (3.10). */
+  | { readonly type: 'transferred'; readonly to: NodeId }
+  /** A leader of this term was heard (3.4). */
+  | { readonly type: 'leaderHeard'; readonly leader: NodeId }
+  /** Enough voters have refused that a majority is impossible (3.4). */
+  | { readonly type: 'electionLost' }
+  /** The connection to the leader broke, and `fastFailover` is on. */
+  | { readonly type: 'connectionLost'; readonly leader: NodeId };
+
+/** Why entries are dropped: the log of the term's leader has others in their places (3.5). */
+export interface ConflictReason {
+  readonly type: 'conflict';
+  readonly leader: NodeId | null;
+  readonly leaderTerm: Term;
+  /** The terms of the dropped entries, ascending. */
+  readonly droppedTerms: readonly Term[];
+  /** The term of the entry that takes the place of the first of them. */
+  readonly newTerm: Term;
+}
+
+/** Why a follower must have lost entries: it had acknowledged the log up to `matchIndex` as durable (3.8). */
+export interface LossReason {
+  readonly type: 'acknowledgedBefore';
+  readonly matchIndex: LogIndex;
+}

@@ -1,0 +1,422 @@
+/**
+ * One node of the cluster without the world around it: Raft, the state machine and the requests of
+ * clients, as a pure function from inputs to effects. The driver of a node carries the effects out
+ * with a real disk, network and clock, the simulator with virtual ones.
+ */
+
+import { Prng, unreachable } from '../base/index.js';
+import {
+  type CommandMetadata,
+  encodeCommand,
+  encodeTime,
+  isScript,
+  mayGrowMemory,
+  mayMultiply,
+  type Reply,
+  StateMachine,
+} from '../kv/index.js';
+import {
+  type DurableState,
+  type Entry,
+  type LogIndex,
+  Raft,
+  type RaftState,
+  type ReadResult,
+} from '../raft/index.js';
+import { Calendar } from './calendar.js';
+import { type Effects, joinEffects } from './effects.js';
+import type { Input } from './input.js';
+import { LargeWrites, type PartLog } from './large-writes.js';
+import { LogClock } from './log-clock.js';
+import { MemberAddresses } from './member-addresses.js';
+import { PendingAdminRequests, settledConfigurationIndex } from './pending-admin-requests.js';
+import { ownWriteIndex, PendingReads, type ReadIndexRequest } from './pending-reads.js';
+import { PendingWrites } from './pending-writes.js';
+import { ReadBudget } from './read-budget.js';
+import { logTimeLagMsMax, type ReplicaOptions } from './replica-options.js';
+import { type Outcome, outOfMemory, overloaded, type Request } from './request.js';
+import { RuleSetAgreement } from './rule-set-agreement.js';
+import { SnapshotSchedule } from './snapshot-schedule.js';
+import { Snapshots } from './snapshots.js';
+import { TurnAnswers } from './turn-answers.js';
+import { TurnOfEntries } from './turn-of-entries.js';
+
+/**
+ * Handles inputs and returns the effects to carry out.
+ * @throws {LetoError} LETO_ASSERTION from all methods when inputs break the contract of Raft
+ * @example replica.handle({ type: 'clock', nowMs });
+ * replica.handle({ type: 'tick' });
+ * const effects = replica.takeEffects();
+ * replica.visitWrites(from, ({ command }, index) => console.log(index, command.spec.name));
+ */
+export class Replica {
+  readonly #options: ReplicaOptions;
+  readonly #raft: Raft;
+  readonly #adminRequests: PendingAdminRequests;
+  readonly #memberAddresses: MemberAddresses;
+  readonly #ruleSets: RuleSetAgreement;
+  readonly #snapshots: Snapshots;
+  readonly #writes = new PendingWrites();
+  readonly #largeWrites: LargeWrites;
+  readonly #reads: PendingReads;
+  readonly #readBudget: ReadBudget;
+  readonly #turnOfEntries: TurnOfEntries;
+  /** How long a read waits for its index before the request is repeated. */
+  readonly #retryMs: number;
+  #leadership: RaftState['leadership'] = null;
+  readonly #answers = new TurnAnswers();
+  #machine: StateMachine;
+  readonly #snapshotSchedule: SnapshotSchedule;
+  readonly #logClock: LogClock;
+  readonly #calendar = new Calendar();
+
+  /** `durable` and `machine` are what the disk holds: `machine` is the state of its snapshot. */
+  constructor(
+    options: ReplicaOptions,
+    durable: DurableState,
+    nowMs: number,
+    machine = new StateMachine(),
+  ) {
+    this.#options = options;
+    this.#raft = new Raft(options, durable, nowMs);
+    this.#readBudget = new ReadBudget(options, this.#raft);
+    this.#turnOfEntries = new TurnOfEntries(options, this.#raft, this.#writes);
+    this.#machine = machine;
+    this.#logClock = new LogClock(this.#raft.state, machine.logTimeMs);
+    this.#adminRequests = new PendingAdminRequests(this.#raft);
+    this.#memberAddresses = new MemberAddresses(this.#raft);
+    this.#snapshotSchedule = new SnapshotSchedule(options);
+    this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
+    this.#snapshots = new Snapshots(this.#raft, options.snapshotChunkBytesMax, machine);
+    this.#largeWrites = new LargeWrites(options.commandBytesPerEntryMax, options.requestTimeoutMs);
+    this.#reads = new PendingReads(new Prng(options.prngSeed));
+    this.#retryMs = 2 * options.heartbeatIntervalMs;
+  }
+
+  /** The state of Raft, for reports and tests. It changes with every input. */
+  get raftState(): Readonly<RaftState> {
+    return this.#raft.state;
+  }
+
+  /** The state machine. A snapshot from a leader replaces the object. */
+  get machine(): StateMachine {
+    return this.#machine;
+  }
+
+  /**
+   * The current log time, in whole ms, which a new entry gets and TTL shows. The date is not used, so a
+   * jump of the system's clock has no effect.
+   */
+  get logTimeMs(): number {
+    return this.#logClock.nowMs;
+  }
+
+  /** The digests of the state at recent indexes, the oldest first, which other nodes must have too. */
+  get digests(): ReadonlyMap<LogIndex, number> {
+    return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
+  }
+
+  /**
+   * True when a snapshot before a stop would shorten the next start. A short log is left as it is.
+   * @internal
+   */
+  get wantsSnapshotAtStop(): boolean {
+    return this.#snapshotSchedule.isDueAtStop(this.raftState, this.machine);
+  }
+
+  /** Calls `visit` with each waiting write whose entry is at `from` or later. */
+  visitWrites(from: LogIndex, visit: (request: Request, index: LogIndex) => void): void {
+    this.#writes.visit(from, visit);
+  }
+
+  /** The time of the next `tick`, in ms of the node's clock. Other inputs may change it. */
+  get nextDeadlineMs(): number {
+    return Math.min(
+      this.#raft.nextDeadlineMs,
+      this.#adminRequests.nextDeadlineMs,
+      this.#writes.nextDeadlineMs,
+      this.#largeWrites.nextDeadlineMs,
+      this.#reads.nextDeadlineMs(this.raftState, this.#retryMs),
+      this.#nextTimeProposalMs(),
+    );
+  }
+
+  /** Takes one input. Its effects come with the next `takeEffects`. */
+  handle(input: Input): void {
+    switch (input.type) {
+      case 'clock':
+        this.#raft.setClock(input.nowMs);
+        this.#calendar.tell(input.dateMs ?? null);
+        // The last turn may have applied later entries, and this one may send messages at once.
+        this.#raft.setLogTime(this.logTimeMs);
+        break;
+      case 'tick':
+        this.#raft.tick();
+        this.#expire();
+        this.#maybeProposeTime();
+        break;
+      case 'timeDisturbed':
+        this.#raft.timeDisturbed();
+        break;
+      case 'electionTimeout':
+        this.#raft.forceElectionTimeout();
+        break;
+      case 'message':
+        this.#raft.step(input.message);
+        this.#logClock.hear(input.message, this.machine.logTimeMs);
+        break;
+      case 'persisted':
+        this.#raft.persisted();
+        break;
+      case 'request':
+        this.#handleRequest(input.request);
+        break;
+      case 'peerLost':
+        this.#raft.peerLost(input.peer);
+        break;
+      case 'nodeAddress':
+        this.#memberAddresses.tell(input.node, input.address);
+        break;
+      case 'peerRuleSet':
+        this.#ruleSets.announce(input.peer, input.ruleSetMax);
+        break;
+      case 'admin':
+        this.#adminRequests.add(input.request, this.raftState.nowMs + this.#options.adminTimeoutMs);
+        break;
+      case 'snapshotRead':
+        this.#raft.snapshotRead();
+        break;
+      case 'chunk':
+        this.#raft.sendChunk(input.request, input.chunk);
+        break;
+      default:
+        unreachable(input);
+    }
+    this.#snapshots.receive(this.#raft.takeReceivedChunks());
+    if (this.#raft.takeHasInstalledSnapshot()) this.#replaceMachine();
+    if (this.raftState.leadership !== this.#leadership) this.#handleLeadershipChange();
+  }
+
+  /** Returns the effects of all inputs since the last call. */
+  takeEffects(): Effects {
+    this.#turnOfEntries.beginTurn();
+    for (const request of this.#readBudget.beginTurn()) this.#read(request);
+    this.#proceedWithLargeWrites();
+    this.#requestReads(this.#reads.takeGathered(this.raftState, this.#deadlineMs()));
+    this.#adminRequests.proceed();
+    this.#memberAddresses.proceed();
+    this.#snapshots.proceed();
+    this.#raft.setLogTime(this.logTimeMs);
+    const settledBefore = settledConfigurationIndex(this.raftState);
+    const ready = this.#raft.drainReady();
+    // In this order: reads rely on Raft's `lastApplied`, which already includes these entries.
+    this.#turnOfEntries.apply(ready.committed, this.machine, (entry, reply) =>
+      this.#applied(entry, reply),
+    );
+    for (const result of ready.readResults) this.#handleReadResult(result);
+    this.#maybeSnapshot();
+    // An admin command may wait for the change of members that this turn has settled.
+    const isSettled = settledBefore !== settledConfigurationIndex(this.raftState);
+    const hasMore =
+      this.raftState.lastApplied < this.raftState.commitIndex ||
+      this.#snapshots.hasMore ||
+      this.#readBudget.hasPostponed ||
+      this.#raft.hasMoreToSend ||
+      isSettled;
+    const adminAnswers = this.#adminRequests.takeAnswers();
+    const { answers, uncertain } = this.#answers.take();
+    return joinEffects(ready, { answers, adminAnswers, uncertain, hasMore });
+  }
+
+  /** Answers the reads that wait for entries of the snapshot, since those are never applied here. */
+  #replaceMachine(): void {
+    this.#machine = this.#snapshots.takeRestored();
+    this.#logClock.follow(this.machine.logTimeMs, this.machine.logTimeMs);
+    this.#snapshotSchedule.restart();
+    for (const request of this.#reads.takeWaitingUpTo(this.raftState.snapshot.index))
+      this.#read(request);
+  }
+
+  /** Begins a snapshot when the log has grown enough (chapter 5), or on demand. */
+  #maybeSnapshot(): void {
+    if (!this.#raft.maySnapshot) return;
+    const isDue = this.#snapshotSchedule.isDue(this.raftState, this.machine);
+    if (!isDue && !this.#adminRequests.wantsSnapshot && !this.#raft.needsSnapshot) return;
+    this.#snapshotSchedule.restart();
+    this.#snapshots.begin(this.machine);
+  }
+
+  #handleRequest(request: Request): void {
+    if (this.#largeWrites.maybeHold(request)) return;
+    if (request.command.spec.kind === 'write') this.#propose(request);
+    else if (request.client.readMode === 'local') this.#readAt(request, this.raftState.lastApplied);
+    else this.#reads.gather(request);
+  }
+
+  #propose(request: Request): void {
+    const refusal = this.#writeRefusal(request);
+    if (refusal) {
+      this.#answers.add(request, refusal);
+      return;
+    }
+    if (this.#largeWrites.isLarge(request)) {
+      this.#largeWrites.add(request, this.raftState.nowMs);
+      return;
+    }
+    const index = this.#raft.propose(encodeCommand(request.command, this.#metadataOf(request)));
+    this.#awaitCommit(request, index);
+  }
+
+  /** Returns the answer to a write that must not be proposed. Null when it may be. */
+  #writeRefusal({ command, client }: Request): Outcome | null {
+    const { leadership, log, lastApplied } = this.raftState;
+    if (!leadership || client.writeOrder === 'broken') return this.#notLeader();
+    // The target of a transfer may never take over, so it is not named.
+    if (this.#raft.transferTarget !== null) return { type: 'notLeader', leader: null };
+    const { keyspace } = this.machine;
+    // What is not applied yet may take memory too, and clients with pipelines send much of it.
+    const isFull = keyspace.usedBytes + log.bytesAfter(lastApplied) >= this.#options.maxMemoryBytes;
+    // Whether a script needs memory shows when it runs.
+    const isCheckedLater = keyspace.rules.countsSizes && isScript(command);
+    if (isFull && mayGrowMemory(command) && !isCheckedLater) return outOfMemory;
+    if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
+    return command.spec.check?.(command.args) ?? null;
+  }
+
+  #metadataOf(request: Request): CommandMetadata {
+    let metadata = this.#calendar.metadataOf(request, this.logTimeMs);
+    // Whether such a command fits shows only when it runs, so its entry carries the limit (core/kv/costs/growth.ts).
+    const usedBytesMax = this.#options.maxMemoryBytes;
+    const needsLimit = mayMultiply(request.command.spec) && this.machine.keyspace.rules.countsSizes;
+    if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
+    const ruleSet = this.#ruleSets.next(this.raftState, this.machine);
+    return ruleSet === null ? metadata : { ...metadata, ruleSet };
+  }
+
+  #awaitCommit(request: Request, index: LogIndex): void {
+    request.client.lastWriteIndex = index;
+    this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
+  }
+
+  /** Appends parts of large writes, but none during a transfer, like any other command (3.10). */
+  #proceedWithLargeWrites(): void {
+    if (this.#largeWrites.isEmpty) return;
+    if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
+    const { commitIndex, nowMs } = this.raftState;
+    const log: PartLog = {
+      commitIndex,
+      isFull: () => this.#raft.isOverloaded,
+      logTimeMs: this.logTimeMs,
+      metadataOf: (request) => this.#metadataOf(request),
+      append: (data) => this.#raft.propose(data),
+    };
+    for (;;) {
+      const appended = this.#largeWrites.proceed(log, nowMs);
+      if (!appended) return;
+      this.#awaitCommit(appended.request, appended.index);
+      this.#release(this.#largeWrites.release(appended.request.client));
+    }
+  }
+
+  #release(held: readonly Request[]): void {
+    for (const request of held) this.#handleRequest(request);
+  }
+
+  /** Drops the large writes and the writes behind them. None of them can take effect any more. */
+  #dropLargeWrites(outcome: Outcome): void {
+    for (const request of this.#largeWrites.takeAll()) {
+      if (request.command.spec.kind === 'write') this.#answers.add(request, outcome);
+      else this.#handleRequest(request);
+    }
+  }
+
+  #applied(entry: Entry, reply: Reply): void {
+    const { index, kind } = entry;
+    this.#snapshotSchedule.applied(entry);
+    if (kind === 'command') {
+      const request = this.#writes.take(entry);
+      this.#logClock.raise(this.machine.logTimeMs);
+      this.#calendar.hear(this.machine.keyspace.dateAheadMs);
+      if (request) this.#answers.add(request, reply, index);
+    }
+    if (this.#reads.isEmpty) return;
+    for (const { request } of this.#reads.takeWaitingFor(index)) this.#read(request);
+  }
+
+  #read(request: Request): void {
+    const { logTimeMs } = this;
+    const aheadMs = this.#calendar.aheadOf(logTimeMs);
+    const reply = this.#readBudget.maybeRead(request, this.machine, logTimeMs, aheadMs);
+    if (reply !== null) this.#answers.add(request, reply);
+  }
+
+  #requestReads(indexRequests: readonly ReadIndexRequest[]): void {
+    for (const { readId, proof } of indexRequests) this.#raft.requestRead(readId, proof);
+  }
+
+  #handleReadResult(result: ReadResult): void {
+    for (const request of this.#reads.takeAsked(result)) {
+      if (result.index === null) this.#answers.add(request, this.#readRefusal());
+      else this.#readAt(request, result.index);
+    }
+  }
+
+  /** A read must see what is committed, and what its own connection wrote before it. */
+  #readAt(request: Request, readIndex: LogIndex): void {
+    const index = Math.max(readIndex, ownWriteIndex(request, this.raftState)) as LogIndex;
+    if (index <= this.raftState.lastApplied) this.#read(request);
+    else this.#reads.waitFor(index, request, this.#deadlineMs());
+  }
+
+  /** The next leader may or may not commit what this one proposed, so those writes are uncertain. */
+  #handleLeadershipChange(): void {
+    this.#leadership = this.raftState.leadership;
+    if (this.#leadership) this.#logClock.raiseToLog();
+    this.#raft.setLogTime(this.logTimeMs);
+    this.#answers.addUncertain(this.#writes.takeAll(), { type: 'leadershipLost' });
+    this.#dropLargeWrites(this.#notLeader());
+  }
+
+  #expire(): void {
+    const { nowMs } = this.raftState;
+    this.#answers.addUncertain(this.#writes.takeExpired(nowMs), {
+      type: 'noQuorum',
+      waitedMs: this.#options.requestTimeoutMs,
+    });
+    if (this.#largeWrites.nextDeadlineMs <= nowMs)
+      this.#dropLargeWrites({ type: 'notLeader', leader: null });
+    for (const request of this.#reads.takeExpired(nowMs))
+      this.#answers.add(request, { type: 'notLeader', leader: null });
+    if (this.#reads.isEmpty) return;
+    this.#requestReads(this.#reads.takeRetries(this.raftState, this.#retryMs));
+  }
+
+  /** Logs the time while the log is idle; otherwise a key that is due would never expire. */
+  #maybeProposeTime(): void {
+    if (this.#nextTimeProposalMs() <= this.raftState.nowMs)
+      this.#raft.propose(encodeTime(this.logTimeMs));
+  }
+
+  /** Returns the time of the next time entry, in ms of this leader's clock. Infinity when none is due. */
+  #nextTimeProposalMs(): number {
+    const { leadership, log, lastApplied, nowMs } = this.raftState;
+    const { nextDeadlineMs } = this.machine.keyspace;
+    const isIdle = leadership && !leadership.transfer && lastApplied === log.lastIndex;
+    if (!isIdle || nextDeadlineMs === null) return Number.POSITIVE_INFINITY;
+    const dueMs = Math.min(nextDeadlineMs, this.machine.logTimeMs + logTimeLagMsMax);
+    return nowMs + Math.max(0, dueMs - this.logTimeMs);
+  }
+
+  #deadlineMs(): number {
+    return this.raftState.nowMs + this.#options.requestTimeoutMs;
+  }
+
+  /** A leader refuses a read only when too many are pending. */
+  #readRefusal(): Outcome {
+    return this.raftState.leadership ? overloaded : this.#notLeader();
+  }
+
+  #notLeader(): Outcome {
+    return { type: 'notLeader', leader: this.raftState.leaderId };
+  }
+}

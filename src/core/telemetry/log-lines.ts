@@ -1,0 +1,149 @@
+/**
+ * Describes entries of the Raft log as text, for RAFT LOG and for observers. The sentences of a
+ * node's own log are in node/runtime/telemetry/log-text.ts.
+ */
+
+import { type ByteString, printable } from '../base/index.js';
+import { forwardedSessionPrefix } from '../control/index.js';
+import {
+  type Command,
+  type CommandSpec,
+  type CommandStart,
+  decodePart,
+  decodeStart,
+  decodeTime,
+  findCommand,
+  transactionWords,
+  withoutSecret,
+} from '../kv/index.js';
+import {
+  type Configuration,
+  decodeConfiguration,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+  type RaftState,
+} from '../raft/index.js';
+
+/** How many bytes of each argument are shown. */
+const argumentCharsMax = 64;
+/** How many arguments of a command are shown. */
+const argumentsShownMax = 16;
+
+/** Returns the entries in [from, to] that the log still holds, but at most `entriesMax`. */
+export function entriesBetween(
+  { log }: Readonly<RaftState>,
+  from: number,
+  to: number,
+  entriesMax: number,
+): Entry[] {
+  const start = Math.max(log.firstIndex, from) as LogIndex;
+  const end = Math.min(log.lastIndex, to, start + entriesMax - 1) as LogIndex;
+  return end < start ? [] : log.slice(start, end, Number.POSITIVE_INFINITY);
+}
+
+/** Describes an entry in one line, with the first bytes of each value unless `hideValues` is set. */
+export function describeEntry({ kind, data }: Entry, hideValues: boolean): string {
+  if (kind === 'noop') return 'no-op';
+  if (kind === 'configuration') return describeConfiguration(decodeConfiguration(data));
+  const part = decodePart(data);
+  if (part) return `part ${part.number + 1} of ${part.count} of a large command`;
+  const timeMs = decodeTime(data);
+  return timeMs === null
+    ? describeCommand(decodeStart(data, argumentsShownMax), hideValues)
+    : `time ${timeMs} ms`;
+}
+
+/**
+ * Describes the request of a client as its entry would be. Of a command that the server has made up, such as the
+ * one for ACL SETUSER, only the name that the client knows is shown.
+ */
+export function describeRequest(
+  { spec, args, database = 0 }: Command,
+  hideValues: boolean,
+): string {
+  const shown = args.slice(0, argumentsShownMax);
+  if (spec.internalTo && transactionWords(spec.name, shown) === null) return spec.internalTo;
+  return describeCommand(
+    { spec, args: shown, argCount: args.length, database, session: null },
+    hideValues,
+  );
+}
+
+/** Returns the first keys of database 0 that the command of an entry names. */
+export function keysOfEntry({ kind, data }: Entry): ByteString[] {
+  if (kind !== 'command' || decodePart(data) || decodeTime(data) !== null) return [];
+  const { spec, args, argCount, database = 0 } = decodeStart(data, argumentsShownMax);
+  return database === 0 ? keysAmong(spec, args, argCount) : [];
+}
+
+/** Returns the keys among the first arguments of a command that has `argCount` of them. */
+export function keysAmong(
+  spec: CommandSpec,
+  args: readonly ByteString[],
+  argCount: number,
+): ByteString[] {
+  return args.filter((_, at) => isKeyAt(spec, at + 1, argCount));
+}
+
+function isKeyAt(spec: CommandSpec | undefined, at: number, argCount: number): boolean {
+  if (!spec?.keys) return false;
+  const { first, last, step } = spec.keys;
+  const end = last < 0 ? argCount + 1 + last : last;
+  return at >= first && at <= end && (at - first) % step === 0;
+}
+
+function describeConfiguration({ voters, learners, addresses }: Configuration): string {
+  const list = (ids: readonly NodeId[]) =>
+    ids.map((id) => (addresses?.[id] ? `${id} at ${addresses[id]}` : id)).join(', ');
+  const learnersText = learners.length === 0 ? '' : `, learners ${list(learners)}`;
+  return `configuration: voters ${list(voters)}${learnersText}`;
+}
+
+function describeCommand(
+  {
+    spec,
+    args,
+    argCount,
+    session,
+    database = 0,
+  }: Pick<CommandStart, 'spec' | 'args' | 'argCount' | 'session' | 'database'>,
+  hideValues: boolean,
+): string {
+  const isForwarded = session?.id.startsWith(forwardedSessionPrefix);
+  const sessionText =
+    session && !isForwarded ? `session ${argumentText(session.id)} #${session.serial}: ` : '';
+  const prefix = `${sessionText}${database === 0 ? '' : `database ${database}: `}`;
+  const commands = transactionWords(spec.name, args);
+  const textOf = hideValues ? keysText : wordsText;
+  const text =
+    commands === null
+      ? textOf([spec.name, ...withoutSecret(spec.name, args)], argCount)
+      : commands
+          .map(([name = '', ...rest]) => textOf([name, ...withoutSecret(name, rest)], rest.length))
+          .join('; ');
+  const hidden = argCount - args.length;
+  const more = hidden > 0 ? ` (and ${hidden} more)` : '';
+  return `${prefix}${commands === null ? '' : 'MULTI '}${text}${more}${isForwarded ? ' (forwarded)' : ''}`;
+}
+
+function wordsText([name = '', ...args]: readonly ByteString[]): string {
+  return [name.toUpperCase(), ...args.map(argumentText)].join(' ');
+}
+
+/** Returns the name and the keys. Whatever stands between the keys or after them is one word. */
+function keysText([name = '', ...args]: readonly ByteString[], argCount: number): string {
+  const spec = findCommand(name);
+  const words = args.map((arg, at) =>
+    isKeyAt(spec, at + 1, argCount) ? argumentText(arg) : hiddenText,
+  );
+  const shown = words.filter((word, at) => word !== hiddenText || words[at - 1] !== hiddenText);
+  return [name.toUpperCase(), ...shown].join(' ');
+}
+
+/** Stands for values that are not shown. */
+export const hiddenText = '(hidden)';
+
+function argumentText(argument: ByteString): string {
+  return printable(argument, argumentCharsMax);
+}

@@ -1,0 +1,234 @@
+/**
+ * One method for each thing that a user can do to a cluster. Each only makes an intent of its
+ * arguments; whoever extends the class carries it out.
+ */
+
+import { LetoError } from '../../core/base/index.js';
+import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.js';
+
+/** The ids of the nodes that a call affected, such as the node that was `leader`. */
+export interface MetNodes {
+  /** Empty for links and time, which affect no single node. */
+  readonly nodes: readonly string[];
+}
+
+/** All methods throw the errors of `carryOut`. */
+export abstract class ClusterVerbs {
+  /**
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT,
+   * LETO_CLUSTER_GONE, or the error that keeps a node from starting
+   */
+  protected abstract carryOut(intent: Intent): Promise<MetNodes>;
+
+  /**
+   * Kills a node, `leader` or `all`: ends the thread immediately, whatever it is doing.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
+   * @example const { nodes: [old] } = await cluster.kill('leader');
+   */
+  kill(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'kill', target });
+  }
+
+  /**
+   * Stops a node or `leader` gracefully. A leader transfers its leadership first, and no client
+   * gets an UNCERTAIN answer.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
+   * @example await cluster.stop('n2');
+   */
+  stop(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'stop', target });
+  }
+
+  /**
+   * Starts a dead node, or `all` of them, on the same data and port; resolves when it serves.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it runs or is paused, or the error that
+   * keeps it from starting
+   * @example await cluster.restart('all');
+   */
+  restart(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'restart', target });
+  }
+
+  /**
+   * Pauses a node or `leader`, like a long garbage collection; resolves once it is paused.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead or paused
+   * @example await cluster.pause('leader');
+   */
+  pause(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'pause', target });
+  }
+
+  /**
+   * Resumes a paused node, or `all` of them.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is not paused
+   * @example await cluster.resume('all');
+   */
+  resume(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'resume', target });
+  }
+
+  /**
+   * Cuts the link between two nodes, or only the one from the first to the second.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when both ends are one node
+   * @example await cluster.cut('n1', 'n2', { oneWay: true });
+   */
+  async cut(
+    from: string,
+    to: string,
+    options: { readonly oneWay?: boolean } = {},
+  ): Promise<MetNodes> {
+    checkOptionNames(options, ['oneWay']);
+    const { oneWay = false } = options;
+    return this.carryOut({ type: 'cut', from, to, oneWay });
+  }
+
+  /**
+   * Splits the nodes into groups and cuts the links between them; unlisted nodes form one more.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when a node is named twice, or all nodes are in
+   * one group
+   * @example await cluster.partition(['n1', 'n2'], ['n3', 'n4', 'n5']);
+   */
+  partition(...groups: readonly (readonly string[])[]): Promise<MetNodes> {
+    return this.carryOut({ type: 'partition', groups });
+  }
+
+  /**
+   * Cuts all links of a node or `leader`.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   * @example const { nodes: [lonely] } = await cluster.isolate('leader');
+   */
+  isolate(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'isolate', target });
+  }
+
+  /**
+   * Removes all link faults, or those between two nodes.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when only one end is named
+   * @example await cluster.heal();
+   */
+  heal(): Promise<MetNodes>;
+  /**
+   * Removes the faults of the link between two nodes.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when both ends are one node
+   * @example await cluster.heal('n1', 'n2');
+   */
+  heal(from: string, to: string): Promise<MetNodes>;
+  async heal(from?: string, to?: string): Promise<MetNodes> {
+    if (from === undefined) return this.carryOut({ type: 'heal' });
+    if (to !== undefined) return this.carryOut({ type: 'heal', between: [from, to] });
+    const message = `a link has two ends; name the node at the other end of ${from} too`;
+    throw new LetoError('LETO_BAD_OPTION', message);
+  }
+
+  /**
+   * Makes a link lossy or slow. `drop` is the fraction of messages that are lost, from 0 to 1. Each message is
+   * delayed by `delayMs` plus a random amount up to `jitterMs`, in virtual milliseconds.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when a number is out of range
+   * @example await cluster.link('n1', 'n2', { drop: 0.3, delayMs: 100 });
+   */
+  async link(
+    from: string,
+    to: string,
+    options: {
+      readonly drop?: number;
+      readonly delayMs?: number;
+      readonly jitterMs?: number;
+      readonly oneWay?: boolean;
+    } = {},
+  ): Promise<MetNodes> {
+    checkOptionNames(options, ['drop', 'delayMs', 'jitterMs', 'oneWay']);
+    const { drop = 0, delayMs = 0, jitterMs = 0, oneWay = false } = options;
+    return this.carryOut({ type: 'link', from, to, oneWay, drop, delayMs, jitterMs });
+  }
+
+  /**
+   * Adds a node. It becomes a voter once it has caught up, or stays a learner with `learner`.
+   * @throws {LetoError} LETO_BAD_OPTION when there are nine nodes, LETO_NODE_STATE when there is no leader,
+   * LETO_TIMED_OUT
+   * @example const { nodes: [added] } = await cluster.add();
+   */
+  async add(options: { readonly learner?: boolean } = {}): Promise<MetNodes> {
+    checkOptionNames(options, ['learner']);
+    const { learner = false } = options;
+    return this.carryOut({ type: 'add', learner });
+  }
+
+  /**
+   * Makes a learner a voter.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when there is no leader, LETO_TIMED_OUT
+   * @example await cluster.promote('n4');
+   */
+  promote(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'promote', target });
+  }
+
+  /**
+   * Removes a node or `leader` from the cluster; its data stays on disk, so that it can rejoin.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is the last voter or there is no leader,
+   * LETO_TIMED_OUT
+   * @example await cluster.remove('n3');
+   */
+  remove(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'remove', target });
+  }
+
+  /**
+   * Transfers leadership to a node (3.10).
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
+   * LETO_TIMED_OUT
+   * @example await cluster.transfer('n2');
+   */
+  transfer(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'transfer', target });
+  }
+
+  /**
+   * Takes a snapshot on a node, on `leader` or on `all`, and discards the log that it covers.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_TIMED_OUT
+   * @example await cluster.snapshot('all');
+   */
+  snapshot(target: string): Promise<MetNodes> {
+    return this.carryOut({ type: 'snapshot', target });
+  }
+
+  /**
+   * Sets the disk fault of a node; `{ type: 'ok' }` removes it. A failing write crashes the node.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when the delay is out of range
+   * @example await cluster.disk('n1', { type: 'slow', delayMs: 100 });
+   */
+  disk(target: string, fault: DiskFault): Promise<MetNodes> {
+    return this.carryOut({ type: 'disk', target, fault });
+  }
+
+  /**
+   * Sets how fast time runs for all nodes: 1 is real time, 0.1 is ten times slower. At 0 time is
+   * stopped: timers and messages wait until `step` releases them.
+   * @throws {LetoError} LETO_BAD_OPTION when the factor is out of range
+   * @example await cluster.speed(0.1);
+   */
+  speed(factor: number): Promise<MetNodes> {
+    return this.carryOut({ type: 'speed', factor });
+  }
+
+  /**
+   * Releases the next `count` messages and timers, one by one, while time is stopped.
+   * @throws {LetoError} LETO_NODE_STATE when time is not stopped or no node is running, LETO_BAD_OPTION when the
+   * count is out of range
+   * @example await cluster.speed(0);
+   * await cluster.step(10);
+   */
+  step(count = 1): Promise<MetNodes> {
+    return this.carryOut({ type: 'step', count });
+  }
+
+  /**
+   * Splits a vote: the election timers of all followers expire at the same instant. This happens now if there is no
+   * leader, otherwise as soon as the leader is killed, paused or isolated.
+   * @throws {LetoError} LETO_NODE_STATE when no node can campaign
+   * @example await cluster.align();
+   * await cluster.kill('leader');
+   */
+  align(): Promise<MetNodes> {
+    return this.carryOut({ type: 'align' });
+  }
+}

@@ -1,0 +1,304 @@
+/**
+ * The data folder of a cluster: a folder for each node, and a record of which nodes belong to it
+ * (cluster-record.ts). It has one owner, from `openClusterFolder` until `close`. What a node's folder holds is up to node/storage/data-folder.ts.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { LetoError } from '../../../core/base/index.js';
+import { type ClusterPlan, type NodeId, nodeId } from '../../../core/control/index.js';
+import {
+  claimFolder,
+  codeOrMessageOf,
+  createFolder,
+  deleteFile,
+  deleteFolder,
+  deleteFolderIfEmpty,
+  type Lock,
+  listContent,
+  ownProcess,
+  pathExists,
+  stateOfProcess,
+  userPath,
+} from '../../../node/platform/index.js';
+import {
+  type ClusterRecord,
+  isNameList,
+  readFields,
+  recordName,
+  recordVersion,
+  repairAdvice,
+  replaceRecord,
+  startingError,
+  toRecord,
+  writeFirstRecord,
+} from './cluster-record.js';
+import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
+
+interface FolderOrigin {
+  readonly isTemporary: boolean;
+  /** True when the folder held no cluster before it was opened. */
+  readonly isNew: boolean;
+  /** True when the folder did not exist before. */
+  readonly isFolderNew: boolean;
+  /** Null for a temporary folder, which nobody else knows. */
+  readonly claim: Lock | null;
+}
+
+export class ClusterFolder {
+  readonly path: string;
+  /** True when the folder is deleted at the end. */
+  readonly isTemporary: boolean;
+  readonly #origin: FolderOrigin;
+  #record: ClusterRecord;
+
+  constructor(path: string, record: ClusterRecord, origin: FolderOrigin) {
+    this.path = path;
+    this.isTemporary = origin.isTemporary;
+    this.#origin = origin;
+    this.#record = record;
+  }
+
+  get clusterId(): string {
+    return this.#record.clusterId;
+  }
+
+  get ids(): readonly NodeId[] {
+    return this.#record.nodes.map(nodeId);
+  }
+
+  /** True when the folder held no cluster before it was opened. */
+  get isNew(): boolean {
+    return this.#origin.isNew;
+  }
+
+  get isComplete(): boolean {
+    return this.#record.isComplete;
+  }
+
+  /**
+   * Returns true when the node was added later and may have no data yet. Such a node starts with an
+   * empty configuration.
+   */
+  isJoining(id: NodeId): boolean {
+    return this.#record.joining.includes(id);
+  }
+
+  /** Records that all nodes have data. Must be called before any of them votes or appends. */
+  async markComplete(): Promise<void> {
+    if (this.isComplete) return;
+    await this.#change({ isComplete: true, creator: null });
+  }
+
+  /** Returns true when a node may be added under this id: a new one, or a removed one with data. */
+  isFreeId(id: NodeId): boolean {
+    const { nodes, former } = this.#record;
+    if (nodes.includes(id)) return false;
+    return !former.includes(id) || existsSync(join(this.path, id));
+  }
+
+  /** Records a node that is being added. */
+  async addNode(id: NodeId): Promise<void> {
+    const { nodes, joining, former } = this.#record;
+    await this.#change({
+      nodes: [...nodes, id],
+      joining: former.includes(id) ? joining : [...joining, id],
+      former: former.filter((other) => other !== id),
+    });
+  }
+
+  /** Returns true when the node was removed, so that its data is old and may come back. */
+  isFormer(id: NodeId): boolean {
+    return this.#record.former.includes(id);
+  }
+
+  /** Forgets a node that never became a member, and deletes its data. */
+  async discardNode(id: NodeId): Promise<void> {
+    const { nodes, joining } = this.#record;
+    const isOther = (other: string) => other !== id;
+    await this.#change({ nodes: nodes.filter(isOther), joining: joining.filter(isOther) });
+    await deleteFolder(join(this.path, id));
+  }
+
+  /** Records that an added node has data. */
+  async markJoined(id: NodeId): Promise<void> {
+    await this.#change({ joining: this.#record.joining.filter((other) => other !== id) });
+  }
+
+  /** Records that a node was removed; its data stays. */
+  async removeNode(id: NodeId): Promise<void> {
+    const without = (ids: readonly string[]) => ids.filter((other) => other !== id);
+    const { nodes, joining, former } = this.#record;
+    const all = { nodes: without(nodes), joining: without(joining), former: [...former, id] };
+    await this.#change(all);
+  }
+
+  async #change(change: Partial<ClusterRecord>): Promise<void> {
+    this.#record = { ...this.#record, ...change };
+    await replaceRecord(this.path, this.#record, { isDurable: !this.isTemporary });
+  }
+
+  /** Deletes what `openClusterFolder` and the nodes have created, after a start that failed. */
+  async discardIfNew(): Promise<void> {
+    const { isNew, isFolderNew } = this.#origin;
+    if (isNew) await deleteRecorded(this.path, this.#record, { keepsFolder: !isFolderNew });
+  }
+
+  /** Frees the folder for another owner, or deletes it if it is temporary. */
+  async close(): Promise<void> {
+    await this.#origin.claim?.release();
+    if (this.isTemporary) await deleteTemporaryFolder(this.path);
+  }
+}
+
+interface OpenOptions {
+  /**
+   * True when the record of a new cluster is written only by `markComplete`. Until then the folder holds no
+   * cluster, so that none can start with the data of some of its nodes.
+   */
+  readonly isRecordedLast?: boolean;
+}
+
+/**
+ * Opens the data folder of a plan, or creates it.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED, LETO_BAD_OPTION;
+ * LETO_DATA_LOCKED while another cluster uses it
+ */
+export async function openClusterFolder(
+  plan: ClusterPlan,
+  { isRecordedLast = false }: OpenOptions = {},
+): Promise<ClusterFolder> {
+  if (plan.dataDir === null) return openTemporaryFolder(plan);
+  const path = resolve(userPath(plan.dataDir));
+  let claim: Lock | null = null;
+  try {
+    const isFolderNew = await createFolder(path, { isDurable: true });
+    claim = await claimCluster(path);
+    const fields = await readFields(path);
+    const known = fields && (await toRecord(path, fields));
+    if (known) {
+      checkCreator(path, known);
+      checkNodes(path, known, plan);
+    }
+    const record = known ?? (await newRecord(path, plan));
+    if (!known && !isRecordedLast) await writeFirstRecord(path, record);
+    return new ClusterFolder(path, record, {
+      isTemporary: false,
+      isNew: known === null,
+      isFolderNew,
+      claim,
+    });
+  } catch (error) {
+    await claim?.release();
+    throw error instanceof LetoError ? error : unwritableError(path, error);
+  }
+}
+
+/** @throws {LetoError} LETO_DATA_LOCKED */
+async function claimCluster(path: string): Promise<Lock> {
+  // This is read first, because the other cluster goes on while the claim is tried.
+  const isComplete = (await readFields(path))?.isComplete;
+  const claim = await claimFolder(path);
+  if (claim) return claim;
+  if (!isComplete) throw startingError(path);
+  const message =
+    `${path} is in use by another process; stop that process, or close the cluster that uses it ` +
+    'in this one, or choose another --data-dir';
+  throw new LetoError('LETO_DATA_LOCKED', message);
+}
+
+async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
+  try {
+    const path = await createTemporaryFolder();
+    const record = await newRecord(path, plan);
+    await replaceRecord(path, record, { isDurable: false });
+    return new ClusterFolder(path, record, {
+      isTemporary: true,
+      isNew: true,
+      isFolderNew: true,
+      claim: null,
+    });
+  } catch (error) {
+    throw unwritableError(tmpdir(), error);
+  }
+}
+
+async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
+  const names = await listContent(path);
+  // There was no record a moment ago.
+  if (names.includes(recordName)) throw startingError(path);
+  if (names.some((name) => !name.endsWith('.new'))) {
+    const message = `${path} is not empty and holds no cluster; choose another --data-dir`;
+    throw new LetoError('LETO_DATA_FOREIGN', message + (await repairAdvice(path)));
+  }
+  const clusterId = randomUUID();
+  const lists = { nodes: plan.ids, joining: [], former: [] };
+  return {
+    formatVersion: recordVersion,
+    clusterId,
+    ...lists,
+    isComplete: false,
+    creator: ownProcess(),
+  };
+}
+
+function checkCreator(path: string, { isComplete, creator }: ClusterRecord): void {
+  if (!isComplete && creator && stateOfProcess(creator) === 'running') throw startingError(path);
+}
+
+function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): void {
+  if (!plan.isSizeGiven || nodes.length === plan.ids.length) return;
+  const message = `the data in ${path} belongs to a cluster of ${nodes.length} nodes; start it without --nodes`;
+  throw new LetoError('LETO_BAD_OPTION', message);
+}
+
+function unwritableError(path: string, error: unknown): LetoError {
+  const message = `can't write to ${path} (${codeOrMessageOf(error)}); choose another --data-dir`;
+  return new LetoError('LETO_DATA_UNWRITABLE', message);
+}
+
+/** Runs `task` while no node can start in `folders`, as `whileUnused` in src/node/storage does. */
+type NodeGuard = (folders: readonly string[], task: () => Promise<void>) => Promise<void>;
+
+/**
+ * Deletes everything that a cluster created in its folder, and the folder itself if empty.
+ * @throws {LetoError} LETO_DATA_LOCKED while a cluster uses it; LETO_DATA_UNWRITABLE; what `guard` throws
+ */
+export async function deleteClusterData(
+  path: string,
+  guard: NodeGuard = (_, task) => task(),
+): Promise<void> {
+  try {
+    if (!pathExists(join(path, recordName))) return;
+    const claim = await claimCluster(path);
+    await deleteClaimed(path, guard).finally(() => claim.release());
+  } catch (error) {
+    if (error instanceof LetoError) throw error;
+    const advice =
+      'close the programs that have its files open, check its permissions, and try again';
+    const message = `can't delete the data in ${path} (${codeOrMessageOf(error)}); ${advice}`;
+    throw new LetoError('LETO_DATA_UNWRITABLE', message);
+  }
+}
+
+async function deleteClaimed(path: string, guard: NodeGuard): Promise<void> {
+  const fields = await readFields(path);
+  if (!fields) return;
+  const { nodes, former, formatVersion: version = 0 } = fields;
+  const isNewerWithNodes = version > recordVersion && isNameList(nodes) && isNameList(former);
+  const record = isNewerWithNodes ? { nodes, former } : await toRecord(path, fields);
+  const folders = [...record.nodes, ...record.former].map((node) => join(path, node));
+  await guard(folders, () => deleteRecorded(path, record, { keepsFolder: false }));
+}
+
+async function deleteRecorded(
+  path: string,
+  record: Pick<ClusterRecord, 'nodes' | 'former'>,
+  { keepsFolder }: { readonly keepsFolder: boolean },
+): Promise<void> {
+  for (const node of [...record.nodes, ...record.former]) await deleteFolder(join(path, node));
+  await deleteFile(join(path, recordName));
+  if (!keepsFolder) await deleteFolderIfEmpty(path);
+}

@@ -1,0 +1,29 @@
+/**
+ * The cluster in this process, its control socket and its place in the user's home. The programs use
+ * it directly, and users of the package through src/programs/library.
+ */
+
+export { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
+export { deleteClusterData } from './data/cluster-folder.js';
+export { createClusterData } from './data/new-cluster-data.js';
+export { checkDescriptors } from './descriptor-need.js';
+export type { ClusterEngine, EngineOrder } from './engine.js';
+export { LocalCluster } from './local-cluster.js';
+export { ControlClient } from './socket/control-client.js';
+export { ControlServer } from './socket/control-server.js';
+export {
+  checkHomeVersion,
+  clusterHome,
+  forgetCluster,
+  isClusterRunning,
+  knownClusterNames,
+  logPath,
+  makeClusterHome,
+  openLog,
+  readHomeRecord,
+  stoppedDataDirOf,
+} from './socket/home.js';
+export type { ServedCluster } from './socket/served-cluster.js';
+export { DiskHandle } from './threads/disk-handle.js';
+export { processOptions } from './threads/node-options.js';
+export { Board, sharedNowMs } from './watch/board.js';

@@ -1,0 +1,267 @@
+/**
+ * A cluster in this process, for the programs and for src/programs/library, which is what users import. It only
+ * turns calls into intents and questions; an engine (engine.ts) runs the nodes.
+ */
+
+import {
+  type AnswerTo,
+  type Biography,
+  type ClusterEvent,
+  type ClusterOptions,
+  type ClusterView,
+  checkQuestion,
+  checkSupported,
+  type Intent,
+  isReady,
+  planCluster,
+  type Question,
+  resolveNode,
+  type Status,
+  type Telemetry,
+  toStatus,
+  withExactNames,
+} from '../../core/control/index.js';
+import { packageFile } from '../../node/platform/index.js';
+import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
+import type { ClusterEngine } from './engine.js';
+import { Operator } from './operator.js';
+import { startSentinelEngine } from './sentinel/sentinel-engine.js';
+import { startSupervisor } from './start-supervisor.js';
+import type { Threads } from './threads/threads.js';
+import { waitUntil } from './wait-until.js';
+import { sharedNowMs } from './watch/board.js';
+
+/** The bundles, also for a cluster that a test starts from the compiled sources: they load far sooner. */
+const defaultThreads: Threads = {
+  node: packageFile('dist/app/node/worker.js'),
+  disk: packageFile('dist/app/storage/disk-worker.js'),
+  keeper: packageFile('dist/app/sentinel/index.js'),
+};
+
+/** The only place that tells engines apart. */
+const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
+
+const readyMsMaxDefault = 30_000;
+
+/** An intent that was carried out. */
+interface DispatchedIntent {
+  /** The nodes that it named or met. */
+  readonly nodes: readonly string[];
+  /** Takes the fault back, whatever was done since. Null when the intent made no fault. */
+  readonly undo: (() => Promise<void>) | null;
+}
+
+/**
+ * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
+ * Close it at the end, or declare it with `await using`.
+ */
+export class LocalCluster extends ClusterVerbs {
+  readonly #engine: ClusterEngine;
+  readonly #operator: Operator;
+  readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
+  #closing: Promise<void> | null = null;
+  #isForced = false;
+
+  private constructor(engine: ClusterEngine) {
+    super();
+    this.#engine = engine;
+    this.#operator = new Operator(engine);
+  }
+
+  /** Returns the cluster of an engine that runs. */
+  static on(engine: ClusterEngine): LocalCluster {
+    return new LocalCluster(engine);
+  }
+
+  /**
+   * Starts a cluster; resolves when all its nodes serve clients.
+   * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
+   * LETO_DATA_LOCKED, LETO_LEVELDB_MISSING, LETO_DATA_DAMAGED for the cluster's own record
+   */
+  static async start(
+    options: ClusterOptions,
+    threads: Partial<Threads> = {},
+  ): Promise<LocalCluster> {
+    const plan = planCluster(options);
+    const start = engineStarts[plan.engine];
+    return new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
+  }
+
+  get name(): string {
+    return this.view().cluster;
+  }
+
+  get dataDir(): string {
+    return this.#engine.dataDir;
+  }
+
+  /** True from the call of `close` on. */
+  get isClosed(): boolean {
+    return this.#closing !== null;
+  }
+
+  /** True when closing the cluster deletes its data. */
+  get isTemporary(): boolean {
+    return this.#engine.isTemporary;
+  }
+
+  /** Returns the current view: everything that can be seen of the cluster. */
+  view(): ClusterView {
+    return this.#engine.board.view;
+  }
+
+  /** Returns the document of `leto-cluster status --json`. */
+  status(): Status {
+    this.#engine.board.refreshRows();
+    return toStatus(this.view(), this.nowMs());
+  }
+
+  /** Returns the current time, on the clock of the view's `startedAtMs`. */
+  nowMs(): number {
+    return sharedNowMs();
+  }
+
+  /** @internal For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  async passTime(ms: number): Promise<void> {
+    await this.#engine.passTime?.(ms);
+  }
+
+  /** Returns the RESP address of each node that has ever served clients. */
+  addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
+    return this.view().nodes.flatMap(({ id, host, respPort }) =>
+      respPort === null ? [] : [{ id, host, port: respPort }],
+    );
+  }
+
+  /**
+   * Carries out an intent. The methods from `kill` to `align` are shorthands for it. Resolves with
+   * the ids of the nodes that it concerned, such as the one that was `leader`. Empty for links and
+   * time.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT,
+   * LETO_CLUSTER_GONE, or the error that keeps a node from starting
+   */
+  async dispatch(intent: Intent): Promise<readonly string[]> {
+    return (await this.dispatchFault(intent)).nodes;
+  }
+
+  /** Carries out an intent as `dispatch` does, and tells how to take its fault back. */
+  async dispatchFault(given: Intent): Promise<DispatchedIntent> {
+    this.#engine.board.checkOpen();
+    const intent = withExactNames(this.view(), given);
+    const { nodes, fault } = await this.#operator.dispatch(intent);
+    for (const listener of this.#intentListeners) listener(intent, given);
+    return { nodes, undo: fault && (() => this.#operator.undo(fault)) };
+  }
+
+  /**
+   * Calls `listener` with each intent that has been carried out, whoever asked for it, and with the object
+   * that was dispatched, whose names may differ in case. Returns a function that unsubscribes.
+   */
+  onIntent(listener: (intent: Intent, given: Intent) => void): () => void {
+    this.#intentListeners.add(listener);
+    return () => this.#intentListeners.delete(listener);
+  }
+
+  protected async carryOut(intent: Intent): Promise<MetNodes> {
+    return { nodes: await this.dispatch(intent) };
+  }
+
+  /** Calls `listener` whenever the view has changed. Returns a function that unsubscribes. */
+  onChange(listener: () => void): () => void {
+    return this.#engine.board.onChange(listener);
+  }
+
+  /**
+   * Calls `listener` with each change of the view. Nodes report their messages only while at least
+   * one listener watches. Returns a function that unsubscribes.
+   */
+  watch(listener: (telemetry: Telemetry) => void): () => void {
+    return this.#engine.watch?.(listener) ?? this.#engine.board.onTelemetry(listener);
+  }
+
+  /**
+   * Asks one node for entries of its log, its log lines or its keys. The answer is what that node
+   * alone knows.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused,
+   * LETO_BAD_OPTION, LETO_TIMED_OUT
+   */
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    this.#engine.board.checkOpen();
+    checkQuestion(question);
+    checkSupported(this.view(), question.type);
+    return (await this.#engine.answer(question)) as AnswerTo<Q>;
+  }
+
+  /**
+   * Tells what happened to the entry at a log index, and why: who proposed it for which client, who held
+   * it, whether it was committed or dropped, and what the client was told. It reaches back at least
+   * 10,000 entries, also past the death of nodes. Several entries may have stood at the index.
+   * @throws {LetoError} LETO_BAD_OPTION when `index` is no log index
+   */
+  why(index: number): Promise<Biography> {
+    return this.ask({ type: 'why', index, node: null });
+  }
+
+  /**
+   * Calls `listener` with the new log lines of a node. Returns a function that unsubscribes.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   */
+  onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
+    checkSupported(this.view(), 'lines');
+    const id = resolveNode(this.view(), node);
+    return this.#engine.onLines?.(id, listener) ?? (() => {});
+  }
+
+  /** Calls `listener` with each event. Returns a function that unsubscribes. */
+  onEvent(listener: (event: ClusterEvent) => void): () => void {
+    return this.#engine.board.onEvent(listener);
+  }
+
+  /**
+   * Resolves once the leader has committed an entry of its term and every node has applied it.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   */
+  async waitForReady(timeoutMs = readyMsMaxDefault): Promise<void> {
+    await this.waitUntil(isReady, timeoutMs, 'the cluster to be ready');
+  }
+
+  /**
+   * Resolves once `predicate` is true of the view. `what` completes the message of the time-out:
+   * "timed out after 30 s waiting for <what>".
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   */
+  waitUntil(
+    predicate: (view: ClusterView) => boolean,
+    timeoutMs: number,
+    what: string,
+  ): Promise<void> {
+    return waitUntil(
+      {
+        view: () => this.view(),
+        refresh: () => this.#engine.board.refreshRows(),
+        onChange: (listener) => this.onChange(listener),
+        isClosing: () => this.isClosed,
+      },
+      predicate,
+      timeoutMs,
+      what,
+    );
+  }
+
+  /** Stops all nodes gracefully, or at once with `force`, and deletes temporary data. */
+  close({ force = false } = {}): Promise<void> {
+    if (force && !this.#isForced && this.#closing) this.#engine.close(true).catch(() => {});
+    this.#isForced ||= force;
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#engine.board.close();
+    await this.#engine.close(this.#isForced);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+}

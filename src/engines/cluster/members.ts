@@ -1,0 +1,195 @@
+/**
+ * Membership changes, leadership transfer and snapshots: everything that goes through Raft itself.
+ * core/raft/extensions/membership.ts has the rules; this file creates and removes the threads and folders.
+ */
+
+import { LetoError, unreachable } from '../../core/base/index.js';
+import {
+  type AdminCommand,
+  type AdminOutcome,
+  adminError,
+  adminLateError,
+  adminMsMax,
+  leaderOf,
+  type MemberIntent,
+  type NodeId,
+  nodeId,
+  nodesMax,
+  noLeaderError,
+  resolveTarget,
+} from '../../core/control/index.js';
+import type { ClusterFolder } from './data/cluster-folder.js';
+import type { NodeHandle } from './threads/node-handle.js';
+import type { Board } from './watch/board.js';
+
+/** How long a new voter may take to hear that it is one. Somebody may have cut it off meanwhile. */
+const hearMsMax = 4000;
+
+/**
+ * How long a cluster may be without a leader before a verb that needs one fails (real time). A command
+ * line is answered within 5 s, and starting its program takes a part of them.
+ */
+const leaderWaitMsMax = 4000;
+
+/** The part of the supervisor that a membership change needs. */
+export interface Members {
+  readonly board: Board;
+  readonly folder: ClusterFolder;
+  readonly nodes: ReadonlyMap<NodeId, NodeHandle>;
+  /** Creates a node with a disk and a row on the board, without starting it. */
+  createNode(id: NodeId): NodeHandle;
+  /** Removes all traces of a node that was removed and whose disk is closed. */
+  forget(id: NodeId): void;
+}
+
+/**
+ * Carries out a membership intent. Resolves with the nodes that it concerned.
+ * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT, LETO_BAD_OPTION
+ */
+export async function changeMembers(members: Members, intent: MemberIntent): Promise<NodeId[]> {
+  if (intent.type === 'add') return [await addMember(members, intent.learner)];
+  const targets = resolveTarget(members.board.view, intent);
+  const isServing = (id: NodeId) => members.nodes.get(id)?.state === 'running';
+  const ids = intent.target === 'all' ? targets.filter(isServing) : targets;
+  for (const id of ids) await changeMember(members, intent, id);
+  return ids;
+}
+
+async function changeMember(
+  members: Members,
+  intent: Exclude<MemberIntent, { readonly type: 'add' }>,
+  id: NodeId,
+): Promise<void> {
+  switch (intent.type) {
+    case 'snapshot':
+      await takeSnapshot(members, id);
+      break;
+    case 'remove':
+      await removeMember(members, id);
+      break;
+    case 'promote':
+      await submit(members, { type: 'promote', id });
+      await untilVoter(members.board, id);
+      break;
+    case 'transfer':
+      members.nodes.get(id)?.checkAnswers();
+      await submit(members, { type: 'transfer', target: id });
+      break;
+    default:
+      unreachable(intent);
+  }
+}
+
+function submit({ board, nodes }: Members, command: Parameters<typeof submitToLeader>[2]) {
+  return submitToLeader(board, nodes, command);
+}
+
+/** Starts a new node and adds it: as a learner, or as a voter once it has caught up (4.2.1). */
+async function addMember(members: Members, staysLearner: boolean): Promise<NodeId> {
+  const { folder } = members;
+  const id = freeId(members);
+  const isFormer = folder.isFormer(id);
+  await folder.addNode(id);
+  const node = members.createNode(id);
+  try {
+    await node.diskOpened;
+    await folder.markJoined(id);
+    await node.start();
+    await untilLeader(members.board);
+  } catch (error) {
+    await takeBack(members, id, isFormer);
+    throw error;
+  }
+  // From here on the node may become a member even when the answer is an error.
+  await submit(members, { type: staysLearner ? 'addLearner' : 'addVoter', id });
+  if (!staysLearner) await untilVoter(members.board, id);
+  return id;
+}
+
+/** The leader makes a voter with a majority, to which that node need not belong. */
+async function untilVoter(board: Board, id: NodeId): Promise<void> {
+  const hasHeard = () => board.node(id)?.report?.voter !== false || board.view.speed === 0;
+  if (!hasHeard()) await board.untilChange(hasHeard, hearMsMax);
+}
+
+/** Removes a node that never asked to join. Data of an earlier membership stays (3.8). */
+async function takeBack(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
+  await members.nodes.get(id)?.close(true);
+  if (isFormer) await members.folder.removeNode(id);
+  else await members.folder.discardNode(id);
+  members.forget(id);
+}
+
+function freeId({ folder }: Members): NodeId {
+  for (let number = 1; number <= nodesMax; number += 1) {
+    const id = nodeId(`n${number}`);
+    if (folder.isFreeId(id)) return id;
+  }
+  throw new LetoError(
+    'LETO_BAD_OPTION',
+    `no id from n1 to n${nodesMax} is free; remove a node first`,
+  );
+}
+
+async function removeMember(members: Members, id: NodeId): Promise<void> {
+  await submit(members, { type: 'remove', id });
+  const node = members.nodes.get(id);
+  // Its clients get the answers to what is under way.
+  if (node?.state === 'running') await node.stop();
+  await node?.close(false);
+  await members.folder.removeNode(id);
+  members.forget(id);
+}
+
+async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
+  const outcome = await nodes.get(id)?.admin({ type: 'snapshot' });
+  if (outcome?.type === 'done' || outcome?.type === 'nothingNew') return;
+  const message = `${id} did not finish its snapshot in time; it may still finish`;
+  throw new LetoError('LETO_TIMED_OUT', message);
+}
+
+/**
+ * @throws {LetoError} LETO_NODE_STATE when there is no leader within `leaderWaitMsMax`, LETO_CLUSTER_GONE
+ */
+export async function untilLeader(board: Board): Promise<void> {
+  board.checkOpen();
+  const hasLeader = () => leaderOf(board.view) !== null;
+  if (hasLeader() || (await board.untilChange(hasLeader, leaderWaitMsMax))) return;
+  throw noLeaderError(board.view);
+}
+
+/**
+ * Has the leader carry out an admin command. When it is deposed, the next leader is asked again,
+ * which is safe: a command whose effect exists already succeeds.
+ * @throws {LetoError} LETO_TIMED_OUT, or LETO_NODE_STATE when the command is refused or there is no
+ * leader
+ */
+async function submitToLeader(
+  board: Board,
+  nodes: ReadonlyMap<NodeId, NodeHandle>,
+  command: AdminCommand,
+): Promise<void> {
+  const deadlineMs = performance.now() + adminMsMax;
+  for (;;) {
+    await untilLeader(board);
+    const leader = leaderOf(board.view);
+    const node = leader ? nodes.get(leader.id) : undefined;
+    const outcome = node ? await outcomeFrom(node, command) : noLeaderOutcome;
+    if (outcome.type === 'done') return;
+    if (outcome.type !== 'notLeader') throw adminError(command, outcome);
+    if (!(await board.untilChange(() => true, deadlineMs - performance.now()))) {
+      throw adminLateError(command);
+    }
+  }
+}
+
+const noLeaderOutcome: AdminOutcome = { type: 'notLeader', leader: null };
+
+/** A leader that dies before it answers counts as deposed. */
+async function outcomeFrom(node: NodeHandle, command: AdminCommand): Promise<AdminOutcome> {
+  try {
+    return await node.admin(command);
+  } catch {
+    return noLeaderOutcome;
+  }
+}

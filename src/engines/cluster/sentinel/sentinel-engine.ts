@@ -1,0 +1,236 @@
+/** The engine `sentinel`: real Redis, where each node is a server with its Sentinel. The keeper (src/engines/sentinel) runs them. */
+
+import { join } from 'node:path';
+import { assert, assertPresent, unreachable } from '../../../core/base/index.js';
+import {
+  type Answers,
+  type Capability,
+  type ClusterPlan,
+  diffLinks,
+  type FaultyLink,
+  faultyLinksAfter,
+  type KeeperNews,
+  type KeeperPlan,
+  type KeysAnswer,
+  lifeError,
+  type NodeId,
+  newClusterView,
+  newNodeView,
+  portMax,
+  type Question,
+  resolveNode,
+  resolveTarget,
+  type Telemetry,
+  usualMasterName,
+} from '../../../core/control/index.js';
+import { allDone } from '../all-done.js';
+import {
+  createTemporaryFolder,
+  deleteAbandonedFolders,
+  deleteTemporaryFolder,
+} from '../data/temporary-folders.js';
+import type { ClusterEngine, EngineOrder } from '../engine.js';
+import { untilLeader } from '../members.js';
+import { loopback } from '../threads/node-settings.js';
+import type { Threads } from '../threads/threads.js';
+import { Board } from '../watch/board.js';
+import { NodeLines } from '../watch/node-lines.js';
+import { StorePoll } from '../watch/store-poll.js';
+import { KeeperProcess } from './keeper-process.js';
+import { findRedisProgram } from './redis-program.js';
+
+const lives = ['kill', 'restart', 'pause', 'resume'] as const;
+const orders = [...lives, 'transfer', 'isolate', 'heal'] as const;
+const questions = ['lines', 'keys'] as const;
+const commands = ['getAndSet', 'allCommands', 'backgroundWrites'] as const;
+const supports: readonly Capability[] = [
+  ...orders,
+  ...questions,
+  ...commands,
+  'undo',
+  'clock',
+  'shell',
+  'lessons',
+];
+
+const engineName = 'the engine sentinel';
+
+type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[number] | 'links' }>;
+
+/** As Redis has its Sentinel on 26379. */
+const sentinelPortOffset = 20_000;
+const askPeriodMsMin = 600;
+const askPeriodStepMs = 300;
+
+export async function startSentinelEngine(
+  plan: ClusterPlan,
+  threads: Threads,
+): Promise<ClusterEngine> {
+  const program = await findRedisProgram();
+  const engine = new SentinelEngine(plan, await createTemporaryFolder(), threads);
+  try {
+    threads.onLoading?.();
+    await Promise.all([engine.start(toKeeperPlan(plan, program)), deleteAbandonedFolders()]);
+    return engine;
+  } catch (error) {
+    await engine.close();
+    throw error;
+  }
+}
+
+/** Sentinels that wait equally long split their votes. So they share out the range of election timeouts, and ask in turn. */
+function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
+  const { ids, port, electionTimeoutMsMin: min, electionTimeoutMsMax: max } = plan;
+  const hasRoom = port !== 0 && port + sentinelPortOffset + ids.length - 1 <= portMax;
+  const nodes = ids.map((id, at) => ({
+    id,
+    port: port && port + at,
+    sentinelPort: hasRoom ? port + sentinelPortOffset + at : 0,
+    downAfterMs: Math.round(min + (at * (max - min)) / Math.max(1, ids.length - 1)),
+    askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
+  }));
+  return { program, masterName: plan.masterName ?? usualMasterName, nodes };
+}
+
+class SentinelEngine implements ClusterEngine {
+  readonly board: Board;
+  readonly dataDir: string;
+  readonly isTemporary = true;
+  readonly #keeper: KeeperProcess;
+  readonly #lines = new NodeLines();
+  readonly #stores: StorePoll;
+  #lastLinkChange: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+
+  constructor({ name, ids }: ClusterPlan, folder: string, { keeper, letProcessEnd }: Threads) {
+    this.dataDir = folder;
+    const nodes = ids.map((id) => newNodeView(id, loopback, join(folder, id)));
+    this.board = new Board({ ...newClusterView(name, 1, nodes), supports, engineName });
+    this.#stores = new StorePoll(this.board, (id, max) => this.#listKeys(id, '', max));
+    this.#keeper = new KeeperProcess({
+      code: keeper,
+      folder,
+      onNews: (news) => this.#hear(news),
+      onEnd: () => this.#keeperEnded(),
+    });
+    if (letProcessEnd) this.#keeper.unref();
+  }
+
+  async start(plan: KeeperPlan): Promise<void> {
+    await this.#keeper.order({ type: 'start', plan });
+  }
+
+  async carryOut(given: EngineOrder): Promise<readonly NodeId[]> {
+    const order = given as SentinelOrder;
+    switch (order.type) {
+      case 'kill':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+        return this.#changeLives(order);
+      case 'transfer': {
+        const id = resolveNode(this.board.view, order.target);
+        await untilLeader(this.board);
+        await this.#keeper.order({ type: 'transfer', id });
+        return [id];
+      }
+      case 'isolate': {
+        const ids = resolveTarget(this.board.view, order);
+        const exact = { ...order, target: ids[0] ?? order.target };
+        await this.#changeLinks(() => faultyLinksAfter(this.board.view, exact));
+        return ids;
+      }
+      case 'heal':
+        await this.#changeLinks(() => faultyLinksAfter(this.board.view, order));
+        return [];
+      case 'links':
+        await this.#changeLinks(() => order.links);
+        return [];
+      default:
+        return unreachable(order);
+    }
+  }
+
+  async answer(question: Question): Promise<Answers['lines' | 'keys']> {
+    const { type } = question;
+    assert(type === 'lines' || type === 'keys', 'an engine is only asked what it supports');
+    const id = resolveNode(this.board.view, question.node);
+    if (type === 'lines') return { lines: this.#lines.of(id) };
+    return this.#listKeys(id, question.prefix, question.max);
+  }
+
+  async #listKeys(id: NodeId, prefix: string, max: number): Promise<KeysAnswer> {
+    const { keys } = await this.#keeper.order({ type: 'keys', id, prefix, max });
+    return assertPresent(keys, 'the keeper answers what it is asked');
+  }
+
+  watch(listener: (telemetry: Telemetry) => void): () => void {
+    return this.#stores.watch(listener);
+  }
+
+  onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {
+    return this.#lines.onLines(node, listener);
+  }
+
+  /** The data is deleted, so there is no gentler way. */
+  close(): Promise<void> {
+    this.#stores.stop();
+    this.#closing ??= this.#keeper.close().then(() => {
+      this.board.record(null, { type: 'stopped' });
+      return deleteTemporaryFolder(this.dataDir);
+    });
+    return this.#closing;
+  }
+
+  async #changeLives(
+    order: Extract<SentinelOrder, { readonly type: (typeof lives)[number] }>,
+  ): Promise<NodeId[]> {
+    const { type, target } = order;
+    const isFit = (id: NodeId) => {
+      const state = this.board.node(id)?.state ?? 'dead';
+      return lifeError(type, id, state === 'starting' ? 'running' : state) === null;
+    };
+    const named = resolveTarget(this.board.view, order);
+    const ids = target === 'all' ? named.filter(isFit) : named;
+    await allDone(ids.map((id) => this.#keeper.order({ type, id })));
+    return ids;
+  }
+
+  /** One at a time, because each starts from the links that the one before has left. */
+  #changeLinks(linksAfter: () => readonly FaultyLink[]): Promise<void> {
+    const change = this.#lastLinkChange.then(async () => {
+      const links = linksAfter();
+      await this.#keeper.order({ type: 'links', links });
+      const changes = diffLinks(this.board.view.links, links);
+      this.board.publish({ type: 'links', links });
+      for (const each of changes) this.board.record(null, { type: 'linkChanged', ...each });
+    });
+    this.#lastLinkChange = change.catch(() => {});
+    return change;
+  }
+
+  #hear(news: KeeperNews): void {
+    switch (news.type) {
+      case 'node':
+        this.board.publish(news);
+        break;
+      case 'event':
+        this.board.record(news.id, news.event);
+        break;
+      case 'lines':
+        this.#lines.add(news.id, news.lines);
+        break;
+      default:
+        unreachable(news);
+    }
+  }
+
+  #keeperEnded(): void {
+    const error = this.#closing
+      ? null
+      : 'the process that ran Redis was ended; start a new cluster';
+    for (const { id } of this.board.view.nodes) {
+      this.board.change(id, { state: 'dead', startedAtMs: null, error });
+    }
+  }
+}

@@ -1,0 +1,200 @@
+/**
+ * The client side of the control socket, by which another process watches and controls a running
+ * cluster. control-server.ts is the other side.
+ */
+
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import type { MessageConnection } from 'vscode-jsonrpc/node';
+import { LetoError } from '../../../core/base/index.js';
+import {
+  type AnswerTo,
+  type ClusterEvent,
+  commandLineFor,
+  type Intent,
+  type LinesAnswer,
+  type Question,
+  type Status,
+  type Telemetry,
+} from '../../../core/control/index.js';
+import { loadJsonRpc } from '../load-packages.js';
+import {
+  controlVersion,
+  fromResponseError,
+  methods,
+  type SentLine,
+  toMessageConnection,
+} from './control-protocol.js';
+import { connectToCluster } from './home.js';
+import { RemoteView } from './remote-view.js';
+
+/** How the protocol of a cluster relates to that of this build. */
+type Age = 'older' | 'same' | 'newer';
+
+/**
+ * A connection to a running cluster. Any request may fail with LETO_CLUSTER_GONE. All but `down` and
+ * `overview` fail with LETO_DATA_FOREIGN when the cluster speaks another version of the protocol.
+ */
+export class ControlClient {
+  readonly #name: string;
+  readonly #socket: Socket;
+  readonly #connection: MessageConnection;
+  #age: Promise<Age> | null = null;
+
+  private constructor(name: string, socket: Socket) {
+    this.#name = name;
+    this.#socket = socket;
+    this.#connection = toMessageConnection(socket);
+    socket.on('error', () => {});
+    // Disposing rejects the requests that have no answer yet.
+    this.#connection.onClose(() => this.#connection.dispose());
+    this.#connection.listen();
+  }
+
+  /**
+   * @throws {LetoError} LETO_NO_SUCH_CLUSTER when no cluster of this name is running, LETO_CLUSTER_UNREACHABLE when
+   * that is unknown
+   */
+  static async connect(name: string): Promise<ControlClient> {
+    const socket = await connectToCluster(name);
+    if (socket === null) {
+      const start = commandLineFor(name, 'up');
+      const message = `no cluster named ${name} is running; start it with: ${start}`;
+      throw new LetoError('LETO_NO_SUCH_CLUSTER', message);
+    }
+    return new ControlClient(name, socket);
+  }
+
+  status(): Promise<Status> {
+    return this.#request(() => this.#connection.sendRequest(methods().status));
+  }
+
+  /** Returns the part of the status that every earlier version has too. Null for a newer cluster. */
+  overview(): Promise<Pick<Status, 'leader' | 'nodes'> | null> {
+    return withLetoErrors(async () =>
+      (await this.#learnAge()) === 'newer' ? null : this.#connection.sendRequest(methods().status),
+    );
+  }
+
+  /** @throws {LetoError} as `Cluster.dispatch` does */
+  dispatch(intent: Intent): Promise<readonly string[]> {
+    return this.#request(() => this.#connection.sendRequest(methods().dispatch, intent));
+  }
+
+  /** @throws {LetoError} LETO_TIMED_OUT */
+  waitForReady(timeoutMs: number): Promise<Status> {
+    return this.#request(() => this.#connection.sendRequest(methods().waitForReady, timeoutMs));
+  }
+
+  /** Resolves with the events so far. Later ones go to `listener`, until the connection closes. */
+  events(listener: (event: ClusterEvent) => void): Promise<readonly ClusterEvent[]> {
+    this.#connection.onNotification(methods().event, listener);
+    return this.#request(() => this.#connection.sendRequest(methods().events));
+  }
+
+  /**
+   * Asks one node a question.
+   * @throws {LetoError} as `Cluster.ask` does
+   */
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.#request(
+      () => this.#connection.sendRequest(methods().ask, question) as Promise<AnswerTo<Q>>,
+    );
+  }
+
+  /**
+   * Resolves with the log lines of a node so far. Later ones go to `listener`, until the connection
+   * closes.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   */
+  async lines(node: string, listener: (lines: readonly string[]) => void): Promise<LinesAnswer> {
+    this.#connection.onNotification(methods().newLines, listener);
+    return this.#request(() => this.#connection.sendRequest(methods().lines, node));
+  }
+
+  /** Resolves with a copy of the cluster's view that is kept up to date. */
+  async watch(): Promise<RemoteView> {
+    // Changes may arrive before the view that they apply to.
+    const early: Telemetry[] = [];
+    let handleChanges = (changes: readonly Telemetry[]) => {
+      early.push(...changes);
+    };
+    this.#connection.onNotification(methods().changed, (changes) => handleChanges(changes));
+    const view = new RemoteView(
+      await this.#request(() => this.#connection.sendRequest(methods().watch)),
+    );
+    view.apply(early);
+    handleChanges = (changes) => view.apply(changes);
+    return view;
+  }
+
+  /** Reports what `send` does. Never rejects: an older cluster does not know this, and may have ended. */
+  async reportSent(line: SentLine): Promise<void> {
+    await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
+  }
+
+  /** Resolves when the connection has closed. */
+  async untilClosed(): Promise<void> {
+    if (!this.#socket.closed) await once(this.#socket, 'close');
+  }
+
+  /** Stops the cluster gracefully; resolves when it has stopped and closed the connection. */
+  async down(): Promise<void> {
+    await withLetoErrors(() => this.#connection.sendRequest(methods().down)).catch(
+      ignoreClusterGone,
+    );
+    await this.untilClosed();
+  }
+
+  close(): void {
+    this.#connection.dispose();
+    this.#socket.destroy();
+  }
+
+  async #request<T>(send: () => Promise<T>): Promise<T> {
+    const age = await withLetoErrors(() => this.#learnAge());
+    if (age !== 'same') throw otherBuildError(this.#name, age);
+    return withLetoErrors(send);
+  }
+
+  #learnAge(): Promise<Age> {
+    this.#age ??= versionsOf(this.#connection).then((versions) => {
+      if (versions.includes(controlVersion)) return 'same';
+      return versions.some((version) => version > controlVersion) ? 'newer' : 'older';
+    });
+    return this.#age;
+  }
+}
+
+/** A cluster that cannot be asked speaks version 1 or 2, which its status tells apart. */
+async function versionsOf(connection: MessageConnection): Promise<readonly number[]> {
+  try {
+    return await connection.sendRequest(methods().versions);
+  } catch (error) {
+    const { ErrorCodes, ResponseError } = loadJsonRpc();
+    if (!(error instanceof ResponseError) || error.code !== ErrorCodes.MethodNotFound) throw error;
+    return 'faults' in (await connection.sendRequest(methods().status)) ? [2] : [1];
+  }
+}
+
+function otherBuildError(name: string, age: Exclude<Age, 'same'>): LetoError {
+  const restart = `restart the cluster: ${commandLineFor(name, 'down')}, then up as before (data without --data-dir is lost)`;
+  const message =
+    age === 'older'
+      ? `cluster ${name} was started by an older leto-cluster; ${restart}`
+      : `cluster ${name} was started by a newer leto-cluster; upgrade this one, or ${restart}`;
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+async function withLetoErrors<T>(send: () => Promise<T>): Promise<T> {
+  try {
+    return await send();
+  } catch (error) {
+    throw fromResponseError(error);
+  }
+}
+
+/** The cluster may close the connection before it answers `down`; that is a success too. */
+function ignoreClusterGone(error: LetoError): void {
+  if (error.code !== 'LETO_CLUSTER_GONE') throw error;
+}

@@ -1,0 +1,201 @@
+/**
+ * The server side of the control socket: answers requests of other processes on this machine. Their
+ * subscriptions are in control-feed.ts, and the paths in home.ts.
+ */
+
+import { once } from 'node:events';
+import { rm } from 'node:fs/promises';
+import { createServer, type Server, type Socket } from 'node:net';
+import type { MessageConnection } from 'vscode-jsonrpc/node';
+import { LetoError } from '../../../core/base/index.js';
+import { commandLineFor } from '../../../core/control/index.js';
+import { listenLocally } from '../../../node/platform/index.js';
+import { loadJsonRpc } from '../load-packages.js';
+import { ControlFeed } from './control-feed.js';
+import {
+  controlVersion,
+  methods,
+  type SentLine,
+  toMessageConnection,
+  toResponseError,
+} from './control-protocol.js';
+import {
+  checkHomeVersion,
+  forgetCluster,
+  isClusterRunning,
+  makeClusterHome,
+  readHomeRecord,
+  socketPath,
+  stoppedDataDirOf,
+  writeHomeRecord,
+} from './home.js';
+import type { ServedCluster } from './served-cluster.js';
+
+/** The number of programs that may be connected to one cluster at once. */
+const connectionsMax = 64;
+
+/**
+ * The control socket of a cluster. It is claimed before the cluster starts, so that no two clusters
+ * of one name run. Early requests wait until the cluster is there.
+ */
+export class ControlServer {
+  readonly #name: string;
+  readonly #server: Server;
+  readonly #sockets = new Set<Socket>();
+  readonly #cluster: Promise<ServedCluster>;
+  readonly #onDown: () => void;
+  /** Where the stopped cluster of this name keeps its data. Null when there is none. */
+  #stoppedDataDir: string | null = null;
+  #resolveCluster: (cluster: ServedCluster) => void = () => {};
+  #stopListening: () => void = () => {};
+  #onSent: ((line: SentLine) => void) | null = null;
+
+  private constructor(name: string, onDown: () => void) {
+    this.#name = name;
+    this.#onDown = onDown;
+    this.#cluster = new Promise((resolve) => {
+      this.#resolveCluster = resolve;
+    });
+    this.#server = createServer();
+    this.#server.maxConnections = connectionsMax;
+  }
+
+  /**
+   * Claims the socket. `onDown` is called when a client asks to stop the cluster; that client waits
+   * until `release` closes its connection.
+   * @throws {LetoError} LETO_CLUSTER_RUNNING when a cluster of this name is running already,
+   * LETO_CLUSTER_UNREACHABLE when one may be, LETO_DATA_UNWRITABLE, LETO_BAD_OPTION when the path is too long,
+   * LETO_DATA_FOREIGN when a newer build has a cluster of this name
+   */
+  static async claim(name: string, onDown: () => void): Promise<ControlServer> {
+    const path = socketPath(name);
+    await checkHomeVersion(name);
+    await makeClusterHome(name);
+    const server = new ControlServer(name, onDown);
+    if (!(await server.#listen(path))) {
+      if (await isClusterRunning(name)) throw alreadyRunning(name);
+      await rm(path, { force: true });
+      if (!(await server.#listen(path))) throw alreadyRunning(name);
+    }
+    server.#stoppedDataDir = stoppedDataDirOf(await readHomeRecord(name));
+    return server;
+  }
+
+  /** Calls the listener with what `send` reports. */
+  onSent(listener: (line: SentLine) => void): void {
+    this.#onSent = listener;
+  }
+
+  /** Starts to answer requests. */
+  async serve(cluster: ServedCluster): Promise<void> {
+    const { dataDir, isTemporary } = cluster;
+    const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
+    await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
+    // Not at the first request: by then an upgrade may have replaced the package, and `down` must still work.
+    loadJsonRpc();
+    this.#resolveCluster(cluster);
+  }
+
+  /**
+   * Closes all connections. `keepsData` keeps the record of where the cluster's data is. Otherwise
+   * the stopped cluster that had the name before is known again.
+   */
+  async release(keepsData: boolean): Promise<void> {
+    const closed = once(this.#server, 'close');
+    this.#stopListening();
+    if (!keepsData) await this.#restoreHome();
+    for (const socket of this.#sockets) socket.end();
+    await closed;
+  }
+
+  async #restoreHome(): Promise<void> {
+    const dataDir = this.#stoppedDataDir;
+    if (dataDir === null) await forgetCluster(this.#name);
+    else await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary: false });
+  }
+
+  /** Resolves to false when the path exists: its cluster is running, or was killed. */
+  async #listen(path: string): Promise<boolean> {
+    try {
+      const stop = await listenLocally(this.#server, path, (socket) => this.#accept(socket));
+      if (stop === null) return false;
+      this.#stopListening = stop;
+      // When a connection cannot be accepted, for lack of file descriptors, only that one is lost.
+      this.#server.on('error', () => {});
+      return true;
+    } catch (error) {
+      const message = `can't make the control socket ${path} (${(error as NodeJS.ErrnoException).code}); set LETO_CLUSTER_HOME to another folder`;
+      throw new LetoError('LETO_DATA_UNWRITABLE', message);
+    }
+  }
+
+  #accept(socket: Socket): void {
+    this.#sockets.add(socket);
+    socket.on('error', () => {});
+    const connection = toMessageConnection(socket);
+    this.#registerHandlers(connection, new ControlFeed(connection, socket));
+    socket.once('close', () => {
+      this.#sockets.delete(socket);
+      connection.dispose();
+    });
+    connection.listen();
+  }
+
+  #registerHandlers(connection: MessageConnection, feed: ControlFeed): void {
+    connection.onRequest(methods().versions, () => [controlVersion]);
+    connection.onRequest(methods().status, () => this.#respond((cluster) => cluster.status()));
+    connection.onRequest(methods().dispatch, (intent) =>
+      this.#respond((cluster) => cluster.dispatch(intent)),
+    );
+    connection.onRequest(methods().waitForReady, (timeoutMs) =>
+      this.#respond((cluster) => cluster.waitForReady(timeoutMs).then(() => cluster.status())),
+    );
+    connection.onRequest(methods().events, () =>
+      this.#respond((cluster) => {
+        feed.streamEvents(cluster);
+        return cluster.view().events;
+      }),
+    );
+    connection.onRequest(methods().ask, (question) =>
+      this.#respond((cluster) => cluster.ask(question)),
+    );
+    connection.onRequest(methods().lines, (node) =>
+      this.#respond((cluster) => {
+        feed.streamLines(cluster, node);
+        return cluster.ask({ type: 'lines', node });
+      }),
+    );
+    connection.onRequest(methods().watch, () =>
+      this.#respond((cluster) => {
+        feed.streamChanges(cluster);
+        return { view: cluster.view(), nowMs: cluster.nowMs() };
+      }),
+    );
+    connection.onRequest(methods().sent, ({ command, reply }) =>
+      this.#respond(() => {
+        this.#onSent?.({ command: String(command), reply: reply === null ? null : String(reply) });
+        return null;
+      }),
+    );
+    connection.onRequest(methods().down, () =>
+      this.#respond(() => {
+        this.#onDown();
+        return null;
+      }),
+    );
+  }
+
+  async #respond<T>(handle: (cluster: ServedCluster) => T | Promise<T>) {
+    try {
+      return await handle(await this.#cluster);
+    } catch (error) {
+      return toResponseError(error);
+    }
+  }
+}
+
+function alreadyRunning(name: string): LetoError {
+  const down = commandLineFor(name, 'down');
+  const message = `a cluster named ${name} is already running; choose another --name, or stop it with: ${down}`;
+  return new LetoError('LETO_CLUSTER_RUNNING', message);
+}

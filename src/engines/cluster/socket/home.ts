@@ -1,0 +1,212 @@
+/**
+ * The user's folder of clusters, `~/.leto-cluster` or LETO_CLUSTER_HOME. It has a folder for each
+ * cluster name, with the control socket, the log of `up -d` and a record of where the data is. The
+ * data itself is in cluster-folder.ts.
+ */
+
+import { openSync } from 'node:fs';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.js';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  connectLocally,
+  createFolder,
+  deleteFolder,
+  deleteFolderIfEmpty,
+  fitsSocket,
+  homeOfUser,
+  isClutter,
+  isDenied,
+  isMissing,
+  renamePath,
+  userPath,
+} from '../../../node/platform/index.js';
+
+/** The last value of LETO_CLUSTER_HOME and its meaning, which must not change while a cluster runs. */
+let chosen = { given: '', path: '' };
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
+function homeFolder(): string {
+  const given = process.env.LETO_CLUSTER_HOME;
+  if (!given) return join(userHome(), '.leto-cluster');
+  if (given !== chosen.given) chosen = { given, path: userPath(given) };
+  return chosen.path;
+}
+
+function userHome(): string {
+  const home = homeOfUser();
+  if (home !== null) return home;
+  const message = 'this user has no home folder; set LETO_CLUSTER_HOME to a folder';
+  throw new LetoError('LETO_DATA_UNWRITABLE', message);
+}
+
+export function clusterHome(name: string): string {
+  return join(homeFolder(), name);
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when the path is too long for a socket */
+export function socketPath(name: string): string {
+  const path = join(clusterHome(name), 'control.sock');
+  if (fitsSocket(path)) return path;
+  const message = `${path} is too long for a socket; set LETO_CLUSTER_HOME to a folder with a shorter path`;
+  throw new LetoError('LETO_BAD_OPTION', message);
+}
+
+/**
+ * Connects to the control socket of a name. Resolves to null only when it is certain that no cluster runs under it.
+ * @throws {LetoError} LETO_CLUSTER_UNREACHABLE, or as `socketPath` does
+ */
+export async function connectToCluster(name: string): Promise<Socket | null> {
+  const path = socketPath(name);
+  try {
+    return await connectLocally(path);
+  } catch (error) {
+    const advice = isDenied(error)
+      ? 'repeat this as the user or administrator who started it'
+      : 'try again';
+    const message = `cluster ${name} may be running, but its socket ${path} can't be opened (${codeOrMessageOf(error)}); ${advice}, or delete that file if the cluster has ended`;
+    throw new LetoError('LETO_CLUSTER_UNREACHABLE', message);
+  }
+}
+
+/** @throws {LetoError} as `connectToCluster` does */
+export async function isClusterRunning(name: string): Promise<boolean> {
+  const socket = await connectToCluster(name);
+  socket?.on('error', () => {}).destroy();
+  return socket !== null;
+}
+
+export function logPath(name: string): string {
+  return join(clusterHome(name), 'up.log');
+}
+
+/**
+ * What is known about a cluster while it does not run. These fields keep their meaning in every version of
+ * the file, so that `ps` and `destroy` serve the clusters of newer builds too.
+ */
+interface HomeRecord {
+  readonly pid: number;
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
+  /** Where an earlier, stopped cluster of the name keeps its data, while a temporary one runs. */
+  readonly stoppedDataDir?: string | null;
+}
+
+/** Returns where the stopped cluster of a record keeps its data. Null when there is none. */
+export function stoppedDataDirOf(record: HomeRecord | null): string | null {
+  if (!record) return null;
+  return record.isTemporary ? (record.stoppedDataDir ?? null) : record.dataDir;
+}
+
+const recordName = 'home.json';
+/** A record without a version has version 1. */
+const formatVersion = 1;
+
+/**
+ * Opens the log of `up -d` for appending, and returns its descriptor.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE
+ */
+export function openLog(name: string): number {
+  try {
+    return openSync(logPath(name), 'a', 0o600);
+  } catch (error) {
+    throw unusableError(logPath(name), 'write to', error);
+  }
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE, or LETO_BAD_OPTION for a name that no folder may have */
+export async function makeClusterHome(name: string): Promise<void> {
+  try {
+    checkPathNames(name);
+  } catch (error) {
+    throw badOption(`${codeOrMessageOf(error)}; choose another --name`);
+  }
+  try {
+    await createFolder(clusterHome(name));
+  } catch (error) {
+    throw unusableError(clusterHome(name), 'write to', error);
+  }
+}
+
+/** True when the home folder is a file, which holds no cluster. */
+function isNoFolder(error: unknown): boolean {
+  return (error as NodeJS.ErrnoException).code === 'ENOTDIR';
+}
+
+function unusableError(path: string, what: string, error: unknown): LetoError {
+  const message = `can't ${what} ${path} (${codeOrMessageOf(error)}); set LETO_CLUSTER_HOME to another folder`;
+  return new LetoError('LETO_DATA_UNWRITABLE', message);
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export async function writeHomeRecord(name: string, record: HomeRecord): Promise<void> {
+  const file = join(clusterHome(name), recordName);
+  try {
+    const text = `${JSON.stringify({ formatVersion, ...record })}\n`;
+    await writeFile(`${file}.new`, text, { mode: 0o600 });
+    await renamePath(`${file}.new`, file);
+  } catch (error) {
+    throw unusableError(clusterHome(name), 'write to', error);
+  }
+}
+
+/** Returns null when there is no record, or none that can be read. */
+export async function readHomeRecord(name: string): Promise<HomeRecord | null> {
+  const { formatVersion: _, ...record } = await readFields(name).catch((): Fields => ({}));
+  return typeof record.dataDir === 'string' ? (record as HomeRecord) : null;
+}
+
+/**
+ * Must be called before a record is replaced.
+ * @throws {LetoError} LETO_DATA_FOREIGN when a newer build wrote it, LETO_DATA_UNWRITABLE when it cannot be read
+ */
+export async function checkHomeVersion(name: string): Promise<void> {
+  const file = join(clusterHome(name), recordName);
+  const advice = 'upgrade leto-cluster, or choose another --name';
+  checkFormatVersion(file, (await readFields(name)).formatVersion, formatVersion, advice);
+}
+
+type Fields = Partial<HomeRecord & { formatVersion: number }>;
+
+/** A record that is missing or damaged has no fields. One that cannot be read may still lead to data. */
+async function readFields(name: string): Promise<Fields> {
+  const file = join(clusterHome(name), recordName);
+  try {
+    return { ...JSON.parse(await readFile(file, 'utf8')) };
+  } catch (error) {
+    if (isMissing(error) || error instanceof SyntaxError) return {};
+    throw unusableError(file, 'read', error);
+  }
+}
+
+/**
+ * Deletes the folder of a cluster name, and the folder of all clusters with the last of them.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE
+ */
+export async function forgetCluster(name: string): Promise<void> {
+  try {
+    await deleteFolder(clusterHome(name));
+  } catch (error) {
+    // Windows keeps the log of `up -d` until its process has ended. A folder without a record holds no cluster.
+    if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
+    throw unusableError(clusterHome(name), 'delete', error);
+  }
+  await deleteFolderIfEmpty(homeFolder());
+}
+
+/**
+ * Returns the names of all clusters that have a folder.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE
+ */
+export async function knownClusterNames(): Promise<string[]> {
+  const entries = await readdir(homeFolder(), { withFileTypes: true }).catch((error) => {
+    if (isMissing(error)) return [];
+    throw unusableError(homeFolder(), 'read', error);
+  });
+  return entries
+    .filter((entry) => entry.isDirectory() && !isClutter(entry.name))
+    .map((entry) => entry.name);
+}

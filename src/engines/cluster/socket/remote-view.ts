@@ -1,0 +1,40 @@
+/** A copy of the view of a cluster in another process, kept up to date by the changes it sends. */
+
+import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.js';
+import type { DatedView } from './control-protocol.js';
+
+export class RemoteView {
+  #view: ClusterView;
+  /** What the clock of the cluster's process is ahead of `performance.now()` in this one. */
+  readonly #aheadMs: number;
+  readonly #listeners = new Set<(changes: readonly Telemetry[]) => void>();
+
+  constructor({ view, nowMs }: DatedView) {
+    this.#view = view;
+    this.#aheadMs = nowMs - performance.now();
+  }
+
+  /**
+   * The current time on the clock of the views' `startedAtMs`, which runs in another process. The clocks
+   * of two processes begin differently when the system's date was set between their starts.
+   */
+  nowMs(): number {
+    return performance.now() + this.#aheadMs;
+  }
+
+  /** Returns the same object until something has changed. */
+  view(): ClusterView {
+    return this.#view;
+  }
+
+  /** Calls the listener with new changes. Returns a function that unsubscribes. */
+  subscribe(listener: (changes: readonly Telemetry[]) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  apply(changes: readonly Telemetry[]): void {
+    this.#view = changes.reduce(foldTelemetry, this.#view);
+    for (const listener of this.#listeners) listener(changes);
+  }
+}

@@ -1,0 +1,374 @@
+/**
+ * Our own engine. It runs the nodes of one cluster: creates their threads and disks, and sends each intent to the part
+ * that carries it out. What the nodes report is handled in node-event-router.ts.
+ */
+
+import { join } from 'node:path';
+import { LetoError, toErrorData } from '../../core/base/index.js';
+import {
+  type Answers,
+  ClusterCounters,
+  type ClusterPlan,
+  ClusterRows,
+  checkDiskIntent,
+  type DiskFault,
+  type DiskIntent,
+  disksWith,
+  Ledger,
+  lifeError,
+  type MemberIntent,
+  type NodeId,
+  type NodeIntent,
+  type NodeView,
+  newClusterView,
+  newNodeView,
+  type Question,
+  resolveNode,
+  resolveTarget,
+  type Telemetry,
+  unknownIntent,
+} from '../../core/control/index.js';
+import { allDone } from './all-done.js';
+import type { ClusterFolder } from './data/cluster-folder.js';
+import type { ClusterEngine, EngineOrder } from './engine.js';
+import { LinkFaults } from './link-faults.js';
+import { changeMembers, type Members, untilLeader } from './members.js';
+import { DiskHandle } from './threads/disk-handle.js';
+import { Mesh } from './threads/mesh.js';
+import { NodeHandle } from './threads/node-handle.js';
+import { NodePool } from './threads/node-pool.js';
+import { loopback, toNodeSettings } from './threads/node-settings.js';
+import type { Threads } from './threads/threads.js';
+import { StepRequests } from './time/step-requests.js';
+import { ClusterTime } from './time/time.js';
+import { Biographies } from './watch/biographies.js';
+import { Board } from './watch/board.js';
+import { NodeEventRouter } from './watch/node-event-router.js';
+import { NodeLines } from './watch/node-lines.js';
+import { RunRecording } from './watch/run-recording.js';
+import { Watchers } from './watch/watchers.js';
+
+/** How each intent about the life of a node is carried out. */
+const lifeActions: {
+  readonly [T in NodeIntent['type']]: (node: NodeHandle) => Promise<void>;
+} = {
+  kill: (node) => node.kill(),
+  stop: (node) => node.stop(),
+  restart: (node) => node.start(),
+  pause: (node) => node.pause(),
+  resume: (node) => node.resume(),
+};
+
+export class Supervisor implements ClusterEngine {
+  readonly board: Board;
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
+  readonly #plan: ClusterPlan;
+  readonly #folder: ClusterFolder;
+  readonly #pool: NodePool;
+  readonly #nodes = new Map<NodeId, NodeHandle>();
+  readonly #linkFaults: LinkFaults;
+  readonly #time: ClusterTime;
+  readonly #eventRouter: NodeEventRouter;
+  readonly #counters = new ClusterCounters();
+  readonly #rows = new ClusterRows();
+  readonly #watchers: Watchers;
+  readonly #biographies: Biographies;
+  readonly #lines = new NodeLines();
+  readonly #recording: RunRecording;
+  readonly #threads: Threads;
+  #lastChange: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+
+  constructor(plan: ClusterPlan, folder: ClusterFolder, threads: Threads) {
+    this.#plan = plan;
+    this.#folder = folder;
+    this.dataDir = folder.path;
+    this.isTemporary = folder.isTemporary;
+    const nodes = folder.ids.map((id) => this.#initialView(id));
+    this.board = new Board(
+      newClusterView(plan.name, plan.speed, nodes),
+      this.#counters,
+      this.#rows,
+    );
+    this.#linkFaults = new LinkFaults(this.board, this.#nodes);
+    this.#watchers = new Watchers(this.board, this.#nodes);
+    this.#biographies = new Biographies(this.board, this.#nodes);
+    const stepRequests = new StepRequests(this.board, this.#nodes);
+    this.#time = new ClusterTime(this.board, this.#nodes, stepRequests);
+    this.#recording = new RunRecording(this.board, (listener) => this.watch(listener));
+    this.#eventRouter = new NodeEventRouter({
+      board: this.board,
+      linkFaults: this.#linkFaults,
+      mesh: new Mesh(this.board, this.#nodes, plan.transport),
+      stepRequests,
+      time: this.#time,
+      watchers: this.#watchers,
+      biographies: this.#biographies,
+      lines: this.#lines,
+    });
+    this.#threads = threads;
+    this.#pool = NodePool.take(folder.ids.length, threads);
+    for (const id of folder.ids) this.#addNode(id);
+  }
+
+  #initialView(id: NodeId): NodeView {
+    const view = newNodeView(id, loopback, join(this.#folder.path, id));
+    return this.#plan.tls ? { ...view, tls: true } : view;
+  }
+
+  #addNode(id: NodeId): NodeHandle {
+    const threads = this.#threads;
+    const { clusterId } = this.#folder;
+    const isJoining = this.#folder.isJoining(id);
+    const openDisk = () => {
+      const disk = new DiskHandle(threads.disk, {
+        folder: this.#view(id).dataDir,
+        clusterId,
+        nodeId: id,
+        voters: isJoining ? [] : this.#folder.ids,
+        isNew: isJoining || !this.#folder.isComplete,
+      });
+      if (threads.letProcessEnd) disk.unref();
+      return disk;
+    };
+    const settings = toNodeSettings(this.#plan, clusterId, this.#view(id));
+    const resources = {
+      pool: this.#pool.threads,
+      worker: threads.node,
+      letProcessEnd: threads.letProcessEnd ?? false,
+      counters: this.#counters,
+      rows: this.#rows,
+      clock: this.#time.clock,
+      ledger: new Ledger(),
+      openDisk,
+    };
+    const node = new NodeHandle(settings, resources, this.#eventRouter);
+    this.#nodes.set(id, node);
+    return node;
+  }
+
+  /**
+   * Makes one change at a time (4.1). A snapshot is a node's own matter and does not wait. Without a
+   * leader a change fails before it has begun, and before it waits for others.
+   */
+  async #changeMembers(intent: MemberIntent): Promise<NodeId[]> {
+    if (intent.type === 'snapshot') return changeMembers(this.#members, intent);
+    await untilLeader(this.board);
+    const change = this.#lastChange.then(async () => {
+      // The changes before this one may have taken long.
+      await untilLeader(this.board);
+      return changeMembers(this.#members, intent);
+    });
+    this.#lastChange = change.catch(() => {});
+    return change;
+  }
+
+  get #members(): Members {
+    return {
+      board: this.board,
+      folder: this.#folder,
+      nodes: this.#nodes,
+      createNode: (id) => {
+        this.board.publish({ type: 'nodeAdded', node: this.#initialView(id) });
+        return this.#addNode(id);
+      },
+      forget: (id) => {
+        this.#nodes.delete(id);
+        this.#linkFaults.forget(id);
+        this.#lines.forget(id);
+        this.#showDisk(id, { type: 'ok' });
+        this.board.publish({ type: 'nodeRemoved', id });
+        this.board.record(id, { type: 'removed' });
+      },
+    };
+  }
+
+  /**
+   * Starts all nodes, and the recording if the user wants one. A node with damaged, foreign or unreadable data stays
+   * dead and shows why; the others run.
+   * @throws {LetoError} for any other error that keeps a node from serving
+   */
+  async start(): Promise<void> {
+    this.#threads.onLoading?.();
+    const { record } = this.#plan;
+    if (record !== null) await this.#recording.create(record);
+    const nodes = [...this.#nodes.values()];
+    const sound = await Promise.all(nodes.map((node) => this.#hasSoundData(node)));
+    await Promise.all([this.#folder.markComplete(), this.#pool.loaded]);
+    this.#threads.onLoaded?.();
+    await Promise.all(nodes.filter((_, at) => sound[at]).map((node) => node.start()));
+    await this.#time.refresh();
+    this.#recording.begin({ sinceStart: true });
+  }
+
+  async #hasSoundData(node: NodeHandle): Promise<boolean> {
+    try {
+      await node.diskOpened;
+      return true;
+    } catch (error) {
+      if (!(error instanceof LetoError && (await this.#isAboutOneNode(error)))) throw error;
+      this.board.change(node.id, { state: 'dead', error: error.message });
+      this.board.record(node.id, {
+        type: 'crashed',
+        reason: { type: 'error', ...toErrorData(error) },
+      });
+      return false;
+    }
+  }
+
+  /** An unknown error, such as EIO, concerns one node if that node has run before and another one can open its data. */
+  async #isAboutOneNode({ code }: LetoError): Promise<boolean> {
+    if (code === 'LETO_DATA_DAMAGED' || code === 'LETO_DATA_FOREIGN') return true;
+    if (code !== 'LETO_UNEXPECTED' || !this.#folder.isComplete) return false;
+    const disks = await Promise.allSettled([...this.#nodes.values()].map((n) => n.diskOpened));
+    return disks.some(({ status }) => status === 'fulfilled');
+  }
+
+  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  async passTime(ms: number): Promise<void> {
+    await this.#time.pass(ms);
+    await this.board.eventsComplete();
+    this.board.refreshRows();
+  }
+
+  async settle(): Promise<void> {
+    await Promise.all([...this.#nodes.values()].map((node) => node.faultsInForce()));
+    await this.#time.refresh();
+    await this.board.eventsComplete();
+  }
+
+  async carryOut(intent: EngineOrder): Promise<NodeId[]> {
+    switch (intent.type) {
+      case 'kill':
+      case 'pause':
+        return this.#time.maybeStopTimeDuring(() => this.#changeLives(intent));
+      case 'stop':
+      case 'restart':
+      case 'resume':
+        return this.#changeLives(intent);
+      case 'isolate': {
+        const nodes = resolveTarget(this.board.view, intent);
+        this.#linkFaults.change(intent);
+        return nodes;
+      }
+      case 'cut':
+      case 'partition':
+      case 'heal':
+      case 'link':
+        this.#linkFaults.change(intent);
+        return [];
+      case 'add':
+      case 'promote':
+      case 'remove':
+      case 'transfer':
+      case 'snapshot':
+        return this.#changeMembers(intent);
+      case 'disk':
+        return this.#changeDisk(intent);
+      case 'speed':
+      case 'step':
+      case 'align':
+      case 'run':
+      case 'lose':
+      case 'delay':
+        await this.#time.change(intent);
+        return [];
+      case 'timeout': {
+        const nodes = resolveTarget(this.board.view, intent);
+        await this.#time.change(intent);
+        return nodes;
+      }
+      case 'record':
+        await this.#recording.change(intent);
+        return [];
+      case 'links':
+        this.#linkFaults.become(intent.links);
+        return [];
+      case 'disarm':
+        this.#time.disarm();
+        return [];
+      default:
+        throw unknownIntent(intent);
+    }
+  }
+
+  async answer(question: Question): Promise<Answers[Question['type']]> {
+    if (question.type === 'why') return this.#biographies.tell(question);
+    const id = resolveNode(this.board.view, question.node);
+    if (question.type === 'lines') return { lines: this.#lines.of(id) };
+    return this.#node(id).ask(question);
+  }
+
+  /** Calls `listener` with each change, messages included. Returns a function that unsubscribes. */
+  watch(listener: (telemetry: Telemetry) => void): () => void {
+    return this.#watchers.add(listener);
+  }
+
+  onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {
+    return this.#lines.onLines(node, listener);
+  }
+
+  async #changeLives(intent: NodeIntent): Promise<NodeId[]> {
+    const { type, target } = intent;
+    const nodes = resolveTarget(this.board.view, intent).map((id) => this.#node(id));
+    const isFit = ({ id, state }: NodeHandle) => lifeError(type, id, state) === null;
+    const targets = target === 'all' ? nodes.filter(isFit) : nodes;
+    await allDone(targets.map(lifeActions[type]));
+    return targets.map(({ id }) => id);
+  }
+
+  #changeDisk(intent: DiskIntent): NodeId[] {
+    checkDiskIntent(intent);
+    const { fault } = intent;
+    const delayMs = fault.type === 'slow' ? fault.delayMs : 0;
+    const ids = resolveTarget(this.board.view, intent);
+    for (const id of ids) {
+      this.#node(id).setDiskFault(fault);
+      this.#eventRouter.record(id, { type: 'diskChanged', fault: fault.type, delayMs });
+      this.#showDisk(id, fault);
+    }
+    return ids;
+  }
+
+  #showDisk(id: NodeId, fault: DiskFault): void {
+    const disks = disksWith(this.board.view.faults.disks, id, fault);
+    this.board.publish({ type: 'faults', change: { disks } });
+  }
+
+  async close(isForced: boolean): Promise<void> {
+    if (this.#closing && isForced) await this.#changeLives({ type: 'kill', target: 'all' });
+    this.#closing ??= this.endNodes(isForced).finally(() => this.#folder.close());
+    await this.#closing;
+  }
+
+  /** Stops all nodes, immediately if `isForced`. Their disks are closed properly either way. */
+  async endNodes(isForced: boolean): Promise<void> {
+    await this.#closeNodes(isForced);
+    // A change of members may have added a node meanwhile, and writes to the cluster's folder.
+    await this.#lastChange;
+    await this.#closeNodes(isForced);
+    // What replaces the threads of killed nodes has loaded nothing yet.
+    await (isForced ? this.#pool.end() : this.#pool.release());
+    this.board.record(null, { type: 'stopped' });
+    this.board.flushEvents();
+    await this.#recording.close();
+  }
+
+  async #closeNodes(isForced: boolean): Promise<void> {
+    const keepsData = !this.isTemporary;
+    await Promise.all([...this.#nodes.values()].map((node) => node.close(isForced, keepsData)));
+  }
+
+  #node(id: NodeId): NodeHandle {
+    const node = this.#nodes.get(id);
+    if (!node) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
+    return node;
+  }
+
+  #view(id: NodeId): NodeView {
+    const view = this.board.node(id);
+    if (!view) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
+    return view;
+  }
+}

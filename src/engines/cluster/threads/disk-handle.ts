@@ -1,0 +1,110 @@
+/** The handle of a node's disk, for the supervisor. disk-thread.ts chooses the thread that holds it. */
+
+import type { MessagePort } from 'node:worker_threads';
+import {
+  type ErrorData,
+  fromErrorData,
+  type LetoError,
+  unreachable,
+} from '../../../core/base/index.js';
+import type { DiskFault } from '../../../core/control/index.js';
+import { type DiskOptions, DiskThread } from './disk-thread.js';
+
+/** A message of the disk; it must match `DiskReport` in node/storage/thread/disk-messages.ts. */
+type FromDisk =
+  | { readonly type: 'opened' }
+  | { readonly type: 'faultObeyed' }
+  | { readonly type: 'failed'; readonly error: ErrorData }
+  | { readonly type: 'closed' };
+
+/** The disk of one node. It outlives kills and restarts of the node. */
+export class DiskHandle {
+  readonly #port: MessagePort;
+  readonly #opened: Promise<void>;
+  readonly #closed: Promise<unknown>;
+  /** What to call for each fault that the disk does not obey yet, oldest first. */
+  readonly #onFaultObeyed: (() => void)[] = [];
+  #hasFailed = false;
+
+  constructor(url: URL, options: DiskOptions) {
+    const { port, threadEnd } = DiskThread.open(url, options);
+    this.#port = port;
+    this.#closed = new Promise((resolve) => port.once('close', resolve));
+    this.#opened = this.#untilOpened(threadEnd);
+    this.#opened.catch(() => {});
+  }
+
+  /**
+   * Resolves once the data is open.
+   * @throws {LetoError} LETO_DATA_DAMAGED, LETO_DATA_FOREIGN, LETO_DATA_LOCKED,
+   * LETO_DATA_UNWRITABLE, LETO_DISK_FAILED
+   */
+  get opened(): Promise<void> {
+    return this.#opened;
+  }
+
+  /**
+   * True once the disk has stopped confirming writes. Close it, and open the data with a new
+   * handle.
+   */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /** Lets the process end while the disk is open. */
+  unref(): void {
+    this.#port.unref();
+  }
+
+  /** Serves a new incarnation of the node on `port`, once all writes of the previous one are finished. */
+  attach(port: MessagePort): void {
+    this.#port.postMessage({ type: 'attach', port }, [port]);
+  }
+
+  /**
+   * Sets the fault of all writes from now on. Resolves once the fault takes effect, or has closed. A new disk
+   * starts without a fault.
+   */
+  async setFault(fault: DiskFault): Promise<void> {
+    this.#port.postMessage({ type: 'fault', fault });
+    const obeyed = new Promise<void>((resolve) => this.#onFaultObeyed.push(resolve));
+    await Promise.race([obeyed, this.#closed]);
+  }
+
+  /** Closes the disk after the write in flight; resolves when its data is closed. */
+  async close(): Promise<void> {
+    this.#port.postMessage({ type: 'close' });
+    await this.#closed;
+  }
+
+  #untilOpened(threadEnd: Promise<LetoError>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const fail = (error: LetoError) => {
+        this.#hasFailed = true;
+        reject(error);
+      };
+      let isClosed = false;
+      this.#port.on('message', (message: FromDisk) => {
+        switch (message.type) {
+          case 'opened':
+            resolve();
+            break;
+          case 'faultObeyed':
+            this.#onFaultObeyed.shift()?.();
+            break;
+          case 'failed':
+            fail(fromErrorData(message.error));
+            break;
+          case 'closed':
+            isClosed = true;
+            break;
+          default:
+            unreachable(message);
+        }
+      });
+      void this.#closed.then(async () => {
+        if (!isClosed) fail(await threadEnd);
+      });
+    });
+  }
+}

@@ -1,0 +1,267 @@
+/**
+ * One node through all its lives: its settings, its disk, and the checks of what may be done to it
+ * in which state. A single life is a NodeLife (node-life.ts).
+ */
+
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { fromErrorData, LetoError } from '../../../core/base/index.js';
+import {
+  type AdminCommand,
+  type AdminOutcome,
+  type DiskFault,
+  type FaultyLink,
+  type FromNode,
+  type Ledger,
+  type LifeState,
+  lifeError,
+  type NodeAnswer,
+  type NodeId,
+  type NodeIntent,
+  type NodePorts,
+  type NodeQuestion,
+  type NodeSettings,
+  type ToNode,
+} from '../../../core/control/index.js';
+import { sharedNowMs } from '../watch/board.js';
+import type { DiskHandle } from './disk-handle.js';
+import { type Death, type LifeResources, NodeLife } from './node-life.js';
+
+export interface NodeLifecycleHandlers {
+  /** A life has begun. Called before its first message. */
+  onLifeStart(node: NodeHandle, isFirst: boolean): void;
+  onMessage(node: NodeHandle, message: FromNode): void;
+  onDeath(node: NodeHandle, death: Death): void;
+}
+
+/** The resources that all lives of a node share, and how to open its disk. */
+interface NodeResources extends LifeResources {
+  openDisk(): DiskHandle;
+}
+
+/** A node has at most one life at a time. All lives use the same disk. */
+export class NodeHandle {
+  #settings: NodeSettings;
+  readonly #resources: NodeResources;
+  readonly #handlers: NodeLifecycleHandlers;
+  #disk: DiskHandle;
+  #diskFault: DiskFault = { type: 'ok' };
+  #diskFaultInForce: Promise<void> | undefined;
+  #linkFaultsInForce: Promise<void> | undefined;
+  #life: NodeLife | null = null;
+  /** True when the disk has ended the latest life. The disk itself may tell so later than the node. */
+  #wasEndedByDisk = false;
+  #repairing: Promise<void> | null = null;
+  #isClosed = false;
+  #livesBegun = 0;
+  #running: Promise<void> = Promise.resolve();
+
+  constructor(settings: NodeSettings, resources: NodeResources, handlers: NodeLifecycleHandlers) {
+    this.#settings = settings;
+    this.#resources = resources;
+    this.#disk = resources.openDisk();
+    this.#handlers = handlers;
+  }
+
+  get id(): NodeId {
+    return this.#settings.id;
+  }
+
+  /** What the lives of this node have kept of its log. */
+  get ledger(): Ledger {
+    return this.#resources.ledger;
+  }
+
+  get isAlive(): boolean {
+    return this.#life !== null;
+  }
+
+  get state(): LifeState {
+    if (this.isPaused) return 'paused';
+    return this.#life ? 'running' : 'dead';
+  }
+
+  /** Returns the life that there must be for the intent. */
+  #checked(type: NodeIntent['type']): NodeLife | null {
+    const error = lifeError(type, this.id, this.state);
+    if (error) throw error;
+    return this.#life;
+  }
+
+  post(message: ToNode<MessagePort>): void {
+    this.#life?.post(message);
+  }
+
+  /** Resolves once the data is open. @throws {LetoError} as `DiskHandle.opened` does */
+  get diskOpened(): Promise<void> {
+    return this.#disk.opened;
+  }
+
+  /**
+   * Begins a life, on the ports of the previous one; resolves when it serves clients.
+   * @throws {LetoError} LETO_NODE_STATE when the node is alive, or the error that ended the life
+   */
+  async start(): Promise<void> {
+    const error = lifeError('restart', this.id, this.#repairing ? 'running' : this.state);
+    if (error) throw error;
+    if (this.#disk.hasFailed || this.#wasEndedByDisk) await this.#repairDisk();
+    if (this.#isClosed) throw stateError(`${this.id} can't start: it is being stopped`);
+    this.#beginLife();
+    await this.#running;
+  }
+
+  /** Opens a failed disk again: the user may have freed space or restored data. */
+  async #repairDisk(): Promise<void> {
+    this.#repairing = this.#reopenDisk();
+    try {
+      await this.#repairing;
+    } finally {
+      this.#repairing = null;
+    }
+  }
+
+  async #reopenDisk(): Promise<void> {
+    await this.#disk.close();
+    this.#disk = this.#resources.openDisk();
+    void this.#disk.setFault(this.#diskFault);
+    await this.#disk.opened;
+  }
+
+  #beginLife(): void {
+    const { port1, port2 } = new MessageChannel();
+    this.#disk.attach(port1);
+    const settings = {
+      ...this.#settings,
+      prngSeed: this.#settings.prngSeed + this.#livesBegun,
+    };
+    this.#livesBegun += 1;
+    this.#running = new Promise((resolve, reject) => {
+      const life = new NodeLife(this.#resources, settings, port2, (message) => {
+        if (message.type === 'running') {
+          this.#keepPorts(message);
+          resolve();
+        }
+        this.#handlers.onMessage(this, message);
+      });
+      this.#life = life;
+      void life.death.then((death) => {
+        this.#life = null;
+        this.#wasEndedByDisk = death.type === 'crashed' && death.error.code === 'LETO_DISK_FAILED';
+        this.ledger.mark('ended', 0, 0, sharedNowMs());
+        this.#handlers.onDeath(this, death);
+        reject(deathError(this.id, death));
+      });
+    });
+    this.#handlers.onLifeStart(this, this.#livesBegun === 1);
+  }
+
+  /**
+   * Has the node carry out an admin command.
+   * @throws {LetoError} LETO_NODE_STATE when it is dead or paused, also before it answers
+   */
+  async admin(command: AdminCommand): Promise<AdminOutcome> {
+    this.checkAnswers();
+    const outcome = await this.#life?.admin(command);
+    return outcome ?? this.#failToAnswer();
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE as `admin` does, LETO_TIMED_OUT */
+  async ask(question: NodeQuestion): Promise<NodeAnswer> {
+    this.checkAnswers();
+    const answer = await this.#life?.ask(question);
+    return answer ?? this.#failToAnswer();
+  }
+
+  /** The node may have been resumed or restarted since. */
+  #failToAnswer(): never {
+    this.checkAnswers();
+    throw stateError(`${this.id} was paused or died before it answered; try again`);
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE when the node is dead or paused, so that it answers nothing */
+  checkAnswers(): void {
+    if (this.isPaused) throw stateError(`${this.id} is paused; resume it`);
+    if (!this.isAlive) throw stateError(`${this.id} is dead; restart it`);
+  }
+
+  get isPaused(): boolean {
+    return this.#life?.isPaused ?? false;
+  }
+
+  /**
+   * Pauses the node; resolves once its thread is about to block. A busy thread takes a moment.
+   * @throws {LetoError} LETO_NODE_STATE when the node is dead or paused, or dies meanwhile
+   */
+  async pause(): Promise<void> {
+    const life = this.#checked('pause');
+    await life?.pause();
+    if (this.#life !== life) throw stateError(`${this.id} died before it could be paused`);
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE when the node is not paused, or dies meanwhile */
+  async resume(): Promise<void> {
+    const life = this.#checked('resume');
+    await life?.resume();
+    if (this.#life !== life) throw stateError(`${this.id} died before it could resume`);
+  }
+
+  /** Sets the disk fault, which survives kills, restarts and the reopening of the disk. */
+  setDiskFault(fault: DiskFault): void {
+    this.#diskFault = fault;
+    this.#diskFaultInForce = this.#disk.setFault(fault);
+  }
+
+  /** Replaces the faults of the links from this node, which a life forgets at its end. */
+  setLinkFaults(links: readonly FaultyLink[]): void {
+    this.#linkFaultsInForce = this.#life?.setLinkFaults(links);
+  }
+
+  /**
+   * Resolves once the node and its disk obey the faults that were set until now. Before that, a request
+   * of a client could overtake the fault on its way to the node's thread.
+   */
+  async faultsInForce(): Promise<void> {
+    await Promise.all([this.#linkFaultsInForce, this.#diskFaultInForce]);
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE when the node is dead already */
+  async kill(): Promise<void> {
+    await this.#checked('kill')?.kill();
+  }
+
+  /**
+   * Stops the node gracefully. A leader transfers its leadership first, and no client gets an
+   * UNCERTAIN answer.
+   * @throws {LetoError} LETO_NODE_STATE when the node is dead already
+   */
+  async stop(): Promise<void> {
+    await this.#checked('stop')?.stop({ handsOver: true, keepsData: this.#isDiskHealthy });
+  }
+
+  /** A snapshot on a faulty disk would turn a stop into a crash, or make it wait. */
+  get #isDiskHealthy(): boolean {
+    return this.#diskFault.type === 'ok';
+  }
+
+  /** Ends the life, at once if `isForced`, and then closes the disk. No life begins after that. */
+  async close(isForced: boolean, keepsData = false): Promise<void> {
+    this.#isClosed = true;
+    await this.#repairing?.catch(() => {});
+    if (isForced) await this.#life?.kill();
+    else await this.#life?.stop({ handsOver: false, keepsData: keepsData && this.#isDiskHealthy });
+    await this.#disk.close();
+  }
+
+  /** Keeps the ports that were chosen at the first start for all later lives. */
+  #keepPorts({ respPort, raftPort, httpPort }: NodePorts): void {
+    this.#settings = { ...this.#settings, respPort, raftPort: raftPort ?? 0, httpPort };
+  }
+}
+
+function stateError(message: string): LetoError {
+  return new LetoError('LETO_NODE_STATE', message);
+}
+
+function deathError(id: NodeId, death: Death): LetoError {
+  if (death.type === 'crashed') return fromErrorData(death.error);
+  return stateError(`${id} was ${death.type} before it served clients`);
+}

@@ -1,0 +1,320 @@
+/**
+ * One life of a node, from its start to its death: the thread that runs it, the requests to it, and
+ * how it is paused, stopped and killed. NodeHandle (node-handle.ts) spans all lives of a node.
+ */
+
+import { EventEmitter, once } from 'node:events';
+import {
+  MessageChannel,
+  type MessagePort,
+  receiveMessageOnPort,
+  type Worker,
+} from 'node:worker_threads';
+import type { Piscina } from 'piscina';
+import { type ErrorData, LetoError, toErrorData, unreachable } from '../../../core/base/index.js';
+import type {
+  AdminCommand,
+  AdminOutcome,
+  ClusterClock,
+  ClusterCounters,
+  ClusterRows,
+  FaultyLink,
+  FromNode,
+  Ledger,
+  NodeAnswer,
+  NodeQuestion,
+  NodeSettings,
+  ToNode,
+} from '../../../core/control/index.js';
+import { PendingRequests } from './pending-requests.js';
+
+/** How long a life may take to stop gracefully before it is killed. */
+const stopMsMax = 5000;
+
+/** The resources of a life, besides its disk. */
+export interface LifeResources {
+  readonly pool: Piscina;
+  readonly worker: URL;
+  /** True when the process may end while the node runs. */
+  readonly letProcessEnd: boolean;
+  readonly counters: ClusterCounters;
+  readonly rows: ClusterRows;
+  readonly clock: ClusterClock;
+  /** What the node's lives have kept of their logs. */
+  readonly ledger: Ledger;
+}
+
+/** How long to wait for a node's answer (real, not virtual, time). */
+const answerMsMax = 10_000;
+/** The number of questions to one node that may be unanswered. */
+const questionsMax = 64;
+
+/** How a life ended: on purpose, or with an error. */
+export type Death =
+  /** `order` is that of the event. It was taken just before the end. */
+  | { readonly type: 'killed'; readonly order: number }
+  | { readonly type: 'stopped' }
+  | { readonly type: 'crashed'; readonly error: ErrorData };
+
+/**
+ * A task that occupies one thread of the pool until the node stops, crashes or is killed. `death`
+ * resolves once the thread has released its sockets, and never before.
+ */
+export class NodeLife {
+  readonly death: Promise<Death>;
+  readonly #pool: Piscina;
+  readonly #clock: ClusterClock;
+  readonly #counters: ClusterCounters;
+  readonly #control: MessagePort;
+  readonly #controlClosed: Promise<unknown>;
+  readonly #abort = new AbortController();
+  readonly #onMessage: (message: FromNode) => void;
+  /** Holds the number of the latest pause that is over. */
+  readonly #pauseCell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  readonly #adminRequests = new PendingRequests<AdminOutcome>();
+  readonly #questions = new PendingRequests<NodeAnswer>();
+  /** Link faults that the thread does not obey yet. */
+  readonly #linkFaults = new PendingRequests<true>();
+  #lastPause = 0;
+  /** Emits `paused 1` and `resumed 1` when the thread says so of the first pause. */
+  readonly #pauseEvents = new EventEmitter();
+  /** The thread, once its first message has named it. Null when the task ended before that. */
+  readonly #thread: Promise<Worker | null>;
+  #resolveThread: (thread: Worker | null) => void = () => {};
+  #threadExit: Promise<unknown> = Promise.resolve();
+  /** Ends the wait for the exit of the thread, which runs other nodes after this life. */
+  #forgetThread: () => void = () => {};
+  /** True from the moment at which the node serves clients. */
+  #isRunning = false;
+  #endError: ErrorData | null = null;
+  #killedOrder: number | null = null;
+
+  constructor(
+    { pool, worker, letProcessEnd, counters, rows, clock, ledger }: LifeResources,
+    settings: NodeSettings,
+    disk: MessagePort,
+    onMessage: (message: FromNode) => void,
+  ) {
+    const { port1, port2: control } = new MessageChannel();
+    this.#pool = pool;
+    this.#clock = clock;
+    this.#counters = counters;
+    this.#control = port1;
+    this.#controlClosed = once(port1, 'close');
+    this.#onMessage = onMessage;
+    this.#thread = new Promise((resolve) => {
+      this.#resolveThread = resolve;
+    });
+    port1.on('message', (message: FromNode) => this.#handle(message));
+    if (letProcessEnd) port1.unref();
+    let isTaken = false;
+    const task = {
+      // A thread that takes the task copies it, and so reads this.
+      get settings() {
+        isTaken = true;
+        return settings;
+      },
+      control,
+      disk,
+      pauseCell: this.#pauseCell,
+      countersMemory: counters.memory,
+      rowsMemory: rows.memory,
+      clockMemory: clock.memory,
+      ledgerMemory: ledger.memory,
+    };
+    // The pool itself is not given the file: its idle threads would load the modules at any time,
+    // and terminating a thread that is loading modules crashes the whole process.
+    const { signal } = this.#abort;
+    const options = { filename: worker.href, name: 'runNode', signal };
+    // The pool lets a task wait for ever when the thread that it would get can't begin.
+    const failToBegin = (error: unknown) => {
+      if (isTaken || pool.queueSize === 0) return;
+      this.#endError = toErrorData(error);
+      this.#abort.abort();
+    };
+    pool.on('error', failToBegin);
+    // The links to the nodes that start with it are posted first. Otherwise its first campaign could reach nobody.
+    const run = () => pool.run(task, { ...options, transferList: [control, disk] });
+    this.death = this.#untilDead(Promise.resolve().then(run));
+    void this.death.then(() => pool.off('error', failToBegin));
+  }
+
+  post(message: ToNode<MessagePort>): void {
+    this.#control.postMessage(message, message.type === 'link' ? [message.port] : []);
+  }
+
+  /** Resolves with the outcome of an admin command, or null when the life ended or was paused before. */
+  admin(command: AdminCommand): Promise<AdminOutcome | null> {
+    return this.#adminRequests.send((number) => this.post({ type: 'admin', number, command }));
+  }
+
+  /**
+   * Replaces the faults of the links from this node. Resolves once it obeys them, or the life has ended.
+   * A node that is paused or starts obeys them before it does anything else, so nobody waits for it.
+   */
+  async setLinkFaults(links: readonly FaultyLink[]): Promise<void> {
+    const inForce = this.#linkFaults.send((number) =>
+      this.post({ type: 'linkFaults', number, links }),
+    );
+    if (this.#isRunning && !this.isPaused) await inForce;
+  }
+
+  /**
+   * Resolves with the answer to a question, or null when the life ended or was paused before.
+   * @throws {LetoError} LETO_NODE_STATE when too many questions wait, LETO_TIMED_OUT
+   */
+  async ask(question: NodeQuestion): Promise<NodeAnswer | null> {
+    if (this.#questions.size >= questionsMax) throw tooManyQuestions(question.node);
+    let number = 0;
+    const answer = this.#questions.send((own) => {
+      number = own;
+      this.post({ type: 'question', number, question });
+    });
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<never>((_, reject) => {
+      timer = setTimeout(() => reject(answerTimeoutError(question.node)), answerMsMax);
+    });
+    try {
+      return await Promise.race([answer, timeout]);
+    } finally {
+      clearTimeout(timer);
+      this.#questions.settle(number, null);
+    }
+  }
+
+  /**
+   * Terminates the thread at once, even in the middle of a loop or a write, and waits until it is
+   * gone. A thread that is still loading its modules is terminated only after its first message.
+   */
+  async kill(): Promise<void> {
+    await this.#thread;
+    this.#killedOrder ??= this.#counters.takeEvents(1);
+    this.#abort.abort();
+    await this.death;
+  }
+
+  /** True while the thread is blocked, or will block as soon as it handles its messages. */
+  get isPaused(): boolean {
+    return Atomics.load(this.#pauseCell, 0) < this.#lastPause;
+  }
+
+  /** Blocks the thread; resolves once it is about to block, or the life has ended. */
+  async pause(): Promise<void> {
+    this.#clock.countChange();
+    this.#lastPause += 1;
+    const paused = once(this.#pauseEvents, `paused ${this.#lastPause}`);
+    this.post({ type: 'pause', number: this.#lastPause });
+    await Promise.race([paused, this.death]);
+  }
+
+  /** Unblocks the thread; resolves once it has run again, or the life has ended. */
+  async resume(): Promise<void> {
+    const resumed = once(this.#pauseEvents, `resumed ${this.#lastPause}`);
+    this.#unblockThread();
+    await Promise.race([resumed, this.death]);
+  }
+
+  #unblockThread(): void {
+    this.#clock.countChange();
+    Atomics.store(this.#pauseCell, 0, this.#lastPause);
+    Atomics.notify(this.#pauseCell, 0);
+  }
+
+  /** Asks the node to close its sockets and end. Kills it when it takes too long. */
+  async stop(how: { readonly handsOver: boolean; readonly keepsData: boolean }): Promise<void> {
+    this.#unblockThread();
+    this.post({ type: 'stop', ...how });
+    const timer = setTimeout(() => void this.kill(), stopMsMax);
+    await this.death;
+    clearTimeout(timer);
+  }
+
+  #handle(message: FromNode): void {
+    switch (message.type) {
+      case 'thread':
+        this.#findThread(message.threadId);
+        break;
+      case 'ended':
+        this.#endError = message.error;
+        break;
+      case 'adminAnswered':
+        this.#adminRequests.settle(message.number, message.outcome);
+        break;
+      case 'questionAnswered':
+        this.#questions.settle(message.number, message.answer);
+        break;
+      case 'linkFaultsObeyed':
+        this.#linkFaults.settle(message.number, true);
+        break;
+      case 'paused':
+        // It may stay paused for as long as it likes, and another node may be able to answer.
+        for (const requests of [this.#adminRequests, this.#questions]) requests.end();
+        this.#pauseEvents.emit(`paused ${message.number}`);
+        break;
+      case 'resumed':
+        this.#pauseEvents.emit(`resumed ${message.number}`);
+        break;
+      case 'running':
+        this.#isRunning = true;
+        break;
+      case 'report':
+      case 'events':
+      case 'stepReport':
+      case 'traffic':
+      case 'clientSide':
+      case 'lines':
+      case 'heldChanged':
+        // Only the supervisor needs these.
+        break;
+      default:
+        unreachable(message);
+    }
+    this.#onMessage(message);
+  }
+
+  #findThread(threadId: number): void {
+    const thread = this.#pool.threads.find((worker) => worker.threadId === threadId) ?? null;
+    if (thread) {
+      this.#threadExit = new Promise<void>((resolve) => {
+        thread.once('exit', resolve);
+        this.#forgetThread = () => thread.off('exit', resolve);
+      });
+    }
+    this.#resolveThread(thread);
+  }
+
+  /** The pool reports the end of a task on another channel, which can overtake the thread's last messages. */
+  #handleUnread(): void {
+    const next = () => receiveMessageOnPort(this.#control);
+    for (let unread = next(); unread; unread = next()) this.#handle(unread.message);
+  }
+
+  async #untilDead(task: Promise<void>): Promise<Death> {
+    let failure: unknown = null;
+    try {
+      await task;
+    } catch (error) {
+      failure = error;
+    }
+    this.#handleUnread();
+    if (failure !== null) {
+      this.#resolveThread(null);
+      if (await this.#thread) await Promise.all([this.#threadExit, this.#controlClosed]);
+    }
+    this.#forgetThread();
+    this.#control.close();
+    for (const requests of [this.#adminRequests, this.#questions, this.#linkFaults]) requests.end();
+    if (this.#killedOrder !== null) return { type: 'killed', order: this.#killedOrder };
+    if (failure === null) return { type: 'stopped' };
+    return { type: 'crashed', error: this.#endError ?? toErrorData(failure) };
+  }
+}
+
+function answerTimeoutError(node: string): LetoError {
+  const message = `${node} did not answer within ${answerMsMax / 1000} s; it may be paused or busy`;
+  return new LetoError('LETO_TIMED_OUT', `${message}: resume it, or try again`);
+}
+
+function tooManyQuestions(node: string): LetoError {
+  return new LetoError('LETO_NODE_STATE', `too many questions to ${node} at once; try again`);
+}

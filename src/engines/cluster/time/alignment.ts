@@ -1,0 +1,127 @@
+/**
+ * Split votes on purpose: makes the election timers of all followers expire at the same instant.
+ * time.ts decides when; stepper.ts delivers the messages one by one.
+ */
+
+import { AlignmentTrigger, canReachPeers, type NodeId } from '../../../core/control/index.js';
+import type { Board } from '../watch/board.js';
+import {
+  type HeldStep,
+  heldStepsIn,
+  type StepReportById,
+  type StepRequests,
+} from './step-requests.js';
+import type { Stepper } from './stepper.js';
+
+/** The most messages to deliver until all followers are candidates; nine nodes need about 200. */
+const stepsMax = 1000;
+/**
+ * How long the messages are delivered at most, in real time. Time stands still meanwhile, and under load
+ * each step takes long: without this bound an alignment that fails could stop a cluster for minutes.
+ */
+const alignMsMax = 5000;
+
+/**
+ * Makes all followers candidates in the same term, so that the vote is split (3.4). With PreVote
+ * (9.6) this works because messages are delivered one by one in the order of arrival: all followers
+ * grant each other's PreVote before any of them starts an election. A follower whose log is behind
+ * gets no PreVote and does not take part.
+ */
+export class Alignment {
+  readonly #board: Board;
+  readonly #stepRequests: StepRequests;
+  readonly #stepper: Stepper;
+  readonly #trigger = new AlignmentTrigger();
+
+  constructor(board: Board, stepRequests: StepRequests, stepper: Stepper) {
+    this.#board = board;
+    this.#stepRequests = stepRequests;
+    this.#stepper = stepper;
+  }
+
+  /** True while the alignment waits for the loss of a leader. */
+  get isArmed(): boolean {
+    return this.#trigger.isArmed;
+  }
+
+  disarm(): void {
+    this.#trigger.disarm();
+    this.#show();
+  }
+
+  /** Waits for the loss of the current leader. Returns false if there is none to wait for. */
+  arm(): boolean {
+    this.#trigger.arm(this.#board.view);
+    this.#show();
+    return this.isArmed;
+  }
+
+  /** Returns true once, when the leader is dead, paused or cut off and has no successor yet. */
+  takeLeaderLoss(): boolean {
+    const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
+    this.#show();
+    return isLost;
+  }
+
+  #show(): void {
+    const alignArmed = this.isArmed;
+    if (alignArmed === this.#board.view.faults.alignArmed) return;
+    this.#board.publish({ type: 'faults', change: { alignArmed } });
+  }
+
+  /**
+   * Expires the election timers of all followers and splits the vote. The nodes' time must be
+   * stopped. With `onlyTimers`, the messages of the vote are left to the user's steps.
+   */
+  async expireTimers(onlyTimers: boolean): Promise<StepReportById> {
+    const endMs = performance.now() + alignMsMax;
+    let reports = await this.#stepRequests.reportAll();
+    if (this.#hasWorkingLeader(reports)) return reports;
+    const followers = this.#followersIn(reports);
+    // Delivered later, a message of the lost leader would make a candidate a follower again.
+    const isFromOther = (step: HeldStep) =>
+      step.type === 'message' && !followers.includes(step.from);
+    reports = await this.#deliverUntil(endMs, reports, (steps) => steps.find(isFromOther));
+    reports = await this.#stepper.force(followers, { type: 'electionTimeout' }, reports);
+    if (onlyTimers) return reports;
+    return this.#deliverUntil(endMs, reports, ([first], now) =>
+      first?.type === 'message' && !isDecided(followers, now) ? first : undefined,
+    );
+  }
+
+  /** The view may not show yet that the lost leader has a successor, which no vote would depose. */
+  #hasWorkingLeader(reports: StepReportById): boolean {
+    const { view } = this.#board;
+    return [...reports].some(([id, { role }]) => role === 'leader' && canReachPeers(view, id));
+  }
+
+  #followersIn(reports: StepReportById): NodeId[] {
+    return [...reports]
+      .filter(([id, { role }]) => role !== 'leader' && this.#board.node(id)?.report?.voter)
+      .map(([id]) => id);
+  }
+
+  async #deliverUntil(
+    endMs: number,
+    reports: StepReportById,
+    choose: (steps: HeldStep[], reports: StepReportById) => HeldStep | undefined,
+  ): Promise<StepReportById> {
+    let now = reports;
+    for (let count = 0; count < stepsMax && performance.now() < endMs; count += 1) {
+      const step = choose(heldStepsIn(now), now);
+      if (!step) break;
+      now = await this.#stepper.execute(step, now);
+    }
+    return now;
+  }
+}
+
+/**
+ * Returns true when the vote is split or will not be: when all are candidates in one term, of whom none can
+ * win since each has its own vote, or when one of them leads.
+ */
+function isDecided(followers: readonly NodeId[], reports: StepReportById): boolean {
+  const all = followers.flatMap((id) => reports.get(id) ?? []);
+  if (all.some(({ role }) => role === 'leader')) return true;
+  return all.every(({ role, term }) => role === 'candidate' && term === all[0]?.term);
+}

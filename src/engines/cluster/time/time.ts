@@ -1,0 +1,228 @@
+/**
+ * The virtual time of a cluster: how fast it runs, and the steps while it is stopped. Clients'
+ * and sockets' time-outs stay in real time. The clock itself is core/control/shared/cluster-clock.ts.
+ */
+
+import { isDeepStrictEqual } from 'node:util';
+import { unreachable } from '../../../core/base/index.js';
+import {
+  ClusterClock,
+  checkTimeIntent,
+  type HeldIntent,
+  heldShownMax,
+  type NodeId,
+  nodeId,
+  noTimeoutError,
+  notHeldError,
+  nothingHeldError,
+  notStoppedError,
+  type TimeIntent,
+  timerError,
+} from '../../../core/control/index.js';
+import type { NodeHandle } from '../threads/node-handle.js';
+import type { Board } from '../watch/board.js';
+import { Alignment } from './alignment.js';
+import {
+  type HeldStep,
+  heldEventsIn,
+  heldStepsIn,
+  type StepReportById,
+  type StepRequests,
+} from './step-requests.js';
+import { Stepper } from './stepper.js';
+
+export class ClusterTime {
+  readonly #board: Board;
+  readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
+  readonly #stepRequests: StepRequests;
+  readonly #stepper: Stepper;
+  readonly #alignment: Alignment;
+  /** An alignment stops this clock for a moment, while the view still shows the chosen speed. */
+  readonly clock: ClusterClock;
+  #lastChange: Promise<unknown> = Promise.resolve();
+  #changesInProgress = 0;
+  /** The refresh that has not begun yet, and so will show all that happens until then. */
+  #nextRefresh: Promise<void> | null = null;
+
+  constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>, stepRequests: StepRequests) {
+    this.#board = board;
+    this.#nodes = nodes;
+    this.#stepRequests = stepRequests;
+    this.clock = ClusterClock.create(board.view.speed, realNowMs);
+    this.#stepper = new Stepper(stepRequests, this.clock);
+    this.#alignment = new Alignment(board, stepRequests, this.#stepper);
+    board.onChange(() => {
+      if (this.#alignment.takeLeaderLoss()) void this.#enqueue(() => this.#expireTimers());
+    });
+  }
+
+  /**
+   * Carries out a time intent.
+   * @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE
+   */
+  async change(intent: TimeIntent): Promise<void> {
+    checkTimeIntent(intent);
+    await this.#enqueue(() => this.#carryOut(intent));
+  }
+
+  async #carryOut(intent: TimeIntent): Promise<void> {
+    switch (intent.type) {
+      case 'speed':
+        return this.#setSpeed(intent.factor);
+      case 'step':
+        return this.#step(intent.count);
+      case 'align':
+        return this.#align();
+      case 'timeout':
+        return this.#expireTimer(nodeId(intent.target));
+      case 'run':
+      case 'lose':
+      case 'delay':
+        return this.#actOnHeld(intent);
+      default:
+        return unreachable(intent);
+    }
+  }
+
+  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  pass(ms: number): Promise<void> {
+    return this.#enqueue(async () => {
+      if (this.#board.view.speed !== 0) return;
+      const reports = await this.#stepRequests.reportAll();
+      const [next] = heldStepsIn(reports);
+      if (next?.type === 'timer')
+        this.clock.advanceTo(Math.min(this.clock.nowMs + ms, next.atMs - 1));
+      this.#show(reports);
+    });
+  }
+
+  /** The vote is not split, whatever happens to the leader. */
+  disarm(): void {
+    this.#alignment.disarm();
+  }
+
+  /**
+   * Updates the held events in the view, if time is stopped. It does not wait for this while a change
+   * is in progress, which may take long.
+   */
+  async refresh(): Promise<void> {
+    if (this.#board.view.speed !== 0) return;
+    this.#nextRefresh ??= this.#inTurn(async () => {
+      this.#nextRefresh = null;
+      this.#show(await this.#stepRequests.reportAll());
+    });
+    if (this.#changesInProgress === 0) await this.#nextRefresh;
+  }
+
+  /**
+   * Runs `act`, which may end or pause the leader. If an alignment waits for that, time is stopped
+   * until the timers have expired, so that no follower starts an election before the others.
+   */
+  async maybeStopTimeDuring<T>(act: () => Promise<T>): Promise<T> {
+    if (!this.#alignment.isArmed) return act();
+    this.#runNodesAt(0);
+    try {
+      return await act();
+    } finally {
+      await this.#enqueue(async () => this.#runNodesAt(this.#board.view.speed));
+    }
+  }
+
+  async #enqueue(change: () => Promise<void>): Promise<void> {
+    this.#changesInProgress += 1;
+    try {
+      await this.#inTurn(change);
+    } finally {
+      this.#changesInProgress -= 1;
+    }
+  }
+
+  /** Makes one change or refresh at a time: the next begins when the previous one is done. */
+  #inTurn(act: () => Promise<void>): Promise<void> {
+    const done = this.#lastChange.then(act);
+    this.#lastChange = done.catch(() => {});
+    return done;
+  }
+
+  async #setSpeed(speed: number): Promise<void> {
+    this.#runNodesAt(speed);
+    if (speed !== this.#board.view.speed) {
+      this.#board.publish({ type: 'speed', speed });
+      this.#board.record(null, { type: 'speedChanged', speed });
+    }
+    this.#show(await this.#stepRequests.reportAll());
+  }
+
+  #runNodesAt(speed: number): void {
+    this.clock.setSpeed(speed);
+    for (const node of this.#nodes.values()) node.post({ type: 'clockChanged' });
+  }
+
+  #show(reports: StepReportById): void {
+    const { speed, held: before } = this.#board.view;
+    const held = speed === 0 ? heldEventsIn(reports, this.clock.nowMs).slice(0, heldShownMax) : [];
+    if (!isDeepStrictEqual(held, before)) this.#board.publish({ type: 'held', held });
+  }
+
+  async #step(count: number): Promise<void> {
+    this.#checkStopped();
+    let reports = await this.#stepRequests.reportAll();
+    for (let taken = 0; taken < count; taken += 1) {
+      const [next] = heldStepsIn(reports);
+      if (!next) throw nothingHeldError();
+      reports = await this.#stepper.execute(next, reports);
+      this.#show(reports);
+    }
+  }
+
+  async #actOnHeld({ type, event }: HeldIntent): Promise<void> {
+    this.#checkStopped();
+    const reports = await this.#stepRequests.reportAll();
+    const step = heldStepsIn(reports).find((one) => nameOf(one) === event);
+    if (!step) throw notHeldError(event);
+    if (type === 'run') {
+      this.#show(await this.#stepper.execute(step, reports));
+      return;
+    }
+    if (step.type === 'timer') throw timerError(type);
+    this.#show(await this.#stepper.force([step.node], { type, number: step.number }, reports));
+  }
+
+  #checkStopped(): void {
+    if (this.#board.view.speed === 0) return;
+    throw notStoppedError(this.#board.view.cluster);
+  }
+
+  async #expireTimer(id: NodeId): Promise<void> {
+    const isLeader = this.#board.node(id)?.report?.role === 'leader';
+    const report = isLeader
+      ? null
+      : await this.#stepRequests.force(id, { type: 'electionTimeout' });
+    if (report) return;
+    throw noTimeoutError(id, isLeader);
+  }
+
+  async #align(): Promise<void> {
+    this.#board.record(null, { type: 'timersAligned' });
+    if (!this.#alignment.arm()) await this.#expireTimers();
+  }
+
+  /** Stops time meanwhile, so that no node gets ahead of the others. */
+  async #expireTimers(): Promise<void> {
+    const { speed } = this.#board.view;
+    this.#runNodesAt(0);
+    this.#show(await this.#alignment.expireTimers(speed === 0));
+    this.#runNodesAt(speed);
+  }
+}
+
+/** The name of a held event, as in `HeldIntent`. */
+function nameOf(step: HeldStep): string {
+  return step.type === 'message' ? String(step.number) : step.node;
+}
+
+/** Returns the time of the system's monotonic clock, in ms, which all threads share. */
+function realNowMs(): number {
+  const [seconds, nanoseconds] = process.hrtime();
+  return seconds * 1000 + nanoseconds / 1_000_000;
+}

@@ -1,0 +1,70 @@
+/** Waits until something is true of a cluster's view. The predicate is a user's and may do anything. */
+
+import { LetoError } from '../../core/base/index.js';
+import type { ClusterView } from '../../core/control/index.js';
+
+/** Nodes report small changes up to 100 ms late, but their rows show them at once. */
+const refreshIntervalMs = 5;
+
+interface Watched {
+  view(): ClusterView;
+  /** Brings the view up to date with the rows of all nodes. */
+  refresh(): void;
+  /** Returns a function that unsubscribes. */
+  onChange(listener: () => void): () => void;
+  isClosing(): boolean;
+}
+
+/**
+ * Resolves once `predicate` is true of the view. It runs after a change, never inside what makes the
+ * change, so that one that throws only rejects this promise.
+ * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, and whatever `predicate` throws
+ */
+export function waitUntil(
+  cluster: Watched,
+  predicate: (view: ClusterView) => boolean,
+  timeoutMs: number,
+  what: string,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    let isDue = false;
+    const settle = (finish: () => void) => {
+      isDue = true;
+      clearTimeout(timer);
+      clearInterval(refreshing);
+      stop();
+      finish();
+    };
+    const check = () => {
+      isDue = false;
+      try {
+        if (predicate(cluster.view())) settle(resolve);
+        else if (cluster.isClosing()) settle(() => reject(closedError()));
+      } catch (error) {
+        settle(() => reject(error));
+      }
+    };
+    const checkSoon = () => {
+      if (!isDue) queueMicrotask(check);
+      isDue = true;
+    };
+    const stop = cluster.onChange(checkSoon);
+    const timer = setTimeout(
+      () => settle(() => reject(timeoutError(what, timeoutMs, cluster.view()))),
+      timeoutMs,
+    );
+    const refreshing = setInterval(() => cluster.refresh(), refreshIntervalMs);
+    checkSoon();
+  });
+}
+
+function closedError(): LetoError {
+  return new LetoError('LETO_CLUSTER_GONE', 'the cluster was closed while waiting');
+}
+
+function timeoutError(what: string, timeoutMs: number, view: ClusterView): LetoError {
+  const failed = view.nodes.filter((node) => node.error !== null);
+  const why = failed.map((node) => `; ${node.error}`).join('');
+  const message = `timed out after ${timeoutMs / 1000} s waiting for ${what}${why}`;
+  return new LetoError('LETO_TIMED_OUT', message);
+}

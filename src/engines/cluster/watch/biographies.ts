@@ -1,0 +1,77 @@
+/**
+ * Answers `why`: gathers what the ledgers and the logs of all nodes know of an entry. Its story is made
+ * in core/control/why/biography.ts.
+ */
+
+import {
+  type Biography,
+  biographyOf,
+  type LogEntryView,
+  type NodeId,
+  nodeAccountOf,
+  type Question,
+  resolveNodeOrLeader,
+} from '../../../core/control/index.js';
+import type { NodeHandle } from '../threads/node-handle.js';
+import type { Board } from './board.js';
+
+/** How many of the entries that a node drops at once are told without being asked for. */
+const toldAtOnceMax = 10;
+
+export class Biographies {
+  readonly #board: Board;
+  readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
+
+  /** How many dropped entries of each node have been looked at. */
+  readonly #seen = new Map<NodeHandle, number>();
+  #published: Promise<void> = Promise.resolve();
+
+  constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>) {
+    this.#board = board;
+    this.#nodes = nodes;
+  }
+
+  /** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
+  async tell({ index, node }: Extract<Question, { readonly type: 'why' }>): Promise<Biography> {
+    const { view } = this.#board;
+    const named = node && resolveNodeOrLeader(view, node);
+    const asked = [...this.#nodes.values()].filter(({ id }) => named === null || id === named);
+    const entries = await Promise.all(asked.map((one) => logEntryAt(one, index)));
+    const accounts = asked.flatMap(({ id, ledger }, at) => {
+      const nodeView = this.#board.node(id);
+      return nodeView
+        ? [nodeAccountOf(nodeView, index, ledger.read(index), entries[at] ?? null)]
+        : [];
+    });
+    return biographyOf(index, accounts, (atMs) => this.#board.dateOf(atMs));
+  }
+
+  /**
+   * Must be called when a node may have dropped entries. Shows the biographies of the first ones in the
+   * view, so that recordings have them too.
+   */
+  publishDropped(node: NodeHandle): Promise<void> {
+    const { ledger } = node;
+    const seen = this.#seen.get(node) ?? 0;
+    const count = Math.min(ledger.droppedCount - seen, toldAtOnceMax);
+    this.#seen.set(node, ledger.droppedCount);
+    const indexes = Array.from({ length: count }, (_, at) => ledger.droppedIndex(seen + at));
+    this.#published = this.#published.then(async () => {
+      for (const index of indexes) {
+        const biography = await this.tell({ type: 'why', index, node: null });
+        this.#board.publish({ type: 'dropped', biography });
+      }
+    });
+    return this.#published;
+  }
+}
+
+/** Resolves with null when the log has no such entry, or the node does not answer. */
+async function logEntryAt(node: NodeHandle, index: number): Promise<LogEntryView | null> {
+  try {
+    const answer = await node.ask({ type: 'log', node: node.id, from: index, to: index });
+    return 'entries' in answer ? (answer.entries[0] ?? null) : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * Routes what happens to the nodes, and what they report, to the parts of the supervisor that need
+ * it. Answers to requests are handled before, in node-life.ts.
+ */
+
+import { unreachable } from '../../../core/base/index.js';
+import {
+  describeEvent,
+  type FromNode,
+  isReady,
+  type LifeEvent,
+  type NodeId,
+  type NodePorts,
+} from '../../../core/control/index.js';
+import type { LinkFaults } from '../link-faults.js';
+import type { Mesh } from '../threads/mesh.js';
+import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.js';
+import type { Death } from '../threads/node-life.js';
+import type { StepRequests } from '../time/step-requests.js';
+import type { ClusterTime } from '../time/time.js';
+import type { Biographies } from './biographies.js';
+import { type Board, sharedNowMs } from './board.js';
+import type { NodeLines } from './node-lines.js';
+import type { Watchers } from './watchers.js';
+
+/** The parts of the supervisor that are told. */
+interface Listeners {
+  readonly board: Board;
+  readonly linkFaults: LinkFaults;
+  readonly mesh: Mesh;
+  readonly stepRequests: StepRequests;
+  readonly time: ClusterTime;
+  readonly watchers: Watchers;
+  readonly lines: NodeLines;
+  readonly biographies: Biographies;
+}
+
+export class NodeEventRouter implements NodeLifecycleHandlers {
+  readonly #listeners: Listeners;
+
+  constructor(listeners: Listeners) {
+    this.#listeners = listeners;
+    recordReady(listeners.board);
+  }
+
+  onLifeStart(node: NodeHandle, isFirst: boolean): void {
+    const { board, linkFaults, watchers, mesh } = this.#listeners;
+    const startedAtMs = sharedNowMs();
+    board.change(node.id, { state: 'starting', error: null, startedAtMs, report: null });
+    this.record(node.id, { type: isFirst ? 'started' : 'restarted' });
+    // The faults come first: no message may leave before they are in force.
+    linkFaults.sendTo(node);
+    watchers.sendTo(node);
+    mesh.link(node);
+  }
+
+  onMessage(node: NodeHandle, message: FromNode): void {
+    const { board, stepRequests, time, watchers, lines, biographies } = this.#listeners;
+    const { id } = node;
+    switch (message.type) {
+      case 'running':
+        this.#onRunning(node, message);
+        break;
+      case 'paused':
+        board.change(id, { state: 'paused' });
+        this.record(id, { type: 'paused' }, message.order);
+        this.#dropLiveState(id);
+        break;
+      case 'resumed':
+        board.change(id, { state: 'running' });
+        this.record(id, { type: 'resumed' }, message.order);
+        break;
+      case 'report':
+        board.report(id, message.report);
+        break;
+      case 'stepReport':
+        stepRequests.handleReport(message.number, message.report);
+        break;
+      case 'heldChanged':
+        void time.refresh();
+        break;
+      case 'events':
+        for (const [at, event] of message.events.entries()) {
+          board.record(id, event, message.order + at, message.atMs);
+        }
+        void biographies.publishDropped(node);
+        break;
+      case 'traffic':
+        watchers.handleTraffic(id, message.report);
+        break;
+      case 'clientSide':
+        board.change(id, message.change);
+        break;
+      case 'lines':
+        lines.add(id, message.lines);
+        break;
+      case 'thread':
+      case 'linkFaultsObeyed':
+      case 'adminAnswered':
+      case 'questionAnswered':
+      case 'ended':
+        // NodeLife, which sees every message first, has handled these.
+        break;
+      default:
+        unreachable(message);
+    }
+  }
+
+  onDeath({ id }: NodeHandle, death: Death): void {
+    const reason = death.type === 'crashed' ? death.error.message : null;
+    this.#listeners.board.threadEnded();
+    this.#listeners.board.change(id, { state: 'dead', error: reason, startedAtMs: null });
+    if (death.type === 'killed') {
+      this.record(id, { type: 'killed' }, this.#listeners.board.endOf(id, death.order));
+    } else if (death.type === 'crashed') {
+      this.record(id, { type: 'crashed', reason: { type: 'error', ...death.error } });
+    } else {
+      this.record(id, death);
+    }
+    this.#dropLiveState(id);
+    void this.#listeners.time.refresh();
+  }
+
+  /** Records an event on the board, as `Board.record` does, and in the log lines of the node. */
+  record(id: NodeId, lifeEvent: LifeEvent, order?: number): void {
+    const { board, lines } = this.#listeners;
+    board.record(id, lifeEvent, order);
+    lines.add(id, [`${new Date().toISOString()} ${describeEvent(id, lifeEvent)}`]);
+  }
+
+  #onRunning(node: NodeHandle, { respPort, raftPort, httpPort }: NodePorts): void {
+    const { board, mesh } = this.#listeners;
+    board.change(node.id, { state: 'running', respPort, raftPort, httpPort });
+    mesh.exchangeAddresses(node);
+  }
+
+  #dropLiveState(id: NodeId): void {
+    this.#listeners.stepRequests.cancel(id);
+    this.#listeners.watchers.clearTraffic(id);
+  }
+}
+
+/** Records once that the cluster is ready, at the change by which everybody else sees it too. */
+function recordReady(board: Board): void {
+  const stop = board.onChange(() => {
+    if (!isReady(board.view)) return;
+    stop();
+    board.record(null, { type: 'ready' });
+  });
+}

@@ -1,0 +1,44 @@
+/** The file that a Recorder writes to. */
+
+import { type FileHandle, open } from 'node:fs/promises';
+import { LetoError } from '../../../core/base/index.js';
+import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../node/platform/index.js';
+import type { RecordingSink } from '../../recording/index.js';
+
+/** A newly created file to record into. */
+export interface RecordingFile extends RecordingSink {
+  /** Closes and deletes the file: the cluster did not start. */
+  discard(): Promise<void>;
+}
+
+/**
+ * Creates the file of a recording.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file already exists
+ */
+export async function createRecordingFile(path: string): Promise<RecordingFile> {
+  const handle = await createFile(path).catch((error: NodeJS.ErrnoException) => {
+    throw unwritableError(path, error);
+  });
+  const close = () => handle.close();
+  return {
+    write: (text) => handle.appendFile(text),
+    close,
+    discard: async () => {
+      await close();
+      await deleteFile(path);
+    },
+  };
+}
+
+async function createFile(path: string): Promise<FileHandle> {
+  checkPathNames(path);
+  return open(path, 'wx');
+}
+
+function unwritableError(path: string, error: NodeJS.ErrnoException): LetoError {
+  const why =
+    error.code === 'EEXIST'
+      ? `${path} already exists, and a recording never replaces a file; choose another name, or move the file away`
+      : `cannot record to ${path} (${codeOrMessageOf(error)}); choose a file in a writable folder`;
+  return new LetoError('LETO_DATA_UNWRITABLE', why);
+}

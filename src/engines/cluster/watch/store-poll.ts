@@ -1,0 +1,64 @@
+/** Fills in a few keys of each node while somebody watches, for an engine whose nodes do not report them. */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { KeysAnswer, NodeId, Telemetry } from '../../../core/control/index.js';
+import type { Board } from './board.js';
+
+const pollEveryMs = 300;
+const polledKeysMax = 8;
+/** Listing keys takes a scan of them all, so a larger store is shown by its size alone. */
+const storeKeysMax = 1000;
+
+type ListKeys = (node: NodeId, max: number) => Promise<KeysAnswer>;
+
+export class StorePoll {
+  readonly #board: Board;
+  readonly #listKeys: ListKeys;
+  readonly #asked = new Set<NodeId>();
+  #watcherCount = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(board: Board, listKeys: ListKeys) {
+    this.#board = board;
+    this.#listKeys = listKeys;
+  }
+
+  /** Returns a function that unsubscribes. */
+  watch(listener: (telemetry: Telemetry) => void): () => void {
+    const unsubscribe = this.#board.onTelemetry(listener);
+    this.#watcherCount += 1;
+    this.#timer ??= setInterval(() => this.#poll(), pollEveryMs).unref();
+    let isWatching = true;
+    return () => {
+      if (!isWatching) return;
+      isWatching = false;
+      unsubscribe();
+      this.#watcherCount -= 1;
+      if (this.#watcherCount === 0) this.stop();
+    };
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #poll(): void {
+    for (const { id, state, report } of this.#board.view.nodes) {
+      if (state !== 'running' || !report || this.#asked.has(id)) continue;
+      this.#asked.add(id);
+      // A node that is busy or has just ended keeps the keys that it had.
+      this.#update(id, report.keys)
+        .catch(() => {})
+        .finally(() => this.#asked.delete(id));
+    }
+  }
+
+  async #update(id: NodeId, count: number): Promise<void> {
+    const store =
+      count > storeKeysMax ? { pairs: [], count } : await this.#listKeys(id, polledKeysMax);
+    const node = this.#board.node(id);
+    if (node?.state === 'running' && !isDeepStrictEqual(node.store, store))
+      this.#board.change(id, { store });
+  }
+}

@@ -1,0 +1,15 @@
+/** The public interface of recorded runs: writing and replaying them. */
+
+export type { Missed } from './format.js';
+export {
+  isCompleteLine,
+  type LineSource,
+  linesOfText,
+  recordingInMemoryBytesMax,
+  type TextLine,
+} from './line-source.js';
+export { Player } from './player.js';
+export { Recorder, type RecordingSink } from './recorder.js';
+export { Recording, type TimedEvent } from './recording.js';
+export { recordingLimits } from './recording-limits.js';
+export { withoutClients } from './without-clients.js';

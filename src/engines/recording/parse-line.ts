@@ -1,0 +1,86 @@
+/** Parses single lines of a recording, and validates them with line-schemas.ts. */
+
+import * as v from 'valibot';
+import { checkFormatVersion, excessIn } from '../../core/base/index.js';
+import {
+  type RecordingHead,
+  type RecordingLine,
+  recordingFormat,
+  recordingVersion,
+} from './format.js';
+import { anyObject, headSchema, linesSchema } from './line-schemas.js';
+import type { LineSource } from './line-source.js';
+import { damagedRecordingError, notARecordingError } from './recording-errors.js';
+import { recordingLimits } from './recording-limits.js';
+import { type OldLine, Version1Migration } from './version-1.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * Parses the first line of a recording.
+ * @throws {LetoError} LETO_DATA_FOREIGN when it is not a head, or of a newer version
+ */
+export function parseHead(path: string, text: string): RecordingHead {
+  const head = parse(text);
+  if (typeof head === 'string' || head.format !== recordingFormat) throw notARecordingError(path);
+  const { version } = head;
+  checkFormatVersion(path, version, recordingVersion);
+  if (version !== 1 && version !== recordingVersion) throw notARecordingError(path);
+  if (!v.is(headSchema, head)) throw notARecordingError(path);
+  return head as unknown as RecordingHead;
+}
+
+/**
+ * Parses a line after the head into lines of today's version; `number` is its line number in the file,
+ * for the error.
+ * @throws {LetoError} LETO_DATA_DAMAGED when it is not a line of a recording
+ */
+export type LineParser = (number: number, text: string) => readonly RecordingLine[];
+
+/** Returns the parser for the lines of a recording, which begin at `offset`. */
+export function lineParserFor(source: LineSource, version: number, offset: number): LineParser {
+  const migration = version === 1 ? new Version1Migration(oldLines(source, offset)) : null;
+  return (number, text) => {
+    const line = parse(text);
+    if (typeof line === 'string') throw damagedRecordingError(source.name, number, line);
+    const lines = migration ? migrated(migration, line) : [line];
+    if (v.is(linesSchema, lines)) return lines as unknown as readonly RecordingLine[];
+    throw damagedRecordingError(source.name, number, 'this is not a line of a recording');
+  };
+}
+
+function* oldLines(source: LineSource, offset: number): Generator<OldLine | null> {
+  for (const line of source.lines(offset, source.end)) {
+    const fields = line && parse(line.text);
+    yield typeof fields === 'string' ? null : (fields as OldLine | null);
+  }
+}
+
+/** Returns null for a line that lacks what version 1 wrote. */
+function migrated(migration: Version1Migration, line: object): readonly unknown[] | null {
+  try {
+    return migration.migrate(line as OldLine);
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the fields of a line, or what is wrong with it. */
+function parse(text: string): Fields | string {
+  const { lineLengthMax, shape, durationMsMax } = recordingLimits;
+  if (text.length > lineLengthMax) return 'the line is too long';
+  const value = jsonValueOf(text);
+  if (!v.is(anyObject, value)) return 'this is not JSON';
+  const excess = excessIn(value, shape);
+  if (excess !== null) return `the line has ${excess}`;
+  const isLate = typeof value.t === 'number' && value.t > durationMsMax;
+  return isLate ? `the time is beyond the limit of ${durationMsMax} ms` : value;
+}
+
+function jsonValueOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

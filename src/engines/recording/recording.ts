@@ -1,0 +1,251 @@
+/**
+ * Reads what `up --record` has written and returns the view at any time. Only keyframes and the
+ * lines after one of them are in memory, however long the file is. Player plays it; screens/report/summary.ts sums
+ * it up.
+ */
+
+import { assertPresent } from '../../core/base/index.js';
+import { type ClusterEvent, type ClusterView, foldTelemetry } from '../../core/control/index.js';
+import type { Missed, RecordingHead, RecordingLine } from './format.js';
+import type { LineSource, TextLine } from './line-source.js';
+import { type LineParser, lineParserFor, parseHead } from './parse-line.js';
+import {
+  damagedRecordingError,
+  emptyRecordingError,
+  notARecordingError,
+} from './recording-errors.js';
+import { recordingLimits } from './recording-limits.js';
+
+/** An event and its time, in milliseconds since the recording began. */
+export interface TimedEvent {
+  readonly t: number;
+  readonly event: ClusterEvent;
+}
+
+/** The state after one line of a recording. */
+interface Moment {
+  readonly t: number;
+  readonly view: ClusterView;
+  /** The events that this line adds. */
+  readonly events: readonly TimedEvent[];
+  readonly missed: Missed | null;
+}
+
+/** The maximum number of keyframes. Views between two keyframes are folded again when needed. */
+const keyframesMax = 256;
+const keyframeEveryBytesMin = 64 * 1024;
+
+/** A position in the file with the view before it, from which later views can be folded. */
+interface Keyframe {
+  readonly offset: number;
+  readonly lineNumber: number;
+  /** The time of the line at `offset`. */
+  readonly t: number;
+  readonly view: ClusterView;
+}
+
+interface NumberedLine {
+  readonly line: RecordingLine;
+  readonly offset: number;
+  readonly number: number;
+}
+
+interface FoldedLine extends NumberedLine {
+  /** Null for the first line. */
+  readonly before: ClusterView | null;
+  readonly view: ClusterView;
+}
+
+/**
+ * The last position read: the lines after one keyframe, and how many of them (`at`) are folded into
+ * the view.
+ */
+interface Cursor {
+  readonly keyframe: number;
+  readonly lines: readonly RecordingLine[];
+  readonly at: number;
+  readonly t: number;
+  readonly view: ClusterView;
+}
+
+export class Recording {
+  readonly path: string;
+  readonly head: RecordingHead;
+  readonly #source: LineSource;
+  readonly #bodyOffset: number;
+  readonly #parseLine: LineParser;
+  readonly #keyframes: Keyframe[] = [];
+  readonly #eventTimesMs: number[] = [];
+  #bodyLineNumber = 1;
+  #durationMs = 0;
+  #cursor: Cursor | null = null;
+
+  /**
+   * Indexes a recording up to the present end of its source; `close` it afterwards.
+   * @throws {LetoError} LETO_DATA_FOREIGN, LETO_DATA_DAMAGED
+   */
+  constructor(source: LineSource) {
+    this.path = source.name;
+    this.#source = source;
+    let first: TextLine | null = null;
+    for (first of source.lines(0, source.end)) {
+      this.#bodyLineNumber += 1;
+      if (first?.text.trim() !== '') break;
+    }
+    if (!first) {
+      throw source.end === 0 ? emptyRecordingError(this.path) : notARecordingError(this.path);
+    }
+    this.head = parseHead(this.path, first.text);
+    this.#bodyOffset = first.end;
+    this.#parseLine = lineParserFor(source, this.head.version, first.end);
+    this.#buildIndex();
+  }
+
+  get durationMs(): number {
+    return this.#durationMs;
+  }
+
+  /** Returns the time at `t` on the clock of the views' `startedAtMs`. */
+  clockMsAt(t: number): number {
+    return (this.head.clockMs ?? Date.parse(this.head.startedAt)) + t;
+  }
+
+  /** The times of all events in order, in milliseconds since the recording began. */
+  get eventTimesMs(): readonly number[] {
+    return this.#eventTimesMs;
+  }
+
+  /**
+   * Returns the view at `t` milliseconds, including every change of that millisecond. Before the
+   * first line it is the first view.
+   */
+  viewAt(t: number): ClusterView {
+    const keyframe = Math.max(
+      0,
+      this.#keyframes.findLastIndex((one) => one.t <= t),
+    );
+    const { lines, ...start } = this.#cursorFor(keyframe, t);
+    let { at, view } = start;
+    for (let line = lines[at]; line && line.t <= t; line = lines[at]) {
+      view = fold(view, line);
+      at += 1;
+    }
+    this.#cursor = { keyframe, lines, at, t, view };
+    return view;
+  }
+
+  /** Iterates over the whole recording, one moment per line. */
+  *moments(): Generator<Moment> {
+    for (const { line, before, view } of this.#foldedLines()) {
+      const missed = 'missed' in line ? line.missed : null;
+      yield { t: line.t, view, events: this.#newEvents(before, line), missed };
+    }
+  }
+
+  /** Returns the whole recording as text. Null when its source is larger than `sizeMax`. */
+  text(sizeMax: number): string | null {
+    const { end } = this.#source;
+    if (end > sizeMax) return null;
+    return Array.from(this.#source.lines(0, end), (line) => `${line?.text ?? ''}\n`).join('');
+  }
+
+  close(): void {
+    this.#source.close();
+  }
+
+  #cursorFor(keyframe: number, t: number): Cursor {
+    const cursor = this.#cursor;
+    if (cursor?.keyframe === keyframe && cursor.t <= t) return cursor;
+    const { view, t: since } = this.#keyframeAt(keyframe);
+    const lines = cursor?.keyframe === keyframe ? cursor.lines : this.#linesOf(keyframe);
+    return { keyframe, lines, at: 0, t: since, view };
+  }
+
+  #keyframeAt(at: number): Keyframe {
+    return assertPresent(this.#keyframes[at], 'a recording has keyframes');
+  }
+
+  #linesOf(keyframe: number): RecordingLine[] {
+    const { offset, lineNumber } = this.#keyframeAt(keyframe);
+    const end = this.#keyframes[keyframe + 1]?.offset ?? this.#source.end;
+    return [...this.#lines(offset, end, lineNumber)].map(({ line }) => line);
+  }
+
+  #buildIndex(): void {
+    const everyBytes = Math.max(keyframeEveryBytesMin, this.#source.end / keyframesMax);
+    const ids = new Set<string>();
+    for (const { line, offset, number, before, view } of this.#foldedLines()) {
+      this.#checkNodes(view, ids, number);
+      if (line.t < this.#durationMs)
+        throw damagedRecordingError(this.path, number, 'time goes backwards');
+      const last = this.#keyframes.at(-1);
+      if (!last || offset - last.offset >= everyBytes) {
+        this.#keyframes.push({ offset, lineNumber: number, t: line.t, view: before ?? view });
+      }
+      this.#durationMs = line.t;
+      for (const { t } of this.#newEvents(before, line)) this.#eventTimesMs.push(t);
+    }
+    if (this.#keyframes.length === 0) throw emptyRecordingError(this.path);
+  }
+
+  /** The work for each line, and the size of a report, grow with the nodes. `ids` collects those seen so far. */
+  #checkNodes({ nodes, rates }: ClusterView, ids: Set<string>, number: number): void {
+    const { nodeIdsMax } = recordingLimits;
+    for (const { id } of nodes) ids.add(id);
+    for (const { from, to } of rates) ids.add(from).add(to);
+    if (Math.max(ids.size, nodes.length) <= nodeIdsMax && rates.length <= nodeIdsMax ** 2) return;
+    throw damagedRecordingError(this.path, number, `there are more than ${nodeIdsMax} nodes`);
+  }
+
+  *#foldedLines(): Generator<FoldedLine> {
+    let view: ClusterView | null = null;
+    for (const numbered of this.#lines()) {
+      const before: ClusterView | null = view;
+      view = this.#folded(before, numbered);
+      yield { ...numbered, before, view };
+    }
+  }
+
+  *#lines(
+    from = this.#bodyOffset,
+    to = this.#source.end,
+    firstNumber = this.#bodyLineNumber,
+  ): Generator<NumberedLine> {
+    let number = firstNumber;
+    for (const found of this.#source.lines(from, to)) {
+      if (!found) throw damagedRecordingError(this.path, number, 'the line is too long');
+      const { text, offset } = found;
+      const lines = text.trim() === '' ? [] : this.#parseLine(number, text);
+      for (const line of lines) yield { line, offset, number };
+      number += 1;
+    }
+  }
+
+  #folded(before: ClusterView | null, { line, number }: NumberedLine): ClusterView {
+    if (before) return fold(before, line);
+    if ('view' in line) return line.view;
+    throw damagedRecordingError(this.path, number, 'a recording must begin with a full view');
+  }
+
+  /** A full view repeats earlier events: only those newer than `before` count. */
+  #newEvents(before: ClusterView | null, line: RecordingLine): TimedEvent[] {
+    if ('telemetry' in line) {
+      const { telemetry } = line;
+      return telemetry.type === 'event' ? [{ t: line.t, event: telemetry.event }] : [];
+    }
+    if (!('view' in line)) return [];
+    const lastOrder = before?.events.at(-1)?.order ?? 0;
+    const since = Date.parse(this.head.startedAt);
+    return line.view.events
+      .filter(({ order }) => order > lastOrder)
+      .map((event) => ({
+        t: Math.min(line.t, Math.max(0, Date.parse(event.at) - since)),
+        event,
+      }));
+  }
+}
+
+function fold(view: ClusterView, line: RecordingLine): ClusterView {
+  if ('view' in line) return line.view;
+  return 'telemetry' in line ? foldTelemetry(view, line.telemetry) : view;
+}

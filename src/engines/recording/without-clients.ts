@@ -1,0 +1,26 @@
+/** A recording is passed around, so its file leaves out the commands, replies and keys that the stage shows. */
+
+import type { NodeView } from '../../core/control/index.js';
+import type { RecordingSource } from './recorder.js';
+
+export function withoutClients(source: RecordingSource): RecordingSource {
+  return {
+    nowMs: () => source.nowMs(),
+    view: () => ({ ...source.view(), nodes: source.view().nodes.map(withoutClientSide) }),
+    watch: (listener) =>
+      source.watch((telemetry) => {
+        if (telemetry.type !== 'node') return listener(telemetry);
+        const change = withoutClientSide(telemetry.change);
+        if (Object.keys(change).length > 0) listener({ ...telemetry, change });
+      }),
+  };
+}
+
+function withoutClientSide<T extends Partial<NodeView>>({
+  requests: _requests,
+  store: _store,
+  lastCommands: _lastCommands,
+  ...rest
+}: T) {
+  return rest;
+}

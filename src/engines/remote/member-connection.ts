@@ -1,0 +1,94 @@
+/** Opens a connection to a member, and says in the words of `attach` why that or a command has failed. */
+
+import type { ConnectionOptions } from 'node:tls';
+import { thrownMessage } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import {
+  ClientConnection,
+  ConnectionClosed,
+  logIn,
+  type Passwords,
+} from '../../node/client/index.js';
+
+export interface MemberAccess extends Passwords {
+  readonly tls: ConnectionOptions | null;
+}
+
+/** What listens at the address has answered, but not as a member of the cluster would. Asking again will hardly help. */
+export class MemberRefusal extends Error {}
+
+/** Resolves with the connection, and with the reading of the password file that the member has accepted. */
+export async function connectToMember(
+  address: Address,
+  access: MemberAccess,
+  replyMsMax: number,
+  signal: AbortSignal,
+): Promise<{ readonly connection: ClientConnection; readonly password: string | null }> {
+  const endpoint = { ...address, tls: access.tls };
+  const connection = await ClientConnection.open(endpoint, replyMsMax, signal);
+  try {
+    let attempts = 0;
+    const reply = await logIn(access, (words) => {
+      attempts += 1;
+      return connection.ask(words);
+    });
+    if (reply?.type === 'error') throw refusalOfReply(reply.text);
+    return {
+      connection,
+      password: attempts > 1 ? (access.passwordAlias ?? null) : access.password,
+    };
+  } catch (error) {
+    connection.close();
+    throw error;
+  }
+}
+
+const refusals: readonly (readonly [reply: RegExp, words: string])[] = [
+  [/^NOAUTH/, 'it needs a password; give its client password with --password-file'],
+  [/^WRONGPASS/, 'it refused the password of --password-file'],
+  [/^ERR AUTH/, 'it has no password; leave out --password-file'],
+  [/^ERR unknown command/, 'it is a Redis server, but not a leto node'],
+];
+
+const replyCharsMax = 200;
+
+/** Returns the error for an error reply. */
+export function refusalOfReply(text: string): Error {
+  const words = refusals.find(([reply]) => reply.test(text))?.[1];
+  return words ? new MemberRefusal(words) : new Error(`it answered ${printableReply(text)}`);
+}
+
+export function printableReply(text: string): string {
+  return text.slice(0, replyCharsMax).replace(/[^ -~]/g, '?');
+}
+
+const causes: readonly (readonly [code: RegExp, words: string])[] = [
+  [/^ECONNREFUSED$/, 'nothing listens there'],
+  [/^(ENOTFOUND|EAI_AGAIN)$/, 'its host name is unknown here'],
+  [/^E(HOST|NET)UNREACH$/, 'there is no route to it'],
+  [
+    /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/,
+    'it does not use TLS; leave out the --tls options',
+  ],
+  [/ALERT/, 'it refused the certificate of --tls-cert'],
+  [/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/, 'its certificate is not valid at this time'],
+  [/CERT|SIGNATURE/, 'its certificate is not signed by the CA of --tls-ca'],
+];
+
+/** Completes "n1 is unreachable: ". A connection that has worked before is not suspected of wrong options. */
+export function failureWords(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
+  const { code = '' } = error as NodeJS.ErrnoException;
+  const cause = causes.find(([pattern]) => pattern.test(code))?.[1];
+  if (cause) return cause;
+  const isClosed = error instanceof ConnectionClosed;
+  if (isClosed && error.foreignStart?.startsWith('HTTP/')) {
+    return 'this is an HTTP port; give the -listen address of the node';
+  }
+  // A host with several addresses, such as localhost, fails with a code and an empty message.
+  if (!isClosed && code !== 'ECONNRESET') return thrownMessage(error).trim() || code;
+  if (hasWorked) return 'the connection closed or timed out';
+  const advice = tls
+    ? 'that it uses TLS and trusts the CA of --tls-cert'
+    : 'whether it needs --tls-cert, --tls-key and --tls-ca';
+  return `it hung up or stayed silent; check that this is its -listen address, and ${advice}`;
+}

@@ -1,0 +1,109 @@
+/** Keeps asking whichever member listens at one address. Behind a Service or a forwarded port that may change. */
+
+import { setTimeout } from 'node:timers/promises';
+import type { Address, NodeReport, TermRun } from '../../core/control/index.js';
+import { type ClientConnection, integerIn, itemsIn } from '../../node/client/index.js';
+import {
+  connectToMember,
+  failureWords,
+  type MemberAccess,
+  MemberRefusal,
+} from './member-connection.js';
+import { type MemberReading, readMember } from './member-reading.js';
+import { findTermRuns } from './term-runs.js';
+
+/** A member that is silent for this long is unreachable. */
+export const memberSilenceMsMax = 3000;
+/** The pause before the next question. A refusal ends up in the member's log, so it is provoked less often. */
+const pauseMs = { answered: 250, failed: 1000, refused: 10_000 };
+
+interface ProbeOptions {
+  readonly access: MemberAccess;
+  readonly clusterId: string | null;
+  readonly onNews: () => void;
+}
+
+export class MemberProbe {
+  readonly address: Address;
+  /** Both are null until the first attempt has ended, and then one of them is. */
+  reading: MemberReading | null = null;
+  failure: string | null = null;
+  readonly #options: ProbeOptions;
+  readonly #stop = new AbortController();
+  #hasWorked = false;
+
+  constructor(address: Address, options: ProbeOptions) {
+    this.address = address;
+    this.#options = options;
+    void this.#run();
+  }
+
+  stop(): void {
+    this.#stop.abort();
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stop;
+    while (!signal.aborted) {
+      const error = await this.#readUntilFailure(signal);
+      if (signal.aborted) return;
+      this.reading = null;
+      this.failure = failureWords(error, this.#options.access, this.#hasWorked);
+      this.#options.onNews();
+      const ms = error instanceof MemberRefusal ? pauseMs.refused : pauseMs.failed;
+      await setTimeout(ms, null, { signal }).catch(() => {});
+    }
+  }
+
+  async #readUntilFailure(signal: AbortSignal): Promise<unknown> {
+    const { access, clusterId, onNews } = this.#options;
+    let connection: ClientConnection | undefined;
+    try {
+      ({ connection } = await connectToMember(this.address, access, memberSilenceMsMax, signal));
+      for (
+        let runs: readonly TermRun[] = [];
+        ;
+        await setTimeout(pauseMs.answered, null, { signal })
+      ) {
+        const reading = await readMember(connection);
+        if (reading.clusterId !== clusterId) throw foreignNodeError(reading);
+        runs = await termRunsOf(connection, reading.report, runs);
+        this.reading = { ...reading, report: withTermRuns(reading.report, runs) };
+        this.failure = null;
+        this.#hasWorked = true;
+        onNews();
+      }
+    } catch (error) {
+      return error;
+    } finally {
+      connection?.close();
+    }
+  }
+}
+
+function foreignNodeError({ report }: MemberReading): Error {
+  return report.voters.length === 0
+    ? new Error('the node there is not in a cluster yet')
+    : new MemberRefusal('the node there belongs to another cluster');
+}
+
+/** Logs that end in the same term agree on all before it (3.5), so the search is needed once for each term. */
+async function termRunsOf(
+  connection: ClientConnection,
+  report: NodeReport,
+  known: readonly TermRun[],
+): Promise<readonly TermRun[]> {
+  if ((known.at(-1)?.term ?? 0) === report.lastLogTerm) return known;
+  const runs = await findTermRuns(report, async (indexes) => {
+    const replies = await connection.askAll(indexes.map((at) => ['raft', 'log', `${at}`, `${at}`]));
+    return replies.map((reply) => integerIn(itemsIn(itemsIn(reply)[0])[1]));
+  });
+  const isSameLog = (await readMember(connection)).report.lastLogTerm === report.lastLogTerm;
+  return isSameLog ? runs : [];
+}
+
+function withTermRuns(report: NodeReport, logTerms: readonly TermRun[]): NodeReport {
+  const latest = logTerms.at(-1);
+  const hasBegun = report.role === 'leader' && latest?.term === report.term;
+  return { ...report, logTerms, termStartIndex: hasBegun ? latest.from : null };
+}

@@ -1,0 +1,127 @@
+/** Asks a member about itself and its peers. It uses only commands that earlier releases serve too. */
+
+import {
+  type Address,
+  emptyReport,
+  formatAddress,
+  isValidName,
+  type NodeId,
+  type NodeReport,
+  nodeId,
+  type PeerReport,
+  parseAddress,
+  usualMasterName,
+} from '../../core/control/index.js';
+import {
+  type ClientConnection,
+  integerIn,
+  itemsIn,
+  type RespReply,
+  stringIn,
+} from '../../node/client/index.js';
+import { MemberRefusal, refusalOfReply } from './member-connection.js';
+
+export interface MemberReading {
+  readonly id: NodeId;
+  /** Null in a cluster of `leto-cluster up`. It admits peers to the Raft port, so it is never shown. */
+  readonly clusterId: string | null;
+  /** Differs for each start of the node. */
+  readonly runId: string;
+  readonly uptimeMs: number;
+  /** Without `logTerms`, which take more questions: see term-runs.ts. */
+  readonly report: NodeReport;
+  /** Where the member says that clients reach its peers. */
+  readonly advertised: ReadonlyMap<NodeId, Address>;
+}
+
+/** RAFT STATUS has only the Raft addresses of the peers. Those for clients are the ones of their Sentinels. */
+const questions = [
+  ['raft', 'status'],
+  ['raft', 'leader'],
+  ['sentinel', 'sentinels', usualMasterName],
+  ['info', 'server'],
+  ['info', 'keyspace'],
+];
+
+/** @throws {MemberRefusal} or the error of the connection */
+export async function readMember(connection: ClientConnection): Promise<MemberReading> {
+  const [status, leader, sentinels, server, keyspace] = await connection.askAll(questions);
+  if (status?.type === 'error') throw refusalOfReply(status.text);
+  const fields = replyFields(status);
+  const id = idIn(fields.get('id'));
+  if (id === null) throw new MemberRefusal('it is not a leto node');
+  const infoField = (name: string) =>
+    new RegExp(`^${name}:(\\w+)`, 'm').exec(stringIn(server))?.[1] ?? '';
+  const counts = [...stringIn(keyspace).matchAll(/:keys=(\d+)/g)];
+  return {
+    id,
+    clusterId: stringIn(fields.get('clusterId')) || null,
+    runId: infoField('run_id'),
+    uptimeMs: 1000 * (Number(infoField('uptime_in_seconds')) || 0),
+    report: { ...reportIn(id, fields), keys: counts.reduce((sum, [, n]) => sum + Number(n), 0) },
+    advertised: advertisedIn(leader, sentinels),
+  };
+}
+
+type Fields = ReadonlyMap<string, RespReply>;
+
+const roles = ['follower', 'preCandidate', 'candidate', 'leader'] as const;
+const numberNames = [
+  ...['term', 'lastLogIndex', 'lastLogTerm', 'commitIndex', 'lastApplied'],
+  ...['firstLogIndex', 'snapshotIndex'],
+];
+
+function reportIn(id: NodeId, fields: Fields): NodeReport {
+  const idsAt = (name: string) => itemsIn(fields.get(name)).flatMap((item) => idIn(item) ?? []);
+  const [voters, learners] = [idsAt('voters'), idsAt('learners')];
+  const role = roles.find((one) => one === stringIn(fields.get('role'))) ?? 'follower';
+  return {
+    ...emptyReport,
+    ...Object.fromEntries(numberNames.map((name) => [name, integerIn(fields.get(name))])),
+    role: learners.includes(id) ? 'learner' : role,
+    votedFor: idIn(fields.get('votedFor')),
+    leader: idIn(fields.get('leader')),
+    voter: voters.includes(id),
+    voters,
+    learners,
+    peers: itemsIn(fields.get('peers')).map(replyFields).flatMap(peerIn),
+  };
+}
+
+function peerIn(fields: Fields): PeerReport[] {
+  const id = idIn(fields.get('id'));
+  const [nextIndex, matchIndex] = [fields.get('nextIndex'), fields.get('matchIndex')].map(
+    integerIn,
+  );
+  const mode = stringIn(fields.get('mode'));
+  return id === null ? [] : [{ id, mode, nextIndex, matchIndex } as PeerReport];
+}
+
+function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Address> {
+  const [leaderId, leaderAddress] = itemsIn(leader);
+  const named = itemsIn(sentinels)
+    .map(replyFields)
+    .map((fields) => {
+      const [host, port] = [stringIn(fields.get('ip')), Number(stringIn(fields.get('port')))];
+      return [fields.get('name'), formatAddress({ host, port })] as const;
+    });
+  const advertised = new Map<NodeId, Address>();
+  for (const [name, text] of [[leaderId, stringIn(leaderAddress)] as const, ...named]) {
+    const [id, address] = [idIn(name), parseAddress(text)];
+    if (id !== null && address) advertised.set(id, address);
+  }
+  return advertised;
+}
+
+function idIn(reply?: RespReply): NodeId | null {
+  const text = stringIn(reply);
+  return isValidName(text) ? nodeId(text) : null;
+}
+
+/** Reads a map as RESP2 has it: an array of names and values in turn. */
+function replyFields(reply?: RespReply): Fields {
+  const items = itemsIn(reply);
+  return new Map(
+    items.flatMap((item, at) => (at % 2 === 1 ? [[stringIn(items[at - 1]), item]] : [])),
+  );
+}

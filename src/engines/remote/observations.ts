@@ -1,0 +1,51 @@
+/** Puts into words what has changed between two looks at the cluster. Nodes do not say why, and brief states go unseen. */
+
+import type { NodeId, NodeReport, NodeView } from '../../core/control/index.js';
+
+type Membership = Pick<NodeReport, 'voters' | 'learners'>;
+
+export function nodeObservations(
+  before: NodeView,
+  after: NodeView,
+  hasRestarted: boolean,
+): string[] {
+  const { id, state, report, error } = after;
+  if (state === 'unreachable')
+    return before.state === state ? [] : [`${id} is unreachable: ${error}`];
+  if (!report) return [];
+  const isBack = before.state === 'unreachable';
+  const standing = standingText(id, report);
+  const isSame = before.report !== null && standingText(id, before.report) === standing;
+  const hasSnapshot = before.report !== null && report.snapshotIndex > before.report.snapshotIndex;
+  return [
+    ...(hasRestarted ? [`${id} has restarted`] : []),
+    ...(isBack && !hasRestarted ? [`${id} is reachable${before.report ? ' again' : ''}`] : []),
+    ...(isSame && !isBack ? [] : [standing]),
+    ...(hasSnapshot ? [`${id} has a snapshot up to index ${report.snapshotIndex}`] : []),
+  ];
+}
+
+/** A node that is cut off goes back and forth between waiting and asking for PreVotes, which is no news. */
+function standingText(id: NodeId, { role, term, leader }: NodeReport): string {
+  if (role === 'leader') return `${id} is the leader of term ${term}`;
+  if (role === 'candidate') return `${id} is a candidate in term ${term}`;
+  return `${id} ${leader === null ? 'knows no leader' : `follows ${leader}`} in term ${term}`;
+}
+
+export function memberObservations(before: Membership, after: Membership): [NodeId, string][] {
+  return [...new Set([...memberIds(before), ...memberIds(after)])].flatMap((id) => {
+    const [was, is] = [seatOf(before, id), seatOf(after, id)];
+    if (was === is) return [];
+    if (is === null) return [[id, `${id} has left the cluster`]];
+    return [[id, was === null ? `${id} has joined as a ${is}` : `${id} is now a ${is}`]];
+  });
+}
+
+export function memberIds({ voters, learners }: Membership): NodeId[] {
+  return [...voters, ...learners];
+}
+
+function seatOf({ voters, learners }: Membership, id: NodeId): string | null {
+  if (voters.includes(id)) return 'voter';
+  return learners.includes(id) ? 'learner' : null;
+}

@@ -1,0 +1,183 @@
+/** The engine of `leto` processes elsewhere. It is one of their Redis clients, and knows what a client can ask. */
+
+import { assert, LetoError } from '../../core/base/index.js';
+import {
+  type Address,
+  type Answers,
+  type Capability,
+  formatAddress,
+  type LogEntryView,
+  leaderOf,
+  type NodeId,
+  newClusterView,
+  type Question,
+  resolveNode,
+  resolveTarget,
+} from '../../core/control/index.js';
+import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
+import { Board, type ClusterEngine, type EngineOrder } from '../cluster/index.js';
+import {
+  connectToMember,
+  failureWords,
+  type MemberAccess,
+  MemberRefusal,
+  printableReply,
+} from './member-connection.js';
+import { memberSilenceMsMax } from './member-probe.js';
+import { type MemberReading, readMember } from './member-reading.js';
+import { MemberWatch } from './member-watch.js';
+
+const supports: readonly Capability[] = [
+  ...(['raft', 'guarantees', 'preVote', 'clock'] as const),
+  ...(['transfer', 'snapshot', 'log', 'getAndSet', 'allCommands'] as const),
+];
+
+/** A member answers an admin command within a minute. */
+const adminReplyMsMax = 75_000;
+
+/**
+ * Resolves once the member at `address` has answered, also with the reading of the password file that it accepts.
+ * @throws {LetoError} LETO_NODE_STATE, which says what to check
+ */
+export async function attachToMembers(
+  address: Address,
+  access: MemberAccess,
+): Promise<{ readonly engine: ClusterEngine; readonly password: string | null }> {
+  const { first, password } = await firstContact(address, access).catch((error) => {
+    const why = failureWords(error, access, false);
+    throw new LetoError('LETO_NODE_STATE', `can't attach to ${formatAddress(address)}: ${why}`);
+  });
+  return {
+    engine: new RemoteEngine(address, { tls: access.tls, password, passwordAlias: null }, first),
+    password,
+  };
+}
+
+async function firstContact(address: Address, access: MemberAccess) {
+  const { signal } = new AbortController();
+  const { connection, password } = await connectToMember(
+    address,
+    access,
+    memberSilenceMsMax,
+    signal,
+  );
+  const first = await readMember(connection).finally(() => connection.close());
+  if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
+  return { first, password };
+}
+
+class RemoteEngine implements ClusterEngine {
+  readonly board = new Board({
+    ...newClusterView('leto', 1, []),
+    supports,
+    engineName: 'attach --join',
+  });
+  readonly dataDir = '';
+  readonly isTemporary = false;
+  readonly #access: MemberAccess;
+  readonly #clusterId: string | null;
+  readonly #watch: MemberWatch;
+  readonly #closing = new AbortController();
+
+  constructor(address: Address, access: MemberAccess, first: MemberReading) {
+    this.#access = access;
+    this.#clusterId = first.clusterId;
+    this.#watch = new MemberWatch(this.board, address, access, first);
+  }
+
+  async carryOut(order: EngineOrder): Promise<readonly NodeId[]> {
+    assert(
+      order.type === 'transfer' || order.type === 'snapshot',
+      'an engine is only given what it supports',
+    );
+    const ids = resolveTarget(this.board.view, order);
+    if (order.type === 'transfer') {
+      await this.#transfer(order.target);
+      return ids;
+    }
+    const isAsked = (id: NodeId) =>
+      order.target !== 'all' || this.board.node(id)?.state === 'running';
+    const asked = ids.filter(isAsked);
+    await Promise.all(asked.map((id) => this.#send(id, ['snapshot'], adminReplyMsMax)));
+    return asked;
+  }
+
+  async #transfer(target: string): Promise<void> {
+    const leader = leaderOf(this.board.view);
+    if (!leader)
+      throw new LetoError(
+        'LETO_NODE_STATE',
+        'no leader is reachable, and only the leader can hand over',
+      );
+    await this.#send(leader.id, ['raft', 'transfer', target], adminReplyMsMax);
+  }
+
+  async answer(question: Question): Promise<Answers['log']> {
+    assert(question.type === 'log', 'an engine is only asked what it supports');
+    const node = resolveNode(this.board.view, question.node);
+    const { from, to } = question;
+    const range =
+      from === null && to === null ? [] : [`${from ?? 1}`, `${to ?? Number.MAX_SAFE_INTEGER}`];
+    const { reply, reading } = await this.#send(
+      node,
+      ['raft', 'log', ...range],
+      memberSilenceMsMax,
+    );
+    return {
+      node,
+      firstLogIndex: reading.report.firstLogIndex,
+      entries: itemsIn(reply).map(entryIn),
+    };
+  }
+
+  /** The cluster keeps running. */
+  async close(): Promise<void> {
+    this.#watch.stop();
+    this.#closing.abort();
+  }
+
+  /** Sends a command on a new connection, after making sure that it has reached this node. */
+  async #send(id: NodeId, words: readonly string[], replyMsMax: number) {
+    const { state, host = '', respPort: port, error } = this.board.node(id) ?? {};
+    const failure = (why: string) => new LetoError('LETO_NODE_STATE', `${id}: ${why}`);
+    if (state !== 'running' || !port)
+      throw new LetoError(
+        'LETO_NODE_STATE',
+        `${id} is unreachable: ${error ?? 'it has not answered yet'}`,
+      );
+    try {
+      const { connection } = await connectToMember(
+        { host, port },
+        this.#access,
+        replyMsMax,
+        this.#closing.signal,
+      );
+      try {
+        const reading = await readMember(connection);
+        if (reading.id !== id || reading.clusterId !== this.#clusterId)
+          throw failure('another node answers at its address; try again');
+        const reply = await connection.ask(words);
+        if (reply.type === 'error' && !reply.text.startsWith('nothing new'))
+          throw failure(printableReply(reply.text));
+        return { reply, reading };
+      } finally {
+        connection.close();
+      }
+    } catch (thrown) {
+      throw thrown instanceof LetoError
+        ? thrown
+        : failure(failureWords(thrown, this.#access, true));
+    }
+  }
+}
+
+function entryIn(reply: RespReply): LogEntryView {
+  const [index, term, command, state] = itemsIn(reply);
+  return {
+    index: integerIn(index),
+    term: integerIn(term),
+    command: printableReply(stringIn(command)),
+    committed: stringIn(state) !== 'uncommitted',
+    applied: stringIn(state) === 'applied',
+  } as LogEntryView;
+}

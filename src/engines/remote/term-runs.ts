@@ -1,0 +1,45 @@
+/** Finds where each of the latest terms begins in a member's log. Terms never fall along a log, so a search finds that. */
+
+import type { NodeReport, TermRun } from '../../core/control/index.js';
+
+/** Each run costs a few round trips. The screens show `?` for the terms of older entries. */
+const runsSoughtMax = 8;
+/** The entries asked for in one round trip. Four of them search a million entries. */
+const samplesMax = 32;
+
+/** Resolves with the term of each entry, and with 0 for one that the log no longer has. */
+type TermsAt = (indexes: readonly number[]) => Promise<readonly number[]>;
+
+export async function findTermRuns(
+  {
+    firstLogIndex,
+    lastLogIndex,
+    lastLogTerm,
+  }: Pick<NodeReport, 'firstLogIndex' | 'lastLogIndex' | 'lastLogTerm'>,
+  termsAt: TermsAt,
+): Promise<TermRun[]> {
+  const runs: TermRun[] = [];
+  let [last, term]: [number, number] = [lastLogIndex, lastLogTerm];
+  while (term > 0 && runs.length < runsSoughtMax) {
+    // The run begins after `before`, and at `from` or earlier.
+    let [before, termBefore, from] = [firstLogIndex - 1, 0, last];
+    while (from - before > 1) {
+      const indexes = indexesBetween(before, from);
+      const terms = await termsAt(indexes);
+      const at = terms.findLastIndex((one) => one !== term);
+      [before, termBefore] = [indexes[at] ?? before, terms[at] ?? termBefore];
+      from = indexes[at + 1] ?? from;
+    }
+    runs.unshift({ from, term } as TermRun);
+    [last, term] = [before, termBefore];
+  }
+  return runs;
+}
+
+function indexesBetween(low: number, high: number): number[] {
+  const count = Math.min(samplesMax, high - low - 1);
+  return Array.from(
+    { length: count },
+    (_, at) => low + Math.floor(((at + 1) * (high - low)) / (count + 1)),
+  );
+}

@@ -1,0 +1,90 @@
+/** `transfer`, as an operator of Redis does it: gives the target the best priority, and forces a failover. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { LetoError } from '../../core/base/index.js';
+import type { NodeId, NodeReport } from '../../core/control/index.js';
+import { itemsIn } from '../../node/client/index.js';
+import { fieldsIn } from './readings.js';
+import type { RedisHost } from './redis-host.js';
+
+const transferMsMax = 20_000;
+const retryMs = 25;
+/** The lowest number wins. */
+const priorities = { best: '1', usual: '100' };
+
+interface Scene {
+  readonly hosts: readonly RedisHost[];
+  readonly masterName: string;
+  readonly reportOf: (id: NodeId) => NodeReport | null;
+  readonly isCut: (one: NodeId, other: NodeId) => boolean;
+}
+
+/**
+ * Resolves when the target is the master, and every running node that it reaches has stopped being one.
+ * @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT
+ */
+export async function forceFailover(target: RedisHost, scene: Scene): Promise<void> {
+  const { hosts, masterName, reportOf, isCut } = scene;
+  const reached = () =>
+    hosts.filter(({ id, state }) => state === 'running' && !isCut(id, target.id));
+  const deadlineMs = performance.now() + transferMsMax;
+  const until = async (holds: () => boolean | Promise<boolean>) => {
+    for (;;) {
+      checkFit(target, reached().length > hosts.length / 2);
+      if (await Promise.race([holds(), sleep(transferMsMax, false, { ref: false })])) return;
+      if (performance.now() > deadlineMs) throw lateError(target.id);
+      await sleep(retryMs);
+    }
+  };
+  const isMaster = (id: NodeId) => reportOf(id)?.role === 'leader';
+  const termOf = (id: NodeId) => reportOf(id)?.term ?? 0;
+  // A master of an earlier epoch must first be made a replica.
+  await until(
+    () => !isMaster(target.id) || hosts.every(({ id }) => termOf(id) <= termOf(target.id)),
+  );
+  if (isMaster(target.id)) return;
+  try {
+    await until(() => setPriority(target, priorities.best));
+    await until(async () => isMaster(target.id) || (await startFailover(target, masterName)));
+    await until(() => reached().every(({ id }) => isMaster(id) === (id === target.id)));
+  } finally {
+    void setPriority(target, priorities.usual);
+  }
+}
+
+/** A Sentinel in the minority would obey too, and make a second master. */
+function checkFit({ id, state }: RedisHost, hasMajority: boolean): void {
+  const refuse = (why: string) => new LetoError('LETO_NODE_STATE', `can't transfer: ${id} ${why}`);
+  if (state !== 'running')
+    throw refuse(state === 'dead' ? 'is dead; restart it' : 'is paused; resume it');
+  if (!hasMajority) throw refuse('reaches no majority; heal the links, or restart a node');
+}
+
+/** Sentinel has the file rewritten at a promotion, so the usual priority must be written back too. */
+async function setPriority(host: RedisHost, priority: string): Promise<boolean> {
+  const commands = [
+    ['CONFIG', 'SET', 'replica-priority', priority],
+    ['CONFIG', 'REWRITE'],
+  ];
+  return (await host.ask('server', commands)) !== null;
+}
+
+/** Resolves with false until the Sentinel has seen the priority, and while it is busy with another failover. */
+async function startFailover(target: RedisHost, name: string): Promise<boolean> {
+  const [replicas] = (await target.ask('sentinel', [['SENTINEL', 'REPLICAS', name]])) ?? [];
+  const seen = itemsIn(replicas).map(fieldsIn);
+  const best = seen.filter((fields) => fields.get('slave-priority') === priorities.best);
+  const isChosen =
+    best.length === 1 &&
+    best[0]?.get('port') === String(target.member.port) &&
+    best[0].get('flags') === 'slave' &&
+    best[0].get('master-link-status') === 'ok';
+  if (!isChosen) return false;
+  const [reply] = (await target.ask('sentinel', [['SENTINEL', 'FAILOVER', name]])) ?? [];
+  return reply?.type === 'simple';
+}
+
+function lateError(id: NodeId): LetoError {
+  const message = `${id} was not the only master within ${transferMsMax / 1000} s; it may still become it`;
+  return new LetoError('LETO_TIMED_OUT', message);
+}

@@ -1,0 +1,41 @@
+/** Lists the keys of a server's first database, for the screens and for lessons. */
+
+import { LetoError, printable } from '../../core/base/index.js';
+import { foundCharsMax, type KeysAnswer } from '../../core/control/index.js';
+import { itemsIn, stringIn } from '../../node/client/index.js';
+import type { RedisHost } from './redis-host.js';
+
+const keysPerScan = '1000';
+/** A larger store is searched only in part. */
+const scansMax = 1000;
+
+/** @throws {LetoError} LETO_NODE_STATE */
+export async function scanKeys(host: RedisHost, prefix: string, max: number): Promise<KeysAnswer> {
+  const ask = async (commands: string[][]) => {
+    const replies = host.state === 'running' ? await host.ask('server', commands) : null;
+    if (replies && replies[0]?.type !== 'error') return replies;
+    const why = host.state === 'running' ? 'busy; try again' : host.state;
+    throw new LetoError('LETO_NODE_STATE', `${host.id} is ${why}`);
+  };
+  const pattern = `${prefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
+  const found = new Set<string>();
+  let cursor = '0';
+  for (let scan = 0; scan < scansMax && (scan === 0 || cursor !== '0'); scan += 1) {
+    const [reply] = await ask([['SCAN', cursor, 'MATCH', pattern, 'COUNT', keysPerScan]]);
+    const [next, keys] = itemsIn(reply);
+    cursor = stringIn(next);
+    for (const key of itemsIn(keys)) found.add(stringIn(key));
+  }
+  const first = [...found].sort().slice(0, max);
+  const reads = first.flatMap((key) => [
+    ['TYPE', key],
+    ['GETRANGE', key, '0', String(foundCharsMax.value)],
+  ]);
+  const replies = reads.length === 0 ? [] : await ask(reads);
+  const pairs = first.flatMap((key, at) => {
+    const [type, start] = [stringIn(replies[2 * at]), stringIn(replies[2 * at + 1])];
+    const value = type === 'string' ? printable(start, foundCharsMax.value) : `(${type})`;
+    return type === 'none' ? [] : [{ key: printable(key, foundCharsMax.key), value }];
+  });
+  return { pairs, count: found.size };
+}

@@ -1,0 +1,47 @@
+/** Puts the lines that tell the story of a failover into words. Each sentence ends with the name of Sentinel's event. */
+
+import type { NodeId } from '../../core/control/index.js';
+
+/** `own` is the node that wrote the line, and `nodes` are those whose addresses stand in it, in order. */
+type Sentence = (own: NodeId, nodes: readonly string[]) => string;
+
+const sentences: readonly (readonly [RegExp, Sentence])[] = [
+  [
+    / (\+sdown) master /,
+    (own, [master]) => `${own}'s Sentinel gets no reply from the master ${master}`,
+  ],
+  [/ (-sdown) master /, (own, [master]) => `${own}'s Sentinel hears the master ${master} again`],
+  [
+    / (\+odown) master /,
+    (own, [master]) => `${own}'s Sentinel has a quorum that ${master} is down`,
+  ],
+  [/ (\+elected-leader) /, (own) => `${own}'s Sentinel leads the failover`],
+  [
+    / (\+promoted-slave) /,
+    (own, [replica]) => `${own}'s Sentinel has promoted ${replica} to master`,
+  ],
+  [/ (-failover-abort-[\w-]+) /, (own) => `${own}'s Sentinel gives up its failover`],
+  [/ (\+switch-master) /, (own, [, master]) => `${own}'s Sentinel now sends clients to ${master}`],
+  [
+    / (\+convert-to-slave) /,
+    (own, [old, master]) => `${own}'s Sentinel makes the old master ${old} a replica of ${master}`,
+  ],
+  [/ (\+tilt) /, (own) => `${own}'s Sentinel has lost track of time, and waits before it acts`],
+  [/ sync: (Flushing old data)/, (own) => `${own} discards its data, and loads its master's`],
+];
+
+/** Returns null for a line that is no news. `nameOf` gives the node of a server's port. */
+export function newsOfLine(
+  own: NodeId,
+  line: string,
+  nameOf: (port: number) => string,
+): string | null {
+  for (const [pattern, sentence] of sentences) {
+    const [, event] = pattern.exec(line) ?? [];
+    if (event === undefined) continue;
+    const ports = [...line.matchAll(/127\.0\.0\.1 (\d+)/g)];
+    const nodes = ports.map(([, port]) => nameOf(Number(port)));
+    return `${sentence(own, nodes)} (${event})`;
+  }
+  return null;
+}

@@ -1,0 +1,107 @@
+/**
+ * The network between the nodes. Each port is a relay to a program's Unix socket, so a link can be cut without root
+ * and without a firewall. All callers come from 127.0.0.1, so a node is known by how it introduces itself. Any other
+ * caller is a client, and is never cut off.
+ */
+
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.js';
+import { listen } from '../../node/transport/index.js';
+import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
+
+/** A replica and a Sentinel say who they are within this many bytes. */
+const greetingBytesMax = 512;
+const sentinelGreeting = /^\*3\r\n\$6\r\nCLIENT\r\n\$7\r\nSETNAME\r\n\$\d+\r\nsentinel-(\w{8})-/;
+const replicaGreeting = /\r\nREPLCONF\r\n[\s\S]*\r\nlistening-port\r\n\$\d+\r\n(\d+)\r\n/;
+
+interface Call {
+  readonly to: NodeId;
+  readonly caller: Socket;
+  readonly program: Socket;
+  /** Null for a client, and until a node has introduced itself. */
+  from: NodeId | null;
+  /** A cut drops bytes, so that the connection cannot go on after it. */
+  isCut: boolean;
+}
+
+export class RelayedNetwork {
+  readonly #members: () => readonly RedisMember[];
+  readonly #calls = new Set<Call>();
+  #links: readonly FaultyLink[] = [];
+
+  constructor(members: () => readonly RedisMember[]) {
+    this.#members = members;
+  }
+
+  isCut(one: NodeId | null, other: NodeId): boolean {
+    return one !== null && isLinkCut({ links: this.#links }, one, other);
+  }
+
+  setLinks(links: readonly FaultyLink[]): void {
+    this.#links = links;
+    for (const call of this.#calls) {
+      if (this.isCut(call.from, call.to)) cut(call);
+      else if (call.isCut) hangUp(call);
+    }
+  }
+
+  /**
+   * Relays `port` to the socket at `path`, until the server is closed.
+   * @throws {LetoError} LETO_PORT_TAKEN
+   */
+  async open(to: NodeId, port: number, path: string): Promise<{ server: Server; port: number }> {
+    const server = createServer({ noDelay: true, allowHalfOpen: true }, (caller) => {
+      const program = connect({ path, allowHalfOpen: true });
+      this.#relay({ to, caller, program, from: null, isCut: false });
+    });
+    return { server, port: await listen(server, { host: redisHost, port, flag: '--port' }) };
+  }
+
+  #relay(call: Call): void {
+    const { caller, program } = call;
+    this.#calls.add(call);
+    let greeting = '';
+    caller.on('data', (chunk: Buffer) => {
+      if (call.from !== null || greeting.length >= greetingBytesMax) return;
+      greeting += chunk.toString('latin1', 0, greetingBytesMax - greeting.length);
+      call.from = this.#callerOf(greeting);
+      if (this.isCut(call.from, call.to)) cut(call);
+    });
+    for (const [from, to] of [
+      [caller, program],
+      [program, caller],
+    ] as const) {
+      from.on('data', (chunk) => {
+        if (!call.isCut && !to.write(chunk)) from.pause();
+      });
+      to.on('drain', () => from.resume());
+      from.on('error', () => {});
+      from.on('end', () => to.end());
+      // What a program wrote before it was killed is still delivered, as the kernel would.
+      from.on('close', () => {
+        to.resume().end(() => to.destroy());
+        this.#calls.delete(call);
+      });
+    }
+  }
+
+  #callerOf(greeting: string): NodeId | null {
+    const [, name] = sentinelGreeting.exec(greeting) ?? [];
+    const [, port] = replicaGreeting.exec(greeting) ?? [];
+    const isCaller = (member: RedisMember) =>
+      name === undefined ? member.port === Number(port) : sentinelIdOf(member.id).startsWith(name);
+    return this.#members().find(isCaller)?.id ?? null;
+  }
+}
+
+/** Neither end is told, as on a real network. */
+function cut(call: Call): void {
+  call.isCut = true;
+  call.caller.resume();
+  call.program.resume();
+}
+
+function hangUp({ caller, program }: Call): void {
+  caller.destroy();
+  program.destroy();
+}

@@ -1,0 +1,194 @@
+/** A node: a server and its Sentinel, which are killed, paused and cut off together, as on one machine. */
+
+import { mkdir, writeFile } from 'node:fs/promises';
+import type { Server } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { toErrorData, unreachable } from '../../core/base/index.js';
+import {
+  type KeeperNews,
+  type LifeState,
+  lifeError,
+  type NodeId,
+  type NodeView,
+  type RawEvent,
+} from '../../core/control/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { type Part, type RedisMember, sentinelPeriods, socketNameOf } from './config-files.js';
+import type { RelayedNetwork } from './network.js';
+import { readSentinel, readServer, sentinelQuestions, serverQuestions } from './readings.js';
+import { RedisProcess } from './redis-process.js';
+import type { RedisRoles } from './roles.js';
+
+const pollMs = 100;
+
+interface HostContext {
+  readonly program: string;
+  readonly masterName: string;
+  readonly network: RelayedNetwork;
+  readonly roles: RedisRoles;
+  readonly post: (news: KeeperNews) => void;
+  readonly onLine: (id: NodeId, part: Part, line: string) => void;
+  /** Called when the roles may have changed. */
+  readonly onReading: () => void;
+}
+
+export class RedisHost {
+  /** Its ports are final once they were opened. */
+  member: RedisMember;
+  state: LifeState = 'dead';
+  readonly #context: HostContext;
+  readonly #processes = new Map<Part, RedisProcess>();
+  #relays: Server[] = [];
+  #lastChange: Promise<unknown> = Promise.resolve();
+
+  constructor(member: RedisMember, context: HostContext) {
+    this.member = member;
+    this.#context = context;
+  }
+
+  get id(): NodeId {
+    return this.member.id;
+  }
+
+  async openPorts(): Promise<void> {
+    const open = async (part: Part, wanted: number) => {
+      const path = join(this.id, socketNameOf(part));
+      const { server, port } = await this.#context.network.open(this.id, wanted, path);
+      this.#relays.push(server);
+      return port;
+    };
+    const port = await open('server', this.member.port);
+    const sentinelPort = await open('sentinel', this.member.sentinelPort);
+    this.member = { ...this.member, port, sentinelPort };
+  }
+
+  async writeConfig(part: Part, lines: readonly string[]): Promise<void> {
+    await mkdir(this.id, { recursive: true });
+    await writeFile(join(this.id, `${part}.conf`), `${lines.join('\n')}\n`);
+  }
+
+  async startPart(part: Part): Promise<void> {
+    const { id, port, sentinelPort } = this.member;
+    const started = new RedisProcess({
+      program: this.#context.program,
+      part,
+      folder: id,
+      port: part === 'server' ? port : sentinelPort,
+      onLine: (line) => this.#context.onLine(id, part, line),
+    });
+    this.#processes.set(part, started);
+    await started.untilServing();
+    if (part === 'sentinel')
+      await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
+  }
+
+  /** Shows the node as running, and watches it until its life ends. */
+  async begin(event: 'started' | 'restarted'): Promise<void> {
+    const { port: respPort, sentinelPort } = this.member;
+    await this.read();
+    const report = this.#context.roles.reportOf(this.id);
+    const startedAtMs = Date.now();
+    this.#show('running', { type: event }, { respPort, sentinelPort, startedAtMs, report });
+    for (const [part, process] of this.#processes) {
+      const isCurrent = () => this.#processes.get(part) === process;
+      void process.ended.then((how) => this.#inTurn(async () => isCurrent() && this.#crash(how)));
+      void this.#poll(part, isCurrent);
+    }
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE, LETO_PORT_TAKEN, LETO_TIMED_OUT */
+  change(type: 'kill' | 'restart' | 'pause' | 'resume'): Promise<void> {
+    return this.#inTurn(async () => {
+      const error = lifeError(type, this.id, this.state);
+      if (error) throw error;
+      switch (type) {
+        case 'kill':
+          await this.end();
+          return this.#show('dead', { type: 'killed' }, { startedAtMs: null });
+        case 'restart':
+          return this.#restart();
+        case 'pause':
+          this.#signal('SIGSTOP');
+          return this.#show('paused', { type: 'paused' });
+        case 'resume':
+          this.#signal('SIGCONT');
+          return this.#show('running', { type: 'resumed' });
+        default:
+          return unreachable(type);
+      }
+    });
+  }
+
+  /** Resolves with null when the part does not answer. */
+  async ask(part: Part, commands: string[][]): Promise<readonly RespReply[] | null> {
+    return (await this.#processes.get(part)?.ask(commands)) ?? null;
+  }
+
+  async read(parts: readonly Part[] = ['server', 'sentinel']): Promise<void> {
+    const { roles, masterName, onReading } = this.#context;
+    if (parts.includes('server')) {
+      const reading = readServer((await this.ask('server', serverQuestions)) ?? []);
+      if (reading) roles.hearServer(this.id, reading);
+    }
+    if (parts.includes('sentinel')) {
+      const reading = readSentinel(
+        (await this.ask('sentinel', sentinelQuestions(masterName))) ?? [],
+      );
+      if (reading) roles.hearSentinel(reading);
+    }
+    onReading();
+  }
+
+  async end(): Promise<void> {
+    const ended = [...this.#processes.values()].map((process) => process.ended);
+    this.#signal('SIGKILL');
+    this.#processes.clear();
+    for (const relay of this.#relays.splice(0)) relay.close();
+    await Promise.all(ended);
+  }
+
+  async #restart(): Promise<void> {
+    try {
+      await this.openPorts();
+      await this.startPart('server');
+      await this.startPart('sentinel');
+      await this.begin('restarted');
+    } catch (error) {
+      await this.end();
+      throw error;
+    }
+  }
+
+  /** Each part has its own loop, so that a server that sleeps does not hide what its Sentinel says. */
+  async #poll(part: Part, isCurrent: () => boolean): Promise<void> {
+    while (isCurrent()) {
+      await this.read([part]);
+      await sleep(pollMs);
+    }
+  }
+
+  /** A client may have sent SHUTDOWN. */
+  async #crash(how: string): Promise<void> {
+    await this.end();
+    const reason = { type: 'error', ...toErrorData(new Error(how)), message: how } as const;
+    this.#show('dead', { type: 'crashed', reason }, { startedAtMs: null, error: how });
+  }
+
+  #signal(signal: Parameters<RedisProcess['signal']>[0]): void {
+    for (const process of this.#processes.values()) process.signal(signal);
+  }
+
+  #show(state: LifeState, event: RawEvent, change: Partial<NodeView> = {}): void {
+    const { id } = this;
+    this.state = state;
+    this.#context.post({ type: 'node', id, change: { state, error: null, ...change } });
+    this.#context.post({ type: 'event', id, event });
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#lastChange.then(work);
+    this.#lastChange = done.catch(() => {});
+    return done;
+  }
+}

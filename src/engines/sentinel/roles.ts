@@ -1,0 +1,54 @@
+/** Turns what the servers and Sentinels say into the reports of the view, where a master is a leader and an epoch a term. */
+
+import { emptyReport, type NodeId, type NodeReport } from '../../core/control/index.js';
+import type { RedisMember } from './config-files.js';
+import type { SentinelReading, ServerReading } from './readings.js';
+
+export class RedisRoles {
+  readonly #members: () => readonly RedisMember[];
+  readonly #servers = new Map<NodeId, ServerReading>();
+  /** The epoch in which each master was named. A master keeps it until it is made a replica, also through a restart. */
+  readonly #reigns = new Map<NodeId, number>();
+  readonly #epochs = new Map<NodeId, number>();
+
+  constructor(members: () => readonly RedisMember[]) {
+    this.#members = members;
+  }
+
+  hearServer(id: NodeId, reading: ServerReading): void {
+    this.#servers.set(id, reading);
+    if (reading.masterPort !== null) this.#reigns.delete(id);
+  }
+
+  hearSentinel({ port, epoch }: SentinelReading): void {
+    const id = this.#idAt(port);
+    if (id === null || this.#servers.get(id)?.masterPort !== null) return;
+    this.#reigns.set(id, Math.max(epoch, this.#reigns.get(id) ?? 0));
+  }
+
+  /** A server that was promoted is a candidate until a Sentinel names it. A replica has a leader while its link is up. */
+  reportOf(id: NodeId): NodeReport | null {
+    const server = this.#servers.get(id);
+    if (!server) return null;
+    const isMaster = server.masterPort === null;
+    const followed = server.isLinkUp ? this.#idAt(server.masterPort) : null;
+    const leader = this.#reigns.has(id) ? id : followed;
+    const epoch = (leader && this.#reigns.get(leader)) ?? this.#epochs.get(id) ?? 1;
+    this.#epochs.set(id, epoch);
+    const masterRole = leader === id ? 'leader' : 'candidate';
+    return {
+      ...emptyReport,
+      role: isMaster ? masterRole : 'follower',
+      term: epoch as NodeReport['term'],
+      leader,
+      lastLogIndex: server.offset as NodeReport['lastLogIndex'],
+      termStartIndex: leader === id ? emptyReport.commitIndex : null,
+      voters: this.#members().map((member) => member.id),
+      keys: server.keys,
+    };
+  }
+
+  #idAt(port: number | null): NodeId | null {
+    return this.#members().find((member) => member.port === port)?.id ?? null;
+  }
+}

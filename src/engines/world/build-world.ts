@@ -1,0 +1,55 @@
+/** Puts the parts of a world together, and starts its nodes. */
+
+import { memoryBudget, newClusterView } from '../../core/control/index.js';
+import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
+import { Journal } from './journal.js';
+import { MemberChanges } from './member-changes.js';
+import type { WorldPlan } from './options.js';
+import { Version1Replica } from './version-1-replica.js';
+import { WorldCluster } from './world-cluster.js';
+import { WorldNode } from './world-node.js';
+import { WorldOperator, type WorldParts } from './world-operator.js';
+import { OpenRequest } from './world-request.js';
+import { WorldTime } from './world-time.js';
+import { viewOfNode, WorldWatch } from './world-watch.js';
+
+/** `version` is that of the world's recipe. */
+export function buildWorld(
+  plan: WorldPlan,
+  version: number,
+): WorldParts & { readonly operator: WorldOperator } {
+  const { name, speed, seed, ids, latencyMs, reads, maxMemoryBytes } = plan;
+  const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = plan;
+  const { preVote, checkQuorum, fastFailover } = plan;
+  const options = {
+    ...defaultReplicaOptions,
+    ...{ electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs },
+    ...{ preVote, checkQuorum, fastFailover, maxMemoryBytes },
+    ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
+    ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
+    logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
+  };
+  const cluster = new WorldCluster(
+    { replicaClass: version === 1 ? Version1Replica : Replica, seed, latencyMs, reads, options },
+    {
+      turnTaken: (node, effects) => watch.turnTaken(node, effects),
+      turnEnded: ({ adminAnswers, answers }) => {
+        for (const { request, outcome } of answers) {
+          if (request instanceof OpenRequest) request.answer(outcome, cluster.nowMs);
+        }
+        for (const answer of adminAnswers) changes.answered(answer);
+        changes.proceed();
+      },
+      crashed: (node, error) => watch.lifeEnds(node, 'killed', error),
+    },
+  );
+  const journal = new Journal(newClusterView(name, speed, ids.map(viewOfNode)));
+  const watch = new WorldWatch(cluster, journal);
+  const changes = new MemberChanges(cluster);
+  const parts = { seed, cluster, journal, watch, changes, time: new WorldTime(cluster, journal) };
+  for (const [index, id] of ids.entries()) {
+    cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
+  }
+  for (const node of cluster.nodes.values()) watch.lifeBegins(node, true);
+  return { ...parts, operator: new WorldOperator(parts) };
+}

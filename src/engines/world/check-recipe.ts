@@ -1,0 +1,85 @@
+/** Checks a recipe from elsewhere before any of it is replayed. The world checks what the acts mean. */
+
+import {
+  badOption,
+  checkFormatVersion,
+  excessIn,
+  isWithin,
+  type ShapeLimits,
+} from '../../core/base/index.js';
+import { planWorld } from './options.js';
+import { actsMax, passedTimeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+
+/** The limits of the options, and of each act apart from its command. */
+export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };
+
+const hourMs = 3_600_000;
+
+/**
+ * Returns the latest moment that may be replayed. Heartbeats are most of the work, so the limit, which is given for the
+ * default heartbeat, is proportional to their interval.
+ */
+export function replayMsMaxOf({ options }: WorldRecipe, usualMsMax: number): number {
+  const share = planWorld(options).heartbeatIntervalMs / planWorld({}).heartbeatIntervalMs;
+  return Math.round(usualMsMax * share);
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when a replay would go beyond `msMax` */
+export function checkReplayTime(ms: number, msMax: number): void {
+  if (ms <= msMax) return;
+  const hours = Number((msMax / hourMs).toFixed(2));
+  throw badOption(
+    `the world has run for ${ms} ms; a replay covers at most ${msMax} ms (${hours} h)`,
+  );
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION, LETO_DATA_FOREIGN when a newer build made the recipe */
+export function checkRecipe(recipe: WorldRecipe): void {
+  if (!isObject(recipe)) throw notARecipeError();
+  const { version, options, acts, nowMs } = recipe;
+  if (version !== undefined && typeof version !== 'number') throw notARecipeError();
+  checkFormatVersion('this world', version, passedTimeVersion);
+  if (!isObject(options) || !Array.isArray(acts) || !isTime(nowMs)) throw notARecipeError();
+  const excess = excessIn(options, recipeShape);
+  if (excess !== null) throw badOption(`the options of the world have ${excess}`);
+  if (
+    !Object.values(options)
+      .flat()
+      .every((value) => value === null || typeof value !== 'object')
+  ) {
+    throw badOption('an option of the world is a number, a word, true, false or a pair of numbers');
+  }
+  if (acts.length > actsMax) {
+    throw badOption(`the world has ${acts.length} acts; it can have at most ${actsMax}`);
+  }
+  for (const [at, act] of acts.entries()) {
+    const flaw = flawOf(act);
+    if (flaw !== null) throw badOption(`act ${at + 1} of the world has ${flaw}`);
+  }
+}
+
+function flawOf(act: WorldAct): string | null {
+  if (!isObject(act) || !isTime(act.atMs)) return 'no valid time';
+  if ('intent' in act) return isObject(act.intent) ? excessIn(act, recipeShape) : 'no valid intent';
+  const { words, ...rest } = act;
+  if (typeof rest.node !== 'string' || !Array.isArray(words) || !words.every(isBytes)) {
+    return 'no valid command';
+  }
+  return excessIn(rest, recipeShape);
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function isTime(value: unknown): boolean {
+  return isWithin(value, 0, Number.POSITIVE_INFINITY);
+}
+
+function isBytes(word: unknown): boolean {
+  return typeof word === 'string' && !/[\u0100-\uffff]/.test(word);
+}
+
+function notARecipeError() {
+  return badOption('this is not the recipe of a world, which has options, acts and nowMs');
+}

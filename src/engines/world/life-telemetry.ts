@@ -1,0 +1,101 @@
+/** What one life of a node tells: the parts that a real node has too, on simulated time. */
+
+import type {
+  ClusterRows,
+  Ledger,
+  NodeEvent,
+  NodeReport,
+  TrafficReport,
+} from '../../core/control/index.js';
+import type { Message } from '../../core/raft/index.js';
+import type { Effects, Replica } from '../../core/replica/index.js';
+import {
+  ClientNews,
+  describeEntry,
+  LedgerWriter,
+  NodeNews,
+  RowWriter,
+  SentMessages,
+  SyncTimes,
+  toNodeReport,
+} from '../../core/telemetry/index.js';
+
+export class LifeTelemetry {
+  readonly clientNews: ClientNews;
+  readonly #replica: Replica;
+  readonly #nowMs: () => number;
+  readonly #ledgerWriter: LedgerWriter;
+  readonly #rowWriter: RowWriter;
+  readonly #news: NodeNews;
+  readonly #sent: SentMessages;
+  readonly #syncTimes = new SyncTimes();
+  #lastReport = '';
+
+  /** `nowMs` reads the simulated time, and `watchedMs` is that of who watches. `takeOrder` counts across all nodes. */
+  constructor(
+    ledger: Ledger,
+    replica: Replica,
+    rows: ClusterRows,
+    nowMs: () => number,
+    watchedMs: number,
+    takeOrder: () => number,
+  ) {
+    this.clientNews = new ClientNews(replica, takeOrder, false);
+    this.#replica = replica;
+    this.#nowMs = nowMs;
+    const describe = (entry: Parameters<typeof describeEntry>[0]) => describeEntry(entry, false);
+    this.#ledgerWriter = new LedgerWriter(ledger, replica.raftState, nowMs, describe);
+    this.#rowWriter = new RowWriter(rows);
+    this.#news = new NodeNews(nowMs);
+    this.#sent = new SentMessages(watchedMs);
+  }
+
+  /** Must be called before anything of a turn leaves the node. Returns the events of the turn. */
+  turnTaken(effects: Effects): readonly NodeEvent[] {
+    this.#ledgerWriter.turnTaken(this.#replica, effects);
+    for (const { request, outcome } of effects.answers)
+      this.clientNews.requests.end(request, outcome);
+    return this.#news.take(this.#replica.raftState, effects);
+  }
+
+  messageSent(message: Message, isLost: boolean): void {
+    this.#sent.add(message, isLost);
+  }
+
+  synced(ms: number): void {
+    this.#syncTimes.add(ms);
+  }
+
+  writeRow(): void {
+    this.#rowWriter.write(this.#replica.raftState);
+  }
+
+  get hasUnreportedMessages(): boolean {
+    return this.#sent.hasUnreported;
+  }
+
+  takeTraffic(watchedMs: number): TrafficReport | null {
+    return this.#sent.takeReport(watchedMs);
+  }
+
+  report(clients: number): NodeReport {
+    const { store, sessions } = this.#replica.machine;
+    const counts = {
+      keys: store.size,
+      usedBytes: store.usedBytes,
+      clients,
+      sessions: sessions.size,
+      syncMsP99: this.#syncTimes.p99Ms,
+    };
+    return toNodeReport(this.#replica.raftState, counts, this.#nowMs());
+  }
+
+  /** Returns the report if it differs from the last one that was taken. */
+  takeReport(clients: number): NodeReport | null {
+    const report = this.report(clients);
+    const text = JSON.stringify(report);
+    if (text === this.#lastReport) return null;
+    this.#lastReport = text;
+    return report;
+  }
+}

@@ -1,0 +1,108 @@
+/** The links of a world, with the faults that users give them, and the messages on their way. */
+
+import type { Prng } from '../../core/base/index.js';
+import type { FaultyLink } from '../../core/control/index.js';
+import type { Message, NodeId } from '../../core/raft/index.js';
+import { linkPrng } from './seeds.js';
+import type { VirtualNode } from './virtual-node.js';
+
+/** A message on its way. */
+export interface LinkMessage {
+  readonly number: number;
+  readonly message: Message;
+  readonly sentAtMs: number;
+  dueAtMs: number;
+  /** True when a fault of the link has lost it. It is shown until it would have arrived. */
+  isLost: boolean;
+}
+
+interface Link {
+  readonly prng: Prng;
+  lastDueMs: number;
+}
+
+/** The most messages on their way. Further ones are lost, as on any network. */
+const flightsMax = 10_000;
+
+/** All times are simulated milliseconds. */
+export class Links {
+  readonly #seed: number;
+  readonly #latencyMs: readonly [min: number, max: number];
+  readonly #links = new Map<string, Link>();
+  #faults: ReadonlyMap<string, FaultyLink> = new Map();
+  readonly #flights = new Map<number, LinkMessage>();
+  #lastNumber = 0;
+
+  /** `latencyMs` is how long a message takes on a healthy link. */
+  constructor(seed: number, latencyMs: readonly [min: number, max: number]) {
+    this.#seed = seed;
+    this.#latencyMs = latencyMs;
+  }
+
+  /** The messages on their way, in the order in which they were sent. */
+  get flights(): Iterable<LinkMessage> {
+    return this.#flights.values();
+  }
+
+  /** Replaces all faults. A cut also loses the messages on their way. */
+  setFaults(links: readonly FaultyLink[]): void {
+    this.#faults = new Map(links.map((link) => [nameOf(link), link]));
+    for (const flight of this.#flights.values()) {
+      if (this.#faults.get(nameOf(flight.message))?.cut) flight.isLost = true;
+    }
+  }
+
+  send(message: Message, from: VirtualNode, to: VirtualNode, nowMs: number): LinkMessage {
+    const link = this.#linkOf(message, from, to);
+    const fault = this.#faults.get(nameOf(message));
+    const [min, max] = this.#latencyMs;
+    const luck = link.prng.next();
+    let dueAtMs = nowMs + min + link.prng.next() * (max - min);
+    if (fault) dueAtMs += fault.delayMs + link.prng.next() * fault.jitterMs;
+    // A connection keeps the order of its messages. Jitter is there to break it.
+    if (!fault?.jitterMs) dueAtMs = Math.max(dueAtMs, link.lastDueMs);
+    link.lastDueMs = dueAtMs;
+    const isLost = fault !== undefined && (fault.cut || luck < fault.drop);
+    this.#lastNumber += 1;
+    const flight = { number: this.#lastNumber, message, sentAtMs: nowMs, dueAtMs, isLost };
+    if (this.#flights.size < flightsMax) this.#flights.set(flight.number, flight);
+    return flight;
+  }
+
+  /** Ends the way of a message that is due now. Null when it was delayed or has ended before. */
+  arrive(number: number, nowMs: number): LinkMessage | null {
+    const flight = this.#flights.get(number);
+    if (!flight || flight.dueAtMs > nowMs) return null;
+    this.#flights.delete(number);
+    return flight;
+  }
+
+  find(number: number): LinkMessage | undefined {
+    return this.#flights.get(number);
+  }
+
+  /** Puts a message behind all others on their way. */
+  delay(flight: LinkMessage): void {
+    for (const { dueAtMs } of this.#flights.values()) {
+      flight.dueAtMs = Math.max(flight.dueAtMs, dueAtMs);
+    }
+  }
+
+  #linkOf(ends: Ends, from: VirtualNode, to: VirtualNode): Link {
+    const name = nameOf(ends);
+    const known = this.#links.get(name);
+    if (known) return known;
+    const link = { prng: linkPrng(this.#seed, from.index, to.index), lastDueMs: 0 };
+    this.#links.set(name, link);
+    return link;
+  }
+}
+
+interface Ends {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+function nameOf({ from, to }: Ends): string {
+  return `${from} ${to}`;
+}

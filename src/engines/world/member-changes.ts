@@ -1,0 +1,77 @@
+/** Admin commands of users. They are for the leader, and are carried out one at a time (4.1). */
+
+import type { LetoError } from '../../core/base/index.js';
+import {
+  type AdminCommand,
+  type AdminOutcome,
+  adminError,
+  adminLateError,
+  adminMsMax,
+} from '../../core/control/index.js';
+import type { AdminAnswer, AdminRequest } from '../../core/replica/index.js';
+import type { WorldCluster } from './world-cluster.js';
+import type { WorldNode } from './world-node.js';
+
+interface MemberChange {
+  readonly command: AdminCommand;
+  readonly untilMs: number;
+  /** Called when the command has taken effect, or with the reason why not. */
+  readonly onEnd: (error: LetoError | null) => void;
+}
+
+/** A request to one life of a leader, which ends with that life. */
+interface Asked {
+  readonly request: AdminRequest;
+  readonly node: WorldNode;
+  readonly life: number;
+}
+
+export class MemberChanges {
+  readonly #cluster: WorldCluster;
+  #waiting: MemberChange[] = [];
+  #asked: Asked | null = null;
+  #askedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(cluster: WorldCluster) {
+    this.#cluster = cluster;
+  }
+
+  add(command: AdminCommand, onEnd: MemberChange['onEnd']): void {
+    this.#waiting.push({ command, untilMs: this.#cluster.nowMs + adminMsMax, onEnd });
+    this.proceed();
+  }
+
+  /** Must be called after each turn. Asks the leader, and the next one when the leader has changed. */
+  proceed(): void {
+    const [change] = this.#waiting;
+    if (!change) return;
+    const { nowMs } = this.#cluster;
+    if (nowMs >= change.untilMs) this.#end(adminLateError(change.command));
+    if (this.#asked && this.#asked.node.life !== this.#asked.life) this.#asked = null;
+    // A leader that refused has a reason that passes, but not at the same instant.
+    if (this.#asked || nowMs <= this.#askedAtMs) return;
+    const leader = this.#cluster.leader;
+    if (!leader) return;
+    const request = { command: change.command };
+    this.#asked = { request, node: leader, life: leader.life };
+    this.#askedAtMs = nowMs;
+    this.#cluster.submit(leader, { type: 'admin', request });
+  }
+
+  answered({ request, outcome }: AdminAnswer): void {
+    if (request !== this.#asked?.request) return;
+    this.#asked = null;
+    if (outcome.type !== 'notLeader') this.#end(errorOf(request.command, outcome));
+  }
+
+  #end(error: LetoError | null): void {
+    this.#asked = null;
+    const change = this.#waiting.shift();
+    change?.onEnd(error);
+    this.proceed();
+  }
+}
+
+function errorOf(command: AdminCommand, outcome: AdminOutcome): LetoError | null {
+  return outcome.type === 'done' ? null : adminError(command, outcome);
+}

@@ -1,0 +1,81 @@
+/** The options of a world. A real cluster has the same ones, apart from the first two (core/control/setup/options.ts). */
+
+import { badOption, isWithin } from '../../core/base/index.js';
+import {
+  type ClusterOptions,
+  type ClusterPlan,
+  checkOptionNames,
+  checkPair,
+  planCluster,
+} from '../../core/control/index.js';
+import { seedsMax } from './seeds.js';
+
+/** Each option has a default. */
+export interface WorldOptions
+  extends Pick<
+    ClusterOptions,
+    | 'nodes'
+    | 'electionTimeoutMs'
+    | 'heartbeatMs'
+    | 'failover'
+    | 'preVote'
+    | 'checkQuorum'
+    | 'reads'
+    | 'maxMemoryBytes'
+    | 'speed'
+  > {
+  /** The seed of all random choices: a whole number from 0 to 4294967295, by default 1. */
+  readonly seed?: number;
+  /** How long a message takes on a healthy link, in simulated milliseconds: by default 9 to 12. */
+  readonly latencyMs?: readonly [min: number, max: number];
+  /** @internal */
+  readonly oneEntryPerMessage?: boolean;
+  /** @internal */
+  readonly logTail?: boolean;
+}
+
+export interface WorldPlan extends ClusterPlan {
+  readonly seed: number;
+  readonly latencyMs: readonly [min: number, max: number];
+}
+
+/**
+ * Slow enough to be seen at a tenth of the speed. The slowest message takes less than one and a half times
+ * as long as the fastest, so that aligned timers split the vote.
+ */
+const defaultLatencyMs = [9, 12] as const;
+const latencyMsMax = 10_000;
+
+const optionNames = Object.keys({
+  nodes: true,
+  seed: true,
+  latencyMs: true,
+  electionTimeoutMs: true,
+  heartbeatMs: true,
+  failover: true,
+  preVote: true,
+  checkQuorum: true,
+  oneEntryPerMessage: true,
+  logTail: true,
+  reads: true,
+  maxMemoryBytes: true,
+  speed: true,
+} satisfies Record<keyof WorldOptions, true>);
+
+/**
+ * Checks the options and fills in the defaults.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function planWorld(given: WorldOptions): WorldPlan {
+  checkOptionNames(given, optionNames);
+  const { seed = 1, latencyMs = defaultLatencyMs, ...options } = given;
+  if (!Number.isInteger(seed) || seed < 0 || seed >= seedsMax) {
+    throw badOption(`seed is ${seed}; it must be a whole number from 0 to ${seedsMax - 1}`);
+  }
+  const [min, max] = checkPair('latency', latencyMs);
+  if (!(min > 0 && isWithin(min, 0, max) && isWithin(max, min, latencyMsMax))) {
+    const message = `latency is ${min}-${max} ms; it must rise, from above 0 to ${latencyMsMax}`;
+    throw badOption(message);
+  }
+  return { ...planCluster(options), seed, latencyMs };
+}

@@ -1,0 +1,55 @@
+/** Hands a command of a client to a node. */
+
+import {
+  errorReply,
+  findCommand,
+  hasRightArity,
+  type Reply,
+  unknownCommand,
+  wrongArity,
+} from '../../core/kv/index.js';
+import type { WorldCluster } from './world-cluster.js';
+import type { WorldNode } from './world-node.js';
+import {
+  OpenRequest,
+  type RequestOptions,
+  WorldClient,
+  WorldConnection,
+  type WorldRequest,
+} from './world-request.js';
+
+const unreachableReply = errorReply('ERR the node does not run: no connection');
+/** The first port of clients, which biographies name. */
+const clientPortMin = 50_000;
+
+/** Returns the request, which is settled already when no live node has it. */
+export function sendRequest(
+  cluster: WorldCluster,
+  node: WorldNode,
+  words: readonly string[],
+  options: RequestOptions,
+): WorldRequest {
+  const { nowMs } = cluster;
+  const [name = '', ...args] = words;
+  const settled = (state: WorldRequest['state'], reply: Reply): WorldRequest => {
+    return { node: node.id, words, sentAtMs: nowMs, answeredAtMs: nowMs, state, reply };
+  };
+  if (node.replica === null) return settled('refused', unreachableReply);
+  const spec = findCommand(name);
+  if (!spec) return settled('done', unknownCommand(name, args));
+  if (!hasRightArity(spec.arity, args.length)) return settled('done', wrongArity(spec.name));
+  node.connection ??= new WorldConnection(clientPortMin + node.life);
+  const client = new WorldClient(node.connection, options.reads ?? cluster.reads);
+  const request = new OpenRequest(
+    node.id,
+    words,
+    { spec, args },
+    client,
+    options.session ?? null,
+    nowMs,
+  );
+  node.openRequests.add(request);
+  node.telemetry?.clientNews.requests.add(request);
+  cluster.deliver(node, { type: 'request', request });
+  return request;
+}

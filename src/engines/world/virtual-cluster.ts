@@ -1,0 +1,108 @@
+/**
+ * Runs nodes in simulated time: an event gives a node its inputs, and the effects that the node returns
+ * become new events. What a turn does with the effects, and what may go wrong, is up to the subclass:
+ * world-cluster.ts for the world that ships, and test/core/sim for the simulator of the tests.
+ */
+
+import type { ChunkRequest, Persist } from '../../core/raft/index.js';
+import type { Input, Replica } from '../../core/replica/index.js';
+import { EventQueue, type Scheduled } from './event-queue.js';
+import { nodeIdOf, type VirtualNode } from './virtual-node.js';
+
+/** The events that every cluster has. */
+type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'chunk' | 'peerLost';
+
+/** `Kind` has the events that a subclass adds. */
+export abstract class VirtualCluster<Node extends VirtualNode, Kind extends string = never> {
+  readonly queue = new EventQueue<Node, NodeEventKind | Kind>();
+  /** The simulated time in milliseconds, from 0. */
+  nowMs = 0;
+
+  /** Hands the node its inputs, takes its effects and carries them out. */
+  protected abstract takeTurn(node: Node, replica: Replica): void;
+  /** Schedules the event `tick` for the replica's next deadline. */
+  protected abstract scheduleTick(node: Node, replica: Replica): void;
+  /** Returns how long a turn has kept the node busy. */
+  protected abstract busyMsAfter(node: Node): number;
+  /** Handles the arrival of a message. */
+  protected abstract receive(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void;
+
+  /** Gives the node an input, which it handles when it is not busy. */
+  deliver(node: Node, input: Input): void {
+    if (node.replica !== null && node.offer(input)) this.maybeTakeTurn(node);
+  }
+
+  /** Begins a write, which is synced after `ms`. */
+  write(node: Node, persist: Persist, ms: number): void {
+    this.queue.add(this.nowMs + ms, 'written', node, node.disk.begin(persist));
+  }
+
+  /** Reads a chunk of the snapshot in force, which takes `ms`. */
+  read(node: Node, request: ChunkRequest, ms: number): void {
+    this.queue.add(this.nowMs + ms, 'chunk', node, node.life, null, request);
+  }
+
+  /** Runs an event of a node. */
+  protected dispatch(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
+    const { kind, detail } = event;
+    if (kind === 'message') this.receive(event, node);
+    else if (kind === 'written') this.#completeWrite(node, detail);
+    else if (kind === 'peerLost') this.#losePeer(node, detail);
+    // All other events belong to one life of the node.
+    else if (detail === node.life) this.continueLife(event, node);
+  }
+
+  protected continueLife(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
+    const { kind, chunkRequest: request, atMs } = event;
+    if (kind === 'tick') this.#maybeTick(node, atMs);
+    else if (kind === 'chunk' && request !== null) {
+      this.deliver(node, { type: 'chunk', request, chunk: node.disk.chunkOf(request) });
+    } else if (node.hasInput || node.hasMore) this.maybeTakeTurn(node);
+  }
+
+  protected maybeTakeTurn(node: Node): void {
+    const { replica } = node;
+    if (replica === null || this.nowMs < node.busyUntilMs) return;
+    this.takeTurn(node, replica);
+    if (node.replica === replica) this.scheduleTick(node, replica);
+    const busyMs = this.busyMsAfter(node);
+    if (busyMs > 0) this.keepBusy(node, this.nowMs + busyMs);
+    else if (node.hasMore) this.queue.add(this.nowMs, 'wake', node, node.life);
+  }
+
+  protected keepBusy(node: Node, untilMs: number): void {
+    if (untilMs <= node.busyUntilMs) return;
+    node.busyUntilMs = untilMs;
+    this.queue.add(untilMs, 'wake', node, node.life);
+  }
+
+  /** Completes the write in progress. */
+  protected finishWrite(node: Node): void {
+    node.disk.finish();
+  }
+
+  /** Runs the timers of the replica. */
+  protected tick(node: Node, replica: Replica): void {
+    this.deliver(node, { type: 'tick' });
+    if (node.replica === replica) this.scheduleTick(node, replica);
+  }
+
+  /** An earlier event may have moved the tick. */
+  #maybeTick(node: Node, atMs: number): void {
+    const { replica } = node;
+    if (replica === null || atMs !== node.tickAtMs) return;
+    node.tickAtMs = Number.POSITIVE_INFINITY;
+    this.tick(node, replica);
+  }
+
+  /** A crash may have lost the write. */
+  #completeWrite(node: Node, number: number): void {
+    if (number !== node.disk.writeNumber) return;
+    this.finishWrite(node);
+    this.deliver(node, { type: 'persisted' });
+  }
+
+  #losePeer(node: Node, peer: number): void {
+    if (node.index !== peer) this.deliver(node, { type: 'peerLost', peer: nodeIdOf(peer) });
+  }
+}

@@ -1,0 +1,81 @@
+/** A simulated node outside its replica: its disk, and the inputs that wait for its next turn. */
+
+import {
+  type Configuration,
+  type MemoryDisk,
+  type NodeId,
+  newMemoryDisk,
+  nodeId,
+} from '../../core/raft/index.js';
+import type { Input, Replica } from '../../core/replica/index.js';
+
+/** The largest number of messages that wait for a paused or busy node. Further ones are lost. */
+const inboxMessagesMax = 200;
+
+/** A node, and the replica that runs on it while the node is alive. */
+export class VirtualNode {
+  readonly index: number;
+  readonly id: NodeId;
+  disk: MemoryDisk;
+  replica: Replica | null = null;
+  /** Counts the lives of the node. Events of an earlier life are dropped. */
+  life = 0;
+  /** The node is busy or paused until then, and handles no input. */
+  busyUntilMs = 0;
+  /** When the node's next tick comes. */
+  tickAtMs = Number.POSITIVE_INFINITY;
+  /** True when effects are ready that the last turn did not take. */
+  hasMore = false;
+  #inbox: Input[] = [];
+  #inboxMessages = 0;
+  #hasTick = false;
+
+  /** `configuration` has the members that the node knows before its first life. */
+  constructor(index: number, configuration: Configuration) {
+    this.index = index;
+    this.id = nodeIdOf(index);
+    this.disk = newMemoryDisk(configuration);
+  }
+
+  get hasInput(): boolean {
+    return this.#inbox.length > 0;
+  }
+
+  /** Ends the life of the node. Only its disk survives. */
+  die(): void {
+    this.replica = null;
+    this.life += 1;
+    this.busyUntilMs = 0;
+    this.tickAtMs = Number.POSITIVE_INFINITY;
+    this.hasMore = false;
+    this.takeInbox();
+  }
+
+  /** Adds an input to the inbox. Returns false when the input is dropped. */
+  offer(input: Input): boolean {
+    if (input.type === 'tick') {
+      if (this.#hasTick) return false;
+      this.#hasTick = true;
+    } else if (input.type === 'message') {
+      if (this.#inboxMessages >= inboxMessagesMax) return false;
+      this.#inboxMessages += 1;
+    }
+    this.#inbox.push(input);
+    return true;
+  }
+
+  takeInbox(): Input[] {
+    const inputs = this.#inbox;
+    this.#inbox = [];
+    this.#inboxMessages = 0;
+    this.#hasTick = false;
+    return inputs;
+  }
+}
+
+/** The configuration of a node that belongs to no cluster. */
+export const noMembers: Configuration = { voters: [], learners: [] };
+
+export function nodeIdOf(index: number): NodeId {
+  return nodeId(`n${index + 1}`);
+}

@@ -1,0 +1,294 @@
+/**
+ * The machinery of a world: replicas whose links and disks work until a user breaks them. What users
+ * want, and what they are shown, is in world.ts.
+ */
+
+import { type ErrorData, toErrorData } from '../../core/base/index.js';
+import { diskErrorTexts, diskFailedError } from '../../core/control/index.js';
+import type { Message, NodeId, Persist, ReadMode } from '../../core/raft/index.js';
+import {
+  type Effects,
+  type Input,
+  machineOn,
+  type Replica,
+  type ReplicaOptions,
+} from '../../core/replica/index.js';
+import type { Scheduled } from './event-queue.js';
+import { type LinkMessage, Links } from './links.js';
+import { lifeSeed } from './seeds.js';
+import { VirtualCluster } from './virtual-cluster.js';
+import type { Work } from './work.js';
+import type { WorldNode } from './world-node.js';
+import type { OpenRequest } from './world-request.js';
+
+interface ClusterSettings {
+  /** The class of the replicas, which depends on the version of the recipe. */
+  readonly replicaClass: typeof Replica;
+  readonly seed: number;
+  readonly latencyMs: readonly [min: number, max: number];
+  readonly reads: ReadMode;
+  readonly options: Omit<ReplicaOptions, 'id' | 'prngSeed'>;
+}
+
+/** Told what happens at the nodes. */
+interface ClusterListener {
+  /** Called before anything of a turn leaves the node. */
+  turnTaken(node: WorldNode, effects: Effects): void;
+  /** Called when all effects of a turn are on their way. */
+  turnEnded(effects: Effects): void;
+  /** The node ends by itself. */
+  crashed(node: WorldNode, error: ErrorData): void;
+}
+
+/** How long a disk takes for a write, or for reading a chunk of a snapshot. */
+const diskMs = { min: 0.5, max: 1.5 } as const;
+
+/** A timer that is still due after a turn gets another one so much later. */
+const overdueMs = 1;
+
+/** The shortest time that `pass` lets pass. */
+const instantMs = 0.001;
+
+type WorldEvent = Scheduled<WorldNode, string>;
+
+/** All times are simulated milliseconds. */
+export class WorldCluster extends VirtualCluster<WorldNode> {
+  readonly nodes = new Map<NodeId, WorldNode>();
+  readonly links: Links;
+  /** How clients read. */
+  readonly reads: ReadMode;
+  readonly #replicaClass: typeof Replica;
+  readonly #seed: number;
+  readonly #options: ClusterSettings['options'];
+  readonly #listener: ClusterListener;
+
+  constructor(settings: ClusterSettings, listener: ClusterListener) {
+    super();
+    const { replicaClass, seed, latencyMs, reads, options } = settings;
+    this.#replicaClass = replicaClass;
+    this.#seed = seed;
+    this.reads = reads;
+    this.links = new Links(seed, latencyMs);
+    this.#options = { ...options, peersRunSameVersion: true };
+    this.#listener = listener;
+  }
+
+  /** The nodes that neither are dead nor paused. */
+  get running(): readonly WorldNode[] {
+    return [...this.nodes.values()].filter(({ state }) => state === 'running');
+  }
+
+  /** The running leader of the highest term: a deposed leader may not know that it is. */
+  get leader(): WorldNode | null {
+    const termOf = ({ replica }: WorldNode) => replica?.raftState.currentTerm ?? 0;
+    const leaders = this.running.filter(({ replica }) => replica?.raftState.leadership);
+    return leaders.reduce<WorldNode | null>(
+      (best, node) => (best && termOf(best) >= termOf(node) ? best : node),
+      null,
+    );
+  }
+
+  /** Gives the node an input for a turn of its own, also when a turn is in progress. */
+  submit(node: WorldNode, input: Input): void {
+    if (node.replica !== null && node.offer(input)) {
+      this.queue.add(this.nowMs, 'wake', node, node.life);
+    }
+  }
+
+  /** Begins a life from what the disk of the node holds. */
+  begin(node: WorldNode): Replica {
+    const options = { ...this.#options, id: node.id, prngSeed: lifeSeed(this.#seed, node) };
+    const replica = new this.#replicaClass(
+      options,
+      node.disk.load(),
+      this.nowMs,
+      machineOn(node.disk),
+    );
+    node.replica = replica;
+    this.scheduleTick(node, replica);
+    return replica;
+  }
+
+  /** Ends the life of a node at once. The others notice that their connection to it breaks. */
+  end(node: WorldNode): void {
+    for (const request of node.openRequests) request.lose(this.nowMs);
+    node.openRequests.clear();
+    node.die();
+    for (const peer of this.nodes.values()) {
+      if (peer !== node) this.queue.add(this.nowMs, 'peerLost', peer, node.index);
+    }
+  }
+
+  /** Keeps the node from handling anything until `resume`. */
+  pause(node: WorldNode): void {
+    node.isPaused = true;
+    node.busyUntilMs = Number.POSITIVE_INFINITY;
+  }
+
+  resume(node: WorldNode): void {
+    node.isPaused = false;
+    node.busyUntilMs = this.nowMs;
+    this.deliver(node, { type: 'tick' });
+  }
+
+  /** Runs everything that is due until then. */
+  runUntil(untilMs: number): void {
+    while (this.queue.nextAtMs <= untilMs) this.#runNext();
+    this.nowMs = Math.max(this.nowMs, untilMs);
+  }
+
+  /** Does what `runUntil` does, and yields the time after each event. */
+  *runningUntil(untilMs: number): Work<void, number> {
+    while (this.queue.nextAtMs <= untilMs) {
+      this.#runNext();
+      yield this.nowMs;
+    }
+    this.runUntil(untilMs);
+  }
+
+  /** Runs events until `count` messages have arrived or timers have expired, and yields the time after each. */
+  *stepping(count: number): Work<void, number> {
+    for (let taken = 0; taken < count && this.queue.size > 0; ) {
+      if (this.#runNext()) taken += 1;
+      yield this.nowMs;
+    }
+  }
+
+  /** Lets disks and nodes work for at most `ms`, and stops short of the next arrival or timer. */
+  pass(ms: number): void {
+    const endMs = this.nowMs + ms;
+    const limitMs = () => Math.min(endMs, this.#nextHeldAtMs() - instantMs);
+    while (this.nowMs + instantMs <= limitMs()) {
+      this.runUntil(Math.min(limitMs(), Math.max(this.queue.nextAtMs, this.nowMs + instantMs)));
+    }
+  }
+
+  #nextHeldAtMs(): number {
+    const arrivals = [...this.links.flights].filter(
+      ({ isLost, message }) => !isLost && this.nodes.get(message.to)?.state === 'running',
+    );
+    return Math.min(
+      ...arrivals.map(({ dueAtMs }) => dueAtMs),
+      ...this.running.map((node) => this.timerAtMs(node)),
+    );
+  }
+
+  /** Lets a message arrive now. */
+  run(flight: LinkMessage): void {
+    flight.dueAtMs = this.nowMs;
+    this.#arrive(flight.number);
+  }
+
+  /** Lets a message arrive after all others that are on their way. */
+  delay(flight: LinkMessage): void {
+    this.links.delay(flight);
+    const to = this.nodes.get(flight.message.to);
+    if (to) this.queue.add(flight.dueAtMs, 'message', to, flight.number);
+  }
+
+  /** When the next timer of the node expires. Infinity while it does not run. */
+  timerAtMs({ state, replica }: WorldNode): number {
+    return state === 'running' && replica ? replica.nextDeadlineMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Moves the time on to the next timer of a running node, and lets it expire before all else. */
+  runTimer(node: WorldNode): void {
+    this.nowMs = Math.max(this.nowMs, this.timerAtMs(node));
+    this.deliver(node, { type: 'tick' });
+  }
+
+  protected override takeTurn(node: WorldNode, replica: Replica): void {
+    const effects = this.#effectsOf(node, replica);
+    if (!effects) return;
+    node.hasMore = effects.hasMore;
+    this.#listener.turnTaken(node, effects);
+    for (const message of effects.messages) this.#send(node, message);
+    for (const request of effects.chunkRequests) this.read(node, request, this.#drawDiskMs(node));
+    for (const { request } of effects.answers) node.openRequests.delete(request as OpenRequest);
+    this.#listener.turnEnded(effects);
+    if (effects.persist) this.#persist(node, effects.persist);
+  }
+
+  /**
+   * Returns null when the node has crashed. After a disk has lied, the log of a node may contradict what the
+   * others know to be committed, and Raft goes no further then.
+   */
+  #effectsOf(node: WorldNode, replica: Replica): Effects | null {
+    try {
+      replica.handle({ type: 'clock', nowMs: this.nowMs });
+      // After a pause the election timer has expired while heartbeats wait, and those count first.
+      for (const input of node.takeInbox()) if (input.type !== 'tick') replica.handle(input);
+      if (replica.nextDeadlineMs <= this.nowMs) replica.handle({ type: 'tick' });
+      return replica.takeEffects();
+    } catch (error) {
+      this.#listener.crashed(node, toErrorData(error));
+      return null;
+    }
+  }
+
+  /** A timer that has been put off meanwhile needs no turn. `resume` looks at those of a paused node. */
+  protected override tick(node: WorldNode, replica: Replica): void {
+    if (node.isPaused) return;
+    if (replica.nextDeadlineMs <= this.nowMs) super.tick(node, replica);
+    else this.scheduleTick(node, replica);
+  }
+
+  /** An earlier tick stays. It is put off when it comes. */
+  protected override scheduleTick(node: WorldNode, { nextDeadlineMs }: Replica): void {
+    const atMs = nextDeadlineMs > this.nowMs ? nextDeadlineMs : this.nowMs + overdueMs;
+    if (atMs >= node.tickAtMs || atMs === Number.POSITIVE_INFINITY) return;
+    node.tickAtMs = atMs;
+    this.queue.add(atMs, 'tick', node, node.life);
+  }
+
+  protected override busyMsAfter(): number {
+    return 0;
+  }
+
+  protected override receive({ detail: number }: WorldEvent): void {
+    this.#arrive(number);
+  }
+
+  #arrive(number: number): void {
+    const flight = this.links.arrive(number, this.nowMs);
+    const to = flight && this.nodes.get(flight.message.to);
+    if (to && !flight.isLost) this.deliver(to, { type: 'message', message: flight.message });
+  }
+
+  #send(node: WorldNode, message: Message): void {
+    const to = this.nodes.get(message.to);
+    if (!to) return;
+    const flight = this.links.send(message, node, to, this.nowMs);
+    node.telemetry?.messageSent(message, flight.isLost);
+    this.queue.add(flight.dueAtMs, 'message', to, flight.number);
+  }
+
+  #persist(node: WorldNode, persist: Persist): void {
+    const { diskFault: fault } = node;
+    if (fault.type === 'full' || fault.type === 'failing') {
+      const error = diskFailedError(`the disk of ${node.id}`, diskErrorTexts[fault.type]);
+      this.#listener.crashed(node, toErrorData(error));
+      return;
+    }
+    const ms = this.#drawDiskMs(node);
+    node.telemetry?.synced(ms);
+    this.write(node, persist, ms);
+  }
+
+  #drawDiskMs({ diskFault, diskPrng }: WorldNode): number {
+    const extraMs = diskFault.type === 'slow' ? diskFault.delayMs : 0;
+    return extraMs + diskMs.min + diskPrng.next() * (diskMs.max - diskMs.min);
+  }
+
+  /** Runs the next event. Returns true when a message has arrived or a timer has expired. */
+  #runNext(): boolean {
+    const event = this.queue.take();
+    if (!event?.node) return false;
+    this.nowMs = Math.max(this.nowMs, event.atMs);
+    const { kind, node, detail } = event;
+    const isTimer = kind === 'tick' && this.timerAtMs(node) <= this.nowMs;
+    const isArrival = kind === 'message' && this.links.find(detail)?.isLost === false;
+    this.dispatch(event, node);
+    return isTimer || isArrival;
+  }
+}

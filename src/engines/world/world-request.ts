@@ -1,0 +1,150 @@
+/** The command of a client to one node of a world, and what became of it. */
+
+import { isWithin, LetoError, unreachable } from '../../core/base/index.js';
+import { checkOptionNames } from '../../core/control/index.js';
+import {
+  type Command,
+  errorReply,
+  type Reply,
+  type SessionSerial,
+  sessionIdBytesMax,
+} from '../../core/kv/index.js';
+import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
+import {
+  failureText,
+  type Outcome,
+  type Request,
+  type RequestClient,
+} from '../../core/replica/index.js';
+
+/**
+ * `pending`: the node has not answered. `done`: it has replied, possibly with an error.
+ * `refused`: the command did not and will not take effect. `uncertain`: a write may or may not take effect.
+ */
+type RequestState = 'pending' | 'done' | 'refused' | 'uncertain';
+
+/** What a client sees of its command. It changes as time advances. Times are simulated milliseconds. */
+export interface WorldRequest {
+  readonly node: NodeId;
+  /** The name of the command and its arguments, one byte per character. */
+  readonly words: readonly string[];
+  readonly sentAtMs: number;
+  /** Null while the command is pending. */
+  readonly answeredAtMs: number | null;
+  readonly state: RequestState;
+  /** What a real node would reply. Null while the command is pending. */
+  readonly reply: Reply | null;
+}
+
+/** How a command is sent. Each part has a default. */
+export interface RequestOptions {
+  /** The guarantee behind a read, instead of that of the world. */
+  readonly reads?: ReadMode;
+  /** Makes a write take effect once, however often it is sent with this id and serial (6.3). */
+  readonly session?: SessionSerial;
+}
+
+const readModes: readonly unknown[] = ['linearizable', 'lease', 'local'] satisfies ReadMode[];
+
+/**
+ * What a real node refuses when it reads RAFT SESSION and RAFT READS would end the life of a simulated one.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkRequestOptions(options: RequestOptions): void {
+  checkOptionNames(options, ['reads', 'session']);
+  const { reads, session } = options;
+  if (reads !== undefined && !readModes.includes(reads)) {
+    const message = `reads is ${reads}; it must be one of ${readModes.join(', ')}`;
+    throw new LetoError('LETO_BAD_OPTION', message);
+  }
+  if (!session) return;
+  const { id, serial } = session;
+  const isId = typeof id === 'string' && isWithin(id.length, 1, sessionIdBytesMax);
+  if (isId && Number.isSafeInteger(serial) && serial >= 0) return;
+  const message = `a session needs an id of 1 to ${sessionIdBytesMax} bytes and a whole number as serial`;
+  throw new LetoError('LETO_BAD_OPTION', message);
+}
+
+/** The one connection of clients to a life of a node. */
+export class WorldConnection {
+  lastWriteIndex = 0 as LogIndex;
+
+  /** `port` names the connection in the biographies of entries. */
+  constructor(readonly port: number) {}
+}
+
+/** The connection as the replica knows it, for one command. */
+export class WorldClient implements RequestClient {
+  readonly #connection: WorldConnection;
+
+  constructor(
+    connection: WorldConnection,
+    readonly readMode: ReadMode,
+  ) {
+    this.#connection = connection;
+  }
+
+  get port(): number {
+    return this.#connection.port;
+  }
+
+  get lastWriteIndex(): LogIndex {
+    return this.#connection.lastWriteIndex;
+  }
+
+  set lastWriteIndex(index: LogIndex) {
+    this.#connection.lastWriteIndex = index;
+  }
+}
+
+/** A request that a node has taken. */
+export class OpenRequest implements WorldRequest, Request {
+  answeredAtMs: number | null = null;
+  state: RequestState = 'pending';
+  reply: Reply | null = null;
+
+  constructor(
+    readonly node: NodeId,
+    readonly words: readonly string[],
+    readonly command: Command,
+    readonly client: WorldClient,
+    readonly session: SessionSerial | null,
+    readonly sentAtMs: number,
+  ) {}
+
+  answer(outcome: Outcome, atMs: number): void {
+    [this.state, this.reply] = answerOf(outcome);
+    this.answeredAtMs = atMs;
+  }
+
+  /** The node has died, and with it the connection. */
+  lose(atMs: number): void {
+    this.state = this.command.spec.kind === 'write' ? 'uncertain' : 'refused';
+    this.reply = errorReply('ERR the connection to the node was lost');
+    this.answeredAtMs = atMs;
+  }
+}
+
+function answerOf(outcome: Outcome): [RequestState, Reply] {
+  switch (outcome.type) {
+    case 'notLeader': {
+      const { leader } = outcome;
+      return ['refused', errorReply(leader ? `not leader, leader is ${leader}` : 'not leader')];
+    }
+    case 'uncertain':
+      return ['uncertain', errorReply(failureText(outcome))];
+    case 'overloaded':
+    case 'outOfMemory':
+      return ['refused', errorReply(failureText(outcome))];
+    case 'simple':
+    case 'error':
+    case 'integer':
+    case 'bulk':
+    case 'null':
+    case 'array':
+    case 'map':
+      return ['done', outcome];
+    default:
+      return unreachable(outcome);
+  }
+}

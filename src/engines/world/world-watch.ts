@@ -1,0 +1,192 @@
+/**
+ * Tells watchers what happens in a world, as the supervisor of a real cluster does: events at once, and
+ * the state of the nodes whenever somebody looks.
+ */
+
+import type { ErrorData } from '../../core/base/index.js';
+import {
+  type Biography,
+  biographyOf,
+  ClusterRows,
+  type HeldEvent,
+  heldShownMax,
+  isReady,
+  type NodeId,
+  type NodeView,
+  newNodeView,
+  nodeAccountOf,
+} from '../../core/control/index.js';
+import type { Effects } from '../../core/replica/index.js';
+import { readLog, toMessageNote } from '../../core/telemetry/index.js';
+import { dateOf, type Journal } from './journal.js';
+import { LifeTelemetry } from './life-telemetry.js';
+import type { WorldCluster } from './world-cluster.js';
+import type { WorldNode } from './world-node.js';
+
+/** The least time of who watches between two reports of the messages. */
+const trafficMsMin = 100;
+/** How many of the entries that a node drops at once are told without being asked for. */
+const toldAtOnceMax = 10;
+
+/** What biographies and views name as the host of all nodes. */
+const host = 'world';
+
+/** Returns what the view shows of a node before its first life. */
+export function viewOfNode(id: NodeId): NodeView {
+  return newNodeView(id, host, '');
+}
+
+export class WorldWatch {
+  readonly #cluster: WorldCluster;
+  readonly #journal: Journal;
+  readonly #rows = new ClusterRows();
+  /** How long somebody has watched: simulated time divided by the speed. */
+  #watchedMs = 0;
+  #trafficAtMs = 0;
+  #lastRequestOrder = 0;
+  #wasReady = false;
+  #heldText = '[]';
+
+  constructor(cluster: WorldCluster, journal: Journal) {
+    this.#cluster = cluster;
+    this.#journal = journal;
+  }
+
+  timePasses(watchedMs: number): void {
+    this.#watchedMs += watchedMs;
+  }
+
+  lifeBegins(node: WorldNode, isFirst: boolean): void {
+    const { nowMs } = this.#cluster;
+    const replica = this.#cluster.begin(node);
+    const clock = () => this.#cluster.nowMs;
+    const takeOrder = () => {
+      this.#lastRequestOrder += 1;
+      return this.#lastRequestOrder;
+    };
+    node.telemetry = new LifeTelemetry(
+      node.ledger,
+      replica,
+      this.#rows,
+      clock,
+      this.#watchedMs,
+      takeOrder,
+    );
+    const life = { state: 'running', error: null, startedAtMs: nowMs } as const;
+    this.#journal.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
+    this.#journal.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
+  }
+
+  /** `error` is why the node ends by itself. Null when a user ends it. */
+  lifeEnds(node: WorldNode, type: 'killed' | 'stopped', error: ErrorData | null): void {
+    const { nowMs } = this.#cluster;
+    this.refresh();
+    node.ledger.mark('ended', 0, 0, nowMs);
+    this.#cluster.end(node);
+    const message = error?.message ?? null;
+    this.#journal.change(node.id, { state: 'dead', error: message, startedAtMs: null });
+    if (!error) this.#journal.record(node.id, { type }, nowMs);
+    else {
+      const reason = { type: 'error', ...error } as const;
+      this.#journal.record(node.id, { type: 'crashed', reason }, nowMs);
+    }
+  }
+
+  /** Must be called before anything of a turn leaves the node. */
+  turnTaken(node: WorldNode, effects: Effects): void {
+    const { nowMs } = this.#cluster;
+    for (const event of node.telemetry?.turnTaken(effects) ?? []) {
+      this.#journal.record(node.id, event, nowMs);
+    }
+    if (effects.dropped.length > 0) this.#tellDropped(effects);
+    if (!this.#wasReady) this.#maybeTellReady();
+  }
+
+  #tellDropped({ dropped }: Effects): void {
+    for (const { index } of dropped.slice(0, toldAtOnceMax)) {
+      this.#journal.publish({ type: 'dropped', biography: this.biography(index, null) });
+    }
+  }
+
+  #maybeTellReady(): void {
+    const raft = this.#cluster.leader?.replica?.raftState;
+    if (!raft?.leadership || raft.commitIndex < raft.leadership.noopIndex) return;
+    this.refresh();
+    if (!isReady(this.#journal.view)) return;
+    this.#wasReady = true;
+    this.#journal.record(null, { type: 'ready' }, this.#cluster.nowMs);
+  }
+
+  /** Returns what the nodes know of an index, or what one of them knows. */
+  biography(index: number, only: NodeId | null): Biography {
+    const asked = [...this.#cluster.nodes.values()].filter(
+      ({ id }) => only === null || id === only,
+    );
+    const accounts = asked.map(({ id, ledger, replica, telemetry }) => {
+      const known = this.#journal.view.nodes.find((node) => node.id === id);
+      const report = telemetry?.report(0) ?? known?.report ?? null;
+      const question = { type: 'log', node: id, from: index, to: index } as const;
+      const [entry = null] = replica ? readLog(replica, question, false).entries : [];
+      return nodeAccountOf({ id, host, report }, index, ledger.read(index), entry);
+    });
+    return biographyOf(index, accounts, dateOf);
+  }
+
+  /** Publishes the present state of the nodes, of their messages, and of what is held. */
+  refresh(): void {
+    const alive = [...this.#cluster.nodes.values()].filter(({ telemetry }) => telemetry !== null);
+    for (const { telemetry } of alive) telemetry?.writeRow();
+    const rows = this.#rows.takeChanges();
+    if (rows.length > 0) this.#journal.publish({ type: 'rows', rows });
+    for (const { id, telemetry, openRequests } of alive) {
+      const report = telemetry?.takeReport(openRequests.size);
+      if (report) this.#journal.change(id, { report });
+      const clientSide = telemetry?.clientNews.take();
+      if (clientSide) this.#journal.change(id, clientSide);
+    }
+    if (this.#watchedMs >= this.#trafficAtMs + trafficMsMin) this.#refreshTraffic(alive);
+    else if (this.#journal.view.speed === 0) this.#refreshSteppedTraffic(alive);
+    this.#refreshHeld();
+  }
+
+  #refreshTraffic(alive: readonly WorldNode[]): void {
+    this.#trafficAtMs = this.#watchedMs;
+    for (const { id, telemetry } of alive) {
+      const report = telemetry?.takeTraffic(this.#watchedMs);
+      if (report) this.#journal.publish({ type: 'traffic', from: id, report });
+    }
+  }
+
+  /** Steps take no time of who watches, and yet the messages that they lose must be shown. */
+  #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
+    if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
+    this.#watchedMs += trafficMsMin;
+    this.#refreshTraffic(alive);
+  }
+
+  #refreshHeld(): void {
+    const held = this.#journal.view.speed === 0 ? this.#heldEvents() : [];
+    const text = JSON.stringify(held);
+    if (text === this.#heldText) return;
+    this.#heldText = text;
+    this.#journal.publish({ type: 'held', held });
+  }
+
+  /** Returns the messages and timers that wait, in the order in which steps release them. */
+  #heldEvents(): readonly HeldEvent[] {
+    const { nowMs, links, nodes, running } = this.#cluster;
+    const due: { readonly atMs: number; readonly event: HeldEvent }[] = [];
+    for (const { number, message, dueAtMs: atMs, isLost } of links.flights) {
+      if (isLost || nodes.get(message.to)?.state !== 'running') continue;
+      const note = toMessageNote(message, false);
+      due.push({ atMs, event: { type: 'message', node: message.to, number, message: note } });
+    }
+    for (const node of running) {
+      const atMs = this.#cluster.timerAtMs(node);
+      const inMs = Math.ceil(Math.max(0, atMs - nowMs));
+      due.push({ atMs, event: { type: 'timer', node: node.id, inMs } });
+    }
+    const sorted = due.sort((a, b) => a.atMs - b.atMs);
+    return sorted.slice(0, heldShownMax).map(({ event }) => event);
+  }
+}

@@ -1,0 +1,346 @@
+/**
+ * A whole cluster in simulated time, for pages and for tests: the replicas that ship, on simulated links,
+ * disks and clocks. It takes the intents that a real cluster takes, and tells the same changes.
+ */
+
+import {
+  assert,
+  badOption,
+  isWithin,
+  LetoError,
+  splitWords,
+  thrownMessage,
+  toUtf8,
+  unreachable,
+} from '../../core/base/index.js';
+import {
+  type Answers,
+  type AnswerTo,
+  type ClusterView,
+  checkQuestion,
+  type Intent,
+  type MessageNote,
+  type NodeId,
+  type Question,
+  resolveNodeOrLeader,
+  type Telemetry,
+  withExactNames,
+} from '../../core/control/index.js';
+import type { Replica } from '../../core/replica/index.js';
+import { findKeys, readLog, toMessageNote } from '../../core/telemetry/index.js';
+import { buildWorld } from './build-world.js';
+import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.js';
+import { planWorld, type WorldOptions } from './options.js';
+import {
+  actsMax,
+  passedTimeVersion,
+  recipeVersion,
+  type WorldAct,
+  type WorldRecipe,
+} from './recipe.js';
+import { sendRequest } from './send-request.js';
+import { finished, type Work } from './work.js';
+import type { WorldNode } from './world-node.js';
+import type { WorldOperator, WorldParts } from './world-operator.js';
+import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
+
+/** A message between two nodes, from when it is sent until it is due. */
+export interface MessageOnItsWay extends MessageNote {
+  /** The name by which the intents `run`, `lose` and `delay` know it. */
+  readonly number: number;
+  /** In simulated milliseconds since the world began. */
+  readonly sentAtMs: number;
+  readonly dueAtMs: number;
+}
+
+/** The rebuilding of a world, which yields the simulated time that it has reached. */
+export type WorldReplay = Work<World, number>;
+
+/** The longest time that `replayWorld` replays. It blocks its caller meanwhile. */
+export const replayMsMax = 24 * 3_600_000;
+/** The longest time that one call of `advance` lets pass. */
+export const advanceMsMax = 3_600_000;
+/** Times in recipes are whole microseconds, so that they stay short. */
+const stepsPerMs = 1000;
+
+/**
+ * A cluster in which time advances only when you advance it. All times are simulated milliseconds since it began.
+ * Nothing in it depends on the machine, on the real time, or on whether it is observed.
+ *
+ * @example
+ * const world = createWorld({ nodes: 3, seed: 7 });
+ * world.advance(2000);
+ * const write = world.request('leader', 'SET lamp on');
+ * world.act({ type: 'kill', target: 'leader' });
+ * world.advance(1000);
+ * write.state; // 'uncertain': the leader died before it answered
+ */
+export class World {
+  readonly #options: WorldOptions;
+  #version: number;
+  readonly #parts: WorldParts;
+  readonly #operator: WorldOperator;
+  readonly #acts: WorldAct[] = [];
+
+  constructor(options: WorldOptions = {}, version = recipeVersion) {
+    this.#version = version;
+    this.#options = options;
+    const { operator, ...parts } = buildWorld(planWorld(options), version);
+    this.#operator = operator;
+    this.#parts = parts;
+  }
+
+  get nowMs(): number {
+    return this.#parts.cluster.nowMs;
+  }
+
+  /** The current view of the cluster. `foldTelemetry` builds the same view from the changes. */
+  get view(): ClusterView {
+    this.#parts.watch.refresh();
+    return this.#parts.journal.view;
+  }
+
+  /**
+   * Returns the changes of the view since the last call, oldest first. Only the latest 10,000 are kept, so a
+   * watcher that falls further behind must start again from `view`.
+   * @example const view = world.takeChanges().reduce(foldTelemetry, before);
+   */
+  takeChanges(): readonly Telemetry[] {
+    this.#parts.watch.refresh();
+    return this.#parts.journal.takeChanges();
+  }
+
+  /**
+   * Returns the messages in flight, in the order in which they were sent, and the lost ones.
+   * @example const votes = world.messages().filter(({ type }) => type === 'RequestVote');
+   */
+  messages(): readonly MessageOnItsWay[] {
+    const flights = [...this.#parts.cluster.links.flights];
+    return flights.map(({ number, message, sentAtMs, dueAtMs, isLost }) => {
+      return { ...toMessageNote(message, isLost), number, sentAtMs, dueAtMs };
+    });
+  }
+
+  /**
+   * Advances the world by this many milliseconds of the viewer's time, scaled by the speed: at 0.1 the world
+   * advances 10 % of it, and at 0 not at all. A page calls this once for each frame.
+   * @throws {LetoError} LETO_BAD_OPTION when it is negative or more than an hour
+   * @example world.advance(1000);
+   */
+  advance(ms: number): void {
+    if (!isWithin(ms, 0, advanceMsMax)) {
+      throw new LetoError('LETO_BAD_OPTION', `can't advance ${ms} ms; give 0 to ${advanceMsMax}`);
+    }
+    this.#parts.watch.timePasses(ms);
+    const { speed } = this.#parts.journal.view;
+    const untilMs = Math.round((this.nowMs + ms * speed) * stepsPerMs) / stepsPerMs;
+    if (speed > 0) this.#parts.cluster.runUntil(untilMs);
+  }
+
+  /**
+   * Carries out an intent, and returns the affected nodes. It takes effect immediately, apart from
+   * changes of the members and of the leader: these continue as time advances, and end with an event, which
+   * is `warned` when they fail.
+   * @throws {LetoError} as `Cluster.dispatch` does
+   * @example const [old] = world.act({ type: 'kill', target: 'leader' });
+   */
+  act(intent: Intent): readonly NodeId[] {
+    return finished(this.#acting(intent));
+  }
+
+  *#acting(intent: Intent): Work<readonly NodeId[], number> {
+    const atMs = this.#settle();
+    const exact = withExactNames(this.view, intent);
+    const nodes = yield* this.#operator.act(exact);
+    this.#acts.push({ atMs, intent: exact });
+    return nodes;
+  }
+
+  /**
+   * Sends a command to a node, or to the `leader`, as `redis-cli` would: as one line, or as words. The
+   * commands are those that go through the log or read the keys, on database 0. The reply arrives as time advances.
+   * A command that could wait for data, such as BLPOP, replies immediately that there is none.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, and LETO_BAD_OPTION for unbalanced quotes or a wrong option
+   * @example const write = world.request('leader', 'SET lamp on');
+   */
+  request(
+    node: string,
+    command: string | readonly string[],
+    options: RequestOptions = {},
+  ): WorldRequest {
+    const words = typeof command === 'string' ? splitWords(toUtf8(command)) : command.map(toUtf8);
+    if (!words) throw new LetoError('LETO_BAD_OPTION', 'a quote is missing in the command');
+    return this.#request(node, words, options);
+  }
+
+  #request(node: string, words: readonly string[], options: RequestOptions): WorldRequest {
+    checkRequestOptions(options);
+    const atMs = this.#settle();
+    const request = sendRequest(this.#parts.cluster, this.#nodeOf(node), words, options);
+    const isPlain = Object.keys(options).length === 0;
+    this.#acts.push({ atMs, node, words, ...(isPlain ? {} : { options }) });
+    return request;
+  }
+
+  /**
+   * Answers a question that the view cannot, such as one about a node's keys or log.
+   * @throws {LetoError} as `Cluster.ask` does
+   * @example const { entries } = world.ask({ type: 'log', node: 'n1', from: null, to: null });
+   */
+  ask<Q extends Question>(question: Q): AnswerTo<Q> {
+    checkQuestion(question);
+    return this.#answerTo(question) as AnswerTo<Q>;
+  }
+
+  #answerTo(question: Question): Answers[Question['type']] {
+    switch (question.type) {
+      case 'why': {
+        const { index, node } = question;
+        return this.#parts.watch.biography(index, node === null ? null : this.#nodeOf(node).id);
+      }
+      case 'lines': {
+        const { id } = this.#nodeOf(question.node);
+        const own = this.#parts.journal.view.events.filter(({ node }) => node === id);
+        return { lines: own.map(({ at, text }) => `${at} ${text}`) };
+      }
+      case 'log':
+        return readLog(this.#replicaOf(question.node), question, false);
+      case 'keys': {
+        const { store } = this.#replicaOf(question.node).machine;
+        return finished(findKeys(store, question.prefix, question.max));
+      }
+      default:
+        return unreachable(question);
+    }
+  }
+
+  #replicaOf(name: string): Replica {
+    const { id, replica } = this.#nodeOf(name);
+    if (replica) return replica;
+    throw new LetoError('LETO_NODE_STATE', `${id} is dead; restart it`);
+  }
+
+  #nodeOf(name: string): WorldNode {
+    const { view } = this;
+    const id = resolveNodeOrLeader(view, name);
+    const node = this.#parts.cluster.nodes.get(id);
+    assert(node !== undefined, 'the view shows a node that does not exist', id);
+    return node;
+  }
+
+  /** The recipe of this world, from which `replayWorld` rebuilds it. */
+  get recipe(): WorldRecipe {
+    const acts = [...this.#acts];
+    return { version: this.#version, options: this.#options, acts, nowMs: this.nowMs };
+  }
+
+  /**
+   * Returns an independent copy of this world as it was at a given moment, by default now.
+   * @throws {LetoError} LETO_BAD_OPTION when this world has not reached that moment
+   * @example const before = world.fork(world.nowMs - 500);
+   */
+  fork(atMs = this.nowMs): World {
+    return finished(forkInSteps(this, atMs));
+  }
+
+  /** Rebuilds a world from its recipe, as it was at a moment. Steps can pass that moment, but not `msMax`. */
+  static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
+    const world = new World(recipe.options, recipe.version ?? 1);
+    for (const [at, act] of recipe.acts.entries()) {
+      if (act.atMs > untilMs) break;
+      yield* world.#runningUntil(act.atMs);
+      try {
+        if ('intent' in act) yield* world.#acting(act.intent);
+        else world.#request(act.node, act.words, act.options ?? {});
+      } catch (error) {
+        if (error instanceof LetoError) throw error;
+        throw badOption(`act ${at + 1} of the world is not valid (${thrownMessage(error)})`);
+      }
+      checkReplayTime(world.nowMs, msMax);
+      yield world.nowMs;
+    }
+    yield* world.#runningUntil(untilMs);
+    world.takeChanges();
+    return world;
+  }
+
+  /**
+   * Must be called before an act: lets happen what is due by now, so that the recipe tells what came first.
+   * Returns the time.
+   */
+  #settle(): number {
+    if (this.#acts.length >= actsMax) {
+      const message = `this world has taken ${actsMax} acts; begin a new one`;
+      throw new LetoError('LETO_BAD_OPTION', message);
+    }
+    finished(this.#runningUntil(this.nowMs));
+    return this.nowMs;
+  }
+
+  *#runningUntil(ms: number): Work<void, number> {
+    const { journal, cluster } = this.#parts;
+    const hasPassed = this.#version >= passedTimeVersion && ms > cluster.nowMs;
+    if (journal.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
+  }
+
+  /** @internal See `passStoppedTime`. */
+  static pass(world: World, ms: number): void {
+    if (world.#parts.journal.view.speed > 0) return;
+    world.#version = passedTimeVersion;
+    world.#parts.cluster.pass(ms);
+  }
+}
+
+/**
+ * Creates a cluster in simulated time. It has no leader yet: the first election takes up to a simulated second.
+ * @throws {LetoError} LETO_BAD_OPTION, with the option's name and its allowed values
+ * @example const world = createWorld({ nodes: 5, seed: 7 });
+ */
+export function createWorld(options: WorldOptions = {}): World {
+  return new World(options);
+}
+
+/**
+ * Rebuilds a world from its recipe, as it was at a moment: by default at its end.
+ * @throws {LetoError} LETO_BAD_OPTION when the recipe is invalid or ends before that moment, or when the moment is
+ * beyond 24 simulated hours (at the default heartbeat, and in proportion to another); LETO_DATA_FOREIGN when a newer build made it
+ * @example const again = replayWorld(JSON.parse(JSON.stringify(world.recipe)));
+ */
+export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
+  return finished(replayInSteps(recipe, { atMs, msMax: replayMsMax }));
+}
+
+interface ReplayBounds {
+  /** The moment to reach, by default the end. */
+  readonly atMs?: number | undefined;
+  /** The limit of that moment at the default heartbeat. */
+  readonly msMax: number;
+}
+
+/**
+ * Checks a recipe immediately, and returns the work of replaying it.
+ * @throws {LetoError} as `replayWorld` does
+ */
+export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldReplay {
+  checkRecipe(recipe);
+  const { atMs = recipe.nowMs } = bounds;
+  const msMax = replayMsMaxOf(recipe, bounds.msMax);
+  checkMoment(atMs, recipe.nowMs);
+  checkReplayTime(atMs, msMax);
+  return World.again(recipe, atMs, msMax);
+}
+
+/** Does what `world.fork` does, in steps. */
+export function forkInSteps(world: World, atMs: number): WorldReplay {
+  checkMoment(atMs, world.nowMs);
+  return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
+}
+
+/** For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+export function passStoppedTime(world: World, ms: number): void {
+  World.pass(world, ms);
+}
+
+function checkMoment(atMs: number, nowMs: number): void {
+  if (!isWithin(atMs, 0, nowMs)) throw badOption(`the moment is ${atMs} ms; give 0 to ${nowMs}`);
+}

@@ -1,0 +1,53 @@
+/** Turns a run that went wrong into the failure to report: confirmed on new processes, and then shrunk. */
+
+import {
+  explainTrace,
+  type JudgedRun,
+  type LabFailure,
+  type LabTrace,
+  likelyCause,
+  type ProgramFault,
+  replayTrace,
+} from '../harness/index.js';
+import { unsteadyExchanges } from './nondeterminism.js';
+import type { ProgramSets } from './program-sets.js';
+import { type Exchange, runOfExchanges, transcribed } from './transcript.js';
+
+/** Returns the run up to its first harm, as it is. A program's fault comes before any other harm. */
+export function failureOfRun({ trace, records: all, harms }: JudgedRun): LabFailure | null {
+  const harm = harms.find(({ guarantee }) => guarantee === 'program') ?? harms[0];
+  if (!harm) return null;
+  const records = all.slice(0, harm.step + 1);
+  const steps = trace.steps.slice(0, harm.step);
+  const cause = likelyCause(records, harm);
+  return { trace: { ...trace, steps }, records, harm, cause, stepsFound: steps.length };
+}
+
+export function faultOfFailure({ records }: LabFailure): ProgramFault['fault'] | null {
+  return records.at(-1)?.turns.find(({ fault }) => fault)?.fault?.fault ?? null;
+}
+
+/** `exchanges` are those of one run of the trace. Returns null when that run repeats, and does no harm. */
+export async function diagnose(
+  sets: ProgramSets,
+  trace: LabTrace,
+  exchanges: readonly Exchange[],
+): Promise<LabFailure | null> {
+  const unsteady = await unsteadyExchanges(sets, exchanges);
+  const found = failureOfRun(runOfExchanges(trace, unsteady ?? exchanges));
+  // Each try to shrink a hang would take the whole time limit.
+  if (unsteady || !found || faultOfFailure(found) === 'hang') return found;
+  return (await shrunkFailure(sets, trace)) ?? found;
+}
+
+async function shrunkFailure(sets: ProgramSets, trace: LabTrace): Promise<LabFailure | null> {
+  const shrunk = await sets.fresh(async (set) => {
+    const failure = await set.run(explainTrace(trace));
+    return failure && { failure, ...(await set.run(transcribed(replayTrace(failure.trace)))) };
+  });
+  if (!shrunk) return null;
+  const { failure, result, exchanges } = shrunk;
+  const unsteady = await unsteadyExchanges(sets, exchanges);
+  if (unsteady) return failureOfRun(runOfExchanges(failure.trace, unsteady));
+  return result.harms.some(({ text }) => text === failure.harm.text) ? failure : null;
+}

@@ -1,0 +1,148 @@
+/** Grades a program: it must start, then saved failures are replayed, and then each stage runs its trials. */
+
+import { assertPresent } from '../../core/base/index.js';
+import {
+  type LabFailure,
+  type LabStage,
+  labStages,
+  replayTrace,
+  trialsOf,
+} from '../harness/index.js';
+import { diagnose, failureOfRun, faultOfFailure } from './diagnosis.js';
+import { type LabGrade, type LabStageGrade, reportOfFailure } from './grade.js';
+import type { NodePrograms } from './node-programs.js';
+import { sampleTraceOf } from './nondeterminism.js';
+import { type LabProgram, ProgramSets } from './program-sets.js';
+import { SavedFailures } from './saved-failures.js';
+import { firstHarmfulRun, type HarmfulRun } from './stage-trials.js';
+import { transcribed } from './transcript.js';
+
+/** It is fixed, so that a grade repeats. */
+export const defaultLabSeed = 1;
+export const labSeedMax = 2 ** 32 - 1;
+
+/** While one set of nodes thinks, the harness serves another. The number is the same on every machine, like the grade. */
+const setsSideBySide = 2;
+
+/** How far a stage has come. */
+export interface LabProgress {
+  readonly stage: LabStage;
+  /** The number of trials that have passed. */
+  readonly done: number;
+  readonly total: number;
+}
+
+/** What `checkLab` grades, and how. */
+export interface LabCheckOptions extends LabProgram {
+  /** The stages to grade. They run in the order of the lab, up to the first that fails. The default is all four. */
+  readonly stages?: readonly LabStage[] | undefined;
+  /** Decides the trials: a whole number from 0 to 4294967295. The default is 1. */
+  readonly seed?: number | undefined;
+  /** A folder in which a failure is saved as `<stage>.html`, and from which it is replayed. By default there is none. */
+  readonly failuresDir?: string | undefined;
+  /** Is called when a stage begins, and after each trial that passes. */
+  readonly onProgress?: ((progress: LabProgress) => void) | undefined;
+}
+
+export type GradingNews =
+  | { readonly type: 'replayed'; readonly file: string; readonly isFixed: boolean }
+  | { readonly type: 'shrinking' | 'passed'; readonly stage: LabStage };
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE without a temporary folder; the reason of `signal` */
+export function gradeProgram(
+  options: LabCheckOptions,
+  tell: (news: GradingNews) => void = () => {},
+): Promise<LabGrade> {
+  return ProgramSets.during(options, (sets) => new Grading(sets, options, tell).grade());
+}
+
+class Grading {
+  readonly #sets: ProgramSets;
+  readonly #workers: readonly NodePrograms[];
+  readonly #stages: readonly LabStage[];
+  readonly #seed: number;
+  readonly #onProgress: LabCheckOptions['onProgress'];
+  readonly #tell: (news: GradingNews) => void;
+  readonly #warnings: string[] = [];
+  readonly #saved: SavedFailures | null;
+  /** For each saved failure that was replayed: its run, or null when it no longer does harm. */
+  readonly #replays = new Map<LabStage, HarmfulRun | null>();
+
+  constructor(sets: ProgramSets, options: LabCheckOptions, tell: (news: GradingNews) => void) {
+    const { stages = labStages, seed = defaultLabSeed, failuresDir, onProgress } = options;
+    this.#sets = sets;
+    this.#workers = Array.from({ length: setsSideBySide }, () => sets.open());
+    this.#stages = labStages.filter((stage) => stages.includes(stage));
+    this.#seed = seed;
+    this.#onProgress = onProgress;
+    this.#tell = tell;
+    const warn = (message: string) => this.#warnings.push(message);
+    this.#saved = failuresDir === undefined ? null : new SavedFailures(failuresDir, warn);
+  }
+
+  async grade(): Promise<LabGrade> {
+    // One set starts alone, so a compiler behind the command works once.
+    const start = replayTrace({ nodes: 3, seed: this.#seed, steps: [] });
+    const startFailure = failureOfRun(await this.#firstWorker.run(start));
+    if (startFailure) return this.#gradeOf(0, startFailure, null);
+    for (const stage of this.#stages) await this.#replaySaved(stage);
+    for (const [at, stage] of this.#stages.entries()) {
+      const failure = await this.#failureIn(stage);
+      if (failure) return this.#gradeOf(at, failure, await this.#save(stage, failure));
+      this.#tell({ type: 'passed', stage });
+    }
+    return this.#gradeOf(this.#stages.length, null, null);
+  }
+
+  get #firstWorker(): NodePrograms {
+    return assertPresent(this.#workers[0], 'there is a set of processes');
+  }
+
+  async #replaySaved(stage: LabStage): Promise<void> {
+    const trace = await this.#saved?.read(stage);
+    if (!this.#saved || !trace) return;
+    const replay = transcribed(replayTrace(trace));
+    const { result, exchanges } = await this.#sets.fresh((set) => set.run(replay));
+    const isFixed = result.harms.length === 0;
+    this.#replays.set(stage, isFixed ? null : { trace, exchanges });
+    if (isFixed) await this.#saved.remove(stage);
+    this.#tell({ type: 'replayed', file: this.#saved.fileOf(stage), isFixed });
+  }
+
+  async #failureIn(stage: LabStage): Promise<LabFailure | null> {
+    const harmful = this.#replays.get(stage) ?? (await this.#runTrials(stage));
+    if (harmful) {
+      this.#tell({ type: 'shrinking', stage });
+      const failure = await diagnose(this.#sets, harmful.trace, harmful.exchanges);
+      return assertPresent(failure, 'a harmful run is a failure');
+    }
+    const sample = sampleTraceOf(stage, this.#seed);
+    const { exchanges } = await this.#firstWorker.run(transcribed(replayTrace(sample)));
+    return diagnose(this.#sets, sample, exchanges);
+  }
+
+  #runTrials(stage: LabStage): Promise<HarmfulRun | null> {
+    const trials = trialsOf(stage, this.#seed);
+    const report = (done: number) => this.#onProgress?.({ stage, done, total: trials.length });
+    report(0);
+    return firstHarmfulRun(this.#workers, trials, report);
+  }
+
+  async #save(stage: LabStage, failure: LabFailure): Promise<string | null> {
+    // One replay cannot show non-determinism, so the next check would call it fixed.
+    if (faultOfFailure(failure) === 'nondeterminism') return null;
+    return (await this.#saved?.save(stage, failure)) ?? null;
+  }
+
+  #gradeOf(passedCount: number, failure: LabFailure | null, file: string | null): LabGrade {
+    const stages = this.#stages.map((stage, at): LabStageGrade => {
+      const unpassed = at === passedCount ? 'failed' : 'skipped';
+      const replayed = this.#replays.get(stage) ? 'failing' : 'fixed';
+      const saved = this.#replays.has(stage) ? replayed : null;
+      return { stage, status: at < passedCount ? 'passed' : unpassed, saved };
+    });
+    const report = failure && reportOfFailure(failure);
+    const warnings = this.#warnings;
+    return { passed: !failure, seed: this.#seed, stages, failure: report, file, warnings };
+  }
+}

@@ -1,0 +1,53 @@
+/** The result of a check, as `lab check --json` prints it and `checkLab` returns it. */
+
+import {
+  failureLines,
+  type Guarantee,
+  type LabFailure,
+  type LabStage,
+  type LabTrace,
+  type LikelyCause,
+} from '../harness/index.js';
+
+/** A run that did harm. */
+export interface LabFailureReport {
+  /** What was broken. `program` is a crash, a hang, a line that breaks the protocol, or non-determinism. */
+  readonly guarantee: Guarantee;
+  /** What happened, as whole sentences. It may quote the program's output. */
+  readonly text: string;
+  /** The first step that broke a rule of Figure 2, if one was recognized. */
+  readonly cause: LikelyCause | null;
+  /** The numbered steps with stderr, the guarantee and the cause, as `lab check` prints them. */
+  readonly lines: readonly string[];
+  /** `replayLab` takes it. */
+  readonly trace: LabTrace;
+}
+
+/** The result of one stage. */
+export interface LabStageGrade {
+  readonly stage: LabStage;
+  /** A stage is skipped when an earlier one has failed. */
+  readonly status: 'passed' | 'failed' | 'skipped';
+  /** What became of the failure that an earlier check saved for this stage. Null when none was replayed. */
+  readonly saved: 'fixed' | 'failing' | null;
+}
+
+/** The result of a check. */
+export interface LabGrade {
+  /** True when every stage has passed. */
+  readonly passed: boolean;
+  readonly seed: number;
+  /** The stages that were asked for, in the order of the lab. */
+  readonly stages: readonly LabStageGrade[];
+  /** The failure of the stage that failed. */
+  readonly failure: LabFailureReport | null;
+  /** The HTML file that plays it, if one was saved. */
+  readonly file: string | null;
+  /** Trouble with saved failures. It never changes the grade. */
+  readonly warnings: readonly string[];
+}
+
+export function reportOfFailure(failure: LabFailure): LabFailureReport {
+  const { harm, cause, trace } = failure;
+  return { guarantee: harm.guarantee, text: harm.text, cause, lines: failureLines(failure), trace };
+}

@@ -1,0 +1,50 @@
+/** The Redis commands of a lab node: GET and SET for its program, and what clients send when they connect. */
+
+import { fromUtf8, printable } from '../../../core/base/index.js';
+import { bulkReply, errorReply, okReply, type Reply, wrongArity } from '../../../core/kv/index.js';
+import type { RawRequest } from '../../../node/resp/index.js';
+import type { RequestStep } from '../../harness/index.js';
+import { liveLimits } from './live-limits.js';
+
+const nameShownMax = 40;
+const clientGreetings = ['setname', 'setinfo'];
+
+/** Returns the request for the program of `node`, or the reply when the program is not asked. */
+export function readLabCommand(
+  node: string,
+  [name = '', ...args]: RawRequest,
+): RequestStep | Reply {
+  const command = name.toLowerCase();
+  const [first] = args;
+  if (command === 'get' || command === 'set') return readRequest(node, command, args);
+  if (command === 'ping')
+    return first === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(first);
+  // `redis-cli --pipe` finds the last reply by it.
+  if (command === 'echo' && first !== undefined) return bulkReply(first);
+  if (command === 'quit') return okReply;
+  if (command === 'info') return bulkReply('# Persistence\r\nloading:0\r\n');
+  if (command === 'select' && first === '0') return okReply;
+  if (command === 'client' && clientGreetings.includes(first?.toLowerCase() ?? '')) return okReply;
+  // Clients that try HELLO or COMMAND DOCS do without them after these first words.
+  const shown = printable(name, nameShownMax);
+  return errorReply(`ERR unknown command '${shown}': a node of the lab has only GET and SET`);
+}
+
+function readRequest(node: string, type: 'get' | 'set', args: RawRequest): RequestStep | Reply {
+  if (type === 'set' && args.length > 2) {
+    return errorReply('ERR a node of the lab has only GET key and SET key value, without options');
+  }
+  if (args.length !== (type === 'set' ? 2 : 1)) return wrongArity(type);
+  if (args.some(({ length }) => length > liveLimits.textBytesMax)) {
+    return errorReply(
+      `ERR keys and values of the lab have at most ${liveLimits.textBytesMax} bytes`,
+    );
+  }
+  const [key = null, value = ''] = args.map(fromUtf8);
+  if (key === null || value === null) {
+    return errorReply(
+      'ERR keys and values of the lab must be UTF-8, because a node gets them as JSON',
+    );
+  }
+  return type === 'set' ? { type, node, key, value } : { type, node, key };
+}

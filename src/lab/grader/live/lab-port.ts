@@ -1,0 +1,89 @@
+/** The RESP port of one lab node. A connection runs one command at a time, which keeps a pipeline in order. */
+
+import { createServer, type Server, type Socket } from 'node:net';
+import { errorReply, type Reply } from '../../../core/kv/index.js';
+import { encodeReply, RequestDecoder } from '../../../node/resp/index.js';
+import { endThenDestroy, tooManyClients } from '../../../node/server/index.js';
+import { listen } from '../../../node/transport/index.js';
+import type { RequestStep } from '../../harness/index.js';
+import { readLabCommand } from './lab-commands.js';
+import { liveLimits } from './live-limits.js';
+
+export const labHost = '127.0.0.1';
+
+/** Wide enough that most commands which the lab refuses get a reply that says why. */
+const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
+
+const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;
+
+/** The decoder takes any lower limits for those of a client that has not logged in. */
+function protocolError(error: string): Reply {
+  return errorReply(error.includes('unauthenticated') ? tooLarge : error);
+}
+
+export class LabPort {
+  readonly #node: string;
+  readonly #ask: (request: RequestStep) => Promise<Reply>;
+  readonly #sockets = new Set<Socket>();
+  #server: Server | null = null;
+  #port: number;
+
+  /** With `port` 0, it takes a free one and keeps that. */
+  constructor(node: string, port: number, ask: (request: RequestStep) => Promise<Reply>) {
+    this.#node = node;
+    this.#port = port;
+    this.#ask = ask;
+  }
+
+  /** Returns the port. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
+  async open(): Promise<number> {
+    if (this.#server) return this.#port;
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
+      this.#accept(socket),
+    );
+    // As many again may be told that there are too many.
+    server.maxConnections = 2 * liveLimits.connectionsMax;
+    this.#port = await listen(server, { host: labHost, port: this.#port, flag: '--port' });
+    this.#server = server;
+    return this.#port;
+  }
+
+  /** Ends all connections, and refuses new ones until `open`. */
+  close(): void {
+    this.#server?.close();
+    this.#server = null;
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #accept(socket: Socket): void {
+    const isAdmitted = this.#sockets.size < liveLimits.connectionsMax;
+    this.#sockets.add(socket);
+    socket.on('error', () => {}).once('close', () => this.#sockets.delete(socket));
+    const served = isAdmitted ? this.#serve(socket) : send(socket, errorReply(tooManyClients));
+    served.then(
+      () => endThenDestroy(socket),
+      () => socket.destroy(),
+    );
+  }
+
+  /** It reads on only when all replies are written, so a client cannot make it keep much. */
+  async #serve(socket: Socket): Promise<void> {
+    const decoder = new RequestDecoder(decodedLimits);
+    for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
+      const { requests, error, isAttack } = decoder.decode(chunk);
+      if (isAttack) return;
+      for (const request of requests) {
+        const read = readLabCommand(this.#node, request);
+        await send(socket, 'node' in read ? await this.#ask(read) : read);
+        if (request[0]?.toLowerCase() === 'quit') return;
+      }
+      if (error !== null) return send(socket, protocolError(error));
+    }
+  }
+}
+
+function send(socket: Socket, reply: Reply): Promise<void> {
+  return new Promise((resolve, reject) => {
+    socket.write(encodeReply(reply, 2), 'latin1', (error) => (error ? reject(error) : resolve()));
+  });
+}

@@ -1,0 +1,89 @@
+/** What the watchers of a live lab are told. As for a real cluster, its times are those of the wall clock. */
+
+import type {
+  AnswerTo,
+  ClusterView,
+  HeldEvent,
+  NodeId,
+  Question,
+  RawEvent,
+  Telemetry,
+} from '../../../core/control/index.js';
+import { type LabTurn, LabWatcher, type StepRecord } from '../../harness/index.js';
+
+interface BoardOptions {
+  readonly cluster: string;
+  /** Returns the date, in milliseconds. */
+  readonly dateMs: () => number;
+  readonly onChange: (change: Telemetry) => void;
+  /** Gets what a node has written to stderr. */
+  readonly onLines: (node: string, lines: readonly string[]) => void;
+}
+
+export class LiveBoard {
+  readonly #options: BoardOptions;
+  readonly #watcher: LabWatcher;
+
+  constructor(options: BoardOptions) {
+    const { cluster, dateMs } = options;
+    this.#options = options;
+    this.#watcher = new LabWatcher({ cluster, startDateMs: dateMs(), dateOf: dateMs });
+  }
+
+  get view(): ClusterView {
+    return this.#watcher.view;
+  }
+
+  publish(change: Telemetry): void {
+    this.#watcher.apply(change);
+    this.#options.onChange(change);
+  }
+
+  record(node: NodeId | null, event: RawEvent): void {
+    this.#options.onChange(this.#watcher.record(node, event, 0));
+  }
+
+  /** `end` is what a kill is called. */
+  see(record: StepRecord, end?: 'killed' | 'stopped'): void {
+    const turns = record.turns.map((turn) => this.#withDatedLines(turn));
+    for (const change of this.#watcher.see({ ...record, turns }, end)) {
+      this.#options.onChange(change);
+    }
+    for (const { after, stderr } of turns.filter((turn) => turn.stderr !== '')) {
+      const { lines } = this.answer({ type: 'lines', node: after.id });
+      this.#options.onLines(after.id, lines.slice(-stderr.split('\n').length));
+    }
+  }
+
+  clientGaveUp(client: string): void {
+    this.#watcher.clientGaveUp(client);
+  }
+
+  showAct(verb: string, nodes: readonly NodeId[]): void {
+    this.publish({ type: 'act', act: { verb, nodes, atMs: this.#options.dateMs() } });
+  }
+
+  showHeld(held: readonly HeldEvent[]): void {
+    if (JSON.stringify(held) !== JSON.stringify(this.view.held))
+      this.publish({ type: 'held', held });
+  }
+
+  /** The first harm stays on the screens, because later ones follow from it. */
+  showHarm(harm: string): void {
+    if (this.view.faults.harm === undefined) this.publish({ type: 'faults', change: { harm } });
+    this.record(null, { type: 'warned', reason: { type: 'warning', message: harm } });
+  }
+
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE */
+  answer<Q extends Question>(question: Q): AnswerTo<Q> {
+    return this.#watcher.answer(question);
+  }
+
+  /** The verb `logs` expects a line to begin with its time. */
+  #withDatedLines(turn: LabTurn): LabTurn {
+    if (turn.stderr === '') return turn;
+    const at = new Date(this.#options.dateMs()).toISOString();
+    const lines = turn.stderr.trimEnd().split('\n');
+    return { ...turn, stderr: lines.map((line) => `${at} ${line}`).join('\n') };
+  }
+}

@@ -1,0 +1,212 @@
+/**
+ * A student's nodes as a running cluster, for the terminal UI, the page and the control socket. One loop does one thing
+ * at a time: an intent, or what is due. live-run.ts decides what that is.
+ */
+
+import { randomInt } from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import { assertPresent, badOption, LetoError } from '../../../core/base/index.js';
+import {
+  type AnswerTo,
+  type ClusterEvent,
+  type ClusterPlan,
+  type ClusterView,
+  type Intent,
+  type Question,
+  resolveNode,
+  type Status,
+  type Telemetry,
+  toStatus,
+} from '../../../core/control/index.js';
+import type { Reply } from '../../../core/kv/index.js';
+import type { LabTask, RequestStep } from '../../harness/index.js';
+import { LabPort, labHost } from './lab-port.js';
+import { LiveBoard } from './live-board.js';
+import { liveLimits } from './live-limits.js';
+import { LiveNode } from './live-node.js';
+import { LiveOperator } from './live-operator.js';
+import { LiveRun } from './live-run.js';
+import { PacedClock } from './paced-clock.js';
+
+type LivePlan = Pick<ClusterPlan, 'name' | 'ids' | 'port' | 'speed'>;
+
+/** How often the screens get the timers while nothing else happens, in real time. */
+const refreshMs = 100;
+
+export class LiveLab {
+  readonly isTemporary = true;
+  /** Holds nothing: the disks of the lab are in memory. The control socket records it. */
+  readonly dataDir: string;
+  readonly #plan: LivePlan;
+  readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
+  readonly #board: LiveBoard;
+  readonly #run: LiveRun;
+  readonly #operator: LiveOperator;
+  readonly #clock = new PacedClock();
+  readonly #nodes = new Map<string, LiveNode>();
+  readonly #intents: (() => Promise<void>)[] = [];
+  #wake = () => {};
+  #isClosed = false;
+
+  constructor(command: readonly string[], plan: LivePlan, dataDir: string) {
+    this.dataDir = dataDir;
+    this.#plan = plan;
+    this.#news.setMaxListeners(0);
+    this.#board = new LiveBoard({
+      cluster: plan.name,
+      dateMs: Date.now,
+      onChange: (change) => this.#news.emit('change', change),
+      onLines: (node, lines) => this.#news.emit('lines', node, lines),
+    });
+    this.#run = new LiveRun(this.#board, plan.ids.length, randomInt(2 ** 32));
+    this.#operator = new LiveOperator(this.#board, this.#run);
+    for (const [at, id] of plan.ids.entries()) {
+      const port = new LabPort(id, plan.port && plan.port + at, (asked) => this.#request(asked));
+      this.#nodes.set(id, new LiveNode(command, port));
+    }
+  }
+
+  /** The first breach of each guarantee, in order, as whole sentences. */
+  get harms(): readonly string[] {
+    return this.#run.harms;
+  }
+
+  /**
+   * Opens the ports and starts the programs. Returns the node that could not start, or null.
+   * @throws {LetoError} LETO_PORT_TAKEN; LETO_CLUSTER_GONE when it is closed meanwhile
+   */
+  async start(): Promise<{ readonly text: string; readonly stderr: string } | null> {
+    const ports: number[] = [];
+    for (const { port } of this.#nodes.values()) ports.push(await port.open());
+    const turns = await this.#carryOut(this.#run.start());
+    for (const [at, id] of this.#plan.ids.entries()) {
+      const change = { host: labHost, respPort: ports[at] ?? null };
+      this.#board.publish({ type: 'node', id, change });
+    }
+    this.#board.publish({ type: 'speed', speed: this.#plan.speed });
+    return turns.find(({ fault }) => fault)?.fault ?? null;
+  }
+
+  /** Lets time run, and resolves after `close`. */
+  async keepRunning(): Promise<void> {
+    this.#restartClock();
+    try {
+      while (!this.#isClosed) {
+        await this.#intents.shift()?.();
+        const untilMs = this.#clock.read(performance.now(), this.#run.dueAtMs);
+        await this.#carryOut(this.#run.advance(untilMs));
+        await this.#rest();
+      }
+    } catch (error) {
+      if (!this.#isClosed) throw error;
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#wake();
+    const refused = this.#intents.splice(0).map((carryOut) => carryOut());
+    await Promise.all([...refused, ...[...this.#nodes.values()].map((node) => node.end())]);
+  }
+
+  view(): ClusterView {
+    return this.#board.view;
+  }
+
+  status(): Status {
+    return toStatus(this.view(), this.nowMs());
+  }
+
+  nowMs(): number {
+    return Date.now();
+  }
+
+  async dispatch(intent: Intent): Promise<readonly string[]> {
+    this.#checkOpen();
+    if (this.#intents.length >= liveLimits.intentsMax) {
+      throw new LetoError('LETO_NODE_STATE', 'a node is slow to answer; wait, and try again');
+    }
+    return new Promise((resolve, reject) => {
+      this.#intents.push(() => this.#act(intent).then(resolve, reject));
+      this.#wake();
+    });
+  }
+
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.#board.answer(question);
+  }
+
+  async waitForReady(): Promise<void> {
+    throw badOption('a node of the lab does not say when it is ready; wait for a leader');
+  }
+
+  watch(listener: (change: Telemetry) => void): () => void {
+    this.#news.on('change', listener);
+    return () => this.#news.off('change', listener);
+  }
+
+  onEvent(listener: (event: ClusterEvent) => void): () => void {
+    return this.watch((change) => change.type === 'event' && listener(change.event));
+  }
+
+  onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
+    const id = resolveNode(this.view(), node);
+    const forward = (from: string, lines: readonly string[]) => from === id && listener(lines);
+    this.#news.on('lines', forward);
+    return () => this.#news.off('lines', forward);
+  }
+
+  #request(asked: RequestStep): Promise<Reply> {
+    return new Promise((resolve) => {
+      this.#run.request(asked, resolve);
+      this.#wake();
+    });
+  }
+
+  /** An intent may change the speed, or step. The time that a program takes to start is not the cluster's. */
+  async #act(intent: Intent): Promise<readonly string[]> {
+    try {
+      return await this.#carryOut(this.#operator.act(intent));
+    } finally {
+      this.#run.refresh();
+      this.#restartClock();
+    }
+  }
+
+  #restartClock(): void {
+    this.#clock.set(this.#run.moment.nowMs, this.view().speed, performance.now());
+  }
+
+  async #carryOut<Result>(task: LabTask<Result>): Promise<Result> {
+    this.#checkOpen();
+    let next = task.next();
+    while (!next.done) {
+      const node = assertPresent(this.#nodes.get(next.value.dest), 'an input is for a node');
+      const answer = await node.answer(next.value);
+      this.#checkOpen();
+      next = task.next(answer);
+    }
+    for (const { id, isRunning } of this.#run.moment.nodes) {
+      if (!isRunning) void this.#nodes.get(id)?.end();
+    }
+    return next.value;
+  }
+
+  /** Waits until something is due, or a user or a client wants something. */
+  async #rest(): Promise<void> {
+    const waitMs = this.#clock.waitMs(this.#run.dueAtMs, performance.now());
+    if (waitMs === 0 || this.#intents.length > 0 || this.#isClosed) return;
+    const isStopped = this.view().speed === 0;
+    if (isStopped || waitMs > refreshMs / 2) this.#run.refresh();
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise<void>((resolve) => {
+      this.#wake = resolve;
+      if (!isStopped) timer = setTimeout(resolve, Math.ceil(Math.min(waitMs, refreshMs)));
+    });
+    clearTimeout(timer);
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed) throw new LetoError('LETO_CLUSTER_GONE', 'the nodes have been stopped');
+  }
+}

@@ -1,0 +1,178 @@
+/**
+ * The requests of Redis clients, from their arrival at a node to their reply. A follower passes a request to the
+ * leader of its term. The lab has no sessions, so a write is handed to a node's program at most once.
+ */
+
+import { toUtf8 } from '../../../core/base/index.js';
+import { bulkReply, errorReply, nullReply, okReply, type Reply } from '../../../core/kv/index.js';
+import {
+  type ClientReplyBody,
+  type LabMoment,
+  type LabNodeState,
+  type LabTurn,
+  labHeartbeatMs,
+  type RequestStep,
+} from '../../harness/index.js';
+import { liveLimits } from './live-limits.js';
+
+/** What decides where a request can go. */
+export interface Routes {
+  readonly moment: LabMoment;
+  isPaused(node: string): boolean;
+  connects(one: string, other: string): boolean;
+}
+
+interface Waiting {
+  /** Its node is the one that the client is connected to. */
+  readonly asked: RequestStep;
+  readonly answer: (reply: Reply) => void;
+  /** Null until the run has seen the request, because the clock of an idle run is behind. */
+  deadlineMs: number | null;
+  notBeforeMs: number;
+  sent: { readonly node: string; readonly term: number; readonly client: string } | null;
+  reply: ClientReplyBody | null;
+}
+
+const busy = errorReply(
+  'BUSY too many requests are waiting for a quorum; this one will not happen; try again',
+);
+
+export class LiveRequests {
+  readonly #waiting = new Set<Waiting>();
+  readonly #onLeft: (client: string) => void;
+  /** Of all keys and values that nodes were given. No log holds more. */
+  #sentBytes = 0;
+
+  /** `onLeft` gets each client of the nodes that no longer waits for them. */
+  constructor(onLeft: (client: string) => void) {
+    this.#onLeft = onLeft;
+  }
+
+  add(asked: RequestStep, answer: (reply: Reply) => void): void {
+    const request = { asked, answer, deadlineMs: null, notBeforeMs: 0, sent: null, reply: null };
+    if (this.#waiting.size < liveLimits.requestsMax) this.#waiting.add(request);
+    else answer(busy);
+  }
+
+  /** Returns when a request can next be sent or must be given up. Infinity while there is none. */
+  dueAtMs(routes: Routes): number {
+    const times = [...this.#waiting].map((request) => {
+      const deadlineMs = request.deadlineMs ?? 0;
+      const isSendable = !request.sent && leaderFor(request.asked.node, routes);
+      return isSendable ? Math.min(request.notBeforeMs, deadlineMs) : deadlineMs;
+    });
+    return Math.max(routes.moment.nowMs, Math.min(...times));
+  }
+
+  /** Returns the oldest request that can go to a leader now, and what to call with that node's turn. */
+  next(routes: Routes): { step: RequestStep; onSent(turn: LabTurn): void } | null {
+    for (const request of this.#waiting) {
+      if (request.sent || request.notBeforeMs > routes.moment.nowMs) continue;
+      const leader = leaderFor(request.asked.node, routes);
+      if (!leader) continue;
+      const refusal = this.#takeRoom(request.asked, leader);
+      if (refusal) {
+        this.#end(request, refusal);
+        continue;
+      }
+      const onSent = ({ input }: LabTurn) => {
+        request.sent = { node: leader.id, term: leader.currentTerm, client: input.src };
+      };
+      return { step: { ...request.asked, node: leader.id }, onSent };
+    }
+    return null;
+  }
+
+  /** Answers the requests that these turns, a fault or the time have decided. */
+  settle(turns: readonly LabTurn[], routes: Routes): void {
+    for (const request of this.#waiting) {
+      request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
+      const { sent } = request;
+      request.reply ??= sent && replyTo(sent.client, turns);
+      const reply = decide(request, routes, routes.moment.nowMs >= request.deadlineMs);
+      if (sent && (reply || !request.sent)) this.#onLeft(sent.client);
+      if (reply) this.#end(request, reply);
+    }
+  }
+
+  /** Reads go through the log too. They get twice the room, so that what was written can still be read. */
+  #takeRoom(asked: RequestStep, leader: LabNodeState): Reply | null {
+    const share = asked.type === 'set' ? 0.5 : 1;
+    const [entriesMax, bytesMax] = [liveLimits.logEntriesMax, liveLimits.logBytesMax];
+    const bytes = JSON.stringify([asked.key, asked.type === 'set' ? asked.value : '']).length;
+    if (leader.log.length < share * entriesMax && this.#sentBytes + bytes <= share * bytesMax) {
+      this.#sentBytes += bytes;
+      return null;
+    }
+    const limit = `${share * entriesMax} entries or ${(share * bytesMax) / 1024} KiB`;
+    return errorReply(
+      `OOM the log is full: the lab has no snapshots, so ${asked.type.toUpperCase()} ends at ${limit}; start lab up again`,
+    );
+  }
+
+  #end(request: Waiting, reply: Reply): void {
+    this.#waiting.delete(request);
+    request.answer(reply);
+  }
+}
+
+function replyTo(client: string, turns: readonly LabTurn[]): ClientReplyBody | null {
+  const reply = turns.flatMap(({ sent }) => sent).find(({ dest }) => dest === client)?.body;
+  return reply?.type === 'ClientReply' ? reply : null;
+}
+
+function nodeIn({ moment }: Routes, id: string): LabNodeState | undefined {
+  return moment.nodes.find((node) => node.id === id && node.isRunning);
+}
+
+/** A node knows no leader of a later term than its own, and so a deposed leader takes the request itself. */
+function leaderFor(id: string, routes: Routes): LabNodeState | null {
+  const origin = nodeIn(routes, id);
+  if (!origin || routes.isPaused(id)) return null;
+  if (origin.role === 'leader') return origin;
+  const leader = routes.moment.nodes.find(
+    ({ role, currentTerm }) => role === 'leader' && currentTerm === origin.currentTerm,
+  );
+  return leader && !routes.isPaused(leader.id) && routes.connects(id, leader.id) ? leader : null;
+}
+
+/** Returns null while the request waits. A read that has failed is made ready to be sent again. */
+function decide(request: Waiting, routes: Routes, isLate: boolean): Reply | null {
+  const { asked, sent, reply } = request;
+  if (routes.isPaused(asked.node) && !isLate) return null;
+  if (!sent) return refusalAt(asked.node, routes, isLate);
+  if (reply?.ok && routes.connects(asked.node, sent.node)) {
+    if (asked.type === 'set') return okReply;
+    return typeof reply.value === 'string' ? bulkReply(toUtf8(reply.value)) : nullReply;
+  }
+  const why = failureOf(request, sent, routes) ?? (isLate ? 'no quorum answered in time' : null);
+  if (why === null) return null;
+  if (asked.type === 'set') return errorReply(`UNCERTAIN ${why}: the write may or may not happen`);
+  if (isLate) return errorReply(`CLUSTERDOWN ${why}`);
+  request.sent = null;
+  request.reply = null;
+  request.notBeforeMs = routes.moment.nowMs + labHeartbeatMs;
+  return null;
+}
+
+/** For a request that no program has got, and that therefore will not happen. */
+function refusalAt(node: string, routes: Routes, isLate: boolean): Reply | null {
+  if (!nodeIn(routes, node)) return errorReply(`CLUSTERDOWN ${node} is dead`);
+  if (!isLate) return null;
+  return errorReply(`CLUSTERDOWN ${routes.isPaused(node) ? `${node} is paused` : 'no leader'}`);
+}
+
+/** Says why no success is to be expected from the node that has the request. */
+function failureOf(
+  { asked, reply }: Waiting,
+  sent: NonNullable<Waiting['sent']>,
+  routes: Routes,
+): string | null {
+  const [origin, leader] = [nodeIn(routes, asked.node), nodeIn(routes, sent.node)];
+  if (!origin || !leader || !routes.connects(origin.id, leader.id)) {
+    return 'the connection to the leader was lost';
+  }
+  const isDeposed = leader.role !== 'leader' || leader.currentTerm !== sent.term;
+  if (isDeposed || origin.currentTerm > sent.term) return 'leadership lost while committing log';
+  return reply ? `${leader.id} leads, but answered ok: false` : null;
+}

@@ -1,0 +1,167 @@
+/**
+ * The lab's cluster while time runs, with faulty links, paused nodes and Redis clients, under the eyes of the judge.
+ * It has no I/O and no clock: live-lab.ts says how late it is, and has the nodes' programs answer.
+ */
+
+import { withVisibleControls } from '../../../core/base/index.js';
+import type { FaultyLink } from '../../../core/control/index.js';
+import type { Reply } from '../../../core/kv/index.js';
+import {
+  guarantees,
+  heldEventsOf,
+  LabCluster,
+  type LabMoment,
+  type LabTask,
+  type LabTurn,
+  nameOfMessage,
+  nextDueStep,
+  type PlainStep,
+  type RequestStep,
+  SafetyJudge,
+  type StepEffect,
+  type WaitingMessage,
+} from '../../harness/index.js';
+import { withBoundedLogs } from './bounded-logs.js';
+import type { LiveBoard } from './live-board.js';
+import { LiveLinks } from './live-links.js';
+import { LiveRequests, type Routes } from './live-requests.js';
+
+interface StepOptions {
+  /** Gets the turn of a request before its reply is looked for. */
+  readonly onSent?: (turn: LabTurn) => void;
+  /** What a kill is called. */
+  readonly end?: 'killed' | 'stopped';
+}
+
+export class LiveRun implements Routes {
+  readonly #board: LiveBoard;
+  readonly #cluster: LabCluster;
+  readonly #links: LiveLinks;
+  readonly #requests = new LiveRequests((client) => this.#board.clientGaveUp(client));
+  readonly #judge = new SafetyJudge();
+  readonly #harms = new Map<string, string>();
+
+  constructor(board: LiveBoard, nodes: number, seed: number) {
+    this.#board = board;
+    this.#cluster = new LabCluster(nodes, seed);
+    this.#links = new LiveLinks(seed + 1);
+  }
+
+  get moment(): LabMoment {
+    return this.#cluster.moment;
+  }
+
+  /** The moment without the nodes that are paused. */
+  get unpaused(): LabMoment {
+    const { moment } = this;
+    return { ...moment, nodes: moment.nodes.filter(({ id }) => !this.isPaused(id)) };
+  }
+
+  /** The first breach of each guarantee, in order, as whole sentences. */
+  get harms(): readonly string[] {
+    return [...this.#harms.values()];
+  }
+
+  /** When `advance` next has something to do. Infinity when only a user or a client can change that. */
+  get dueAtMs(): number {
+    const due = this.#board.view.speed > 0 ? this.#dueStep() : null;
+    return Math.min(due?.atMs ?? Number.POSITIVE_INFINITY, this.#requests.dueAtMs(this));
+  }
+
+  isPaused(node: string): boolean {
+    return this.#board.view.nodes.some(({ id, state }) => id === node && state === 'paused');
+  }
+
+  connects(one: string, other: string): boolean {
+    return this.#links.connects(one, other);
+  }
+
+  *start(): LabTask<readonly LabTurn[]> {
+    const turns = yield* this.#cluster.start();
+    this.#see(null, { turns, message: null });
+    return turns;
+  }
+
+  request(asked: RequestStep, answer: (reply: Reply) => void): void {
+    this.#requests.add(asked, answer);
+  }
+
+  /** Lets time pass, at most to `untilMs`. It takes one request and one step, so neither can starve the other. */
+  *advance(untilMs: number): LabTask<void> {
+    const stepAtMs = this.#dueStep()?.atMs ?? untilMs;
+    this.#cluster.passTimeTo(Math.min(untilMs, stepAtMs));
+    const request = this.#requests.next(this);
+    if (request) yield* this.take(request.step, request);
+    const due = this.#board.view.speed > 0 ? this.#dueStep() : null;
+    if (due && due.atMs <= this.moment.nowMs) yield* this.take(due.step);
+    this.#requests.settle([], this);
+  }
+
+  /** Moves time to the next message or timer that a node gets, and runs it. False when there is none. */
+  *step(): LabTask<boolean> {
+    for (let due = this.#dueStep(); due; due = this.#dueStep()) {
+      this.#cluster.passTimeTo(due.atMs);
+      yield* this.take(due.step);
+      if (due.step.type !== 'drop') return true;
+    }
+    return false;
+  }
+
+  /** Takes a step now, and then drops the messages that their links lose. */
+  *take(step: PlainStep, { onSent, end }: StepOptions = {}): LabTask<readonly LabTurn[]> {
+    const effect = yield* withBoundedLogs(this.#cluster.take(step));
+    if (!effect) return [];
+    for (const turn of effect.turns) onSent?.(turn);
+    this.#see(step, effect, end);
+    yield* this.#dropLost();
+    this.#requests.settle(effect.turns, this);
+    return effect.turns;
+  }
+
+  *setLinks(links: readonly FaultyLink[]): LabTask<void> {
+    this.#links.setFaults(links, this.moment.messages);
+    yield* this.#dropLost();
+  }
+
+  delay(message: WaitingMessage): void {
+    this.#links.delay(message, this.moment.messages);
+  }
+
+  /** Shows the timers and the held events as they are now. */
+  refresh(): void {
+    this.#board.see({ step: null, isSkipped: true, turns: [], message: null, after: this.moment });
+    const isStopped = this.#board.view.speed === 0;
+    const latencyOf = (message: WaitingMessage) => this.#links.latencyOf(message);
+    this.#board.showHeld(isStopped ? heldEventsOf(this.unpaused, latencyOf) : []);
+  }
+
+  *#dropLost(): LabTask<void> {
+    for (const message of this.moment.messages) {
+      if (this.#links.latencyOf(message) !== null) continue;
+      const step = { type: 'drop', ...nameOfMessage(this.moment.messages, message) } as const;
+      const effect = yield* this.#cluster.take(step);
+      if (effect) this.#see(step, effect);
+    }
+  }
+
+  /** The timers of a paused node wait, and so do the messages for it. */
+  #dueStep(): ReturnType<typeof nextDueStep> {
+    return nextDueStep(this.unpaused, (message) =>
+      this.isPaused(message.dest) ? Number.POSITIVE_INFINITY : this.#links.latencyOf(message),
+    );
+  }
+
+  #see(step: PlainStep | null, effect: StepEffect, end?: StepOptions['end']): void {
+    const after = this.moment;
+    this.#board.see({ step, isSkipped: false, ...effect, after }, end);
+    // Only a kill can do harm without a turn, and the judge reads every log to find out.
+    if (step?.type === 'drop') return;
+    for (const { guarantee, text } of this.#judge.judge(effect.turns, after)) {
+      if (this.#harms.has(guarantee)) continue;
+      const { name, section } = guarantees[guarantee];
+      const harm = withVisibleControls(`${name} (section ${section}) is broken: ${text}`);
+      this.#harms.set(guarantee, harm);
+      this.#board.showHarm(harm);
+    }
+  }
+}

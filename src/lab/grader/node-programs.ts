@@ -1,0 +1,78 @@
+/** Carries out the tasks of the lab on a student's program, with one child process for each node. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { assert, LetoError } from '../../core/base/index.js';
+import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../harness/index.js';
+import { NodeProcess, type NodeProcessOptions } from './node-process.js';
+
+const defaultAnswerMsMax = 5000;
+
+export interface NodeProgramOptions {
+  /** The program and its arguments. No shell reads them. */
+  readonly command: readonly string[];
+  readonly cwd?: string | undefined;
+  /** A node that takes longer for an answer hangs. */
+  readonly answerMsMax?: number;
+  /** A wait before each input, in which late output shows as such and not as part of the next answer. */
+  readonly pauseMs?: number;
+}
+
+export class NodePrograms {
+  readonly #options: NodeProcessOptions;
+  readonly #pauseMs: number;
+  readonly #processes = new Map<string, NodeProcess>();
+  readonly #endings = new Set<Promise<void>>();
+  #lastRun: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+
+  constructor({ command, cwd, answerMsMax = defaultAnswerMsMax, pauseMs = 0 }: NodeProgramOptions) {
+    this.#pauseMs = pauseMs;
+    this.#options = { command, cwd: cwd ?? process.cwd(), answerMsMax };
+  }
+
+  /**
+   * Tasks run one after the other. A process starts at the first `Init` of its node, and serves until its first fault.
+   * @throws {LetoError} LETO_CLUSTER_GONE after `close`; LETO_DATA_UNWRITABLE without a temporary folder
+   */
+  run<Result>(task: LabTask<Result>): Promise<Result> {
+    const result = this.#lastRun.then(() => this.#carryOut(task));
+    this.#lastRun = result.catch(() => {});
+    return result;
+  }
+
+  /** Kills the processes and their descendants, and resolves when they are gone. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const running of this.#processes.values()) running.kill();
+    await Promise.all(this.#endings);
+  }
+
+  async #carryOut<Result>(task: LabTask<Result>): Promise<Result> {
+    let next = task.next();
+    while (!next.done) {
+      const input = next.value;
+      if (this.#pauseMs > 0) await pause(this.#pauseMs);
+      this.#checkOpen();
+      const answer = await this.#ask(input);
+      this.#checkOpen();
+      if ('fault' in answer) this.#processes.delete(input.dest);
+      next = task.next(answer);
+    }
+    return next.value;
+  }
+
+  #ask(input: LabInput): Promise<LabAnswer | ProgramFault> {
+    const running = this.#processes.get(input.dest);
+    if (running) return running.ask(input);
+    assert(input.body.type === 'Init', 'a node gets Init first, and after a fault');
+    const started = new NodeProcess(this.#options, input.body);
+    this.#processes.set(input.dest, started);
+    this.#endings.add(started.ended);
+    void started.ended.then(() => this.#endings.delete(started.ended));
+    return started.ask(input);
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed) throw new LetoError('LETO_CLUSTER_GONE', 'the nodes have been stopped');
+  }
+}

@@ -1,0 +1,98 @@
+/** Finds out whether a program answers the same inputs in the same way, and puts the first difference into words. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { assertPresent, shortened } from '../../core/base/index.js';
+import type { LabStage, LabStep, LabTrace } from '../harness/index.js';
+import type { ProgramSets } from './program-sets.js';
+import { type Exchange, meaningOf, untilDifferent } from './transcript.js';
+
+const settleMs = 2;
+const shownLengthMax = 120;
+
+const goalOfStage = {
+  election: 'leader',
+  replication: 'write',
+  persistence: 'write',
+  kv: 'read',
+} as const;
+
+const chanceAdvice =
+  'The usual causes are random numbers of its own (use the `random` that comes with each input), the clock, threads, and the order of a hash map or set.';
+const leakAdvice =
+  'New processes agree with each other, so the likely cause is state that survives Init, in a global, a class variable or a file. Init must start from nothing.';
+
+/** Returns a run that visits each handler of a stage, to be repeated when the stage's trials found no harm. */
+export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
+  const everywhere = (stepAt: (node: string) => LabStep) => ['n1', 'n2', 'n3'].map(stepAt);
+  const goal = goalOfStage[stage];
+  const steps: LabStep[] = [
+    { type: 'calm', goal: 'leader' },
+    ...(goal === 'read' ? everywhere((node) => ({ type: 'get', node, key: 'x' })) : []),
+    ...(goal === 'leader'
+      ? []
+      : everywhere((node) => ({ type: 'set', node, key: 'x', value: node }))),
+    ...everywhere((node) => ({ type: 'timeout', node })),
+    { type: 'calm', goal },
+  ];
+  return { nodes: 3, seed, steps };
+}
+
+/**
+ * Repeats exchanges on new processes. Returns null when all answers are the same, and otherwise exchanges that end
+ * with the fault to report.
+ */
+export async function unsteadyExchanges(
+  sets: ProgramSets,
+  first: readonly Exchange[],
+): Promise<readonly Exchange[] | null> {
+  const second = await sets.fresh((set) => set.run(untilDifferent(first)));
+  if (second === null) return null;
+  const third = await sets.fresh((set) => set.run(untilDifferent(second)), { pauseMs: settleMs });
+  // Where stray output lands is a matter of timing. It is the mistake to report, and not the difference that it makes.
+  const stray = [third, second, first].find((exchanges) => exchanges && endsInStray(exchanges));
+  if (stray) return stray;
+  const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
+  const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
+  // The process did not outlive its last run, which new processes cannot show.
+  if (input.body.type === 'Init' && 'fault' in before && before.fault === 'crash') {
+    return first.slice(0, second.length);
+  }
+  const text = [
+    `${input.dest} is not deterministic: after the same inputs, it answered this ${input.body.type} in two ways.`,
+    ...differenceLines(before, answer),
+    adviceOn(before, answer) ?? (third === null ? leakAdvice : chanceAdvice),
+  ].join('\n');
+  const { stderr } = 'fault' in before ? before : answer;
+  return [...second.slice(0, -1), { input, answer: { fault: 'nondeterminism', text, stderr } }];
+}
+
+function endsInStray(exchanges: readonly Exchange[]): boolean {
+  const answer = exchanges.at(-1)?.answer;
+  return !!answer && 'fault' in answer && ['garbage', 'protocol'].includes(answer.fault);
+}
+
+function adviceOn(...answers: Exchange['answer'][]): string | null {
+  if (!answers.some((answer) => 'fault' in answer && answer.fault === 'hang')) return null;
+  return `If the machine was overloaded, check again. ${chanceAdvice}`;
+}
+
+function differenceLines(before: Exchange['answer'], after: Exchange['answer']): string[] {
+  const [path, ...values] = firstDifference('', meaningOf(before), meaningOf(after));
+  return [before, after].map((answer, at) => {
+    const when = at === 0 ? 'First' : 'Then';
+    if ('fault' in answer) return `${when}: ${answer.text}`;
+    if (path === '') return `${when}: it answered as usual.`;
+    const value = shortened(JSON.stringify(values[at]) ?? 'missing', shownLengthMax);
+    return `${when}: ${shortened(path)} was ${value}`;
+  });
+}
+
+function firstDifference(path: string, a: unknown, b: unknown): [string, unknown, unknown] {
+  const isObject = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null;
+  if (!isObject(a) || !isObject(b) || path === 'Done.persist') return [path, a, b];
+  const key = Object.keys({ ...a, ...b }).find((name) => !isDeepStrictEqual(a[name], b[name]));
+  if (key === undefined) return [path, a, b];
+  const inner = Array.isArray(a) ? `${path}[${key}]` : `${path}${path && '.'}${key}`;
+  return firstDifference(inner, a[key], b[key]);
+}

@@ -1,0 +1,42 @@
+/** Runs a teacher's own trace on a program, step for step and without shrinking it. */
+
+import { type LabTrace, replayTrace, stepSentences } from '../harness/index.js';
+import { failureOfRun } from './diagnosis.js';
+import { type LabFailureReport, reportOfFailure } from './grade.js';
+import { unsteadyExchanges } from './nondeterminism.js';
+import { type LabProgram, ProgramSets } from './program-sets.js';
+import { runOfExchanges, transcribed } from './transcript.js';
+
+/** What `replayLab` runs. */
+export interface LabReplayOptions extends LabProgram {
+  /** Your own scenario, or the `trace` of a failure. */
+  readonly trace: LabTrace;
+}
+
+/** What a trace did on a program. */
+export interface LabReplay {
+  /** True when it did no harm. */
+  readonly passed: boolean;
+  /** One sentence for the start, and one for each step. A step that did not apply says so. */
+  readonly steps: readonly string[];
+  readonly failure: LabFailureReport | null;
+  /** A whole HTML file that plays the failure. */
+  readonly html: string | null;
+}
+
+export function replayOnProgram(options: LabReplayOptions): Promise<LabReplay> {
+  const { trace } = options;
+  return ProgramSets.during(options, async (sets) => {
+    const first = await sets.fresh((set) => set.run(transcribed(replayTrace(trace))));
+    const unsteady = await unsteadyExchanges(sets, first.exchanges);
+    const run = unsteady ? runOfExchanges(trace, unsteady) : first.result;
+    const failure = failureOfRun(run);
+    const { failureDocument } = await import('../page/index.js');
+    return {
+      passed: !failure,
+      steps: stepSentences(run.records),
+      failure: failure && reportOfFailure(failure),
+      html: failure && failureDocument(failure, 'A failure in the lab'),
+    };
+  });
+}

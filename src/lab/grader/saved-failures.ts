@@ -1,0 +1,87 @@
+/**
+ * The folder of saved failures. It has at most one file for each stage, which both plays the failure and holds its
+ * trace. Trouble with the folder is a warning, and never changes a grade.
+ */
+
+import { mkdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { LetoError } from '../../core/base/index.js';
+import { codeOrMessageOf, deleteFile, isMissing, writeWhole } from '../../node/platform/index.js';
+import type { LabFailure, LabStage, LabTrace } from '../harness/index.js';
+
+const fileBytesMax = 64 * 2 ** 20;
+
+export class SavedFailures {
+  readonly #folder: string;
+  readonly #warn: (message: string) => void;
+  /** The stages whose file could not be replayed. It may be a newer release's or the user's own, so it is left untouched. */
+  readonly #foreign = new Set<LabStage>();
+
+  constructor(folder: string, warn: (message: string) => void) {
+    this.#folder = folder;
+    this.#warn = warn;
+  }
+
+  fileOf(stage: LabStage): string {
+    return join(this.#folder, `${stage}.html`);
+  }
+
+  async read(stage: LabStage): Promise<LabTrace | null> {
+    const file = this.fileOf(stage);
+    try {
+      const stats = await stat(file);
+      const html = stats.isFile() && stats.size <= fileBytesMax ? await readFile(file, 'utf8') : '';
+      const { traceOfFailureDocument } = await import('../page/index.js');
+      const trace = traceOfFailureDocument(html, file);
+      if (!trace)
+        this.#refuse(
+          stage,
+          `${file} is damaged or not a saved failure, and was not replayed; move or delete it`,
+        );
+      return trace;
+    } catch (error) {
+      if (error instanceof LetoError) {
+        this.#refuse(stage, error.message);
+      } else if (!isMissing(error)) {
+        this.#refuse(
+          stage,
+          `can't read ${file} (${codeOrMessageOf(error)}), so it was not replayed`,
+        );
+      }
+      return null;
+    }
+  }
+
+  #refuse(stage: LabStage, message: string): void {
+    this.#foreign.add(stage);
+    this.#warn(message);
+  }
+
+  /** Returns the file, or null when it was not written. */
+  async save(stage: LabStage, failure: LabFailure): Promise<string | null> {
+    const file = this.fileOf(stage);
+    if (this.#foreign.has(stage)) {
+      this.#warn(`the failure was not saved; move or delete ${file}`);
+      return null;
+    }
+    const { failureDocument } = await import('../page/index.js');
+    const html = failureDocument(failure, `A failure in the stage ${stage}`);
+    try {
+      await mkdir(this.#folder, { recursive: true });
+      await writeWhole(file, html);
+      return file;
+    } catch (error) {
+      this.#warn(
+        `can't save the failure as ${file} (${codeOrMessageOf(error)}); make its folder writable`,
+      );
+      return null;
+    }
+  }
+
+  async remove(stage: LabStage): Promise<void> {
+    const file = this.fileOf(stage);
+    await deleteFile(file).catch((error: unknown) =>
+      this.#warn(`can't delete ${file} (${codeOrMessageOf(error)}), so it will be replayed again`),
+    );
+  }
+}

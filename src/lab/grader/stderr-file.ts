@@ -1,0 +1,67 @@
+/**
+ * The stderr of a node. It is a file and not a pipe, because two pipes race: all that a node wrote to a file before its
+ * Done line can be read when that line arrives.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { closeSync, fstatSync, ftruncateSync, openSync, readSync, unlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { LetoError } from '../../core/base/index.js';
+import { codeOrMessageOf } from '../../node/platform/index.js';
+
+/** Of a longer text, the start and the end are kept: a traceback may have its message at either. */
+const keptBytesMax = 4096;
+/** The file is emptied once this much of it has been read. */
+const readBytesMax = 2 ** 20;
+
+const buffer = Buffer.alloc(keptBytesMax + 1);
+
+export class StderrFile {
+  /** For the node. It appends, so the file can be emptied under it. */
+  readonly descriptor: number;
+  readonly #reader: number;
+  #readBytes = 0;
+
+  /** @throws {LetoError} LETO_DATA_UNWRITABLE */
+  constructor() {
+    const path = join(tmpdir(), `leto-lab-${randomUUID()}`);
+    try {
+      this.descriptor = openSync(path, 'ax', 0o600);
+      this.#reader = openSync(path, 'r+');
+      // An open file needs no name, and without one it cannot be left behind.
+      unlinkSync(path);
+    } catch (error) {
+      const message = `can't make a file in ${tmpdir()} for the stderr of a node (${codeOrMessageOf(error)}); set TMPDIR, or TEMP on Windows, to a folder that can be written`;
+      throw new LetoError('LETO_DATA_UNWRITABLE', message);
+    }
+  }
+
+  get unreadBytes(): number {
+    return fstatSync(this.#reader).size - this.#readBytes;
+  }
+
+  /** Returns what was written since the last call, and its whole size. */
+  take(): { readonly text: string; readonly bytes: number } {
+    let bytes = readSync(this.#reader, buffer, 0, buffer.length, this.#readBytes);
+    let text = bytes === 0 ? '' : buffer.toString('utf8', 0, bytes);
+    if (bytes > keptBytesMax) {
+      bytes = Math.max(bytes, this.unreadBytes);
+      const half = keptBytesMax / 2;
+      const start = buffer.toString('utf8', 0, half);
+      const count = readSync(this.#reader, buffer, 0, half, this.#readBytes + bytes - half);
+      text = `${start}\n[... more is left out ...]\n${buffer.toString('utf8', 0, count)}`;
+    }
+    this.#readBytes += bytes;
+    if (this.#readBytes > readBytesMax) {
+      ftruncateSync(this.#reader, 0);
+      this.#readBytes = 0;
+    }
+    return { text: text.replaceAll('\r\n', '\n'), bytes };
+  }
+
+  close(): void {
+    closeSync(this.descriptor);
+    closeSync(this.#reader);
+  }
+}

@@ -1,0 +1,67 @@
+/** What nodes were asked and what they answered, to compare with another time, or to judge without the program. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { assertPresent } from '../../core/base/index.js';
+import {
+  type JudgedRun,
+  type LabAnswer,
+  type LabInput,
+  type LabTask,
+  type LabTrace,
+  type ProgramFault,
+  replayTrace,
+} from '../harness/index.js';
+
+export interface Exchange {
+  readonly input: LabInput;
+  readonly answer: LabAnswer | ProgramFault;
+}
+
+interface Transcribed<Result> {
+  readonly result: Result;
+  readonly exchanges: readonly Exchange[];
+}
+
+export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed<Result>> {
+  const exchanges: Exchange[] = [];
+  let next = task.next();
+  while (!next.done) {
+    const answer = yield next.value;
+    exchanges.push({ input: next.value, answer });
+    next = task.next(answer);
+  }
+  return { result: next.value, exchanges };
+}
+
+/** A trial makes many runs. Returns the part of its transcript that begins with the run of this trace. */
+export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): readonly Exchange[] {
+  const first = replayTrace(trace).next().value;
+  return all.slice(all.findLastIndex(({ input }) => isDeepStrictEqual(input, first)));
+}
+
+/** The exchanges must reach the end of the trace, or end with a fault. */
+export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]): JudgedRun {
+  const task = replayTrace(trace);
+  let next = task.next();
+  for (let at = 0; !next.done; at += 1)
+    next = task.next(assertPresent(exchanges[at], 'a transcript covers its run').answer);
+  return next.value;
+}
+
+/** Gives the inputs again. Returns the new exchanges up to the first answer that differs, or null when none does. */
+export function* untilDifferent(exchanges: readonly Exchange[]): LabTask<Exchange[] | null> {
+  const repeated: Exchange[] = [];
+  for (const { input, answer: before } of exchanges) {
+    const answer = yield input;
+    repeated.push({ input, answer });
+    if (!isDeepStrictEqual(meaningOf(before), meaningOf(answer))) return repeated;
+  }
+  return null;
+}
+
+/** Leaves out what has no effect on a run: stderr, the wording of a fault, and the order within `persist`. */
+export function meaningOf(answer: Exchange['answer']): unknown {
+  if ('fault' in answer) return answer.fault;
+  const { messages, done } = answer;
+  return { messages, Done: { ...done, persist: [...new Set(done.persist)].sort() } };
+}

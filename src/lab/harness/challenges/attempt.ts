@@ -1,0 +1,38 @@
+/** Plays a player's steps after the opening of a challenge, and says whether they reach its goal. */
+
+import type { LabStep, LabTrace } from '../cluster/steps.js';
+import type { Harm, StepRecord } from '../judge/harm.js';
+import { replayTrace } from '../judge/judged-run.js';
+import { raftWithout } from '../paper/broken-rules.js';
+import { type LabNodeClass, nodesOfClass } from '../paper/plumbing.js';
+import type { Challenge } from './challenges.js';
+import { stepsOfText } from './step-text.js';
+
+export interface ChallengeAttempt {
+  /** Of the whole run. */
+  readonly records: readonly StepRecord[];
+  /** The position in `records` at which the player takes over. So their step n is at `start + n`. */
+  readonly start: number;
+  readonly harms: readonly Harm[];
+  /** The first harm that reaches the goal. */
+  readonly win: Harm | null;
+}
+
+export function isGoalOf({ goal }: Challenge, harm: Harm): boolean {
+  return goal === 'lost-write' ? harm.losesWrite : harm.guarantee === 'progress';
+}
+
+export function challengeTrace({ opening }: Challenge, steps: readonly LabStep[]): LabTrace {
+  return { nodes: 3, seed: 1, steps: [...stepsOfText(opening), ...steps] };
+}
+
+export function playChallenge(
+  challenge: Challenge,
+  steps: readonly LabStep[],
+  NodeClass: LabNodeClass = raftWithout[challenge.name],
+): ChallengeAttempt {
+  const trace = challengeTrace(challenge, steps);
+  const { records, harms } = nodesOfClass(NodeClass)(replayTrace(trace));
+  const win = harms.find((harm) => isGoalOf(challenge, harm)) ?? null;
+  return { records, start: trace.steps.length - steps.length, harms, win };
+}

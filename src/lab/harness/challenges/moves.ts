@@ -1,0 +1,42 @@
+/** The steps that a player can take at a moment. */
+
+import { nameOfMessage } from '../cluster/network.js';
+import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';
+import type { CalmStep, LabStep } from '../cluster/steps.js';
+
+/** Each move is null where it does not apply. */
+type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;
+
+export const letTimeRun: CalmStep = { type: 'calm', goal: 'leader' };
+
+/** Only a leader is offered a write, because the others refuse it. Each write has a new value. */
+export function nodeMoves(
+  { calls }: LabMoment,
+  { id: node, isRunning, role }: LabNodeState,
+): Moves<'timer' | 'write' | 'kill' | 'restart'> {
+  const leads = isRunning && role === 'leader';
+  return {
+    timer: isRunning ? { type: leads ? 'heartbeat' : 'timeout', node } : null,
+    write: leads ? { type: 'set', node, key: 'x', value: `${calls.length + 1}` } : null,
+    kill: isRunning ? { type: 'kill', node } : null,
+    restart: { type: 'restart', node },
+  };
+}
+
+export function messageMoves(
+  { nodes, messages }: LabMoment,
+  waiting: WaitingMessage,
+): Moves<'deliver' | 'oneWay' | 'firstEntry' | 'drop'> {
+  const { dest, body } = waiting;
+  const name = nameOfMessage(messages, waiting);
+  const arrives = nodes.some(({ id, isRunning }) => id === dest && isRunning);
+  const isRequest = body.type === 'RequestVote' || body.type === 'AppendEntries';
+  const hasSeveral = body.type === 'AppendEntries' && body.entries.length > 1;
+  const deliver = { type: 'deliver', ...name, withReply: true } as const;
+  return {
+    deliver: arrives ? deliver : null,
+    oneWay: arrives && isRequest ? { ...deliver, withReply: false } : null,
+    firstEntry: arrives && hasSeveral ? { ...deliver, entriesMax: 1 } : null,
+    drop: { type: 'drop', ...name },
+  };
+}

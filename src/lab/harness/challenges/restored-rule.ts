@@ -1,0 +1,53 @@
+/** Plays the same steps with the rule restored, and finds the first that goes differently. */
+
+import { joinNames } from '../../../core/base/index.js';
+import type { LabNodeState } from '../cluster/state.js';
+import type { LabStep } from '../cluster/steps.js';
+import { labCommandText } from '../judge/entries.js';
+import { PaperRaft } from '../paper/paper-raft.js';
+import { type ChallengeAttempt, playChallenge } from './attempt.js';
+import type { Challenge } from './challenges.js';
+
+interface RestoredAttempt extends ChallengeAttempt {
+  /** `step` is a position in `records`. Null when the rule has not mattered yet. */
+  readonly difference: { readonly step: number; readonly text: string } | null;
+}
+
+/** What is compared, the most telling first. Timers are left out, because random ones always differ. */
+const aspects: readonly ((node: LabNodeState) => string)[] = [
+  ({ role }) => (role === 'leader' ? 'is leader' : 'is not leader'),
+  ({ isRunning, role }) => (isRunning ? `is ${role}` : 'is dead'),
+  ({ log }) =>
+    log.length === 0
+      ? 'has an empty log'
+      : `has ${joinNames(log.map(({ command }) => labCommandText(command)))} in its log`,
+  ({ commitIndex }) => `has commitIndex ${commitIndex}`,
+  ({ currentTerm }) => `is in term ${currentTerm}`,
+  ({ votedFor }) => (votedFor === null ? 'knows of no vote' : `has voted for ${votedFor}`),
+  ({ matchIndex }) =>
+    `has matchIndex ${joinNames(Object.entries(matchIndex).map(([id, index]) => `${index} for ${id}`))}`,
+];
+
+export function playRestored(challenge: Challenge, steps: readonly LabStep[]): RestoredAttempt {
+  const broken = playChallenge(challenge, steps);
+  const restored = playChallenge(challenge, steps, PaperRaft);
+  for (const [step, { after }] of restored.records.entries()) {
+    const without = broken.records[step]?.after.nodes ?? [];
+    const text = step > restored.start ? differenceOf(after.nodes, without) : null;
+    if (text !== null) return { ...restored, difference: { step, text } };
+  }
+  return { ...restored, difference: null };
+}
+
+function differenceOf(
+  withRule: readonly LabNodeState[],
+  without: readonly LabNodeState[],
+): string | null {
+  for (const aspect of aspects) {
+    for (const [at, node] of withRule.entries()) {
+      const [is, was] = [aspect(node), aspect(without[at] ?? node)];
+      if (is !== was) return `With the rule, ${node.id} ${is}. Without it, ${node.id} ${was}.`;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,83 @@
+/** Searches for a solution from a player's position, in slices between which a tab can answer its user. */
+
+import type { LabTask } from '../cluster/protocol.js';
+import type { LabStep } from '../cluster/steps.js';
+import type { Harm } from '../judge/harm.js';
+import { raftWithout } from '../paper/broken-rules.js';
+import { nodesOfClass } from '../paper/plumbing.js';
+import { searchOn } from '../search/random-run.js';
+import { shrinkTrace } from '../search/shrinker.js';
+import { challengeTrace, isGoalOf } from './attempt.js';
+import type { Challenge } from './challenges.js';
+import { challengeStepsMax } from './step-text.js';
+
+/** From the player's position, and then again from the start. Each try replays their steps, so tries are no measure. */
+const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
+/** After the first solution it goes on briefly, because shrinking does not remove every detour. */
+const inputsForShorter = 25_000;
+const inputsPerSlice = 200;
+
+export interface FoundSolution {
+  /** All steps after the opening. */
+  readonly steps: readonly LabStep[];
+  /** How many of them are the player's. */
+  readonly keptSteps: number;
+}
+
+export class SolutionSearch {
+  tries = 0;
+  hasStartedOver = false;
+  #inputs = 0;
+  readonly #challenge: Challenge;
+  readonly #run: ReturnType<typeof nodesOfClass>;
+  readonly #task: LabTask<FoundSolution | null>;
+  #next: ReturnType<LabTask<FoundSolution | null>['next']>;
+
+  constructor(challenge: Challenge, steps: readonly LabStep[]) {
+    this.#challenge = challenge;
+    this.#run = nodesOfClass(raftWithout[challenge.name]);
+    this.#task = this.#search(steps);
+    this.#next = this.#task.next();
+  }
+
+  /** Does a little of the work. Returns `searching` while more is left, and null when it found nothing. */
+  proceed(): FoundSolution | 'searching' | null {
+    this.#run(this.#slice());
+    return this.#next.done ? this.#next.value : 'searching';
+  }
+
+  *#slice(): LabTask<void> {
+    for (let count = 0; count < inputsPerSlice && !this.#next.done; count += 1) {
+      this.#inputs += 1;
+      this.#next = this.#task.next(yield this.#next.value);
+    }
+  }
+
+  *#search(steps: readonly LabStep[]): LabTask<FoundSolution | null> {
+    if (steps.length > 0) {
+      const onward = yield* this.#searchFrom(steps, inputsMax.onward);
+      if (onward) return onward;
+      this.hasStartedOver = true;
+    }
+    return yield* this.#searchFrom([], inputsMax.anew);
+  }
+
+  *#searchFrom(steps: readonly LabStep[], inputs: number): LabTask<FoundSolution | null> {
+    const trace = challengeTrace(this.#challenge, steps);
+    const isWanted = (harm: Harm) => isGoalOf(this.#challenge, harm);
+    let untilInputs = this.#inputs + inputs;
+    let best: readonly LabStep[] | null = null;
+    while (this.#inputs < untilInputs) {
+      this.tries += 1;
+      const found = yield* searchOn(trace, isWanted, this.tries);
+      if (!found) continue;
+      const shrunk = yield* shrinkTrace(found, isWanted, trace.steps.length);
+      const all = [...steps, ...shrunk.steps.slice(trace.steps.length)];
+      if (!best || all.length < best.length) best = all;
+      untilInputs = Math.min(untilInputs, this.#inputs + inputsForShorter);
+    }
+    return best && best.length <= challengeStepsMax
+      ? { steps: best, keptSteps: steps.length }
+      : null;
+  }
+}

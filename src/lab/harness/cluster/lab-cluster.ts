@@ -1,0 +1,190 @@
+/** The harness: it owns the network, the timers, the disks and the clients, and carries out one step at a time. */
+
+import { assert, Prng, unreachable } from '../../../core/base/index.js';
+import { LabNetwork, messageNamed } from './network.js';
+import { afterAnswer, deadNode, emptyLabDisk, gapInLog } from './node-state.js';
+import {
+  type ClientReplyBody,
+  harnessName,
+  type InputBody,
+  type LabAnswer,
+  type LabCommand,
+  type LabTask,
+  type PeerBody,
+  type ProgramFault,
+} from './protocol.js';
+import type { LabCall, LabMoment, LabNodeState, LabTurn, WaitingMessage } from './state.js';
+import type { DeliverStep, PlainStep, RequestStep } from './steps.js';
+
+/** Older requests are forgotten. */
+const callsKeptMax = 1000;
+
+const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {
+  RequestVote: 'RequestVoteReply',
+  AppendEntries: 'AppendEntriesReply',
+};
+
+/** What a step did. */
+export interface StepEffect {
+  readonly turns: readonly LabTurn[];
+  /** The message that it took from the network, to deliver or to drop. */
+  readonly message: WaitingMessage | null;
+}
+
+export class LabCluster {
+  readonly ids: readonly string[];
+  readonly #prng: Prng;
+  readonly #network = new LabNetwork();
+  #nodes: readonly LabNodeState[];
+  #calls: readonly LabCall[] = [];
+  #clients = 0;
+  #turns = 0;
+  #nowMs = 0;
+
+  constructor(nodes: number, seed: number) {
+    this.ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
+    this.#nodes = this.ids.map((id) => deadNode(id, emptyLabDisk));
+    this.#prng = new Prng(seed);
+  }
+
+  get moment(): LabMoment {
+    const { messages } = this.#network;
+    return { nowMs: this.#nowMs, nodes: this.#nodes, messages, calls: this.#calls };
+  }
+
+  /** Moves the clock only: what becomes due happens when a step says so. */
+  passTimeTo(atMs: number): void {
+    this.#nowMs = Math.max(this.#nowMs, atMs);
+  }
+
+  /** Starts all nodes. It ends at the first whose program fails. */
+  *start(): LabTask<LabTurn[]> {
+    const turns: LabTurn[] = [];
+    for (const node of this.#nodes) {
+      const turn = yield* this.#init(node);
+      turns.push(turn);
+      if (turn.fault) break;
+    }
+    return turns;
+  }
+
+  /** Returns null when the step does not apply now. */
+  *take(step: PlainStep): LabTask<StepEffect | null> {
+    if (step.type === 'deliver') return yield* this.#deliver(step);
+    if (step.type === 'drop') {
+      const message = messageNamed(this.#network.messages, step);
+      if (message) this.#network.remove(message);
+      return message && { turns: [], message };
+    }
+    const node = this.#node(step.node);
+    if (!node || (!node.isRunning && step.type !== 'restart')) return null;
+    const turns = yield* this.#actOn(node, step);
+    return turns && { turns, message: null };
+  }
+
+  *#actOn(
+    node: LabNodeState,
+    step: Extract<PlainStep, { readonly node: string }>,
+  ): LabTask<LabTurn[] | null> {
+    const leads = node.role === 'leader';
+    switch (step.type) {
+      case 'kill':
+        this.#update(deadNode(node.id, node.disk));
+        return [];
+      case 'restart':
+        return [yield* this.#init(deadNode(node.id, node.disk))];
+      case 'timeout':
+        if (leads || node.electionTimerMs === null) return null;
+        return [yield* this.#turn(node, harnessName, { type: 'ElectionTimeout' })];
+      case 'heartbeat':
+        return leads ? [yield* this.#turn(node, harnessName, { type: 'HeartbeatTimeout' })] : null;
+      case 'set':
+      case 'get':
+        return [yield* this.#request(node, step)];
+      default:
+        return unreachable(step);
+    }
+  }
+
+  #init(node: LabNodeState): LabTask<LabTurn> {
+    const body = { type: 'Init', nodeId: node.id, nodeIds: this.ids, ...node.disk } as const;
+    return this.#turn(node, harnessName, body);
+  }
+
+  #request(node: LabNodeState, step: RequestStep): LabTask<LabTurn> {
+    this.#clients += 1;
+    const client = `c${this.#clients}`;
+    const { key } = step;
+    const command: LabCommand =
+      step.type === 'set'
+        ? { client, op: 'set', key, value: step.value }
+        : { client, op: 'get', key };
+    const sentInTurn = this.#turns + 1;
+    const call = { node: node.id, command, sentInTurn, answeredInTurn: null, reply: null };
+    this.#calls = [...this.#calls.slice(1 - callsKeptMax), call];
+    return this.#turn(node, client, { type: 'ClientRequest', command });
+  }
+
+  *#deliver(step: DeliverStep): LabTask<StepEffect | null> {
+    const message = messageNamed(this.#network.messages, step);
+    const node = this.#node(step.to);
+    if (!message || !node?.isRunning) return null;
+    if (!step.keepsCopy) this.#network.remove(message);
+    const { body } = message;
+    const arriving =
+      body.type === 'AppendEntries' && step.entriesMax !== undefined
+        ? { ...body, entries: body.entries.slice(0, step.entriesMax) }
+        : body;
+    const turn = yield* this.#turn(node, message.src, arriving);
+    const replyType = step.withReply ? replyTypes[body.type] : undefined;
+    const hasReplied = turn.sent.some(
+      (sent) => sent.dest === step.from && sent.body.type === replyType,
+    );
+    if (!replyType || !hasReplied) return { turns: [turn], message };
+    const name = { from: step.to, to: step.from, message: replyType, position: -1 };
+    const back = yield* this.#deliver({ type: 'deliver', ...name });
+    return { turns: [turn, ...(back?.turns ?? [])], message };
+  }
+
+  *#turn(before: LabNodeState, src: string, body: InputBody): LabTask<LabTurn> {
+    this.#turns += 1;
+    const input = { src, dest: before.id, body, random: this.#prng.next() };
+    const answer = usable(before, yield input);
+    const begun = { number: this.#turns, atMs: this.#nowMs, input, before, stderr: answer.stderr };
+    if ('fault' in answer) {
+      const after = this.#update(deadNode(before.id, before.disk));
+      return Object.assign(begun, { sent: [], after, fault: answer });
+    }
+    const after = this.#update(afterAnswer(before, input, answer.done, this.#nowMs));
+    for (const { dest, body: sent } of answer.messages) {
+      if (sent.type === 'ClientReply') this.#answerCall(dest, sent);
+      else this.#network.add({ src: before.id, dest, body: sent }, this.#nowMs);
+    }
+    // A spread that adds fields took a sixth of the time of a search.
+    return Object.assign(begun, { sent: answer.messages, after, fault: null });
+  }
+
+  /** A client takes the first reply, from whichever node. */
+  #answerCall(client: string, reply: ClientReplyBody): void {
+    this.#calls = this.#calls.map((call) =>
+      call.command.client === client && call.reply === null
+        ? { ...call, reply, answeredInTurn: this.#turns }
+        : call,
+    );
+  }
+
+  #node(id: string): LabNodeState | undefined {
+    return this.#nodes.find((node) => node.id === id);
+  }
+
+  #update(after: LabNodeState): LabNodeState {
+    assert(this.ids.includes(after.id), 'only a node of the cluster has a state');
+    this.#nodes = this.#nodes.map((node) => (node.id === after.id ? after : node));
+    return after;
+  }
+}
+
+function usable(before: LabNodeState, answer: LabAnswer | ProgramFault): LabAnswer | ProgramFault {
+  const gap = 'fault' in answer ? null : gapInLog(before, answer.done);
+  return gap ? { ...gap, stderr: answer.stderr } : answer;
+}

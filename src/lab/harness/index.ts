@@ -1,0 +1,42 @@
+/** The public interface of the lab: a harness that runs, judges and shrinks any Raft node that speaks its protocol. */
+
+export { type ChallengeAttempt, playChallenge } from './challenges/attempt.js';
+export { type Challenge, challenges } from './challenges/challenges.js';
+export { letTimeRun, messageMoves, nodeMoves } from './challenges/moves.js';
+export { playRestored } from './challenges/restored-rule.js';
+export { type FoundSolution, SolutionSearch } from './challenges/solution-search.js';
+export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.js';
+export { LabCluster, type StepEffect } from './cluster/lab-cluster.js';
+export { nameOfMessage } from './cluster/network.js';
+export { labHeartbeatMs } from './cluster/node-state.js';
+export type * from './cluster/protocol.js';
+export { labLatencyMs, nextDueStep } from './cluster/schedule.js';
+export type * from './cluster/state.js';
+export type * from './cluster/steps.js';
+export { labLeaderOf } from './judge/calm-goal.js';
+export { labCommandText } from './judge/entries.js';
+export {
+  type Guarantee,
+  guarantees,
+  type Harm,
+  type LabFailure,
+  type LikelyCause,
+  type StepRecord,
+} from './judge/harm.js';
+export { JudgedRun, replayTrace } from './judge/judged-run.js';
+export { SafetyJudge } from './judge/safety-judge.js';
+export { raftWithout } from './paper/broken-rules.js';
+export { PaperRaft } from './paper/paper-raft.js';
+export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
+export { failureLines, stderrOfStep } from './report/failure-lines.js';
+export { likelyCause } from './report/likely-cause.js';
+export { labMessageText, stepSentences } from './report/step-sentence.js';
+export { explainTrace } from './search/explain.js';
+export { searchOn } from './search/random-run.js';
+export { shrinkTrace } from './search/shrinker.js';
+export { type LabStage, labStages, stageDescriptions } from './search/stages.js';
+export { type LabTrial, trialsOf } from './search/trials.js';
+export { heldEventsOf, type StepIntent, stepsOfIntent } from './view/held-steps.js';
+export { labSupport } from './view/lab-support.js';
+export { LabWatcher } from './view/lab-watcher.js';
+export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';

@@ -1,0 +1,112 @@
+/** Follows a calm: it plays the client, and says when the goal is reached, or what is still missing. */
+
+import { joinNames } from '../../../core/base/index.js';
+import type { LabCall, LabMoment, LabNodeState } from '../cluster/state.js';
+import type { CalmStep, RequestStep } from '../cluster/steps.js';
+
+/** No other step writes this key, so the write of a calm hides no lost one. */
+const calmKey = 'calm';
+/** After this long without success, the client asks again. */
+const retryMs = 500;
+
+/** The running leader of the highest term. */
+export function labLeaderOf({ nodes }: LabMoment): LabNodeState | null {
+  const leaders = nodes.filter(({ role }) => role === 'leader');
+  return leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0] ?? null;
+}
+
+export function longestTimeoutMs({ nodes }: LabMoment): number {
+  return Math.max(0, ...nodes.map(({ electionTimerMs }) => electionTimerMs ?? 0));
+}
+
+export class CalmGoal {
+  readonly #goal: CalmStep['goal'];
+  /** The requests that have yet to succeed, next first. */
+  readonly #requests: { readonly key: string; readonly isWrite: boolean }[] = [];
+  #asked: { readonly client: string | null; readonly term: number; readonly atMs: number } | null =
+    null;
+  #mustApply = 0;
+  #office: { readonly term: number; readonly sinceMs: number } | null = null;
+  #hadLeader = false;
+
+  constructor(goal: CalmStep['goal'], { calls }: LabMoment) {
+    this.#goal = goal;
+    if (goal !== 'leader') this.#requests.push({ key: calmKey, isWrite: true });
+    const keys =
+      goal === 'read' ? new Set([...calls.map(({ command }) => command.key), calmKey]) : [];
+    for (const key of keys) this.#requests.push({ key, isWrite: false });
+  }
+
+  /** Takes the moment after each step of the calm. */
+  isReached(moment: LabMoment): boolean {
+    const leader = labLeaderOf(moment);
+    this.#hadLeader ||= leader !== null;
+    if (this.#goal === 'leader') return this.#staysInOffice(leader, moment);
+    this.#takeReply(moment);
+    return this.#requests.length === 0 && this.#behind(moment).length === 0;
+  }
+
+  /** Returns the request that the client makes now, if any. */
+  request(moment: LabMoment): RequestStep | null {
+    const leader = labLeaderOf(moment);
+    const [next] = this.#requests;
+    if (!leader || !next) return null;
+    const { nowMs, calls } = moment;
+    if (this.#asked?.term === leader.currentTerm && nowMs < this.#asked.atMs + retryMs) return null;
+    this.#asked = { client: null, term: leader.currentTerm, atMs: nowMs };
+    const request = { node: leader.id, key: next.key };
+    return next.isWrite
+      ? { type: 'set', ...request, value: `${calls.length + 1}` }
+      : { type: 'get', ...request };
+  }
+
+  /** Says what has not happened, as a clause. */
+  missing(moment: LabMoment): string {
+    const { nodes } = moment;
+    const term = Math.max(...nodes.map(({ currentTerm }) => currentTerm));
+    if (longestTimeoutMs(moment) === 0) return 'no node has set its election timer';
+    if (!this.#hadLeader) return `no leader was elected, and the term has reached ${term}`;
+    if (this.#goal === 'leader' || !labLeaderOf(moment)) {
+      return `no leader stayed in office with all nodes following it, and the term has reached ${term}`;
+    }
+    const call = this.#call(moment);
+    if (call) return `the leader ${call.node} answered no ${call.command.op.toUpperCase()} with ok`;
+    return `${joinNames(this.#behind(moment))} did not apply the log up to index ${this.#mustApply}`;
+  }
+
+  #staysInOffice(leader: LabNodeState | null, moment: LabMoment): boolean {
+    const follows = ({ isRunning, role, currentTerm }: LabNodeState) =>
+      !isRunning || (role !== 'candidate' && currentTerm === leader?.currentTerm);
+    if (!leader || !moment.nodes.every(follows)) {
+      this.#office = null;
+      return false;
+    }
+    if (this.#office?.term !== leader.currentTerm) {
+      this.#office = { term: leader.currentTerm, sinceMs: moment.nowMs };
+    }
+    return moment.nowMs - this.#office.sinceMs > longestTimeoutMs(moment);
+  }
+
+  #takeReply(moment: LabMoment): void {
+    if (this.#asked?.client === null) {
+      this.#asked = { ...this.#asked, client: moment.calls.at(-1)?.command.client ?? '' };
+    }
+    const call = this.#call(moment);
+    if (!call?.reply?.ok) return;
+    if (this.#requests.shift()?.isWrite) {
+      const log = moment.nodes.find(({ id }) => id === call.node)?.log ?? [];
+      this.#mustApply = 1 + log.findIndex(({ command }) => command?.client === call.command.client);
+    }
+    this.#asked = null;
+  }
+
+  #call({ calls }: LabMoment): LabCall | undefined {
+    return calls.findLast(({ command }) => command.client === this.#asked?.client);
+  }
+
+  #behind({ nodes }: LabMoment): string[] {
+    return nodes
+      .filter((node) => node.isRunning && node.lastApplied < this.#mustApply)
+      .map(({ id }) => id);
+  }
+}

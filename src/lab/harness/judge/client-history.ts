@@ -1,0 +1,48 @@
+/** Judges what the clients saw, which does not depend on what the nodes claim about themselves. */
+
+import { joinNames, shortened } from '../../../core/base/index.js';
+import { judge, type Operation } from '../../../core/linearizability/index.js';
+import type { LabCall } from '../cluster/state.js';
+import { labCommandText } from './entries.js';
+import type { HarmSeen } from './safety-judge.js';
+
+const bounds = { configurationsMax: 20_000, isOverdue: () => false };
+const valueShownMax = 40;
+
+function operationOf(
+  { command, reply, sentInTurn, answeredInTurn }: LabCall,
+  at: number,
+): Operation {
+  const read = reply?.ok ? (reply.value ?? null) : null;
+  return {
+    process: at,
+    op: command.op,
+    key: command.key,
+    value: command.op === 'set' ? command.value : null,
+    expected: null,
+    ok: reply?.ok ? true : null,
+    result: command.op === 'set' ? 'OK' : read,
+    // A request comes before the reply of the same turn.
+    startNs: 2 * sentInTurn,
+    endNs: 2 * (answeredInTurn ?? sentInTurn) + 1,
+  };
+}
+
+function told({ command, node, reply }: LabCall): string {
+  const asked = `${labCommandText(command)} at ${node}`;
+  if (!reply?.ok) return `${asked} was not acknowledged`;
+  if (command.op === 'set') return `${asked} was acknowledged`;
+  return `${asked} returned ${shortened(reply.value ?? 'nothing', valueShownMax)}`;
+}
+
+export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
+  // Once the harness has forgotten a write, a read of it would look wrong.
+  if (calls[0]?.command.client !== 'c1') return [];
+  const seen = calls.filter(({ command, reply }) => command.op === 'set' || reply?.ok);
+  const verdict = judge(seen.map(operationOf), bounds);
+  if (verdict.type !== 'NOT linearizable') return [];
+  const shown = seen.filter((_, at) => verdict.operations.some(({ process }) => process === at));
+  const text = `No order of the requests explains what the clients saw: ${joinNames(shown.map(told))}.`;
+  const losesWrite = shown.some(({ command, reply }) => command.op === 'set' && reply?.ok);
+  return [{ guarantee: 'linearizability', text, losesWrite }];
+}

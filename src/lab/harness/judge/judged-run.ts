@@ -1,0 +1,143 @@
+/** A cluster of the lab under the eyes of the judge. It goes on after a harm, since a worse one may follow. */
+
+import { LabCluster, type StepEffect } from '../cluster/lab-cluster.js';
+import type { LabTask } from '../cluster/protocol.js';
+import { nextDueStep } from '../cluster/schedule.js';
+import type { LabMoment, LabTurn } from '../cluster/state.js';
+import type { CalmStep, LabStep, LabTrace, PlainStep } from '../cluster/steps.js';
+import { CalmGoal, longestTimeoutMs } from './calm-goal.js';
+import { judgeCalls } from './client-history.js';
+import type { Harm, StepRecord } from './harm.js';
+import { type HarmSeen, SafetyJudge } from './safety-judge.js';
+
+/** A calm lasts this long at most, or so many of the longest election timeout if that is more. */
+const calmMs = 5000;
+const calmTimeoutsMax = 16;
+/** Ends a calm in which nodes answer each other for ever. */
+const calmStepsMax = 5000;
+
+export class JudgedRun {
+  readonly #cluster: LabCluster;
+  readonly #seed: number;
+  readonly #safety = new SafetyJudge();
+  readonly #records: StepRecord[] = [];
+  readonly #harms: Harm[] = [];
+
+  constructor(nodes: number, seed: number) {
+    this.#cluster = new LabCluster(nodes, seed);
+    this.#seed = seed;
+  }
+
+  get moment(): LabMoment {
+    return this.#cluster.moment;
+  }
+
+  get records(): readonly StepRecord[] {
+    return this.#records;
+  }
+
+  /** In order. Each guarantee comes at most twice: the second time when a client's write is lost. */
+  get harms(): readonly Harm[] {
+    return this.#harms;
+  }
+
+  get trace(): LabTrace {
+    const steps = this.#records.flatMap(({ step }) => step ?? []);
+    return { nodes: this.#cluster.ids.length, seed: this.#seed, steps };
+  }
+
+  /** True once a program has failed. No further step applies. */
+  get isBroken(): boolean {
+    return this.#harms.some(({ guarantee }) => guarantee === 'program');
+  }
+
+  *start(): LabTask<StepRecord> {
+    const turns = yield* this.#cluster.start();
+    this.#judge(turns);
+    return this.#record(null, { turns, message: null });
+  }
+
+  *take(step: LabStep): LabTask<StepRecord> {
+    if (this.isBroken) return this.#record(step, null);
+    return this.#record(step, yield* step.type === 'calm' ? this.#calm(step) : this.#plain(step));
+  }
+
+  *#plain(step: PlainStep): LabTask<StepEffect | null> {
+    const effect = yield* this.#cluster.take(step);
+    if (effect) this.#judge(effect.turns);
+    return effect;
+  }
+
+  *#calm({ goal: wanted }: CalmStep): LabTask<StepEffect> {
+    const goal = new CalmGoal(wanted, this.moment);
+    const { nowMs: startMs } = this.moment;
+    const lengthMs = Math.max(calmMs, calmTimeoutsMax * longestTimeoutMs(this.moment));
+    const harmsBefore = this.#harms.length;
+    const effect = { turns: [] as LabTurn[], message: null };
+    for (let count = 0; count < calmStepsMax; count += 1) {
+      const { moment } = this;
+      if (goal.isReached(moment) || this.#harms.length > harmsBefore) return effect;
+      const request = goal.request(moment);
+      const due = request ? { atMs: moment.nowMs, step: request } : nextDueStep(moment);
+      if (!due || due.atMs > startMs + lengthMs) {
+        this.#cluster.passTimeTo(startMs + lengthMs);
+        this.#stalled(
+          `In ${Math.round(lengthMs / 1000)} s without faults, ${goal.missing(moment)}.`,
+        );
+        return effect;
+      }
+      this.#cluster.passTimeTo(due.atMs);
+      effect.turns.push(...((yield* this.#plain(due.step))?.turns ?? []));
+    }
+    this.#stalled(
+      `The nodes kept answering each other, and after ${calmStepsMax} messages ${goal.missing(this.moment)}.`,
+    );
+    return effect;
+  }
+
+  /** Without a majority, Raft promises no progress. */
+  #stalled(text: string): void {
+    const { nodes } = this.moment;
+    if (2 * nodes.filter(({ isRunning }) => isRunning).length <= nodes.length) return;
+    this.#note({ guarantee: 'progress', text, losesWrite: false });
+  }
+
+  #judge(turns: readonly LabTurn[]): void {
+    const { moment } = this;
+    const fault = turns.find((turn) => turn.fault)?.fault;
+    if (fault) {
+      this.#note({ guarantee: 'program', text: fault.text, losesWrite: false });
+      return;
+    }
+    for (const finding of this.#safety.judge(turns, moment)) this.#note(finding);
+    const first = turns[0]?.number ?? Number.POSITIVE_INFINITY;
+    const hasRead = moment.calls.some(
+      ({ command, reply, answeredInTurn }) =>
+        command.op === 'get' && reply?.ok && (answeredInTurn ?? 0) >= first,
+    );
+    if (hasRead) for (const finding of judgeCalls(moment.calls)) this.#note(finding);
+  }
+
+  #note(finding: HarmSeen): void {
+    const isKnown = this.#harms.some(
+      ({ guarantee, losesWrite }) =>
+        guarantee === finding.guarantee && (losesWrite || !finding.losesWrite),
+    );
+    if (!isKnown) this.#harms.push({ ...finding, step: this.#records.length });
+  }
+
+  #record(step: LabStep | null, effect: StepEffect | null): StepRecord {
+    const { turns, message } = effect ?? { turns: [], message: null };
+    const record = { step, isSkipped: effect === null, turns, message, after: this.moment };
+    this.#records.push(record);
+    return record;
+  }
+}
+
+/** Runs all steps of a trace on new nodes. */
+export function* replayTrace({ nodes, seed, steps }: LabTrace): LabTask<JudgedRun> {
+  const run = new JudgedRun(nodes, seed);
+  yield* run.start();
+  for (const step of steps) yield* run.take(step);
+  return run;
+}

@@ -1,0 +1,162 @@
+/** Judges the safety properties of Figure 3 from what the nodes report, and from what they tell their clients. */
+
+import type { LabEntry } from '../cluster/protocol.js';
+import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
+import { isSameCommand, isSameLabEntry, labCommandText } from './entries.js';
+import type { Harm } from './harm.js';
+
+export type HarmSeen = Omit<Harm, 'step'>;
+
+/** An entry that a node has committed, applied or acknowledged. */
+interface Decision {
+  readonly index: number;
+  readonly entry: LabEntry;
+  readonly by: string;
+  readonly inTerm: number;
+  isAcknowledged: boolean;
+}
+
+function told({ index, entry, by, isAcknowledged }: Decision): string {
+  const what = `${labCommandText(entry.command)} (index ${index}, term ${entry.term})`;
+  return `${what}, which ${by} had ${isAcknowledged ? 'acknowledged to its client' : 'committed'}`;
+}
+
+function holds(node: LabNodeState, { index, entry }: Decision): boolean {
+  return isSameLabEntry(node.log[index - 1], entry);
+}
+
+function hasChanged({ before, after, input, sent }: LabTurn): boolean {
+  return (
+    before.log !== after.log ||
+    before.role !== after.role ||
+    before.currentTerm !== after.currentTerm ||
+    before.commitIndex !== after.commitIndex ||
+    before.lastApplied !== after.lastApplied ||
+    input.body.type === 'Init' ||
+    sent.some(({ body }) => body.type === 'ClientReply')
+  );
+}
+
+export class SafetyJudge {
+  readonly #leaders = new Map<number, string>();
+  readonly #decisions = new Map<number, Decision>();
+  /** By node: its log as last seen, and how many of its first entries are those decided. */
+  readonly #sound = new Map<string, { log: readonly LabEntry[]; length: number }>();
+
+  /** Takes the turns of one plain step, and the moment after it. A finding is repeated while it holds. */
+  judge(turns: readonly LabTurn[], moment: LabMoment): HarmSeen[] {
+    // A kill has no turn, and may lose what was not persisted.
+    if (turns.length > 0 && !turns.some(hasChanged)) return [];
+    const findings = turns.flatMap((turn) => [
+      ...this.#secondLeader(turn.after),
+      ...this.#otherDecisions(turn),
+      ...this.#takenBack(turn),
+      ...emptyPromises(turn, moment),
+    ]);
+    const soundLengths = (nodes: readonly LabNodeState[]) => nodes.map((n) => this.#soundLength(n));
+    const leaders = moment.nodes.filter(({ role }) => role === 'leader');
+    const safeTo = Math.min(Math.max(...soundLengths(moment.nodes)), ...soundLengths(leaders));
+    for (const decision of this.#decisions.values()) {
+      if (decision.index > safeTo) findings.push(...lossOf(decision, moment));
+    }
+    return findings;
+  }
+
+  /** No harm lies in that part of a log. To skip it keeps a long run fast. */
+  #soundLength({ id, log }: LabNodeState): number {
+    const known = this.#sound.get(id) ?? { log, length: 0 };
+    let length = known.log === log ? known.length : 0;
+    while (length < known.length && log[length] === known.log[length]) length += 1;
+    while (log[length] && isSameLabEntry(log[length], this.#decisions.get(length + 1)?.entry)) {
+      length += 1;
+    }
+    this.#sound.set(id, { log, length });
+    return length;
+  }
+
+  #secondLeader({ id, role, currentTerm }: LabNodeState): HarmSeen[] {
+    if (role !== 'leader') return [];
+    const first = this.#leaders.get(currentTerm) ?? id;
+    this.#leaders.set(currentTerm, first);
+    if (first === id) return [];
+    const text = `${first} and ${id} both became leader of term ${currentTerm}.`;
+    return [{ guarantee: 'election-safety', text, losesWrite: false }];
+  }
+
+  #otherDecisions({ before, after, sent }: LabTurn): HarmSeen[] {
+    const acknowledged = sent.flatMap(({ dest, body }) =>
+      body.type === 'ClientReply' && body.ok ? [dest] : [],
+    );
+    const decidedTo = Math.max(after.commitIndex, after.lastApplied);
+    const findings: HarmSeen[] = [];
+    const soundTo = this.#soundLength(after);
+    const from = acknowledged.length > 0 ? 1 : soundTo + 1;
+    for (let index = from; index <= after.log.length; index += 1) {
+      const entry = after.log[index - 1] as LabEntry;
+      const isAcknowledged =
+        entry.command?.op === 'set' && acknowledged.includes(entry.command.client);
+      if ((index <= soundTo || index > decidedTo) && !isAcknowledged) continue;
+      const made = { index, entry, by: after.id, inTerm: after.currentTerm, isAcknowledged };
+      const first = this.#decisions.get(index) ?? made;
+      this.#decisions.set(index, first);
+      if (isSameLabEntry(first.entry, entry)) first.isAcknowledged ||= isAcknowledged;
+      else findings.push(disagreement(first, made, deedAt(index, before, after)));
+    }
+    return findings;
+  }
+
+  /** The entry may survive elsewhere, so no write is lost yet. */
+  #takenBack({ before, after, fault }: LabTurn): HarmSeen[] {
+    if (fault || before.log === after.log) return [];
+    const at = before.log
+      .slice(0, before.commitIndex)
+      .findIndex((entry, place) => !isSameLabEntry(entry, after.log[place]));
+    const entry = before.log[at];
+    if (!entry) return [];
+    const text = `${after.id} removed ${labCommandText(entry.command)} from index ${at + 1} of its log, after it had committed it.`;
+    return [{ guarantee: 'durability', text, losesWrite: false }];
+  }
+}
+
+/** A write that is acknowledged without an entry has no index, so it is never a decision. */
+function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
+  return sent.flatMap(({ dest, body }): HarmSeen[] => {
+    if (body.type !== 'ClientReply' || !body.ok) return [];
+    const command = calls.find((call) => call.command.client === dest)?.command;
+    const isLogged = ({ log }: LabNodeState) => log.some((entry) => entry.command?.client === dest);
+    if (command?.op !== 'set' || isLogged(after) || nodes.some(isLogged)) return [];
+    const text = `${after.id} acknowledged ${labCommandText(command)} to its client, but no log has it.`;
+    return [{ guarantee: 'durability', text, losesWrite: true }];
+  });
+}
+
+/** What a node did in a turn with an entry that now counts as decided. */
+function deedAt(index: number, before: LabNodeState, after: LabNodeState) {
+  if (index > before.lastApplied && index <= after.lastApplied) return 'applied';
+  if (index > after.commitIndex) return 'acknowledged';
+  return index > before.commitIndex ? 'committed' : 'stored';
+}
+
+function disagreement(first: Decision, other: Decision, deed: ReturnType<typeof deedAt>): HarmSeen {
+  const differs = !isSameCommand(first.entry.command, other.entry.command);
+  const what = `${labCommandText(other.entry.command)} (term ${other.entry.term})`;
+  return {
+    guarantee: deed === 'applied' && differs ? 'state-machine-safety' : 'durability',
+    text: `${other.by} ${deed} ${what} in place of ${told(first)}.`,
+    losesWrite: first.isAcknowledged && differs,
+  };
+}
+
+function lossOf(decision: Decision, { nodes }: LabMoment): HarmSeen[] {
+  const losesWrite = decision.isAcknowledged;
+  if (!nodes.some((node) => holds(node, decision))) {
+    return [{ guarantee: 'durability', text: `No log has ${told(decision)}.`, losesWrite }];
+  }
+  const leader = nodes.find(
+    (node) =>
+      node.role === 'leader' && node.currentTerm >= decision.inTerm && !holds(node, decision),
+  );
+  if (!leader) return [];
+  const text = `${leader.id} leads term ${leader.currentTerm} without ${told(decision)}.`;
+  return [{ guarantee: 'leader-completeness', text, losesWrite }];
+}

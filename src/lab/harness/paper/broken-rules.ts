@@ -1,0 +1,48 @@
+/** The paper's Raft six times, each without one of its rules. */
+
+import type { LabEntry } from '../cluster/protocol.js';
+import { PaperRaft } from './paper-raft.js';
+import type { LabNodeClass } from './plumbing.js';
+
+export type RemovedRule =
+  | 'vote-restriction'
+  | 'own-term-commit'
+  | 'persistent-vote'
+  | 'consistency-check'
+  | 'conflict-truncation'
+  | 'random-timeouts';
+
+export const raftWithout: Readonly<Record<RemovedRule, LabNodeClass>> = {
+  'vote-restriction': class extends PaperRaft {
+    override isUpToDate(): boolean {
+      return true;
+    }
+  },
+  'own-term-commit': class extends PaperRaft {
+    override mayCommit(): boolean {
+      return true;
+    }
+  },
+  'persistent-vote': class extends PaperRaft {
+    override persistVote(): void {
+      this.persist('currentTerm');
+    }
+  },
+  'consistency-check': class extends PaperRaft {
+    /** A log has no holes, so it must still be long enough. */
+    override hasPreviousEntry({ prevLogIndex }: { readonly prevLogIndex: number }): boolean {
+      return prevLogIndex <= this.lastLogIndex;
+    }
+  },
+  'conflict-truncation': class extends PaperRaft {
+    override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
+      this.log = [...this.log.slice(0, prevLogIndex + 1), ...entries];
+      this.persist('log');
+    }
+  },
+  'random-timeouts': class extends PaperRaft {
+    override resetElectionTimer(): void {
+      this.setElectionTimer(200);
+    }
+  },
+};

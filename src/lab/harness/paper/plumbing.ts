@@ -1,0 +1,154 @@
+/** All of a node that is not Raft: it hands each input to a handler, and collects the answer. The starters have the same. */
+
+import { assertPresent, unreachable } from '../../../core/base/index.js';
+import type {
+  AppendEntriesBody,
+  AppendEntriesReplyBody,
+  ClientReplyBody,
+  DoneBody,
+  InitBody,
+  LabAnswer,
+  LabCommand,
+  LabDisk,
+  LabEntry,
+  LabInput,
+  LabRole,
+  LabTask,
+  PeerBody,
+  RequestVoteBody,
+  RequestVoteReplyBody,
+} from '../cluster/protocol.js';
+
+export abstract class LabNode {
+  readonly id: string;
+  readonly peers: readonly string[];
+  readonly majority: number;
+
+  currentTerm: number;
+  votedFor: string | null;
+  /** `log[0]` is a placeholder of term 0, so that `log[i]` is the entry at index i. */
+  log: LabEntry[];
+
+  role: LabRole = 'follower';
+  leaderId: string | null = null;
+  commitIndex = 0;
+  lastApplied = 0;
+  nextIndex: Record<string, number> = {};
+  matchIndex: Record<string, number> = {};
+
+  /** In [0, 1), and new with each input. */
+  random = 0;
+  #messages: LabAnswer['messages'][number][] = [];
+  #persist = new Set<keyof LabDisk>();
+  #electionTimerMs: number | null = null;
+  #reportedLog: LabEntry[];
+
+  constructor({ nodeId, nodeIds, currentTerm, votedFor, log }: InitBody) {
+    this.id = nodeId;
+    this.peers = nodeIds.filter((id) => id !== nodeId);
+    this.majority = Math.floor(nodeIds.length / 2) + 1;
+    this.currentTerm = currentTerm;
+    this.votedFor = votedFor;
+    this.log = [{ term: 0, command: null }, ...log];
+    this.#reportedLog = [...this.log];
+  }
+
+  abstract onStart(): void;
+  abstract onElectionTimeout(): void;
+  abstract onHeartbeatTimeout(): void;
+  abstract onRequestVote(from: string, request: RequestVoteBody): void;
+  abstract onRequestVoteReply(from: string, reply: RequestVoteReplyBody): void;
+  abstract onAppendEntries(from: string, request: AppendEntriesBody): void;
+  abstract onAppendEntriesReply(from: string, reply: AppendEntriesReplyBody): void;
+  abstract onClientRequest(command: LabCommand): void;
+
+  get lastLogIndex(): number {
+    return this.log.length - 1;
+  }
+
+  send(dest: string, body: PeerBody | ClientReplyBody): void {
+    this.#messages.push({ src: this.id, dest, body });
+  }
+
+  /** Has these written to disk, as they are when the handler returns. */
+  persist(...names: (keyof LabDisk)[]): void {
+    for (const name of names) this.#persist.add(name);
+  }
+
+  setElectionTimer(ms: number): void {
+    this.#electionTimerMs = ms;
+  }
+
+  answer(input: LabInput): LabAnswer {
+    this.random = input.random;
+    this.#messages = [];
+    this.#persist.clear();
+    this.#electionTimerMs = null;
+    this.#handle(input);
+    return { messages: this.#messages, done: this.#done(), stderr: '' };
+  }
+
+  #handle({ src, body }: LabInput): unknown {
+    switch (body.type) {
+      case 'Init':
+        return this.onStart();
+      case 'ElectionTimeout':
+        return this.onElectionTimeout();
+      case 'HeartbeatTimeout':
+        return this.onHeartbeatTimeout();
+      case 'RequestVote':
+        return this.onRequestVote(src, body);
+      case 'RequestVoteReply':
+        return this.onRequestVoteReply(src, body);
+      case 'AppendEntries':
+        return this.onAppendEntries(src, body);
+      case 'AppendEntriesReply':
+        return this.onAppendEntriesReply(src, body);
+      case 'ClientRequest':
+        return this.onClientRequest(body.command);
+      default:
+        return unreachable(body);
+    }
+  }
+
+  #done(): DoneBody {
+    const { role, currentTerm, votedFor, commitIndex, lastApplied, leaderId } = this;
+    const log = this.#logChange();
+    return {
+      type: 'Done',
+      ...{ role, currentTerm, votedFor, commitIndex, lastApplied, leaderId },
+      ...(log && { log }),
+      ...(this.#persist.size > 0 && { persist: [...this.#persist] }),
+      ...(this.#electionTimerMs !== null && { electionTimerMs: this.#electionTimerMs }),
+      ...(role === 'leader' && {
+        nextIndex: { ...this.nextIndex },
+        matchIndex: { ...this.matchIndex },
+      }),
+    };
+  }
+
+  #logChange(): DoneBody['log'] {
+    const { log } = this;
+    let from = 1;
+    while (from < log.length && log[from] === this.#reportedLog[from]) from += 1;
+    if (from === log.length && from === this.#reportedLog.length) return undefined;
+    this.#reportedLog = [...log];
+    return { from, entries: log.slice(from) };
+  }
+}
+
+export type LabNodeClass = new (init: InitBody) => LabNode;
+
+/** Returns a function that carries out tasks on nodes of this class, in this thread. The nodes live on between tasks. */
+export function nodesOfClass(NodeClass: LabNodeClass): <Result>(task: LabTask<Result>) => Result {
+  const nodes = new Map<string, LabNode>();
+  return (task) => {
+    let next = task.next();
+    while (!next.done) {
+      const input = next.value;
+      if (input.body.type === 'Init') nodes.set(input.dest, new NodeClass(input.body));
+      next = task.next(assertPresent(nodes.get(input.dest), 'Init comes first').answer(input));
+    }
+    return next.value;
+  };
+}

@@ -1,0 +1,53 @@
+/** A failure as text for a terminal or a report. */
+
+import { shortened, withVisibleControls } from '../../../core/base/index.js';
+import { guarantees, type LabFailure, type StepRecord } from '../judge/harm.js';
+import { stepSentences } from './step-sentence.js';
+
+/** A step shows the last lines of stderr: enough for a traceback, and few for a calm with its hundreds of turns. */
+const stderrLinesMax = 12;
+const faultLinesMax = 30;
+const stderrLineLengthMax = 300;
+const indent = '     ';
+
+/** What the nodes wrote to stderr in a step, each line after the name of its node. */
+export function stderrOfStep({ turns }: StepRecord): string[] {
+  const lines = turns.flatMap(({ input, stderr }) =>
+    stderr
+      .split(/\r?\n/)
+      .filter((line) => line.trim() !== '')
+      .map(
+        (line) => `${input.dest} | ${shortened(line.replaceAll('\t', '  '), stderrLineLengthMax)}`,
+      ),
+  );
+  const shownMax = turns.some(({ fault }) => fault) ? faultLinesMax : stderrLinesMax;
+  if (lines.length <= shownMax) return lines;
+  return [`(${lines.length - shownMax} earlier lines of stderr)`, ...lines.slice(-shownMax)];
+}
+
+function stepLines({ records, cause }: LabFailure): string[] {
+  const sentences = stepSentences(records);
+  return records.flatMap((record, at) => [
+    `${cause?.step === at ? '>' : ' '}${String(at).padStart(2)}. ${sentences[at]}`,
+    ...stderrOfStep(record).map((line) => indent + line),
+  ]);
+}
+
+/** The lines are not wrapped. Those of stderr hold ` | ` after their indent. */
+export function failureLines(failure: LabFailure): string[] {
+  const { harm, cause } = failure;
+  const { name, says, section } = guarantees[harm.guarantee];
+  const lines = [
+    ...stepLines(failure),
+    '',
+    `Broken: ${name}${section === null ? '' : ` (section ${section} of the paper)`}. ${says}`,
+    ...harm.text.split('\n').map((line) => `  ${line}`),
+    ...(cause
+      ? [
+          `Likely cause, in step ${cause.step}: ${cause.text}`,
+          `  The rule (section ${cause.section}): ${cause.rule}`,
+        ]
+      : []),
+  ];
+  return lines.map((line) => withVisibleControls(line));
+}

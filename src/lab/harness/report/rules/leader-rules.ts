@@ -1,0 +1,270 @@
+/** The rules of Figure 2 for leaders, and those of section 8 for what clients are told. */
+
+import { joinNames } from '../../../../core/base/index.js';
+import type { AppendEntriesBody, LabEntry } from '../../cluster/protocol.js';
+import type { LabNodeState, LabTurn } from '../../cluster/state.js';
+import { isSameLabEntry, labCommandText } from '../../judge/entries.js';
+import { onInput, type PaperRule, termInLog } from './rule.js';
+
+/** Late replies make a correct leader repeat a request a few times. */
+const refusalsMax = 20;
+
+function appendRequests({ sent }: LabTurn): (AppendEntriesBody & { readonly dest: string })[] {
+  return sent.flatMap(({ dest, body }) => (body.type === 'AppendEntries' ? { ...body, dest } : []));
+}
+
+function fitsLog(request: AppendEntriesBody, leader: LabNodeState): boolean {
+  const { prevLogIndex, prevLogTerm, entries } = request;
+  return (
+    termInLog(leader, prevLogIndex) === prevLogTerm &&
+    entries.every((entry, at) => isSameLabEntry(entry, leader.log[prevLogIndex + at]))
+  );
+}
+
+function hasCommitted({ before, after }: LabTurn): boolean {
+  return after.role === 'leader' && after.commitIndex > before.commitIndex;
+}
+
+/** The entries whose clients are told of success in this turn, with what they are told. */
+function acknowledged({
+  sent,
+  after,
+}: LabTurn): { index: number; entry: LabEntry; value: string | null }[] {
+  return sent.flatMap(({ dest, body }) => {
+    if (body.type !== 'ClientReply' || !body.ok) return [];
+    const at = after.log.findIndex(({ command }) => command?.client === dest);
+    const entry = after.log[at];
+    return entry ? { index: at + 1, entry, value: body.value ?? null } : [];
+  });
+}
+
+function valueBefore({ log }: LabNodeState, index: number, key: string): string | null {
+  const writes = log
+    .slice(0, index)
+    .flatMap(({ command }) => (command?.op === 'set' && command.key === key ? command.value : []));
+  return writes.at(-1) ?? null;
+}
+
+/** The clients that are told of success in this turn, although the node's log does not hold their commands. */
+function servedWithoutEntry({ sent, after }: LabTurn): string[] {
+  return sent
+    .filter(({ body }) => body.type === 'ClientReply' && body.ok)
+    .map(({ dest }) => dest)
+    .filter((client) => !after.log.some(({ command }) => command?.client === client));
+}
+
+const replyRule =
+  'A leader answers a client after it has committed and applied the entry with its command.';
+const majorityRule =
+  'A leader commits an entry of its term once a majority, itself included, has confirmed it in that term.';
+
+export const leaderRules: readonly PaperRule[] = [
+  {
+    rule: "Only a leader appends a client's command, in an entry of its current term. It never removes or changes its own entries.",
+    section: '5.3',
+    check: ({ input, before, after }) => {
+      const isChanged = before.log.some((entry, at) => !isSameLabEntry(entry, after.log[at]));
+      if (before.role === 'leader' && after.role === 'leader' && isChanged)
+        return 'changed its own log as leader';
+      const added = after.log[before.log.length];
+      if (input.body.type !== 'ClientRequest' || !added) return null;
+      if (after.role !== 'leader') return `appended a client's command as a ${after.role}`;
+      return (
+        added.term !== after.currentTerm &&
+        `appended an entry of term ${added.term} in term ${after.currentTerm}`
+      );
+    },
+  },
+  {
+    rule: 'Only a leader sends AppendEntries: its entries from nextIndex on, with the index and the term of the entry just before them.',
+    section: '5.3',
+    check: (turn) => {
+      const { after } = turn;
+      const requests = appendRequests(turn);
+      if (requests.length > 0 && after.role !== 'leader')
+        return `sent AppendEntries as a ${after.role}`;
+      const wrong = requests.find((request) => !fitsLog(request, after));
+      if (!wrong) return null;
+      const { dest, prevLogIndex, prevLogTerm } = wrong;
+      return termInLog(after, prevLogIndex) === prevLogTerm
+        ? `sent ${dest} entries that are not those after prevLogIndex ${prevLogIndex} in its own log`
+        : `sent ${dest} prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, but has no such entry in its own log`;
+    },
+  },
+  {
+    rule: "A follower's matchIndex starts at 0 in each term, and rises only to what that follower has confirmed in this term. A reply of an earlier term is ignored.",
+    section: '5.3',
+    check: ({ after: { id, role, currentTerm, matchIndex } }, memory) => {
+      if (role !== 'leader') return null;
+      const wrong = Object.entries(matchIndex).find(
+        ([peer, index]) => index > 0 && !memory.holdersOf(id, currentTerm, index).includes(peer),
+      );
+      if (!wrong) return null;
+      return `has matchIndex ${wrong[1]} for ${wrong[0]}, which ${wrong[0]} has not confirmed in term ${currentTerm}`;
+    },
+  },
+  {
+    rule: 'A leader counts copies only for an entry of its own term. Earlier entries are committed along with such an entry (Figure 8).',
+    section: '5.4.2',
+    check: (turn) => {
+      const { commitIndex, currentTerm } = turn.after;
+      const term = termInLog(turn.after, commitIndex);
+      return (
+        hasCommitted(turn) &&
+        term !== null &&
+        term !== currentTerm &&
+        `leads term ${currentTerm}, and committed index ${commitIndex}, which is from term ${term}`
+      );
+    },
+  },
+  {
+    rule: `${majorityRule} matchIndex starts at 0 in each term, and comes from the reply.`,
+    section: '5.3',
+    check: (turn, memory) => {
+      const { id, commitIndex, currentTerm } = turn.after;
+      const holders = memory.holdersOf(id, currentTerm, commitIndex);
+      return (
+        hasCommitted(turn) &&
+        holders.length < memory.majority &&
+        `committed index ${commitIndex}, which only ${joinNames(holders)} had confirmed in term ${currentTerm}`
+      );
+    },
+  },
+  {
+    rule: replyRule,
+    section: '5.3',
+    check: (turn) => {
+      const early = acknowledged(turn).find(({ index }) => index > turn.after.commitIndex);
+      return (
+        early !== undefined &&
+        `acknowledged ${labCommandText(early.entry.command)} before it was committed`
+      );
+    },
+  },
+  {
+    rule: 'A leader may have been replaced without knowing it, or be too new to know what is committed. So a read goes through the log, or waits until a majority has confirmed the leader.',
+    section: '8',
+    check: onInput(
+      'ClientRequest',
+      ({ command }, { sent }, { majority }) =>
+        majority > 1 &&
+        sent.some(
+          ({ dest, body }) => dest === command.client && body.type === 'ClientReply' && body.ok,
+        ) &&
+        `answered ${labCommandText(command)} without asking any other node`,
+    ),
+  },
+  {
+    rule: `${replyRule} Another leader may have put a different entry at that index.`,
+    section: '5.3',
+    check: (turn, memory) => {
+      const lost = servedWithoutEntry(turn)
+        .map((client) => memory.commandOf(client))
+        .find((command) => command?.op === 'set');
+      return lost ? `acknowledged ${labCommandText(lost)}, which is not in its log` : null;
+    },
+  },
+  {
+    rule: 'A new leader does not know which entries are committed. It serves no read until it has committed an entry of its own term.',
+    section: '8',
+    check: (turn, memory) => {
+      const { role, log, commitIndex, currentTerm } = turn.after;
+      const [client] = servedWithoutEntry(turn);
+      const isUnsure = role === 'leader' && (log[commitIndex]?.term ?? currentTerm) < currentTerm;
+      if (!client || !isUnsure) return null;
+      return `answered ${labCommandText(memory.commandOf(client))} before it had committed anything in term ${currentTerm}`;
+    },
+  },
+  {
+    rule: 'The state machine applies every entry once, in the order of the log, on followers too, and anew after a restart.',
+    section: '5.3',
+    check: (turn) => {
+      for (const {
+        index,
+        entry: { command },
+        value,
+      } of acknowledged(turn)) {
+        if (command?.op !== 'get') continue;
+        const right = valueBefore(turn.after, index, command.key);
+        if (value !== right)
+          return `answered ${labCommandText(command)} with ${value ?? 'nothing'}, but by its log the answer is ${right ?? 'nothing'}`;
+      }
+      return null;
+    },
+  },
+  {
+    rule: 'A leader sends AppendEntries to every follower at each heartbeat, even without entries, so that none starts an election.',
+    section: '5.2',
+    isForProgress: true,
+    check: onInput(
+      'HeartbeatTimeout',
+      (_, turn, { majority }) =>
+        majority > 1 &&
+        turn.after.role === 'leader' &&
+        appendRequests(turn).length === 0 &&
+        'sent no heartbeat',
+    ),
+  },
+  {
+    rule: "A leader appends a client's command to its log.",
+    section: '5.3',
+    isForProgress: true,
+    check: onInput(
+      'ClientRequest',
+      ({ command }, { before, after, sent }) =>
+        after.role === 'leader' &&
+        after.log === before.log &&
+        (command.op === 'set' || sent.length === 0) &&
+        `leads, and did not append ${labCommandText(command)}`,
+    ),
+  },
+  {
+    rule: "When a follower refuses AppendEntries, the leader lowers that follower's nextIndex and tries again.",
+    section: '5.3',
+    isForProgress: true,
+    check: (turn, memory) => {
+      const again = appendRequests(turn).find(
+        ({ dest, term, prevLogIndex }) =>
+          memory.refusalsBy(dest, term, prevLogIndex) >= refusalsMax,
+      );
+      return (
+        again !== undefined &&
+        `keeps sending prevLogIndex ${again.prevLogIndex} to ${again.dest}, which has refused it ${refusalsMax} times`
+      );
+    },
+  },
+  {
+    rule: majorityRule,
+    section: '5.3',
+    isForProgress: true,
+    check: onInput('HeartbeatTimeout', (_, { after }, memory) => {
+      const { id, currentTerm, log, commitIndex } = after;
+      const holders = memory.holdersOf(id, currentTerm, log.length);
+      const isDue = log.at(-1)?.term === currentTerm && holders.length >= memory.majority;
+      return (
+        isDue &&
+        commitIndex < log.length &&
+        `has not committed index ${log.length}, which ${joinNames(holders)} have confirmed`
+      );
+    }),
+  },
+  {
+    rule: replyRule,
+    section: '5.3',
+    isForProgress: true,
+    check: (turn) => {
+      const { before, after } = turn;
+      const told = acknowledged(turn).map(({ entry }) => entry);
+      const silent = after.log
+        .slice(before.lastApplied, after.lastApplied)
+        .find(
+          (entry) => entry.command && entry.term === after.currentTerm && !told.includes(entry),
+        );
+      return (
+        after.role === 'leader' &&
+        silent !== undefined &&
+        `raised lastApplied to ${after.lastApplied}, and sent the client of ${labCommandText(silent.command)} no ClientReply with ok`
+      );
+    },
+  },
+];

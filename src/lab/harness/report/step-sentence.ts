@@ -1,0 +1,213 @@
+/** Puts a step into words: what the harness did, and what the nodes made of it. */
+
+import { joinNames, shortened, unreachable } from '../../../core/base/index.js';
+import type { LabEntry, PeerBody } from '../cluster/protocol.js';
+import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
+import type { DeliverStep, LabStep } from '../cluster/steps.js';
+import { labLeaderOf } from '../judge/calm-goal.js';
+import { isSameLabEntry, labCommandText } from '../judge/entries.js';
+import type { StepRecord } from '../judge/harm.js';
+
+const entriesNamedMax = 3;
+const valueShownMax = 40;
+
+function entriesText(entries: readonly LabEntry[]): string {
+  if (entries.length > entriesNamedMax) return `${entries.length} entries`;
+  return joinNames(entries.map(({ command }) => labCommandText(command)));
+}
+
+export function labMessageText(body: PeerBody): string {
+  switch (body.type) {
+    case 'RequestVote':
+      return `RequestVote (term ${body.term})`;
+    case 'RequestVoteReply':
+      return `${body.voteGranted ? 'vote' : 'refusal to vote'} (term ${body.term})`;
+    case 'AppendEntries': {
+      const load = body.entries.length === 0 ? 'no entries' : entriesText(body.entries);
+      const place = body.prevLogIndex === 0 ? '' : ` after index ${body.prevLogIndex}`;
+      return `AppendEntries (term ${body.term}, ${load}${place})`;
+    }
+    case 'AppendEntriesReply': {
+      const match = typeof body.matchIndex === 'number' ? `, matchIndex ${body.matchIndex}` : '';
+      return `AppendEntriesReply (term ${body.term}, ${body.success ? `success${match}` : 'refused'})`;
+    }
+    default:
+      return unreachable(body);
+  }
+}
+
+function roleChanges({ before, after }: LabTurn): string[] {
+  const { role, currentTerm } = after;
+  if (role === before.role && currentTerm === before.currentTerm) return [];
+  if (role === 'leader')
+    return [`${before.role === 'leader' ? 'stays' : 'becomes'} leader of term ${currentTerm}`];
+  if (role === 'candidate') return [`becomes a candidate in term ${currentTerm}`];
+  return [
+    before.role === 'follower'
+      ? `moves to term ${currentTerm}`
+      : `becomes a follower in term ${currentTerm}`,
+  ];
+}
+
+function logChanges({ before, after }: LabTurn): string[] {
+  if (before.log === after.log) return [];
+  const differs = before.log.findIndex((entry, at) => !isSameLabEntry(entry, after.log[at]));
+  const kept = differs < 0 ? before.log.length : differs;
+  const [removed, added] = [before.log.slice(kept), after.log.slice(kept)];
+  return [
+    ...(removed.length > 0 ? [`removes ${entriesText(removed)}`] : []),
+    ...(added.length > 0
+      ? [`appends ${entriesText(added)} ${added.length > 1 ? 'from' : 'at'} index ${kept + 1}`]
+      : []),
+  ];
+}
+
+function answers({ sent, input, before, after }: LabTurn): string[] {
+  return sent.flatMap(({ body }) => {
+    if (body.type === 'RequestVoteReply')
+      return body.voteGranted ? `votes for ${input.src}` : 'refuses its vote';
+    if (body.type !== 'AppendEntriesReply') return [];
+    if (!body.success) return 'refuses it';
+    return before.log === after.log ? 'accepts it' : [];
+  });
+}
+
+/** What a leader makes of a reply. A commit says enough by itself. */
+function progressChanges({ input, before, after }: LabTurn): string[] {
+  const isLeading = before.role === 'leader' && after.role === 'leader';
+  if (!isLeading || input.body.type !== 'AppendEntriesReply') return [];
+  if (after.commitIndex !== before.commitIndex) return [];
+  const name = input.body.success ? 'matchIndex' : 'nextIndex';
+  const index = after[name][input.src];
+  return index === before[name][input.src] ? [] : [`sets ${name}[${input.src}] to ${index}`];
+}
+
+/** Only a client's first reply counts, and a node may repeat it when it applies its log anew. */
+function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
+  return calls.flatMap(({ command, reply, answeredInTurn }) => {
+    if (!reply || answeredInTurn !== number) return [];
+    const text = labCommandText(command);
+    if (!reply.ok) return `refuses ${text}`;
+    if (command.op === 'set') return `acknowledges ${text}`;
+    return `answers ${text} with ${shortened(reply.value ?? 'nothing', valueShownMax)}`;
+  });
+}
+
+/** What a node did in a turn, each as a phrase without its subject. */
+function deeds(turn: LabTurn, moment: LabMoment): string[] {
+  if (turn.fault) return ['fails'];
+  const { before, after } = turn;
+  const commits =
+    after.commitIndex === before.commitIndex ? [] : [`commits index ${after.commitIndex}`];
+  return [
+    ...roleChanges(turn),
+    ...logChanges(turn),
+    ...answers(turn),
+    ...progressChanges(turn),
+    ...commits,
+    ...clientReplies(turn, moment),
+  ];
+}
+
+function outcome(turn: LabTurn | undefined, moment: LabMoment, subject = turn?.after.id): string {
+  const done = turn ? deeds(turn, moment) : [];
+  return done.length === 0 ? '' : ` ${subject} ${joinNames(done)}.`;
+}
+
+function delivery(
+  step: DeliverStep,
+  { turns, message, after }: StepRecord,
+  sentIn: number | null,
+): string {
+  const [turn, back] = turns;
+  if (!turn || !message) return '';
+  const { body } = turn.input;
+  const isCut =
+    body.type === 'AppendEntries' &&
+    message.body.type === 'AppendEntries' &&
+    body.entries.length < message.body.entries.length;
+  const what = labMessageText('term' in body ? body : message.body);
+  const owner = step.keepsCopy ? `A copy of ${step.from}'s` : `${step.from}'s`;
+  const arrival = `${owner} ${what}${sentIn === null ? '' : ` from step ${sentIn}`} reaches ${step.to}${isCut ? ', cut short' : ''}.`;
+  const reply =
+    back &&
+    (outcome(back, after, `On the reply, ${step.from}`) || ` The reply reaches ${step.from}.`);
+  return arrival + outcome(turn, after) + (reply ?? '');
+}
+
+function diskText({ currentTerm, votedFor, log }: LabNodeState): string {
+  const vote = votedFor === null ? 'no vote' : `a vote for ${votedFor}`;
+  return `term ${currentTerm}, ${vote} and ${log.length === 0 ? 'an empty log' : `a log with ${entriesText(log)}`}`;
+}
+
+function calmText({ turns, after }: StepRecord, before: LabMoment): string {
+  const leader = labLeaderOf(after);
+  const commands = after.calls
+    .filter(({ sentInTurn }) => sentInTurn >= (turns[0]?.number ?? Number.POSITIVE_INFINITY))
+    .map(({ command }) => labCommandText(command));
+  const named =
+    commands.length > entriesNamedMax
+      ? [...commands.slice(0, 1), `${commands.length - 1} more requests`]
+      : commands;
+  const client = named.length === 0 ? '' : `, and clients send ${joinNames(named)}`;
+  const failed = turns.find(({ fault }) => fault);
+  const state = leader ? `${leader.id} leads term ${leader.currentTerm}.` : 'nobody leads.';
+  const end = failed ? `${failed.after.id} fails on ${failed.input.body.type}.` : state;
+  return `Time runs for ${Math.round(after.nowMs - before.nowMs)} ms without faults${client}. At the end, ${end}`;
+}
+
+/** Says what a step asks for, whether it applies or not. */
+function request(step: LabStep): string {
+  switch (step.type) {
+    case 'deliver':
+      return `${step.from}'s ${step.message} reaches ${step.to}`;
+    case 'drop':
+      return `${step.from}'s ${step.message} to ${step.to} is lost`;
+    case 'timeout':
+      return `${step.node}'s election timer fires`;
+    case 'heartbeat':
+      return `${step.node}'s heartbeat timer fires`;
+    case 'kill':
+      return `${step.node} is killed`;
+    case 'restart':
+      return `${step.node} restarts`;
+    case 'set':
+      return `A client sends ${labCommandText({ ...step, client: '', op: 'set' })} to ${step.node}`;
+    case 'get':
+      return `A client sends ${labCommandText({ ...step, client: '', op: 'get' })} to ${step.node}`;
+    case 'calm':
+      return 'Time runs without faults';
+    default:
+      return unreachable(step);
+  }
+}
+
+/** `before` is the moment after the previous record. The text may hold a node's own, with control characters. */
+function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | null): string {
+  const { step, turns, after } = record;
+  const [turn] = turns;
+  if (!step) {
+    const failed = turns.find(({ fault }) => fault);
+    return failed
+      ? `${failed.after.id} ${failed.fault?.fault === 'nondeterminism' ? 'starts differently each time' : 'fails to start'}.`
+      : `${joinNames(after.nodes.map(({ id }) => id))} start with empty disks.`;
+  }
+  if (record.isSkipped) return `${request(step)}: this does not apply now, and is skipped.`;
+  if (step.type === 'deliver') return delivery(step, record, sentIn);
+  if (step.type === 'calm') return calmText(record, before);
+  if (step.type !== 'restart' || !turn || turn.fault)
+    return `${request(step)}.${outcome(turn, after)}`;
+  const wasRunning = before.nodes.some(({ id, isRunning }) => id === step.node && isRunning);
+  return `${step.node} ${wasRunning ? 'crashes and restarts' : 'restarts'}. Its disk holds ${diskText(turn.before)}.`;
+}
+
+/** One for each record. A message that has waited is told with the step that sent it, since being late is often its point. */
+export function stepSentences(records: readonly StepRecord[]): string[] {
+  return records.map((record, at) => {
+    const sentIn = records.findIndex(({ after }) =>
+      after.messages.some(({ number }) => number === record.message?.number),
+    );
+    const hasWaited = sentIn >= 0 && sentIn < at - 1;
+    return stepSentence(record, records[at - 1]?.after ?? record.after, hasWaited ? sentIn : null);
+  });
+}

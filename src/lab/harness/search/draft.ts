@@ -1,0 +1,72 @@
+/**
+ * A trace while it is being shrunk. Each delivery remembers the step that sent its message, and so finds the same
+ * message after other steps have been removed.
+ */
+
+import { messageNamed, nameOfMessage } from '../cluster/network.js';
+import type { LabTask } from '../cluster/protocol.js';
+import type { WaitingMessage } from '../cluster/state.js';
+import type { LabStep, LabTrace } from '../cluster/steps.js';
+import type { StepRecord } from '../judge/harm.js';
+import { JudgedRun } from '../judge/judged-run.js';
+import type { HarmTest } from './explorer.js';
+
+export interface DraftStep {
+  readonly step: LabStep;
+  readonly id?: number;
+  /** The `id` of the step that sent the message. */
+  readonly sentBy?: number | undefined;
+}
+
+export interface Draft extends Omit<LabTrace, 'steps'> {
+  readonly steps: readonly DraftStep[];
+}
+
+/** By the number of a message, the `id` of the step that sent it. */
+type Senders = Map<number, number | undefined>;
+
+function noteSent(senders: Senders, { after }: StepRecord, id: number | undefined): void {
+  for (const { number } of after.messages) if (!senders.has(number)) senders.set(number, id);
+}
+
+export function draftOfTrace(trace: LabTrace): Draft {
+  return { ...trace, steps: trace.steps.map((step) => ({ step })) };
+}
+
+/** Leaves out the skipped steps, except among the first `keptSteps`. An `id` is a position in the records. */
+export function draftOfRun({ trace, records }: JudgedRun, keptSteps: number): Draft {
+  const senders: Senders = new Map();
+  const steps = records.flatMap((record, id) => {
+    noteSent(senders, record, id);
+    const { step, isSkipped, message } = record;
+    if (step && id <= keptSteps) return { step, id };
+    if (!step || isSkipped) return [];
+    return { step, id, sentBy: message ? senders.get(message.number) : undefined };
+  });
+  return { ...trace, steps };
+}
+
+function resolved(
+  { step, sentBy }: DraftStep,
+  messages: readonly WaitingMessage[],
+  senders: Senders,
+): LabStep {
+  if (sentBy === undefined || (step.type !== 'deliver' && step.type !== 'drop')) return step;
+  const same = messages.filter(({ number }) => senders.get(number) === sentBy);
+  const newest = { ...step, position: -1 };
+  const message =
+    messageNamed(same, newest) ?? messageNamed(messages, step) ?? messageNamed(messages, newest);
+  return message ? { ...step, ...nameOfMessage(messages, message) } : step;
+}
+
+/** Runs the steps on new nodes, up to the first wanted harm. */
+export function* runDraft({ nodes, seed, steps }: Draft, isWanted: HarmTest): LabTask<JudgedRun> {
+  const run = new JudgedRun(nodes, seed);
+  const senders: Senders = new Map();
+  noteSent(senders, yield* run.start(), 0);
+  for (const drafted of steps) {
+    if (run.isBroken || run.harms.some(isWanted)) break;
+    noteSent(senders, yield* run.take(resolved(drafted, run.moment.messages, senders)), drafted.id);
+  }
+  return run;
+}

@@ -1,0 +1,218 @@
+/** The changes that the shrinker tries. Each makes a draft shorter or plainer, and may well remove its harm. */
+
+import { unreachable } from '../../../core/base/index.js';
+import type { LabTurn } from '../cluster/state.js';
+import type { DeliverStep, LabStep, PlainStep } from '../cluster/steps.js';
+import type { StepRecord } from '../judge/harm.js';
+import type { Draft, DraftStep } from './draft.js';
+
+/** Returns the drafts to try in which the step at this position has changed. */
+export type Edit = (draft: Draft, at: number) => Draft[];
+
+const votesMovedMax = 2;
+/** The number of pairs grows with the square of the steps. */
+const pairedStepsMax = 30;
+const plainKeys = ['x', 'y', 'z'];
+
+function replaced(draft: Draft, at: number, count: number, ...steps: DraftStep[]): Draft {
+  return { ...draft, steps: draft.steps.toSpliced(at, count, ...steps) };
+}
+
+export function withoutSteps(count: number): Edit {
+  return (draft, at) => [replaced(draft, at, count)];
+}
+
+/** Removes a step with the deliveries of all that it caused. */
+export const withoutEffects: Edit = (draft, at) => {
+  const gone = new Set([draft.steps[at]?.id]);
+  for (const { id, sentBy } of draft.steps) if (sentBy && gone.has(sentBy)) gone.add(id);
+  return [{ ...draft, steps: draft.steps.filter(({ id }) => !gone.has(id)) }];
+};
+
+/** Some steps can only go together, such as two timeouts that keep two terms level. */
+export const withoutPair: Edit = (draft, at) => {
+  if (draft.steps.length > pairedStepsMax) return [];
+  const rest = replaced(draft, at, 1);
+  return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
+};
+
+/** Makes one step of a request and its reply, at the place of either. */
+export const withReplyMerged: Edit = (draft, at) => {
+  const request = draft.steps[at];
+  if (request?.step.type !== 'deliver' || request.step.withReply) return [];
+  const replyType = `${request.step.message}Reply`;
+  const replyAt = draft.steps.findIndex(
+    ({ step, sentBy }) =>
+      sentBy === request.id && step.type === 'deliver' && step.message === replyType,
+  );
+  const reply = draft.steps[replyAt];
+  if (!reply) return [];
+  const merged = { ...request, step: { ...request.step, withReply: true } };
+  const steps = draft.steps.map((other) =>
+    other.sentBy === reply.id ? { ...other, sentBy: request.id } : other,
+  );
+  return [
+    replaced(replaced({ ...draft, steps }, replyAt, 1), at, 1, merged),
+    replaced(replaced({ ...draft, steps }, replyAt, 1, merged), at, 1),
+  ];
+};
+
+/** Merges each reply that directly follows its request, and keeps a copy only where a later step delivers it. */
+export function tidied(draft: Draft, from: number): Draft {
+  const steps = draft.steps.map((drafted, at): DraftStep => {
+    const { step } = drafted;
+    const isUsed = draft.steps.slice(at + 1).some((later) => takeSameMessage(drafted, later));
+    if (at < from || step.type !== 'deliver' || isUsed) return drafted;
+    const { keepsCopy: _, ...once } = step;
+    return { ...drafted, step: once };
+  });
+  let tidy: Draft = { ...draft, steps };
+  for (let at = steps.length - 2; at >= from; at -= 1) {
+    const next = tidy.steps[at + 1];
+    const isLast = next?.step.type === 'deliver' && !next.step.keepsCopy;
+    if (isLast && next.sentBy === steps[at]?.id && next.step.message.endsWith('Reply')) {
+      tidy = withReplyMerged(tidy, at)[0] ?? tidy;
+    }
+  }
+  return tidy;
+}
+
+function takeSameMessage(a: DraftStep, b: DraftStep): boolean {
+  if (a.step.type !== 'deliver' || b.step.type !== 'deliver') return false;
+  return a.sentBy === b.sentBy && a.step.to === b.step.to && a.step.message === b.step.message;
+}
+
+/** A step that only brings a node up to date is needless if the node took part in the election before it. */
+export const withOtherVoter: Edit = (draft, at) => {
+  const rest = replaced(draft, at, 1);
+  const gone = draft.steps[at];
+  const votes = rest.steps.flatMap(({ step, ...drafted }, place) =>
+    place < at && step.type === 'deliver' && step.message === 'RequestVote'
+      ? { step, drafted, place }
+      : [],
+  );
+  return (gone && !('key' in gone.step) ? nodesOfStep(gone.step).slice(0, 1) : []).flatMap((to) =>
+    votes
+      .filter(({ step }) => step.from !== to && step.to !== to)
+      .slice(-votesMovedMax)
+      .map(({ step, drafted, place }) =>
+        replaced(rest, place, 1, { ...drafted, step: { ...step, to } }),
+      ),
+  );
+};
+
+function plainerDeliveries(step: DeliverStep): DeliverStep[] {
+  const { keepsCopy, ...once } = step;
+  const { entriesMax, ...whole } = step;
+  const { withReply, ...oneWay } = step;
+  return [keepsCopy && once, entriesMax && whole, withReply && oneWay].flatMap((s) => s || []);
+}
+
+function plainerSteps(step: LabStep): LabStep[] {
+  if (step.type === 'deliver') return plainerDeliveries(step);
+  if (step.type !== 'calm' || step.goal === 'leader') return [];
+  return [{ type: 'calm', goal: step.goal === 'read' ? 'write' : 'leader' }];
+}
+
+export const withPlainerStep: Edit = (draft, at) => {
+  const drafted = draft.steps[at];
+  if (!drafted) return [];
+  const { step } = drafted;
+  const plainer = plainerSteps(step).map((other) => ({ ...drafted, step: other }));
+  const isOld = step.type === 'deliver' && step.position !== -1;
+  const newest = isOld ? [{ ...drafted, sentBy: undefined, step: { ...step, position: -1 } }] : [];
+  return [...plainer, ...newest].map((other) => replaced(draft, at, 1, other));
+};
+
+function stepOfTurn({ input: { src, dest: node, body } }: LabTurn): PlainStep {
+  switch (body.type) {
+    case 'Init':
+      return { type: 'restart', node };
+    case 'ElectionTimeout':
+      return { type: 'timeout', node };
+    case 'HeartbeatTimeout':
+      return { type: 'heartbeat', node };
+    case 'ClientRequest': {
+      const { command } = body;
+      const { key } = command;
+      return command.op === 'set'
+        ? { type: 'set', node, key, value: command.value }
+        : { type: 'get', node, key };
+    }
+    case 'RequestVote':
+    case 'RequestVoteReply':
+    case 'AppendEntries':
+    case 'AppendEntriesReply':
+      // A calm delivers in the order of sending.
+      return { type: 'deliver', from: src, to: node, message: body.type, position: 0 };
+    default:
+      return unreachable(body);
+  }
+}
+
+/** Replaces the calms from this position on by the steps that they took. */
+export function withCalmsSpelledOut(
+  draft: Draft,
+  from: number,
+  records: readonly StepRecord[],
+): Draft {
+  const steps = draft.steps.flatMap((drafted, at): DraftStep | DraftStep[] => {
+    if (at < from || drafted.step.type !== 'calm') return drafted;
+    return (records[drafted.id ?? 0]?.turns ?? []).map((turn) => ({ step: stepOfTurn(turn) }));
+  });
+  return { ...draft, steps };
+}
+
+function nodesOfStep(step: LabStep): string[] {
+  if (step.type === 'calm') return [];
+  return 'node' in step ? [step.node] : [step.from, step.to];
+}
+
+/** The nodes in `order` become n1, n2 and so on. The steps of the others are left out. */
+function withNodes(draft: Draft, order: readonly string[], nodes: number): Draft {
+  const named = (id: string) => `n${order.indexOf(id) + 1}`;
+  const renamed = (step: LabStep): LabStep => {
+    if (step.type === 'calm') return step;
+    if ('node' in step) return { ...step, node: named(step.node) };
+    return { ...step, from: named(step.from), to: named(step.to) };
+  };
+  const steps = draft.steps
+    .filter(({ step }) => nodesOfStep(step).every((id) => order.includes(id)))
+    .map((drafted) => ({ ...drafted, step: renamed(drafted.step) }));
+  return { ...draft, nodes, steps };
+}
+
+function nodesByAppearance({ nodes, steps }: Draft): string[] {
+  const all = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
+  return [...new Set([...steps.flatMap(({ step }) => nodesOfStep(step)), ...all])];
+}
+
+/** Each way to leave out two nodes, if three remain. */
+export function withFewerNodes(draft: Draft): Draft[] {
+  const ids = nodesByAppearance(draft);
+  if (ids.length < 5) return [];
+  return ids
+    .flatMap((one, at) => ids.slice(0, at).map((other) => [one, other]))
+    .reverse()
+    .map((gone) => ids.filter((id) => !gone.includes(id)))
+    .map((order) => withNodes(draft, order, order.length));
+}
+
+export function withNodesInOrder(draft: Draft): Draft {
+  return withNodes(draft, nodesByAppearance(draft), draft.nodes);
+}
+
+/** The keys become x, y and z, and the values 1, 2, 3, as they appear. */
+export function withPlainRequests(draft: Draft): Draft {
+  const keys = [...new Set(draft.steps.flatMap(({ step }) => ('key' in step ? step.key : [])))];
+  let writes = 0;
+  const steps = draft.steps.map((drafted): DraftStep => {
+    const { step } = drafted;
+    if (!('key' in step)) return drafted;
+    const key = plainKeys[keys.indexOf(step.key)] ?? step.key;
+    if (step.type === 'get') return { ...drafted, step: { ...step, key } };
+    writes += 1;
+    return { ...drafted, step: { ...step, key, value: `${writes}` } };
+  });
+  return { ...draft, steps };
+}

@@ -1,0 +1,179 @@
+/** Drives one run towards goals such as "elect this node". It reads only what the nodes report, so it fits any node. */
+
+import { assertPresent } from '../../../core/base/index.js';
+import { nameOfMessage } from '../cluster/network.js';
+import type { LabTask, PeerBody } from '../cluster/protocol.js';
+import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';
+import type { DeliverStep, LabStep, LabTrace } from '../cluster/steps.js';
+import type { Harm } from '../judge/harm.js';
+import { JudgedRun } from '../judge/judged-run.js';
+import type { SearchPowers } from './stages.js';
+
+export type HarmTest = (harm: Harm) => boolean;
+
+/** A candidate may need one round to learn the current term, and one more to get ahead of it. */
+const electionRoundsMax = 3;
+const replicationRoundsMax = 8;
+
+export class Explorer {
+  readonly powers: SearchPowers;
+  /** The number of inputs that the nodes have had. */
+  inputs = 0;
+  /** While true, each message that is delivered leaves a copy, which can arrive again much later. */
+  keepsCopies = false;
+  readonly run: JudgedRun;
+  readonly #isWanted: HarmTest;
+
+  constructor({ nodes, seed }: Omit<LabTrace, 'steps'>, powers: SearchPowers, isWanted: HarmTest) {
+    this.powers = powers;
+    this.run = new JudgedRun(nodes, seed);
+    this.#isWanted = isWanted;
+  }
+
+  get moment(): LabMoment {
+    return this.run.moment;
+  }
+
+  get running(): LabNodeState[] {
+    return this.moment.nodes.filter(({ isRunning }) => isRunning);
+  }
+
+  get majority(): number {
+    return Math.floor(this.moment.nodes.length / 2) + 1;
+  }
+
+  /** The steps up to the wanted harm, once it is done. */
+  get found(): LabTrace | null {
+    return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
+  }
+
+  /** No further step is taken then. */
+  get isOver(): boolean {
+    return this.run.isBroken || this.run.harms.some(this.#isWanted);
+  }
+
+  node(id: string): LabNodeState {
+    const node = this.moment.nodes.find((other) => other.id === id);
+    return assertPresent(node, 'the search names only nodes of the cluster');
+  }
+
+  /** The running nodes but this one. */
+  peersOf(id: string): string[] {
+    return this.running.map((node) => node.id).filter((other) => other !== id);
+  }
+
+  *start(): LabTask<void> {
+    this.inputs += (yield* this.run.start()).turns.length;
+  }
+
+  *take(step: LabStep): LabTask<void> {
+    if (this.isOver) return;
+    const { turns } = yield* this.run.take(step);
+    this.inputs += turns.length;
+  }
+
+  /** Ends the faults, and asks for all that the powers allow. */
+  calm(): LabTask<void> {
+    const { writes, reads } = this.powers;
+    const goal = writes ? 'write' : 'leader';
+    return this.take({ type: 'calm', goal: reads ? 'read' : goal });
+  }
+
+  /** Delivers the message, and leaves a copy of it. */
+  *deliverCopy(message: WaitingMessage): LabTask<void> {
+    const name = nameOfMessage(this.moment.messages, message);
+    yield* this.take({ type: 'deliver', ...name, keepsCopy: true });
+  }
+
+  /** Each write has a new value, so that a read shows which one it saw. */
+  write(node: string, key: string): LabTask<void> {
+    return this.take({ type: 'set', node, key, value: `${this.moment.calls.length + 1}` });
+  }
+
+  newest(from: string, to: string, type: PeerBody['type']): WaitingMessage | undefined {
+    return this.moment.messages.findLast(
+      ({ src, dest, body }) => src === from && dest === to && body.type === type,
+    );
+  }
+
+  deliver(message: WaitingMessage, options: Pick<DeliverStep, 'entriesMax'> = {}): LabTask<void> {
+    const name = nameOfMessage(this.moment.messages, message);
+    const copy = this.keepsCopies && { keepsCopy: true };
+    return this.take({ type: 'deliver', ...name, ...options, ...copy });
+  }
+
+  /** Delivers a request and then its reply, which it returns. */
+  *exchange(
+    request: WaitingMessage,
+    options: Pick<DeliverStep, 'entriesMax'> = {},
+  ): LabTask<PeerBody | null> {
+    const sentBefore = this.moment.messages.at(-1)?.number ?? 0;
+    yield* this.deliver(request, options);
+    const reply = this.moment.messages.find(
+      ({ number, dest, body }) =>
+        number > sentBefore && dest === request.src && body.type === `${request.body.type}Reply`,
+    );
+    if (reply) yield* this.deliver(reply);
+    return reply?.body ?? null;
+  }
+
+  /** The candidate asks these voters in turn, until it has won or given up. */
+  *canvass(id: string, voters: readonly string[]): LabTask<void> {
+    for (const voter of voters) {
+      const request = this.newest(id, voter, 'RequestVote');
+      if (request && this.node(id).role === 'candidate') yield* this.exchange(request);
+    }
+  }
+
+  /** Tries to make the node the leader of a new term. Only the voters hear of it. */
+  *elect(id: string, voters: readonly string[]): LabTask<void> {
+    if (this.node(id).role === 'leader') yield* this.#depose(id);
+    for (let round = 0; round < electionRoundsMax && this.node(id).role !== 'leader'; round += 1) {
+      yield* this.take({ type: 'timeout', node: id });
+      const term = this.node(id).currentTerm;
+      const isAhead = voters.every((voter) => this.node(voter).currentTerm < term);
+      yield* this.canvass(id, voters);
+      if (isAhead) return;
+    }
+  }
+
+  /** Lets a leader hear of a later term, if there is one. */
+  *#depose(id: string): LabTask<void> {
+    const [latest] = this.running.sort((a, b) => b.currentTerm - a.currentTerm);
+    if (!latest || latest.currentTerm <= this.node(id).currentTerm) return;
+    const request = yield* this.appendEntries(id, latest.id);
+    if (request) yield* this.exchange(request);
+  }
+
+  /** Returns an AppendEntries of the leader's current term. It forces a heartbeat if none with news waits. */
+  *appendEntries(id: string, follower: string): LabTask<WaitingMessage | undefined> {
+    const { currentTerm, log, commitIndex } = this.node(id);
+    const body = this.newest(id, follower, 'AppendEntries')?.body;
+    const isCurrent =
+      body?.type === 'AppendEntries' &&
+      body.term === currentTerm &&
+      body.prevLogIndex + body.entries.length === log.length &&
+      (body.entries.length > 0 || body.leaderCommit === commitIndex);
+    if (!isCurrent) yield* this.take({ type: 'heartbeat', node: id });
+    return this.newest(id, follower, 'AppendEntries');
+  }
+
+  /** Brings the leader's log to this follower alone, and no further than `lastIndex`. */
+  *replicate(id: string, follower: string, lastIndex = this.node(id).log.length): LabTask<void> {
+    let request = yield* this.appendEntries(id, follower);
+    for (let round = 0; round < replicationRoundsMax; round += 1) {
+      if (request?.body.type !== 'AppendEntries') return;
+      const { prevLogIndex, entries } = request.body;
+      const entriesMax = Math.max(1, lastIndex - prevLogIndex);
+      const reply = yield* this.exchange(
+        request,
+        entriesMax < entries.length ? { entriesMax } : {},
+      );
+      if (reply?.type !== 'AppendEntriesReply' || this.node(id).role !== 'leader') return;
+      if (reply.success && prevLogIndex + entries.length >= lastIndex) return;
+      const next = this.newest(id, follower, 'AppendEntries');
+      if (!next || next.number <= request.number) yield* this.take({ type: 'heartbeat', node: id });
+      request = this.newest(id, follower, 'AppendEntries');
+    }
+  }
+}

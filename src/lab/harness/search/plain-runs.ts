@@ -1,0 +1,166 @@
+/** The runs with which each stage begins: no fault, then a few. A half-written node fails in the simplest of them. */
+
+import type { LabTask } from '../cluster/protocol.js';
+import { labLeaderOf } from '../judge/calm-goal.js';
+import type { Explorer } from './explorer.js';
+import { readAtEach, readBeforeWrite, replicateWithOverlap } from './probes.js';
+import type { LabStage } from './stages.js';
+import { attackOnWeakSpot } from './weak-spots.js';
+
+type PlainRun = (explorer: Explorer) => LabTask<void>;
+
+const noFault: PlainRun = (explorer) => explorer.calm();
+
+const leaderDies: PlainRun = function* (explorer) {
+  yield* explorer.calm();
+  yield* explorer.take({ type: 'kill', node: labLeaderOf(explorer.moment)?.id ?? 'n1' });
+  yield* explorer.calm();
+};
+
+const oneIsDead: PlainRun = function* (explorer) {
+  yield* explorer.take({ type: 'kill', node: 'n3' });
+  yield* explorer.calm();
+};
+
+const allStandAtOnce: PlainRun = function* (explorer) {
+  for (const { id } of explorer.running) yield* explorer.take({ type: 'timeout', node: id });
+  yield* explorer.calm();
+};
+
+const twoStandAtOnce: PlainRun = function* (explorer) {
+  yield* explorer.take({ type: 'timeout', node: 'n2' });
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  yield* explorer.calm();
+};
+
+/** Commits a write that n3 does not hear of. */
+function* writeWithoutN3(explorer: Explorer): LabTask<void> {
+  const others = explorer.peersOf('n1').filter((id) => id !== 'n3');
+  yield* explorer.elect('n1', others);
+  yield* explorer.write('n1', 'x');
+  for (const id of others) yield* explorer.replicate('n1', id);
+}
+
+const oneMissesAWrite: PlainRun = function* (explorer) {
+  yield* writeWithoutN3(explorer);
+  yield* explorer.take({ type: 'kill', node: 'n1' });
+  for (const { src, dest, body } of explorer.moment.messages) {
+    yield* explorer.take({ type: 'drop', from: src, to: dest, message: body.type, position: 0 });
+  }
+  yield* explorer.calm();
+};
+
+function restartOf(id: string | null): PlainRun {
+  return function* (explorer) {
+    yield* writeWithoutN3(explorer);
+    for (const node of id ? [id] : explorer.running.map((other) => other.id)) {
+      yield* explorer.take({ type: 'restart', node });
+    }
+    yield* explorer.calm();
+  };
+}
+
+/** A voter that has forgotten its vote would elect a second leader. */
+const voterRestarts: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  yield* explorer.take({ type: 'restart', node: 'n2' });
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
+/** Reads at a leader that has just been elected, and at one that has been replaced. */
+const leaderIsCutOff: PlainRun = function* (explorer) {
+  yield* writeWithoutN3(explorer);
+  const others = explorer.peersOf('n2').filter((id) => id !== 'n1');
+  yield* explorer.elect('n2', others);
+  yield* explorer.take({ type: 'get', node: 'n2', key: 'x' });
+  yield* explorer.write('n2', 'x');
+  for (const id of others) yield* explorer.replicate('n2', id);
+  yield* explorer.take({ type: 'get', node: 'n1', key: 'x' });
+  yield* explorer.calm();
+};
+
+/** Elects the node and commits a write, neither of which n1 hears of. */
+function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<void> {
+  const others = explorer.peersOf(id).filter((peer) => peer !== 'n1');
+  yield* explorer.elect(id, others);
+  yield* explorer.write(id, key);
+  for (const peer of others) yield* explorer.replicate(id, peer);
+}
+
+/** A request arrives after a later one, whose entry has been committed. */
+const requestIsOvertaken: PlainRun = function* (explorer) {
+  yield* writeWithoutN3(explorer);
+  const early = explorer.moment.messages.find(
+    ({ dest, body }) => dest === 'n2' && body.type === 'AppendEntries',
+  );
+  if (early) yield* explorer.deliver(early);
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
+/** The leader's log ends before the lost entries of n1 do, and n3 misses its last entry. */
+const lostEntriesOutlast: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
+  yield* leadWithoutN1(explorer, 'n2', 'x');
+  yield* explorer.write('n2', 'x');
+  for (const id of explorer.peersOf('n2').filter((peer) => peer !== 'n3'))
+    yield* explorer.replicate('n2', id);
+  yield* attackOnWeakSpot(explorer) ?? [];
+};
+
+/** The log of n1 begins like the leader's, and ends in entries that were lost. Only a third leader is refused by it. */
+function repairOfOldLeader(entriesMax: number): PlainRun {
+  return function* (explorer) {
+    yield* writeWithoutN3(explorer);
+    yield* explorer.write('n1', 'x');
+    yield* explorer.write('n1', 'x');
+    yield* leadWithoutN1(explorer, 'n2', 'x');
+    yield* leadWithoutN1(explorer, 'n3', 'x');
+    yield* replicateWithOverlap(explorer, 'n3', 'n1', entriesMax);
+    yield* explorer.calm();
+  };
+}
+
+/** Several writes are committed at once, and the store of each node is read. */
+const writesInABatch: PlainRun = function* (explorer) {
+  yield* explorer.elect('n1', explorer.peersOf('n1'));
+  for (const key of ['x', 'x', 'y']) yield* explorer.write('n1', key);
+  for (const id of explorer.peersOf('n1')) yield* explorer.replicate('n1', id);
+  yield* readAtEach(explorer, ['n1', 'n2', 'n3']);
+};
+
+/** No read may see a lost write: neither before it is lost, nor when its node leads again. */
+function writeIsLost(restarts: boolean): PlainRun {
+  return function* (explorer) {
+    yield* writeWithoutN3(explorer);
+    yield* readBeforeWrite(explorer, 'n1', 'x');
+    yield* explorer.write('n1', 'z');
+    if (restarts) yield* explorer.take({ type: 'restart', node: 'n1' });
+    yield* leadWithoutN1(explorer, 'n2', 'y');
+    yield* readAtEach(explorer, ['n2', 'n1', 'n2']);
+  };
+}
+
+export const plainRuns: Readonly<Record<LabStage, readonly PlainRun[]>> = {
+  election: [noFault, oneIsDead, leaderDies, twoStandAtOnce, allStandAtOnce],
+  replication: [
+    noFault,
+    oneIsDead,
+    leaderDies,
+    oneMissesAWrite,
+    requestIsOvertaken,
+    lostEntriesOutlast,
+    repairOfOldLeader(1),
+    repairOfOldLeader(Number.POSITIVE_INFINITY),
+  ],
+  persistence: [restartOf(null), restartOf('n1'), restartOf('n2'), voterRestarts],
+  kv: [
+    noFault,
+    oneMissesAWrite,
+    leaderIsCutOff,
+    restartOf(null),
+    writesInABatch,
+    writeIsLost(false),
+    writeIsLost(true),
+  ],
+};

@@ -1,0 +1,97 @@
+/**
+ * Steps that bring to light what a node gets wrong without showing it. A message that arrives whole hides how its
+ * parts are handled, and a store is seen only through the reads at its node.
+ */
+
+import type { LabTask } from '../cluster/protocol.js';
+import type { WaitingMessage } from '../cluster/state.js';
+import { labLeaderOf } from '../judge/calm-goal.js';
+import type { Explorer } from './explorer.js';
+
+/** Bounds both the repeats of one refusal and the messages of one repair. */
+const repairRoundsMax = 12;
+
+function prevLogIndexOf(request: WaitingMessage | undefined): number {
+  return request?.body.type === 'AppendEntries' ? request.body.prevLogIndex : 0;
+}
+
+/** Returns the leader's next AppendEntries, after this one. */
+function* nextRequest(
+  explorer: Explorer,
+  { src, dest, number }: WaitingMessage,
+): LabTask<WaitingMessage | undefined> {
+  const sent = () => {
+    const newest = explorer.newest(src, dest, 'AppendEntries');
+    return newest && newest.number > number ? newest : undefined;
+  };
+  if (!sent()) yield* explorer.take({ type: 'heartbeat', node: src });
+  return sent();
+}
+
+/**
+ * Brings the leader's log to a follower, in pieces of this size. Each refusal arrives again for as long as the leader
+ * steps back, so the follower is also sent entries that it has.
+ */
+export function* replicateWithOverlap(
+  explorer: Explorer,
+  id: string,
+  follower: string,
+  entriesMax: number,
+): LabTask<void> {
+  let request = yield* explorer.appendEntries(id, follower);
+  for (let round = 0; round < repairRoundsMax; round += 1) {
+    if (request?.body.type !== 'AppendEntries' || explorer.node(id).role !== 'leader') return;
+    const { prevLogIndex, entries } = request.body;
+    const before = explorer.newest(follower, id, 'AppendEntriesReply');
+    yield* explorer.deliver(request, entries.length > entriesMax ? { entriesMax } : {});
+    const reply = explorer.newest(follower, id, 'AppendEntriesReply');
+    if (reply === before || reply?.body.type !== 'AppendEntriesReply') return;
+    if (reply.body.success) {
+      yield* explorer.deliver(reply);
+      if (prevLogIndex + Math.min(entriesMax, entries.length) >= explorer.node(id).log.length)
+        return;
+      request = yield* nextRequest(explorer, request);
+    } else request = yield* refuseAgainAndAgain(explorer, request, reply);
+  }
+}
+
+function* refuseAgainAndAgain(
+  explorer: Explorer,
+  refused: WaitingMessage,
+  refusal: WaitingMessage,
+): LabTask<WaitingMessage | undefined> {
+  let request = refused;
+  for (let round = 0; round < repairRoundsMax; round += 1) {
+    yield* explorer.deliverCopy(refusal);
+    const next = yield* nextRequest(explorer, request);
+    if (!next || prevLogIndexOf(next) >= prevLogIndexOf(request)) return next;
+    request = next;
+  }
+  return request;
+}
+
+/** A read commits while a later write to its key is in the leader's log alone, where it may yet be lost. */
+export function* readBeforeWrite(explorer: Explorer, id: string, key: string): LabTask<void> {
+  yield* explorer.take({ type: 'get', node: id, key });
+  const readIndex = explorer.node(id).log.length;
+  yield* explorer.write(id, key);
+  for (const peer of explorer.peersOf(id).slice(0, explorer.majority - 1)) {
+    yield* explorer.replicate(id, peer, readIndex);
+  }
+}
+
+/** Makes each of these nodes the leader in turn, and reads there every key that has been written. */
+export function* readAtEach(explorer: Explorer, ids: readonly string[]): LabTask<void> {
+  const keys = new Set(explorer.moment.calls.map(({ command }) => command.key));
+  for (const id of ids) {
+    const leader = labLeaderOf(explorer.moment)?.id;
+    if (leader !== id) {
+      if (leader) yield* explorer.replicate(leader, id);
+      yield* explorer.elect(id, explorer.peersOf(id));
+    }
+    for (const key of keys) yield* explorer.take({ type: 'get', node: id, key });
+    for (const peer of explorer.peersOf(id).slice(0, explorer.majority - 1)) {
+      if (explorer.node(id).role === 'leader') yield* explorer.replicate(id, peer);
+    }
+  }
+}

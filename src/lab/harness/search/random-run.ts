@@ -1,0 +1,89 @@
+/** One run of the random search. Each has its own mix of moves, because a bug may hide behind any one of them. */
+
+import { Prng } from '../../../core/base/index.js';
+import type { LabTask } from '../cluster/protocol.js';
+import type { LabTrace } from '../cluster/steps.js';
+import { labLeaderOf } from '../judge/calm-goal.js';
+import { comeback } from './comeback.js';
+import { Explorer, type HarmTest } from './explorer.js';
+import { changeLeader, kill, type Move, weightedMoves, write } from './moves.js';
+import { readAtEach } from './probes.js';
+import { powersOfStage } from './stages.js';
+import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
+
+/** Ends a run in which the moves do nothing. */
+const movesMax = 200;
+/** Elections alone have few states, so short runs reach them. */
+const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
+const searchOnCalmChance = 0.1;
+const comebackChance = 0.5;
+/** The chance that a run goes on after a comeback. */
+const wanderChance = 0.2;
+/** The chance that a run ends with reads at several nodes, and at how many. */
+const tour = { chance: 0.5, nodes: 3 };
+
+function mixOfMoves(prng: Prng): Move[] {
+  return weightedMoves.flatMap(([move, weight]) => {
+    const isBasic = move === changeLeader || move === write;
+    const factor = prng.pick(isBasic ? [3, 5, 10] : [0, 0, 5, 5, 15]);
+    return Array.from({ length: Math.round(weight * factor) }, () => move);
+  });
+}
+
+/** Continues a run that has been started. Only a calm at its end can show a lack of progress. */
+export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number): LabTask<void> {
+  if (explorer.powers.writes && prng.chance(comebackChance)) {
+    yield* comeback(explorer, prng);
+    if (prng.chance(wanderChance)) yield* wander(explorer, prng);
+  } else yield* wander(explorer, prng);
+  if (explorer.powers.reads && prng.chance(tour.chance)) {
+    const ids = prng.shuffle(explorer.running.map(({ id }) => id));
+    yield* readAtEach(explorer, ids.slice(0, tour.nodes));
+  }
+  if (prng.chance(calmChance)) yield* endFaults(explorer, prng);
+}
+
+function* wander(explorer: Explorer, prng: Prng): LabTask<void> {
+  const { withWrites, withoutWrites } = inputsPerNodeMax;
+  const perNode = explorer.powers.writes ? withWrites : withoutWrites;
+  const inputsMax = explorer.inputs + perNode * explorer.moment.nodes.length;
+  const mix = mixOfMoves(prng);
+  const eagerness = prng.pick([0.3, 0.9, 0.9]);
+  const haste = prng.pick([0.2, 1]);
+  explorer.keepsCopies = prng.chance(0.5);
+  let ledTerm = 0;
+  const goesOn = () => !explorer.isOver && explorer.inputs < inputsMax;
+  for (let count = 0; count < movesMax && goesOn(); count += 1) {
+    const leader = labLeaderOf(explorer.moment);
+    // A leader that writes nothing leaves no trace in the logs.
+    const isNew = leader !== null && leader.currentTerm > ledTerm;
+    ledTerm = leader?.currentTerm ?? ledTerm;
+    const move = !leader && prng.chance(0.5) ? changeLeader : prng.pick(mix);
+    yield* (isNew && prng.chance(eagerness) ? write : move)(explorer, prng);
+    if (prng.chance(haste)) yield* restartUnsaved(explorer);
+    yield* attackOnWeakSpot(explorer) ?? [];
+  }
+}
+
+function* restartUnsaved(explorer: Explorer): LabTask<void> {
+  if (!explorer.powers.restarts) return;
+  for (const { id } of nodesUnsaved(explorer)) yield* explorer.take({ type: 'restart', node: id });
+}
+
+function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
+  if (prng.chance(0.3)) yield* kill(explorer, prng);
+  yield* explorer.calm();
+}
+
+/** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
+export function* searchOn(
+  trace: LabTrace,
+  isWanted: HarmTest,
+  seed: number,
+): LabTask<LabTrace | null> {
+  const explorer = new Explorer(trace, powersOfStage.persistence, isWanted);
+  yield* explorer.start();
+  for (const step of trace.steps) yield* explorer.take(step);
+  yield* runAtRandom(explorer, new Prng(seed), searchOnCalmChance);
+  return explorer.found;
+}

@@ -1,0 +1,78 @@
+/** The trials of each stage. Their budget is a number of inputs, so a result is the same on every machine. */
+
+import { Prng } from '../../../core/base/index.js';
+import type { LabTask } from '../cluster/protocol.js';
+import type { LabTrace } from '../cluster/steps.js';
+import { Explorer } from './explorer.js';
+import { plainRuns } from './plain-runs.js';
+import { runAtRandom } from './random-run.js';
+import { type LabStage, labStages, powersOfStage } from './stages.js';
+
+/** Starts its own nodes, and depends on no other trial. Its result is a trace that does harm, or null. */
+export type LabTrial = () => LabTask<LabTrace | null>;
+
+/** A random trial begins new runs until the nodes have had this many inputs. */
+const trialInputs = 1000;
+
+interface RandomTrials {
+  readonly nodes: number;
+  readonly calmChance: number;
+  readonly counts: Readonly<Record<LabStage, number>>;
+}
+
+/**
+ * A failure of three nodes is shorter than one of five. Calms come last, because a mistake that both loses data and
+ * stalls is better shown by the loss, which is also far cheaper to shrink. The counts follow how rarely a trial finds
+ * the hardest planted bug of each stage, and their sum is what a correct node must sit through.
+ */
+const randomTrials: readonly RandomTrials[] = [
+  { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },
+  { nodes: 5, calmChance: 0, counts: { election: 2, replication: 16, persistence: 2, kv: 1 } },
+  { nodes: 3, calmChance: 1, counts: { election: 2, replication: 3, persistence: 2, kv: 2 } },
+  { nodes: 5, calmChance: 1, counts: { election: 1, replication: 2, persistence: 1, kv: 1 } },
+];
+
+function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer> {
+  const seed = prng.below(2 ** 31);
+  const explorer = new Explorer({ nodes, seed }, powersOfStage[stage], () => true);
+  yield* explorer.start();
+  return explorer;
+}
+
+function* randomTrial(
+  stage: LabStage,
+  { nodes, calmChance }: RandomTrials,
+  prng: Prng,
+): LabTask<LabTrace | null> {
+  for (let inputs = 0; inputs < trialInputs; ) {
+    const explorer = yield* started(stage, nodes, prng);
+    yield* runAtRandom(explorer, prng, calmChance);
+    if (explorer.found) return explorer.found;
+    inputs += explorer.inputs;
+  }
+  return null;
+}
+
+/** The simplest come first. */
+export function trialsOf(stage: LabStage, seed: number): readonly LabTrial[] {
+  const seeds = new Prng(seed * labStages.length + labStages.indexOf(stage));
+  const seeded = (trial: (prng: Prng) => LabTask<LabTrace | null>): LabTrial => {
+    const own = seeds.below(2 ** 32);
+    return () => trial(new Prng(own));
+  };
+  const plain = [3, 5].flatMap((nodes) =>
+    plainRuns[stage].map((run) =>
+      seeded(function* (prng) {
+        const explorer = yield* started(stage, nodes, prng);
+        yield* run(explorer);
+        return explorer.found;
+      }),
+    ),
+  );
+  const random = randomTrials.flatMap((kind) =>
+    Array.from({ length: kind.counts[stage] }, () =>
+      seeded((prng) => randomTrial(stage, kind, prng)),
+    ),
+  );
+  return [...plain, ...random];
+}

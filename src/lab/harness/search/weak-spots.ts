@@ -1,0 +1,117 @@
+/**
+ * States that a correct Raft never reaches, and the steps that turn each into harm. To look for them costs no
+ * input, so the search has only to stumble on a mistake, and not on its consequences as well.
+ */
+
+import type { LabDisk, LabTask } from '../cluster/protocol.js';
+import type { LabNodeState } from '../cluster/state.js';
+import { isSameLabEntry } from '../judge/entries.js';
+import type { Explorer } from './explorer.js';
+
+/** How far a node's term may lag for it to stand in the term of a leader. */
+const termsBehindMax = 3;
+
+/** The vote restriction (5.4.1). */
+export function mayVoteFor(voter: LabDisk, candidate: LabDisk): boolean {
+  const lead = (candidate.log.at(-1)?.term ?? 0) - (voter.log.at(-1)?.term ?? 0);
+  return lead > 0 || (lead === 0 && candidate.log.length >= voter.log.length);
+}
+
+/** Counts the node itself. */
+export function canWin(explorer: Explorer, candidate: LabNodeState): boolean {
+  const voters = explorer.running.filter((voter) => mayVoteFor(voter, candidate));
+  return voters.length >= explorer.majority;
+}
+
+/** The running nodes that lack an entry which another has committed or acknowledged. */
+export function nodesBehind(explorer: Explorer): LabNodeState[] {
+  const { nodes, calls } = explorer.moment;
+  const served = calls.filter(({ reply }) => reply?.ok).map(({ command }) => command.client);
+  const lacksFrom = (node: LabNodeState, { log, commitIndex }: LabNodeState) =>
+    log.some(
+      (entry, at) =>
+        !isSameLabEntry(entry, node.log[at]) &&
+        (at < commitIndex || served.includes(entry.command?.client ?? '')),
+    );
+  return explorer.running.filter((node) => nodes.some((other) => lacksFrom(node, other)));
+}
+
+/** The running nodes that a restart would make forget something. */
+export function nodesUnsaved(explorer: Explorer): LabNodeState[] {
+  return explorer.running.filter(
+    ({ currentTerm, votedFor, log, disk }) =>
+      currentTerm !== disk.currentTerm ||
+      votedFor !== disk.votedFor ||
+      log.length !== disk.log.length ||
+      !isSameLabEntry(log.at(-1), disk.log.at(-1)),
+  );
+}
+
+/** Whether the node is a candidate in this term, or can soon be one. */
+export function canStandIn(term: number, { role, currentTerm }: LabNodeState): boolean {
+  if (currentTerm === term) return role === 'candidate';
+  return role !== 'leader' && currentTerm < term && currentTerm >= term - termsBehindMax;
+}
+
+export function* standIn(
+  explorer: Explorer,
+  term: number,
+  id: string,
+  voters: readonly string[],
+): LabTask<void> {
+  for (let count = term - explorer.node(id).currentTerm; count > 0; count -= 1) {
+    yield* explorer.take({ type: 'timeout', node: id });
+  }
+  yield* explorer.canvass(id, voters);
+}
+
+/** A node that lacks a committed entry could be elected. The one with the latest term needs the fewest steps. */
+function unsafeCommit(explorer: Explorer): LabTask<void> | null {
+  const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
+  const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
+  if (!node) return null;
+  const voters = explorer.peersOf(node.id).filter((id) => mayVoteFor(explorer.node(id), node));
+  return explorer.elect(node.id, voters);
+}
+
+/** A majority is still free to vote in a term that has a leader. */
+function unsafeElection(explorer: Explorer): LabTask<void> | null {
+  const { running, majority } = explorer;
+  for (const { currentTerm: term } of running.filter(({ role }) => role === 'leader')) {
+    for (const rival of running.filter((node) => canStandIn(term, node))) {
+      const isFree = ({ currentTerm, votedFor }: LabNodeState) =>
+        currentTerm < term || (currentTerm === term && (votedFor ?? rival.id) === rival.id);
+      const voters = running
+        .filter((voter) => voter !== rival && isFree(voter) && mayVoteFor(voter, rival))
+        .map(({ id }) => id);
+      if (voters.length + 1 >= majority) return standIn(explorer, term, rival.id, voters);
+    }
+  }
+  return null;
+}
+
+/** A follower has the last entry of a leader, but differs before it. It applies that once the leader commits. */
+function unmatchedLog(explorer: Explorer): LabTask<void> | null {
+  const { running } = explorer;
+  for (const leader of running.filter(({ role }) => role === 'leader')) {
+    const follower = running.find(({ log, currentTerm }) => {
+      const at = log.findIndex((entry, place) => !isSameLabEntry(entry, leader.log[place]));
+      const agreesLater = () =>
+        log.some((entry, place) => place >= at && entry.term === leader.log[place]?.term);
+      return currentTerm === leader.currentTerm && at >= 0 && agreesLater();
+    });
+    if (follower) return commitAt(explorer, leader.id, follower.id);
+  }
+  return null;
+}
+
+function* commitAt(explorer: Explorer, leader: string, follower: string): LabTask<void> {
+  if (explorer.powers.writes) yield* explorer.write(leader, 'x');
+  for (const peer of explorer.peersOf(leader)) yield* explorer.replicate(leader, peer);
+  yield* explorer.replicate(leader, follower);
+}
+
+/** Returns the steps that exploit a weak spot, or null when there is none. */
+export function attackOnWeakSpot(explorer: Explorer): LabTask<void> | null {
+  return unsafeCommit(explorer) ?? unsafeElection(explorer) ?? unmatchedLog(explorer);
+}

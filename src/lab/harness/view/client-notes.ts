@@ -1,0 +1,117 @@
+/** The requests of the lab's clients, as the stage shows them. */
+
+import { shortened, withVisibleControls } from '../../../core/base/index.js';
+import type { RequestNote, RequestSample } from '../../../core/control/index.js';
+import type { ClientReplyBody, LabCommand } from '../cluster/protocol.js';
+import type { LabTurn } from '../cluster/state.js';
+import { labCommandText } from '../judge/entries.js';
+
+/** How many unanswered requests are followed. Then the oldest is forgotten. */
+const openMax = 1000;
+/** How many requests of each kind a node shows. */
+const notesMax = 4;
+const replyCharsMax = 40;
+
+interface Asked {
+  readonly node: string;
+  readonly note: RequestNote;
+}
+
+export function shownCommand(command: LabCommand | null): string {
+  return withVisibleControls(labCommandText(command));
+}
+
+export function shownLabText(text: string, charsMax: number): string {
+  return withVisibleControls(shortened(text, charsMax));
+}
+
+export class ClientNotes {
+  /** By client. A request stays open when its node dies, because any node may answer it. */
+  readonly #open = new Map<string, Asked>();
+  readonly #answered = new Map<string, readonly RequestNote[]>();
+  readonly #changed = new Set<string>();
+  #order = 0;
+
+  see(turn: LabTurn): void {
+    const { dest, body } = turn.input;
+    if (body.type === 'ClientRequest') this.#ask(dest, body.command);
+    for (const { dest: client, body: reply } of turn.sent) {
+      const asked = this.#open.get(client);
+      if (reply.type !== 'ClientReply' || !asked) continue;
+      this.#open.delete(client);
+      this.#answer(asked, ...endOf(asked, reply, turn, client));
+    }
+  }
+
+  nodeDied(id: string): void {
+    for (const [client, asked] of this.#open) {
+      if (asked.node !== id || asked.note.state !== 'waiting') continue;
+      const note = asked.note.isWrite
+        ? this.#answer(asked, 'uncertain', 'UNCERTAIN')
+        : this.#answer(asked, 'refused', 'connection lost');
+      this.#open.set(client, { node: id, note });
+    }
+  }
+
+  gaveUp(client: string): void {
+    const asked = this.#open.get(client);
+    this.#open.delete(client);
+    if (asked?.note.state !== 'waiting') return;
+    if (asked.note.isWrite) this.#answer(asked, 'uncertain', 'UNCERTAIN');
+    else this.#answer(asked, 'refused', 'no answer');
+  }
+
+  /** Returns null when nothing has changed since the last sample of this node. */
+  takeSample(id: string): RequestSample | null {
+    if (!this.#changed.delete(id)) return null;
+    const waiting = [...this.#open.values()].flatMap(({ node, note }) =>
+      node === id && note.state === 'waiting' ? [note] : [],
+    );
+    const notes = [...(this.#answered.get(id) ?? []), ...waiting.slice(-notesMax)];
+    return { notes, waitingCount: waiting.length };
+  }
+
+  #ask(node: string, command: LabCommand): void {
+    this.#order += 1;
+    const note: RequestNote = {
+      number: this.#order,
+      order: this.#order,
+      command: shownCommand(command),
+      subject: `${command.op} ${shownLabText(command.key, replyCharsMax)}`,
+      isWrite: command.op === 'set',
+      state: 'waiting',
+      reply: '',
+    };
+    this.#open.set(command.client, { node, note });
+    this.#changed.add(node);
+    if (this.#open.size > openMax) this.#open.delete(this.#open.keys().next().value ?? '');
+  }
+
+  #answer({ node, note }: Asked, state: RequestNote['state'], reply: string): RequestNote {
+    this.#order += 1;
+    const answered = { ...note, order: this.#order, state, reply };
+    const others = this.#answered.get(node)?.filter(({ subject }) => subject !== note.subject);
+    this.#answered.set(node, [...(others ?? []), answered].slice(-notesMax));
+    this.#changed.add(node);
+    return answered;
+  }
+}
+
+/** A refusal promises nothing, unless it comes immediately from a node that has not passed the command on. */
+function endOf(
+  { node, note }: Asked,
+  reply: ClientReplyBody,
+  { input, after }: LabTurn,
+  client: string,
+): [RequestNote['state'], string] {
+  if (reply.ok) {
+    const { value = null } = reply;
+    const read = value === null ? '(nil)' : `"${shownLabText(value, replyCharsMax)}"`;
+    return ['done', `${note.isWrite ? 'OK' : read}${after.id === node ? '' : ` from ${after.id}`}`];
+  }
+  const isTurnedAway = input.src === client && after.log.at(-1)?.command?.client !== client;
+  if (note.isWrite && !isTurnedAway) return ['uncertain', 'UNCERTAIN'];
+  if (after.role === 'leader') return ['refused', 'refused'];
+  const hint = reply.leaderId ? `, try ${shownLabText(reply.leaderId, replyCharsMax)}` : '';
+  return ['refused', `not leader${hint}`];
+}

@@ -1,0 +1,116 @@
+/** What waits at a moment of the lab, and the steps by which an intent acts on it. */
+
+import { LetoError, unreachable } from '../../../core/base/index.js';
+import {
+  type ClusterView,
+  type HeldEvent,
+  type Intent,
+  lifeError,
+  nodeId,
+  noTimeoutError,
+  notHeldError,
+  resolveNode,
+  resolveTarget,
+  timerError,
+} from '../../../core/control/index.js';
+import { nameOfMessage } from '../cluster/network.js';
+import { labLatencyMs } from '../cluster/schedule.js';
+import type { LabMoment, WaitingMessage } from '../cluster/state.js';
+import type { PlainStep } from '../cluster/steps.js';
+import { noteOfMessage } from './message-notes.js';
+
+/** More than a cluster of ours shows, because a student picks among them instead of taking the first. */
+const heldMax = 60;
+
+/**
+ * Returns the messages and timers of running nodes, in the order in which they are due. `latencyOf` is that of
+ * `nextDueStep`.
+ */
+export function heldEventsOf(
+  { nowMs, nodes, messages }: LabMoment,
+  latencyOf: (message: WaitingMessage) => number | null = () => labLatencyMs,
+): HeldEvent[] {
+  const running = nodes.filter(({ isRunning }) => isRunning);
+  const due: { readonly atMs: number; readonly event: HeldEvent }[] = [];
+  for (const waiting of messages) {
+    const { dest, number, sentAtMs } = waiting;
+    const latencyMs = latencyOf(waiting);
+    if (latencyMs === null || !running.some(({ id }) => id === dest)) continue;
+    const message = noteOfMessage(waiting, false);
+    const event = { type: 'message', node: nodeId(dest), number, message } as const;
+    due.push({ atMs: sentAtMs + latencyMs, event });
+  }
+  for (const { id, timerDueMs: atMs } of running) {
+    if (atMs === null) continue;
+    const inMs = Math.ceil(Math.max(0, atMs - nowMs));
+    due.push({ atMs, event: { type: 'timer', node: nodeId(id), inMs } });
+  }
+  const sorted = due.sort((a, b) => a.atMs - b.atMs);
+  return sorted.slice(0, heldMax).map(({ event }) => event);
+}
+
+/** The intents that are steps of the lab. */
+export type StepIntent =
+  | Extract<Intent, { readonly type: 'kill' | 'restart' | 'timeout' }>
+  | { readonly type: 'run' | 'lose'; readonly event: string };
+
+/**
+ * Returns one step, or for the target `all` one for each node that it applies to.
+ * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION
+ */
+export function stepsOfIntent(
+  intent: StepIntent,
+  moment: LabMoment,
+  view: ClusterView,
+): PlainStep[] {
+  switch (intent.type) {
+    case 'kill':
+    case 'restart':
+      return lifeSteps(intent, view);
+    case 'timeout':
+      return [timeoutStep(resolveNode(view, intent.target), moment, view)];
+    case 'run':
+    case 'lose':
+      return [heldStep(intent, moment)];
+    default:
+      return unreachable(intent);
+  }
+}
+
+function lifeSteps(
+  intent: Extract<Intent, { readonly type: 'kill' | 'restart' }>,
+  view: ClusterView,
+): PlainStep[] {
+  const { type, target } = intent;
+  const ids = resolveTarget(view, intent);
+  return view.nodes.flatMap(({ id, state }) => {
+    if (!ids.includes(id)) return [];
+    const error = lifeError(type, id, state === 'starting' ? 'running' : state);
+    if (error && target !== 'all') throw error;
+    return error ? [] : [{ type, node: id }];
+  });
+}
+
+function timeoutStep(id: string, { nodes }: LabMoment, view: ClusterView): PlainStep {
+  const node = nodes.find((one) => one.id === id);
+  const runs = view.nodes.some((one) => one.id === id && one.state === 'running');
+  const leads = runs && node?.role === 'leader';
+  if (!runs || leads) throw noTimeoutError(nodeId(id), leads);
+  if (node?.electionTimerMs !== null) return { type: 'timeout', node: id };
+  throw new LetoError('LETO_NODE_STATE', `${id} has not set its election timer`);
+}
+
+function heldStep(
+  { type, event }: Extract<StepIntent, { readonly event: string }>,
+  { nodes, messages }: LabMoment,
+): PlainStep {
+  const running = nodes.filter(({ isRunning }) => isRunning);
+  const timed = running.find(({ id, timerDueMs }) => id === event && timerDueMs !== null);
+  if (timed) {
+    if (type !== 'run') throw timerError(type);
+    return { type: timed.role === 'leader' ? 'heartbeat' : 'timeout', node: timed.id };
+  }
+  const message = messages.find(({ number }) => String(number) === event);
+  if (!message || !running.some(({ id }) => id === message.dest)) throw notHeldError(event);
+  return { type: type === 'run' ? 'deliver' : 'drop', ...nameOfMessage(messages, message) };
+}

@@ -1,0 +1,30 @@
+/** What each use of the lab supports. The screens hide the rest. */
+
+import type { Capability } from '../../../core/control/index.js';
+
+const watching = ['raft', 'messages', 'log', 'lines', 'keys'] as const;
+const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;
+
+export const labSupport = {
+  /** A student's nodes, paced in real time. */
+  live: [
+    ...watching,
+    ...steps,
+    ...([
+      'stop',
+      'pause',
+      'resume',
+      'undo',
+      'speed',
+      'step',
+      'delay',
+      'backgroundWrites',
+      'shell',
+      'clock',
+    ] as const),
+    ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
+  ],
+  challenge: [...watching, ...steps],
+  /** A failure that is played. */
+  failure: watching,
+} as const satisfies Record<string, readonly Capability[]>;

@@ -1,0 +1,242 @@
+/** Folds the steps of a run into the view and the events of a cluster, so that our screens can show any node. */
+
+import {
+  assertPresent,
+  badOption,
+  joinNames,
+  withVisibleControls,
+} from '../../../core/base/index.js';
+import {
+  type Answers,
+  type AnswerTo,
+  type Capability,
+  type ClusterView,
+  checkQuestion,
+  foldTelemetry,
+  isCutFrom,
+  type MessageNote,
+  type NodeId,
+  type NodeView,
+  newClusterView,
+  newNodeView,
+  nodeId,
+  type Question,
+  type RawEvent,
+  resolveNodeOrLeader,
+  type Telemetry,
+  toClusterEvent,
+  unsupportedText,
+} from '../../../core/control/index.js';
+import { deadNode, emptyLabDisk } from '../cluster/node-state.js';
+import type { ProgramFault } from '../cluster/protocol.js';
+import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.js';
+import type { StepRecord } from '../judge/harm.js';
+import { ClientNotes } from './client-notes.js';
+import { electionEvents } from './election-events.js';
+import { labSupport } from './lab-support.js';
+import { logEvents, unsavedParts } from './log-events.js';
+import { noteOfMessage } from './message-notes.js';
+import type { Sighting } from './sighting.js';
+import { WatchedNode } from './watched-node.js';
+
+/** In the time of whoever watches. */
+const timerToldEveryMs = 50;
+
+interface WatcherOptions {
+  readonly cluster: string;
+  /** The date of the lab's time 0, in milliseconds. The clock of the view is this plus the lab's time. */
+  readonly startDateMs: number;
+  /** Takes its place where the lab's time slows down and stops, and the date goes on. */
+  readonly dateOf?: (atMs: number) => number;
+  /** One of `labSupport`: `live` unless given. */
+  readonly supports?: readonly Capability[];
+}
+
+export class LabWatcher {
+  readonly #dateOf: (atMs: number) => number;
+  readonly #nodes = new Map<string, WatchedNode>();
+  readonly #clients = new ClientNotes();
+  #view: ClusterView;
+  #changes: Telemetry[] = [];
+  #order = 0;
+
+  /** The view has no nodes until the first record is seen, and its speed is 1 until another is applied. */
+  constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
+    this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
+    this.#view = { ...newClusterView(cluster, 1, []), supports };
+  }
+
+  get view(): ClusterView {
+    return this.#view;
+  }
+
+  /** Takes each record of a run, in order, and returns the changes of the view. `end` is what a kill is called. */
+  see(record: StepRecord, end: 'killed' | 'stopped' = 'killed'): Telemetry[] {
+    const { step, turns, message, after, isSkipped } = record;
+    this.#changes = [];
+    if (this.#nodes.size === 0) this.#addNodes(after);
+    if (!isSkipped && (step?.type === 'kill' || step?.type === 'restart')) {
+      this.#kill(this.#node(step.node), end, after.nowMs);
+    }
+    if (step?.type === 'drop' && message) this.#lose(message, after.nowMs);
+    for (const turn of turns) this.#seeTurn(turn);
+    for (const node of this.#nodes.values()) this.#refresh(node, after.nowMs);
+    return this.#changes;
+  }
+
+  /** Takes what only a driver knows: speed, links, ports, pauses and held events. */
+  apply(change: Telemetry): void {
+    if (change.type === 'event') this.#order = Math.max(this.#order, change.event.order);
+    this.#view = foldTelemetry(this.#view, change);
+  }
+
+  /** A client no longer waits for its reply. The next record shows that. */
+  clientGaveUp(client: string): void {
+    this.#clients.gaveUp(client);
+  }
+
+  /** Applies an event of the driver, such as `paused`, at a time of the lab. Returns it as a change. */
+  record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
+    const change = {
+      type: 'event',
+      event: toClusterEvent(this.#place(node, atMs), event),
+    } as const;
+    this.apply(change);
+    return change;
+  }
+
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE, LETO_NODE_STATE */
+  answer<Q extends Question>(question: Q): AnswerTo<Q> {
+    return this.#answer(question) as AnswerTo<Q>;
+  }
+
+  #answer(question: Question): Answers[keyof Answers] {
+    checkQuestion(question);
+    // The history of an entry argues from the rules of Raft, which these nodes may break.
+    if (question.type === 'why') throw badOption(unsupportedText(question.type));
+    const node = this.#node(resolveNodeOrLeader(this.#view, question.node));
+    if (question.type === 'log') return node.entries(question.from, question.to);
+    return question.type === 'keys'
+      ? node.keys(question.prefix, question.max)
+      : { lines: node.lines };
+  }
+
+  #addNodes({ nodes }: LabMoment): void {
+    const ids = nodes.map(({ id }) => id);
+    for (const id of ids) {
+      const node = new WatchedNode(deadNode(id, emptyLabDisk), ids);
+      this.#nodes.set(id, node);
+      this.#publish({ type: 'nodeAdded', node: newNodeView(node.id, 'lab', '') });
+    }
+  }
+
+  #seeTurn(turn: LabTurn): void {
+    const { input, after, atMs, fault } = turn;
+    const node = this.#node(after.id);
+    node.hearStderr(turn.stderr);
+    this.#clients.see(turn);
+    if (fault) {
+      this.#fail(node, fault, atMs);
+      return;
+    }
+    if (input.body.type === 'Init') this.#start(node, turn);
+    node.become(after);
+    node.witness.hear(turn);
+    const nodes = [...this.#nodes.values()].map(({ state }) => state);
+    const seen = { ...turn, witness: node.witness, nodes };
+    for (const event of [...electionEvents(seen), ...logEvents(seen)])
+      this.#tell(node, event, atMs);
+    node.witness.overhear(turn);
+    const notes = turn.sent.flatMap(({ src, dest, body }) =>
+      body.type === 'ClientReply'
+        ? []
+        : [noteOfMessage({ src, dest, body }, isCutFrom(this.#view, nodeId(src), nodeId(dest)))],
+    );
+    node.rate.add(notes, atMs);
+    if (notes.length > 0) this.#traffic(node, notes, atMs);
+  }
+
+  #start(node: WatchedNode, { after, atMs }: LabTurn): void {
+    const event = this.#viewOf(node).state === 'starting' ? 'started' : 'restarted';
+    this.#change(node, { state: 'running', error: null, startedAtMs: this.#dateOf(atMs) });
+    const text = `${node.id} ${event}`;
+    this.#tell(node, { event, term: after.currentTerm, reason: { type: 'requested' }, text }, atMs);
+  }
+
+  #kill(node: WatchedNode, event: 'killed' | 'stopped', atMs: number): void {
+    if (!node.state.isRunning) return;
+    const unsaved = unsavedParts(node.state);
+    const loss = unsaved.length === 0 ? '' : `, and had not persisted ${joinNames(unsaved)}`;
+    const text = `${node.id} ${event === 'killed' ? 'was killed' : event}${loss}`;
+    this.#die(node, null);
+    this.#tell(node, { event, reason: { type: 'requested' }, text }, atMs);
+  }
+
+  #fail(node: WatchedNode, fault: ProgramFault, atMs: number): void {
+    const message = withVisibleControls(fault.text.replace(/\s*\n\s*/g, ' '));
+    const reason = { type: 'error', code: 'LETO_UNEXPECTED', message } as const;
+    const text = message.startsWith(node.id) ? message : `${node.id} failed: ${message}`;
+    this.#die(node, message);
+    this.#tell(node, { event: 'crashed', reason, text }, atMs);
+  }
+
+  #die(node: WatchedNode, error: string | null): void {
+    node.become(deadNode(node.id, node.state.disk));
+    this.#clients.nodeDied(node.id);
+    this.#change(node, { state: 'dead', error, startedAtMs: null });
+  }
+
+  /** A message on a cut link was shown as lost when it was sent, and one for a dead node just does not arrive. */
+  #lose(message: WaitingMessage, atMs: number): void {
+    const { src, dest } = message;
+    if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)
+      return;
+    this.#traffic(this.#node(src), [noteOfMessage(message, true)], atMs);
+  }
+
+  #refresh(node: WatchedNode, nowMs: number): void {
+    const requests = this.#clients.takeSample(node.id);
+    const isPaused = this.#viewOf(node).state === 'paused';
+    const quietMs = timerToldEveryMs * this.#view.speed;
+    const change = {
+      ...(!isPaused && node.takeChange(nowMs, quietMs)),
+      ...(requests && { requests }),
+    };
+    if (Object.keys(change).length > 0) this.#change(node, change);
+    if (node.rate.hasDriedUp(nowMs)) this.#traffic(node, [], nowMs);
+  }
+
+  #traffic({ id, rate }: WatchedNode, notes: readonly MessageNote[], atMs: number): void {
+    this.#publish({
+      type: 'traffic',
+      from: id,
+      report: rate.report(notes, atMs, this.#view.speed),
+    });
+  }
+
+  #tell({ id }: WatchedNode, sighting: Sighting, atMs: number): void {
+    this.#publish({ type: 'event', event: { ...sighting, ...this.#place(id, atMs) } });
+  }
+
+  #place(node: NodeId | null, atMs: number) {
+    return { at: new Date(this.#dateOf(atMs)).toISOString(), node, order: this.#order + 1 };
+  }
+
+  #change({ id }: WatchedNode, change: Partial<NodeView>): void {
+    this.#publish({ type: 'node', id, change });
+  }
+
+  #publish(change: Telemetry): void {
+    this.apply(change);
+    this.#changes.push(change);
+  }
+
+  #node(id: string): WatchedNode {
+    return assertPresent(this.#nodes.get(id), 'a record names only nodes of its run');
+  }
+
+  #viewOf({ id }: WatchedNode): NodeView {
+    const node = this.#view.nodes.find((one) => one.id === id);
+    return assertPresent(node, 'the lab removes no node');
+  }
+}

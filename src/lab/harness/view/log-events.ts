@@ -1,0 +1,83 @@
+/** The entries that a node drops or commits in one turn, and what it loses by dying. */
+
+import { joinNames } from '../../../core/base/index.js';
+import { nodeId } from '../../../core/control/index.js';
+import type { LogIndex, Term } from '../../../core/raft/index.js';
+import type { LabEntry } from '../cluster/protocol.js';
+import type { LabNodeState } from '../cluster/state.js';
+import { isSameLabEntry } from '../judge/entries.js';
+import { occasionText, type SeenTurn, type Sighting, usualSighting } from './sighting.js';
+
+/** Of how many dropped entries the terms are named. */
+const droppedTermsMax = 8;
+
+export function logEvents(turn: SeenTurn): Sighting[] {
+  return [dropEvent(turn), commitEvent(turn)].flatMap((event) => event ?? []);
+}
+
+/** Returns the number of entries with which both logs begin. */
+export function sharedLength(log: readonly LabEntry[], other: readonly LabEntry[]): number {
+  const at = log === other ? -1 : log.findIndex((entry, i) => !isSameLabEntry(entry, other[i]));
+  return at < 0 ? log.length : at;
+}
+
+function rangeText(from: number, to: number): string {
+  return from === to ? `entry ${from}` : `entries ${from} to ${to}`;
+}
+
+function dropEvent(turn: SeenTurn): Sighting | null {
+  const { before, after, input } = turn;
+  const from = (sharedLength(before.log, after.log) + 1) as LogIndex;
+  if (from > before.log.length) return null;
+  const last = before.log.findLastIndex((entry, at) => !isSameLabEntry(entry, after.log[at]));
+  const to = (last + 1) as LogIndex;
+  const dropped = before.log.slice(from - 1, to).map(({ term }) => term as Term);
+  const droppedTerms = [...new Set(dropped)].sort((a, b) => a - b).slice(0, droppedTermsMax);
+  const { body } = input;
+  const what = `${after.id} dropped ${rangeText(from, to)} (term ${droppedTerms.join(', ')}) ${occasionText(turn)}`;
+  if (body.type !== 'AppendEntries') return { event: 'truncated', from, to, text: what };
+  const newTerm = body.entries[from - body.prevLogIndex - 1]?.term as Term | undefined;
+  if (newTerm === undefined || newTerm === dropped[0]) {
+    return { event: 'truncated', from, to, text: `${what}, which has no other term there` };
+  }
+  if (body.term < before.currentTerm) return { event: 'truncated', from, to, text: what };
+  const leader = { leader: nodeId(input.src), leaderTerm: body.term as Term };
+  const reason = { type: 'conflict', ...leader, droppedTerms, newTerm } as const;
+  return usualSighting(turn, { type: 'truncated', from, to, reason });
+}
+
+/** As in a cluster of ours, `term` is that of the leader. The sentence names the term of the entry. */
+function commitEvent(turn: SeenTurn): Sighting | null {
+  const { before, after, nodes, witness } = turn;
+  const { id, commitIndex: index, currentTerm: term } = after;
+  if (after.role !== 'leader' || index <= before.commitIndex) return null;
+  const seen = { event: 'entryCommitted', index, term } as const;
+  const entry = after.log[index - 1];
+  if (!entry) {
+    const text = `${id} set its commitIndex to ${index}, although its log ends at ${after.log.length}`;
+    return { ...seen, text };
+  }
+  const holders = nodes
+    .filter(({ log }) => isSameLabEntry(log[index - 1], entry))
+    .map((node) => nodeId(node.id));
+  const storedBy = holders.filter((one) => one === id || witness.hasAcknowledged(one, index));
+  const isKnown = 2 * storedBy.length > nodes.length;
+  const named = isKnown ? storedBy : holders;
+  const who = `${joinNames(named)} ${named.length === 1 ? 'has' : 'have'} it, ${named.length} of ${nodes.length}`;
+  const as = entry.term === term ? '' : ` as leader of term ${term}`;
+  const link = 2 * named.length > nodes.length ? ':' : ', although only';
+  const text = `${id} committed entry ${index} of term ${entry.term}${as}${link} ${who}`;
+  const reason = { type: 'stored', storedBy, voters: nodes.length } as const;
+  return { ...seen, ...(isKnown && { reason }), text };
+}
+
+/** Names what a node holds in memory only. */
+export function unsavedParts({ id, currentTerm, votedFor, log, disk }: LabNodeState): string[] {
+  const saved = sharedLength(log, disk.log);
+  const hasVote = votedFor !== null && votedFor !== disk.votedFor;
+  return [
+    ...(currentTerm === disk.currentTerm ? [] : [`term ${currentTerm}`]),
+    ...(hasVote ? [`its vote for ${votedFor === id ? 'itself' : votedFor}`] : []),
+    ...(saved < log.length ? [rangeText(saved + 1, log.length)] : []),
+  ];
+}

@@ -1,0 +1,77 @@
+/** The messages of the lab, as watchers are told about them. */
+
+import { unreachable } from '../../../core/base/index.js';
+import {
+  type MessageFields,
+  type MessageNote,
+  nodeId,
+  type TrafficReport,
+} from '../../../core/control/index.js';
+import type { Envelope, PeerBody } from '../cluster/protocol.js';
+
+/** Of how many entries of a message the terms are listed. */
+const entryTermsMax = 8;
+/** Rates are counted over this time, and over at most so many messages of a node. */
+const rateMs = 1000;
+const countedMax = 2000;
+
+export function noteOfMessage(
+  { src, dest, body }: Envelope<PeerBody>,
+  isLost: boolean,
+): MessageNote {
+  const [details, fields] = described(body);
+  const term = body.term as MessageNote['term'];
+  return { from: nodeId(src), to: nodeId(dest), type: body.type, term, details, fields, isLost };
+}
+
+function described(body: PeerBody): [details: string, fields: MessageFields] {
+  switch (body.type) {
+    case 'RequestVote': {
+      const { lastLogIndex, lastLogTerm } = body;
+      return [`last ${lastLogIndex} (term ${lastLogTerm})`, { lastLogIndex, lastLogTerm }];
+    }
+    case 'RequestVoteReply':
+      return [body.voteGranted ? 'granted' : 'refused', { voteGranted: body.voteGranted }];
+    case 'AppendEntries': {
+      const { prevLogIndex, prevLogTerm, entries, leaderCommit } = body;
+      const entryCount = entries.length;
+      const entryTerms = entries.slice(0, entryTermsMax).map(({ term }) => term);
+      const previous = `prev ${prevLogIndex} (term ${prevLogTerm})`;
+      const count = entryCount === 1 ? '1 entry' : `${entryCount} entries`;
+      const words = entryCount === 0 ? `heartbeat, ${previous}` : `${previous}, ${count}`;
+      const fields = { prevLogIndex, prevLogTerm, entryCount, entryTerms, leaderCommit };
+      return [`${words}, commit ${leaderCommit}`, fields];
+    }
+    case 'AppendEntriesReply': {
+      const { success, matchIndex } = body;
+      if (success && typeof matchIndex === 'number')
+        return [`match ${matchIndex}`, { success, matchIndex }];
+      return [success ? 'accepted' : 'rejected', { success }];
+    }
+    default:
+      return unreachable(body);
+  }
+}
+
+/** Counts what one node sends. */
+export class SendingRate {
+  #sent: { readonly to: MessageNote['to']; readonly atMs: number }[] = [];
+
+  add(notes: readonly MessageNote[], atMs: number): void {
+    for (const { to } of notes) this.#sent.push({ to, atMs });
+  }
+
+  /** True when a report would count fewer messages than the last one, and none at all. */
+  hasDriedUp(nowMs: number): boolean {
+    return (this.#sent.at(-1)?.atMs ?? nowMs) <= nowMs - rateMs;
+  }
+
+  /** Rates are per second of whoever watches, so they fall with the speed. */
+  report(notes: readonly MessageNote[], nowMs: number, speed: number): TrafficReport {
+    this.#sent = this.#sent.filter(({ atMs }) => atMs > nowMs - rateMs).slice(-countedMax);
+    const counts = new Map<MessageNote['to'], number>();
+    if (speed > 0) for (const { to } of this.#sent) counts.set(to, (counts.get(to) ?? 0) + 1);
+    const sent = [...counts].map(([to, count]) => ({ to, count }));
+    return { notes, sent, overMs: rateMs / (speed || 1) };
+  }
+}

@@ -1,0 +1,63 @@
+/** What the harness has seen arrive at one node and leave it. It does not depend on what the node made of that. */
+
+import { type NodeId, nodeId } from '../../../core/control/index.js';
+import type { VoteTally } from '../../../core/raft/index.js';
+import type { LabNodeState, LabTurn } from '../cluster/state.js';
+
+export class NodeWitness {
+  readonly #ids: readonly NodeId[];
+  /** The replies that have arrived in this life, in the term `#term`. */
+  readonly #votes = new Map<string, boolean>();
+  readonly #acknowledged = new Map<string, number>();
+  #term = 0;
+  /** The last vote that the node gave, also in an earlier life. */
+  #given: { readonly term: number; readonly candidate: string } | null = null;
+
+  constructor(ids: readonly string[]) {
+    this.#ids = ids.map(nodeId);
+  }
+
+  /** Takes the input of a turn, before its events are made. */
+  hear({ input: { src, body }, before }: LabTurn): void {
+    if (body.type === 'Init' || before.currentTerm !== this.#term) {
+      this.#term = before.currentTerm;
+      this.#votes.clear();
+      this.#acknowledged.clear();
+    }
+    if (!('term' in body) || body.term !== this.#term) return;
+    if (body.type === 'RequestVoteReply') {
+      this.#votes.set(src, body.voteGranted || this.#votes.get(src) === true);
+    }
+    if (body.type === 'AppendEntriesReply' && body.success) {
+      const known = this.#acknowledged.get(src) ?? 0;
+      this.#acknowledged.set(src, Math.max(known, body.matchIndex ?? 0));
+    }
+  }
+
+  /** Takes the answer of a turn, after its events are made. */
+  overhear({ after, sent }: LabTurn): void {
+    if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
+    for (const { dest, body } of sent) {
+      if (body.type === 'RequestVoteReply' && body.voteGranted) {
+        this.#given = { term: body.term, candidate: dest };
+      }
+    }
+  }
+
+  votedForIn(term: number): string | null {
+    return this.#given?.term === term ? this.#given.candidate : null;
+  }
+
+  hasAcknowledged(peer: string, index: number): boolean {
+    return (this.#acknowledged.get(peer) ?? 0) >= index;
+  }
+
+  /** The votes that have reached the node in its term, with its own. */
+  tallyOf({ id, currentTerm, votedFor }: LabNodeState): VoteTally {
+    const votes = new Map(currentTerm === this.#term ? this.#votes : []);
+    if (votedFor === id) votes.set(id, true);
+    const those = (vote: boolean | undefined) => this.#ids.filter((one) => votes.get(one) === vote);
+    const needed = Math.floor(this.#ids.length / 2) + 1;
+    return { granted: those(true), refused: those(false), silent: those(undefined), needed };
+  }
+}

@@ -1,0 +1,215 @@
+/** One node of the lab for its watchers: its report, its keys and what it wrote to stderr. */
+
+import { LetoError, withVisibleControls } from '../../../core/base/index.js';
+import {
+  entriesAskedMax,
+  type KeysAnswer,
+  type LogAnswer,
+  linesKeptMax,
+  type NodeId,
+  type NodeReport,
+  type NodeView,
+  nodeId,
+  type PeerReport,
+  type TermRun,
+  termRunsMax,
+} from '../../../core/control/index.js';
+import type { LogIndex, Term } from '../../../core/raft/index.js';
+import type { LabEntry } from '../cluster/protocol.js';
+import type { LabNodeState } from '../cluster/state.js';
+import { shownCommand, shownLabText } from './client-notes.js';
+import { sharedLength } from './log-events.js';
+import { SendingRate } from './message-notes.js';
+import { NodeWitness } from './node-witness.js';
+
+const lastCommandsMax = 40;
+const sampledKeysMax = 8;
+const charsMax = { sampled: 32, asked: 64, line: 500 } as const;
+
+/** The last change that was taken. */
+interface Told {
+  readonly log: readonly LabEntry[] | null;
+  readonly logTerms: readonly TermRun[];
+  readonly report: string;
+  readonly atMs: number;
+}
+
+export class WatchedNode {
+  readonly id: NodeId;
+  readonly witness: NodeWitness;
+  readonly rate = new SendingRate();
+  readonly #ids: readonly NodeId[];
+  #state: LabNodeState;
+  /** What the entries that it says it has applied amount to. The key that was written last comes last. */
+  readonly #store = new Map<string, string>();
+  #hasNewKeys = true;
+  #lines: readonly string[] = [];
+  #told: Told = { log: null, logTerms: [], report: '', atMs: 0 };
+  #hasMoved = true;
+
+  constructor(state: LabNodeState, ids: readonly string[]) {
+    this.id = nodeId(state.id);
+    this.witness = new NodeWitness(ids);
+    this.#ids = ids.map(nodeId);
+    this.#state = state;
+  }
+
+  get state(): LabNodeState {
+    return this.#state;
+  }
+
+  get lines(): readonly string[] {
+    return this.#lines;
+  }
+
+  hearStderr(text: string): void {
+    if (text === '') return;
+    const lines = text.trimEnd().split(/\r?\n/).slice(-linesKeptMax);
+    const shown = lines.map((line) => withVisibleControls(line.slice(0, charsMax.line)));
+    this.#lines = [...this.#lines, ...shown].slice(-linesKeptMax);
+  }
+
+  /** A dead node shows its disk, and how much of that it had committed and applied. */
+  become(after: LabNodeState): void {
+    const before = this.#state;
+    this.#hasMoved = true;
+    if (!after.isRunning) {
+      const kept = sharedLength(before.log, after.log);
+      const commitIndex = Math.min(before.commitIndex, kept);
+      this.#state = { ...after, commitIndex, lastApplied: Math.min(before.lastApplied, kept) };
+      this.#store.clear();
+      return;
+    }
+    this.#state = after;
+    const startsAnew = !before.isRunning || after.lastApplied < before.lastApplied;
+    if (startsAnew) this.#store.clear();
+    this.#hasNewKeys ||= startsAnew;
+    const applied = after.log.slice(startsAnew ? 0 : before.lastApplied, after.lastApplied);
+    for (const { command } of applied) {
+      if (command?.op !== 'set') continue;
+      this.#store.delete(command.key);
+      this.#store.set(command.key, command.value);
+      this.#hasNewKeys = true;
+    }
+  }
+
+  /** Returns what has changed since the last call. A timer that only runs down is told at most once per `quietMs`. */
+  takeChange(nowMs: number, quietMs: number): Partial<NodeView> {
+    if (!this.#hasMoved && nowMs < this.#told.atMs + quietMs) return {};
+    this.#hasMoved = false;
+    const { log, isRunning } = this.#state;
+    const hasNewLog = log !== this.#told.log;
+    const logTerms = hasNewLog ? termRunsOf(log) : this.#told.logTerms;
+    const report = this.#report(logTerms, nowMs);
+    const text = JSON.stringify(report);
+    const lastCommands =
+      hasNewLog && log.slice(-lastCommandsMax).map((e) => shownCommand(e.command));
+    const change = {
+      ...(text !== this.#told.report && { report }),
+      ...(lastCommands && { lastCommands }),
+      ...(isRunning && this.#hasNewKeys && { store: this.#storeSample() }),
+    };
+    this.#told = { log, logTerms, report: text, atMs: nowMs };
+    this.#hasNewKeys = false;
+    return change;
+  }
+
+  /** A dead node answers from its disk. */
+  entries(from: number | null, to: number | null): LogAnswer {
+    const { log, commitIndex, lastApplied } = this.#state;
+    const last = Math.min(to ?? log.length, log.length);
+    const first = from ?? Math.max(1, last - entriesAskedMax + 1);
+    const asked = log.slice(first - 1, Math.min(last, first - 1 + entriesAskedMax));
+    const entries = asked.map(({ term, command }, at) => ({
+      index: (first + at) as LogIndex,
+      term: term as Term,
+      command: shownCommand(command),
+      committed: first + at <= commitIndex,
+      applied: first + at <= lastApplied,
+    }));
+    return { node: this.id, firstLogIndex: 1 as LogIndex, entries };
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE */
+  keys(prefix: string, max: number): KeysAnswer {
+    if (!this.#state.isRunning) {
+      throw new LetoError('LETO_NODE_STATE', `${this.id} is dead; restart it`);
+    }
+    const keys = [...this.#store.keys()].filter((key) => key.startsWith(prefix)).sort();
+    return { pairs: this.#pairs(keys.slice(0, max), charsMax.asked), count: keys.length };
+  }
+
+  #storeSample(): KeysAnswer {
+    const keys = [...this.#store.keys()].slice(-sampledKeysMax).reverse();
+    return { pairs: this.#pairs(keys, charsMax.sampled), count: this.#store.size };
+  }
+
+  #pairs(keys: readonly string[], chars: number): KeysAnswer['pairs'] {
+    return keys.map((key) => ({
+      key: shownLabText(key, chars),
+      value: shownLabText(this.#store.get(key) ?? '', chars),
+    }));
+  }
+
+  #report(logTerms: readonly TermRun[], nowMs: number): NodeReport {
+    const state = this.#state;
+    const { role, log, timerDueMs, electionTimerMs } = state;
+    const { granted, needed } = this.witness.tallyOf(state);
+    const waits = role !== 'leader' && timerDueMs !== null && electionTimerMs !== null;
+    return {
+      role,
+      term: state.currentTerm as Term,
+      votedFor: state.votedFor as NodeId | null,
+      leader: state.leaderId as NodeId | null,
+      lastLogIndex: log.length as LogIndex,
+      lastLogTerm: (log.at(-1)?.term ?? 0) as Term,
+      commitIndex: state.commitIndex as LogIndex,
+      lastApplied: state.lastApplied as LogIndex,
+      votes: role === 'candidate' ? { granted: granted.length, needed } : null,
+      logTerms,
+      voters: this.#ids,
+      peers: role === 'leader' ? this.#peers() : [],
+      keys: this.#store.size,
+      electionTimer: waits
+        ? {
+            leftMs: Math.max(0, Math.round(timerDueMs - nowMs)),
+            timeoutMs: Math.max(1, Math.round(electionTimerMs)),
+          }
+        : null,
+      ...beyondFigure2,
+    };
+  }
+
+  /** A node need not report them. */
+  #peers(): PeerReport[] {
+    return this.#ids.flatMap((id) => {
+      const nextIndex = this.#state.nextIndex[id] as LogIndex | undefined;
+      const matchIndex = this.#state.matchIndex[id] as LogIndex | undefined;
+      if (id === this.id || nextIndex === undefined || matchIndex === undefined) return [];
+      return [{ id, nextIndex, matchIndex, mode: 'replicate' as const }];
+    });
+  }
+}
+
+/** The screens hide these, since no use of the lab supports them. */
+const beyondFigure2 = {
+  snapshotIndex: 0 as LogIndex,
+  firstLogIndex: 1 as LogIndex,
+  termStartIndex: null,
+  voter: true,
+  learners: [],
+  usedBytes: 0,
+  clients: 0,
+  sessions: 0,
+  syncMsP99: null,
+} as const;
+
+/** It reads each entry, because terms may fall along the log of a faulty node. */
+function termRunsOf(log: readonly LabEntry[]): TermRun[] {
+  const runs: TermRun[] = [];
+  for (let index = log.length; index >= 1 && runs.length < termRunsMax; index -= 1) {
+    const term = log[index - 1]?.term as Term;
+    if (log[index - 2]?.term !== term) runs.unshift({ from: index as LogIndex, term });
+  }
+  return runs;
+}

@@ -1,0 +1,126 @@
+/** Turns what a node writes to stdout, in pieces of any size, into its answer to one input. */
+
+import { excessIn, shortened } from '../../../core/base/index.js';
+import type { LabAnswer, ProgramFault } from '../cluster/protocol.js';
+import { readEnvelope, type WireSender } from './bodies.js';
+import { isFields, WireMistake } from './fields.js';
+
+const answerLengthMax = 16 * 2 ** 20;
+const answerLinesMax = 2000;
+const lineShape = { depthMax: 16, itemsMax: 100_000, textLengthMax: answerLengthMax };
+const quoteLengthMax = 160;
+
+/** An answer or a fault, without what the node wrote to stderr. */
+export type WireResult = Omit<LabAnswer, 'stderr'> | Omit<ProgramFault, 'stderr'>;
+
+export class AnswerReader {
+  readonly #sender: WireSender;
+  readonly #messages: LabAnswer['messages'][number][] = [];
+  #unfinished = '';
+  #length = 0;
+  #lines = 0;
+
+  constructor(sender: WireSender) {
+    this.#sender = sender;
+  }
+
+  /** Returns null while the answer is incomplete. */
+  take(text: string): WireResult | null {
+    let start = 0;
+    for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+      const line = this.#unfinished + text.slice(start, end);
+      this.#unfinished = '';
+      start = end + 1;
+      const result = this.#takeLine(line);
+      if (result === null) continue;
+      return 'fault' in result
+        ? result
+        : (lateOutput(this.#sender.nodeId, text.slice(start)) ?? result);
+    }
+    this.#unfinished += text.slice(start);
+    this.#length += text.length;
+    if (this.#length <= answerLengthMax) return null;
+    return this.#flood(`${answerLengthMax / 2 ** 20} MiB`);
+  }
+
+  /** Says what has arrived of an answer that does not end, and what to do, as whole sentences. */
+  get shortfall(): string {
+    if (this.#unfinished.trim() !== '') {
+      return `Its last line has no end: ${quoted(this.#unfinished)} End each line with a newline, and flush stdout.`;
+    }
+    if (this.#messages.length > 0) {
+      return 'It sent messages, but no Done line. End every answer with Done, and flush stdout.';
+    }
+    return 'Look for a loop that never ends. If you wrote your own plumbing, answer every input with a Done line, and flush stdout after it.';
+  }
+
+  #takeLine(untrimmed: string): WireResult | null {
+    this.#lines += 1;
+    if (this.#lines > answerLinesMax) return this.#flood(`${answerLinesMax} lines`);
+    // This also removes a carriage return and a byte order mark.
+    const line = untrimmed.trim();
+    if (line === '') return null;
+    const { nodeId } = this.#sender;
+    const value = parsed(line);
+    if (!isFields(value)) {
+      const text = `${nodeId} wrote a line to stdout that is not a JSON object: ${quoted(line)} ${adviceOnGarbage(line)}`;
+      return { fault: 'garbage', text };
+    }
+    try {
+      const excess = excessIn(value, lineShape);
+      if (excess !== null) throw new WireMistake(`It has ${excess}. Send less.`);
+      const read = readEnvelope(value, this.#sender);
+      if ('type' in read) return { messages: this.#messages, done: read };
+      this.#messages.push(read);
+      // A node that applies a long log after a restart may answer every client in it.
+      if (read.body.type === 'ClientReply') this.#lines -= 1;
+      return null;
+    } catch (error) {
+      if (!(error instanceof WireMistake)) throw error;
+      const isMessage = ['src', 'dest', 'body', 'type'].some((name) => name in value);
+      const mistake = isMessage ? error.message : debugAdvice;
+      return { fault: 'protocol', text: `${nodeId} wrote ${quoted(line)} ${mistake}` };
+    }
+  }
+
+  #flood(amount: string): WireResult {
+    const text = `${this.#sender.nodeId} wrote more than ${amount} to stdout in answer to one input. Look for a loop that never ends.`;
+    return { fault: 'flood', text };
+  }
+}
+
+/** Returns the fault of a node that writes while no input waits for an answer. White space is no fault. */
+export function lateOutput(nodeId: string, output: string): Omit<ProgramFault, 'stderr'> | null {
+  const [line = ''] = output.trim().split('\n', 1);
+  if (line === '') return null;
+  const advice = isFields(parsed(line))
+    ? 'Write Done once for each input, as the last line, and use no timers or threads of your own.'
+    : debugAdvice;
+  return {
+    fault: 'protocol',
+    text: `${nodeId} wrote after its Done line: ${quoted(line)} ${advice}`,
+  };
+}
+
+const debugAdvice = 'Only messages go to stdout: to debug, print to stderr.';
+
+function adviceOnGarbage(line: string): string {
+  if (line.includes('\0')) return 'Write UTF-8, not UTF-16.';
+  if (line.startsWith('> ')) return `If npm wrote it, add --silent to its command. ${debugAdvice}`;
+  if (line === '{') return 'Write each message on one line, without indentation.';
+  if (!/^\{\s*["']?(src|dest|body)\b/.test(line)) return debugAdvice;
+  if (/\}\s*\{/.test(line)) return 'End each message with a newline.';
+  return 'Write each message with a JSON library, such as json.dumps or JSON.stringify. JSON has no NaN or Infinity.';
+}
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}
+
+function quoted(line: string): string {
+  return `\`${shortened(line.trim(), quoteLengthMax)}\`.`;
+}

@@ -1,0 +1,216 @@
+/** The fields of each line that a node may write. Whatever passes here is safe for the harness, the judge and the pictures. */
+
+import { joinNames } from '../../../core/base/index.js';
+import {
+  type DoneBody,
+  harnessName,
+  type LabAnswer,
+  type LabEntry,
+  protocolVersion,
+} from '../cluster/protocol.js';
+import {
+  checkFields,
+  checkSpelling,
+  type FieldKind,
+  type FieldKinds,
+  type Fields,
+  isFields,
+  isRespelled,
+  shownValue,
+  WireMistake,
+} from './fields.js';
+
+/** No run comes near these, so a larger number is a mistake, and nothing needs to count up to it. */
+const indexMax = 1_000_000;
+const termMax = 1_000_000_000;
+const electionTimerMsMin = 10;
+const electionTimerMsMax = 10_000;
+
+function wholeUpTo(max: number, min = 0): FieldKind {
+  return {
+    fits: (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
+    wanted: `a whole number from ${min} to ${max}`,
+  };
+}
+
+function oneOf(...words: string[]): FieldKind {
+  return {
+    fits: (value) => words.includes(value as string),
+    wanted: `one of ${joinNames(words.map(shownValue))}`,
+  };
+}
+
+function optional(kind: FieldKind): FieldKind {
+  return { ...kind, wanted: `null or ${kind.wanted}`, isOptional: true };
+}
+
+const term = wholeUpTo(termMax);
+const index = wholeUpTo(indexMax);
+const flag: FieldKind = { fits: (value) => typeof value === 'boolean', wanted: 'true or false' };
+const text: FieldKind = { fits: (value) => typeof value === 'string', wanted: 'a string' };
+const object: FieldKind = { fits: isFields, wanted: 'an object' };
+const list: FieldKind = { fits: Array.isArray, wanted: 'a list' };
+const nodeId: FieldKind = {
+  fits: (value, nodeIds) => nodeIds.includes(value as string),
+  wanted: 'one of the nodeIds of Init, such as "n1"',
+};
+const clientId: FieldKind = {
+  fits: (value) => typeof value === 'string' && /^c\d{1,15}$/.test(value),
+  wanted: 'the client of a command, such as "c1"',
+};
+const indexByNode: FieldKind = {
+  fits: (value, nodeIds) =>
+    isFields(value) &&
+    Object.keys(value).every((id) => nodeIds.includes(id) && index.fits(value[id], nodeIds)),
+  wanted: `an object such as {"n2":1,"n3":1}, with ${index.wanted} for each node`,
+};
+const diskField = oneOf('currentTerm', 'votedFor', 'log');
+
+const kindsOf = (kinds: Record<string, FieldKind>): FieldKinds => Object.entries(kinds);
+
+const envelopeKinds = kindsOf({ src: text, dest: text, body: object });
+const entryKinds = kindsOf({ term, command: optional(object) });
+const getKinds = kindsOf({ client: clientId, op: oneOf('set', 'get'), key: text });
+const setKinds: FieldKinds = [...getKinds, ['value', text]];
+const logKinds = kindsOf({ from: wholeUpTo(indexMax, 1), entries: optional(list) });
+const doneKinds = kindsOf({
+  role: oneOf('follower', 'candidate', 'leader'),
+  currentTerm: term,
+  votedFor: optional(nodeId),
+  commitIndex: index,
+  lastApplied: index,
+  log: optional({ ...object, wanted: 'an object with from and entries' }),
+  persist: optional({
+    fits: (value, ids) => Array.isArray(value) && value.every((name) => diskField.fits(name, ids)),
+    wanted: `a list in which each item is ${diskField.wanted}`,
+  }),
+  electionTimerMs: optional({
+    fits: (value) =>
+      typeof value === 'number' && value >= electionTimerMsMin && value <= electionTimerMsMax,
+    wanted: `a number of milliseconds from ${electionTimerMsMin} to ${electionTimerMsMax}`,
+  }),
+  leaderId: optional(nodeId),
+  nextIndex: optional(indexByNode),
+  matchIndex: optional(indexByNode),
+});
+const doneNames = new Set(['type', ...doneKinds.map(([name]) => name)]);
+
+const bodyKinds = new Map<unknown, FieldKinds>(
+  Object.entries({
+    RequestVote: kindsOf({ term, candidateId: nodeId, lastLogIndex: index, lastLogTerm: term }),
+    RequestVoteReply: kindsOf({ term, voteGranted: flag }),
+    AppendEntries: kindsOf({
+      term,
+      leaderId: nodeId,
+      prevLogIndex: index,
+      prevLogTerm: term,
+      entries: optional(list),
+      leaderCommit: index,
+    }),
+    AppendEntriesReply: kindsOf({ term, success: flag }),
+    ClientReply: kindsOf({ ok: flag, value: optional(text), leaderId: optional(nodeId) }),
+    Done: doneKinds,
+  }),
+);
+const successKinds = kindsOf({ matchIndex: optional(index) });
+/** Some nodes say "nothing matches" with -1. */
+const refusalKinds = kindsOf({ matchIndex: optional(wholeUpTo(indexMax, -1)) });
+
+/** The node that writes, and its cluster. */
+export interface WireSender {
+  readonly nodeId: string;
+  readonly nodeIds: readonly string[];
+}
+
+/** @throws {WireMistake} */
+export function readEnvelope(
+  line: Fields,
+  sender: WireSender,
+): LabAnswer['messages'][number] | DoneBody {
+  const { nodeId: src, nodeIds } = sender;
+  if (line.body === undefined && line.type !== undefined) {
+    throw new WireMistake('It has no envelope. Write {"src": ..., "dest": ..., "body": {...}}.');
+  }
+  checkFields('the line', line, envelopeKinds, nodeIds);
+  const { dest, body } = line as { dest: string; body: Fields };
+  checkVersion(body);
+  const kinds = bodyKinds.get(body.type) ?? refuseType(body);
+  const type = body.type as string;
+  if (line.src !== src) {
+    throw new WireMistake(
+      `Its src is ${shownValue(line.src)}. It must be the node's id, "${src}".`,
+    );
+  }
+  checkDest(type, dest, sender);
+  checkFields(type, body, kinds, nodeIds);
+  if (type === 'Done') return readDone(body, nodeIds);
+  if (type === 'AppendEntries') body.entries = readEntries(body, type, nodeIds);
+  if (type === 'AppendEntriesReply')
+    checkFields(type, body, body.success ? successKinds : refusalKinds, nodeIds);
+  return { src, dest, body } as unknown as LabAnswer['messages'][number];
+}
+
+/** It comes first, because the lines of a newer node may break any other rule. */
+function checkVersion({ type, protocolVersion: version }: Fields): void {
+  if (type !== 'Done' || typeof version !== 'number' || version <= protocolVersion) return;
+  throw new WireMistake(
+    `It speaks version ${version} of the protocol, and this lab only up to ${protocolVersion}. Upgrade leto-cluster.`,
+  );
+}
+
+function refuseType(body: Fields): never {
+  const types = [...bodyKinds.keys()].map(String);
+  const meant = types.find((type) => typeof body.type === 'string' && isRespelled(body.type, type));
+  if (body.type === undefined) checkSpelling('the body', body, 'type');
+  const advice = meant ? `: did you mean ${meant}?` : `. A node sends only ${joinNames(types)}.`;
+  throw new WireMistake(`The type of its body is ${shownValue(body.type)}${advice}`);
+}
+
+function checkDest(type: string, dest: string, { nodeId: self, nodeIds }: WireSender): void {
+  let wanted: string;
+  if (type === 'Done') {
+    if (dest === harnessName) return;
+    wanted = `"${harnessName}"`;
+  } else if (type === 'ClientReply') {
+    if (clientId.fits(dest, nodeIds)) return;
+    wanted = clientId.wanted;
+  } else {
+    if (dest !== self && nodeIds.includes(dest)) return;
+    wanted = 'one of the other nodeIds of Init: a node sends nothing to itself';
+  }
+  throw new WireMistake(`The dest of ${type} is ${shownValue(dest)}. It must be ${wanted}.`);
+}
+
+/** Some languages write an empty list as null, and leave out a field that is null. */
+function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]): LabEntry[] {
+  if (holder.entries === undefined) checkSpelling(owner, holder, 'entries');
+  const entries = (holder.entries ?? []) as unknown[];
+  for (const entry of entries) {
+    if (!isFields(entry)) {
+      throw new WireMistake(
+        `In ${owner}, an entry is ${shownValue(entry)}. It must be an object with term and command.`,
+      );
+    }
+    checkFields('an entry', entry, entryKinds, nodeIds);
+    if (entry.command === undefined) checkSpelling('an entry', entry, 'command');
+    entry.command ??= null;
+    const command = entry.command as Fields | null;
+    if (command) checkFields('a command', command, command.op === 'set' ? setKinds : getKinds, []);
+  }
+  return entries as LabEntry[];
+}
+
+/** Nobody receives this body, so only the fields of the protocol are kept. */
+function readDone(body: Fields, nodeIds: readonly string[]): DoneBody {
+  // An optional field under a wrong name would silently do nothing.
+  if (Object.keys(body).some((name) => !doneNames.has(name)))
+    for (const name of doneNames) if (!(name in body)) checkSpelling('Done', body, name);
+  const done: Fields = { type: 'Done', votedFor: null };
+  for (const [name] of doneKinds) if ((body[name] ?? null) !== null) done[name] = body[name];
+  if (isFields(body.log)) {
+    const owner = 'the log of Done';
+    checkFields(owner, body.log, logKinds, nodeIds);
+    done.log = { from: body.log.from, entries: readEntries(body.log, owner, nodeIds) };
+  }
+  return done as unknown as DoneBody;
+}

@@ -1,0 +1,64 @@
+/** Checks the fields of one JSON object from a node, and says in the student's terms what is wrong with them. */
+
+import { shortened } from '../../../core/base/index.js';
+
+export type Fields = Record<string, unknown>;
+
+/** A breach of the protocol, as whole sentences. It never leaves this folder. */
+export class WireMistake extends Error {}
+
+/** What a field may hold. */
+export interface FieldKind {
+  fits(value: unknown, nodeIds: readonly string[]): boolean;
+  /** Ends the sentence "It must be ...". */
+  readonly wanted: string;
+  /** It may be missing or null. */
+  readonly isOptional?: boolean;
+}
+
+export type FieldKinds = readonly (readonly [name: string, kind: FieldKind])[];
+
+export function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function shownValue(value: unknown): string {
+  return shortened(JSON.stringify(value) ?? 'missing', 60);
+}
+
+/** Whether two names differ only in their style, as `vote_granted` and `voteGranted` do. */
+export function isRespelled(name: string, wanted: string): boolean {
+  const plain = (text: string) => text.replace(/[-_ ]/g, '').toLowerCase();
+  return name !== wanted && plain(name) === plain(wanted);
+}
+
+/**
+ * `owner` names the object in a sentence.
+ * @throws {WireMistake}
+ */
+export function checkFields(
+  owner: string,
+  fields: Fields,
+  kinds: FieldKinds,
+  nodeIds: readonly string[],
+): void {
+  for (const [name, kind] of kinds) {
+    const value = fields[name];
+    if (kind.isOptional && (value === undefined || value === null)) continue;
+    if (kind.fits(value, nodeIds)) continue;
+    if (value !== undefined) {
+      throw new WireMistake(
+        `In ${owner}, ${name} is ${shownValue(value)}. It must be ${kind.wanted}.`,
+      );
+    }
+    checkSpelling(owner, fields, name);
+    throw new WireMistake(`In ${owner}, ${name} is missing. It must be ${kind.wanted}.`);
+  }
+}
+
+/** @throws {WireMistake} when the object has the field under a name of another style */
+export function checkSpelling(owner: string, fields: Fields, name: string): void {
+  const other = Object.keys(fields).find((key) => isRespelled(key, name));
+  if (other === undefined) return;
+  throw new WireMistake(`In ${owner}, there is ${shownValue(other)}: did you mean ${name}?`);
+}

@@ -1,0 +1,82 @@
+/** One challenge: the player's own attempt, or a replay in its place. */
+
+import { type ReactNode, useEffect, useState } from 'react';
+import { CopyLink, ThemeButton } from '../../../screens/web/page/index.js';
+import { challenges, type LabStep, stepsOfText } from '../../harness/index.js';
+import { AttemptView } from './attempt-view.js';
+import { ChallengeBrief } from './challenge-brief.js';
+import { type ChallengePosition, toChallengeLink } from './challenge-link.js';
+import { type ChallengeReplay, ReplayView } from './replay-view.js';
+import { SearchButton } from './search-button.js';
+
+interface ChallengePageProps extends ChallengePosition {
+  readonly onSteps: (steps: readonly LabStep[]) => void;
+  readonly onProblem: (text: string) => void;
+}
+
+export function ChallengePage(props: ChallengePageProps): ReactNode {
+  const { challenge, steps, onSteps, onProblem } = props;
+  const [replay, setReplay] = useState<ChallengeReplay | null>(null);
+  useEffect(() => {
+    document.title = `${challenge.title} - Break a rule`;
+  }, [challenge]);
+  const showShortest = () =>
+    setReplay({ type: 'shortest', steps: stepsOfText(challenge.solution), keptSteps: 0 });
+  const restore = (played: readonly LabStep[]) =>
+    setReplay({ type: 'restored', steps: played, keptSteps: 0 });
+  // A link holds the steps that are on the screen.
+  const fragment = async () => toChallengeLink({ challenge, steps: replay?.steps ?? steps });
+  return (
+    <main className="lab" data-mode={replay ? 'replay' : 'attempt'}>
+      <header>
+        <h1>Break a rule</h1>
+        <ChallengePicker name={challenge.name} />
+        <CopyLink title="A link to these steps" fragment={fragment} onProblem={onProblem} />
+        <ThemeButton />
+      </header>
+      <ChallengeBrief challenge={challenge} onShowShortest={showShortest}>
+        {!replay && (
+          <SearchButton
+            key={toChallengeLink(props)}
+            {...{ challenge, steps, onProblem }}
+            onFound={(found) => setReplay({ type: 'found', ...found })}
+          />
+        )}
+      </ChallengeBrief>
+      {replay ? (
+        <ReplayView
+          key={replay.type}
+          {...{ challenge, replay }}
+          ownSteps={steps.length}
+          onRestore={() => restore(replay.steps)}
+          onLeave={() => setReplay(null)}
+        />
+      ) : (
+        <AttemptView
+          {...{ challenge, steps, onSteps, onProblem }}
+          onRestore={() => restore(steps)}
+        />
+      )}
+    </main>
+  );
+}
+
+function ChallengePicker({ name }: { name: string }): ReactNode {
+  return (
+    <select
+      aria-label="Challenge"
+      value={name}
+      onChange={({ currentTarget: { value } }) => {
+        const challenge = challenges.find((one) => one.name === value);
+        location.hash = challenge ? toChallengeLink({ challenge, steps: [] }) : '';
+      }}
+    >
+      {challenges.map((one, at) => (
+        <option key={one.name} value={one.name}>
+          {at + 1}. {one.title}
+        </option>
+      ))}
+      <option value="">All challenges</option>
+    </select>
+  );
+}

@@ -1,0 +1,53 @@
+/** Plays a failure of `lab check`: its steps beside the picture, with the likely cause and the harm. */
+
+import { type ReactNode, useMemo } from 'react';
+import { ThemeButton } from '../../../screens/web/page/index.js';
+import { guarantees, stepSentences } from '../../harness/index.js';
+import type { FailurePlayback } from '../playback.js';
+import { HarmBanner } from './harm-banner.js';
+import { LabPicture } from './lab-picture.js';
+import { StepList } from './step-list.js';
+import { usePlayhead } from './use-playhead.js';
+
+export function FailurePage({ title, failure, stderr }: FailurePlayback): ReactNode {
+  const { records, harm, cause } = failure;
+  const sentences = useMemo(() => stepSentences(records), [records]);
+  const playhead = usePlayhead(records.length - 1, { at: 0, isPlaying: false });
+  const notesOf = (step: number) => (
+    <>
+      {stderr[step]?.[0] !== undefined && <pre title="stderr">{stderr[step].join('\n')}</pre>}
+      {cause?.step === step && (
+        <p className="lab-note">
+          <b>Likely cause.</b> {cause.text} <b>The rule (section {cause.section}):</b> {cause.rule}
+        </p>
+      )}
+      {harm.step === step && (
+        <p className="lab-note harm">
+          <b>Broken in this step: {guarantees[harm.guarantee].name}</b>
+        </p>
+      )}
+    </>
+  );
+  return (
+    <main className="lab" data-mode="failure">
+      <header>
+        <h1>{title}</h1>
+        <ThemeButton />
+      </header>
+      <HarmBanner harm={harm}>
+        <div className="lab-buttons">
+          {cause && (
+            <button type="button" onClick={() => playhead.goTo(cause.step)}>
+              Likely cause: step {cause.step}
+            </button>
+          )}
+          <button type="button" onClick={() => playhead.goTo(harm.step)}>
+            The harm: step {harm.step}
+          </button>
+        </div>
+      </HarmBanner>
+      <LabPicture records={records} at={playhead.at} />
+      <StepList sentences={sentences} playhead={playhead} notesOf={notesOf} />
+    </main>
+  );
+}

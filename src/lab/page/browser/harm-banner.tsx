@@ -1,0 +1,58 @@
+/** Says loudly which guarantee broke, and how. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.js';
+
+interface VerdictProps {
+  /** `early` is a harm on the way to the goal. */
+  readonly kind: 'broken' | 'early' | 'safe';
+  readonly title: string;
+  readonly says: string;
+  readonly text: string;
+  readonly children?: ReactNode;
+}
+
+export function Verdict({ kind, title, says, text, children }: VerdictProps): ReactNode {
+  const ref = useRef<HTMLElement>(null);
+  // On a phone, it appears above the part that is on the screen.
+  useEffect(() => {
+    if (kind === 'broken') ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [kind]);
+  return (
+    <section className="lab-verdict" data-kind={kind} aria-label="Verdict" ref={ref}>
+      <div role="alert">
+        <h2>{title}</h2>
+        <p className="says">{says}</p>
+        <p className="happened">{text}</p>
+      </div>
+      {children}
+    </section>
+  );
+}
+
+export function HarmBanner({ harm, children }: { harm: Harm; children?: ReactNode }): ReactNode {
+  const { name, says, section } = guarantees[harm.guarantee];
+  const source = section === null ? '' : ` (Section ${section})`;
+  return (
+    <Verdict kind="broken" title={`${name} is broken`} says={says + source} text={harm.text}>
+      {children}
+    </Verdict>
+  );
+}
+
+/** The worst that has happened up to the record `at`. */
+export function AttemptVerdict(props: { attempt: ChallengeAttempt; at: number }): ReactNode {
+  const { win, harms } = props.attempt;
+  if (win && win.step <= props.at) return <HarmBanner harm={win} />;
+  const early = harms.findLast(({ step }) => step <= props.at);
+  if (!early) return null;
+  const title = `${guarantees[early.guarantee].name} is broken`;
+  return (
+    <Verdict
+      kind="early"
+      title={title}
+      says={early.text}
+      text="Go on: no acknowledged write is lost yet."
+    />
+  );
+}

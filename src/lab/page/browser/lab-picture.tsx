@@ -1,0 +1,100 @@
+/** The stage and the logs of the main page, showing a run of the lab after one of its steps. */
+
+import { type ReactNode, useMemo, useState } from 'react';
+import { badOption } from '../../../core/base/index.js';
+import {
+  type ClusterView,
+  type HeldEvent,
+  type Intent,
+  unsupportedText,
+} from '../../../core/control/index.js';
+import type { ShownState, ShownWorld } from '../../../screens/web/page/index.js';
+import { History, NodeStage } from '../../../screens/web/page/index.js';
+import { heldEventsOf, LabWatcher, labSupport, type StepRecord } from '../../harness/index.js';
+import { NodeCard } from './node-card.js';
+
+interface LabPictureProps {
+  readonly records: readonly StepRecord[];
+  /** The position of the last record that has happened. */
+  readonly at: number;
+  /** Takes what is done to a message on the stage. Absent where the run is only watched. */
+  readonly onIntent?: ((intent: Intent) => void) | undefined;
+  /** Stands above the stage. */
+  readonly verdict?: ReactNode;
+  /** Stands below the logs. */
+  readonly children?: ReactNode;
+}
+
+const ignore = () => {};
+
+export function LabPicture({
+  records,
+  at,
+  onIntent,
+  verdict,
+  children,
+}: LabPictureProps): ReactNode {
+  const mayAct = onIntent !== undefined;
+  const { view, world } = useMemo(() => worldAfter(records, at, mayAct), [records, at, mayAct]);
+  const [selected, setSelected] = useState<string | null>(null);
+  const node = records[at]?.after.nodes.find(({ id }) => id === selected);
+  const act = (intent: Intent) => onIntent?.(intent);
+  return (
+    <div className="lab-picture">
+      {verdict}
+      <div className="lab-stage">
+        <NodeStage
+          {...{ view, mayAct, act, selected }}
+          onSelect={(id) => setSelected(id === selected ? null : id)}
+          timersRun={false}
+        />
+        {node && <NodeCard node={node} onClose={() => setSelected(null)} />}
+      </div>
+      {/* The stage shows what waits. */}
+      <History view={{ ...view, held: [] }} world={world} onOpen={ignore} mayAct={false} act={act}>
+        {null}
+      </History>
+      {children}
+    </div>
+  );
+}
+
+function worldAfter(
+  records: readonly StepRecord[],
+  at: number,
+  mayAct: boolean,
+): { readonly view: ClusterView; readonly world: ShownWorld } {
+  const supports = mayAct ? labSupport.challenge : labSupport.failure;
+  const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0, supports });
+  watcher.apply({ type: 'speed', speed: 0 });
+  for (const record of records.slice(0, at + 1)) watcher.see(record);
+  const moment = records[at]?.after;
+  const held = moment ? heldEventsOf(moment) : [];
+  const view = { ...watcher.view, held: mayAct ? held : takenBy(records.slice(at + 1), held) };
+  const state: ShownState = {
+    ...{ view, mayAct, timersRun: false, course: '' },
+    ...{ trouble: null, playback: null, lessons: null, foretold: null },
+  };
+  const nowMs = () => moment?.nowMs ?? 0;
+  const refuse = () => Promise.reject(badOption(unsupportedText('this')));
+  const world: ShownWorld = {
+    state: () => state,
+    subscribe: () => ignore,
+    commands: new Map(),
+    nowMs,
+    dateMs: nowMs,
+    timeText: (date) => `${(Date.parse(date) / 1000).toFixed(2)} s`,
+    ask: async (question) => watcher.answer(question),
+    act: refuse,
+    send: refuse,
+  };
+  return { view, world };
+}
+
+/** Most messages of a shrunk run never arrive. Only those that later steps take are shown, the next one first. */
+function takenBy(later: readonly StepRecord[], held: readonly HeldEvent[]): HeldEvent[] {
+  const numbers = [...new Set(later.map(({ message }) => message?.number))];
+  return numbers.flatMap((number) =>
+    held.filter((event) => event.type === 'message' && event.number === number),
+  );
+}

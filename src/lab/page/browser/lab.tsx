@@ -1,0 +1,30 @@
+/** The start of the lab's page, which plays the failure that its document holds, or else gives the challenges. */
+
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import {
+  freeKeysAfterClicks,
+  showControlsIn,
+  unpackedText,
+} from '../../../screens/web/page/index.js';
+import { playbackId, playbackOfTable } from '../playback.js';
+import { ChallengesPage } from './challenges-page.js';
+import { FailurePage } from './failure-page.js';
+
+async function contents(): Promise<ReactNode> {
+  const packed = document.getElementById(playbackId);
+  if (!packed) return <ChallengesPage />;
+  try {
+    const table = await unpackedText(JSON.parse(packed.textContent));
+    return <FailurePage {...playbackOfTable(JSON.parse(table))} />;
+  } catch {
+    return <p className="waiting">This file is damaged. Run leto-cluster lab check again.</p>;
+  }
+}
+
+freeKeysAfterClicks();
+const place = document.getElementById('page');
+if (place) {
+  showControlsIn(place);
+  createRoot(place).render(await contents());
+}

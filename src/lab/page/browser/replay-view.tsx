@@ -1,0 +1,107 @@
+/** Plays steps of a challenge: those that the search found, the shortest known, or any with the rule restored. */
+
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import {
+  type Challenge,
+  type FoundSolution,
+  playChallenge,
+  playRestored,
+} from '../../harness/index.js';
+import { attemptSentences, stepCountText } from './attempt-text.js';
+import { AttemptVerdict, Verdict } from './harm-banner.js';
+import { LabPicture } from './lab-picture.js';
+import { StepList } from './step-list.js';
+import { usePlayhead } from './use-playhead.js';
+
+export interface ChallengeReplay extends FoundSolution {
+  readonly type: 'found' | 'shortest' | 'restored';
+}
+
+interface ReplayViewProps {
+  readonly challenge: Challenge;
+  readonly replay: ChallengeReplay;
+  /** The number of steps in the player's attempt. */
+  readonly ownSteps: number;
+  readonly onRestore: () => void;
+  readonly onLeave: () => void;
+}
+
+export function ReplayView(props: ReplayViewProps): ReactNode {
+  const { challenge, replay } = props;
+  const { type, steps, keptSteps } = replay;
+  const isRestored = type === 'restored';
+  const attempt = useMemo(
+    () =>
+      isRestored
+        ? playRestored(challenge, steps)
+        : { ...playChallenge(challenge, steps), difference: null },
+    [challenge, steps, isRestored],
+  );
+  const sentences = useMemo(() => attemptSentences(attempt), [attempt]);
+  const { records, start, difference } = attempt;
+  const playhead = usePlayhead(steps.length, { at: keptSteps, isPlaying: true });
+  const differing = difference && difference.step - start;
+  const notesOf = (step: number) =>
+    step === differing && (
+      <p className="lab-note">
+        <b>This goes differently.</b> {difference?.text}
+      </p>
+    );
+  const verdict =
+    attempt.harms.length === 0 ? (
+      <Verdict
+        kind="safe"
+        title="With the rule, no harm is done"
+        says={
+          differing === null
+            ? 'No step goes differently.'
+            : `Step ${differing} is the first to go differently.`
+        }
+        text={challenge.whySafe}
+      />
+    ) : (
+      <AttemptVerdict attempt={attempt} at={start + playhead.at} />
+    );
+  return (
+    <>
+      <ReplayCard {...props} />
+      <LabPicture verdict={verdict} records={records} at={start + playhead.at} />
+      <StepList sentences={sentences} playhead={playhead} notesOf={notesOf} />
+    </>
+  );
+}
+
+function ReplayCard({ replay, ownSteps, onRestore, onLeave }: ReplayViewProps): ReactNode {
+  const ref = useRef<HTMLElement>(null);
+  // The button that started the replay is gone, and on a phone the picture was out of sight.
+  useEffect(() => {
+    ref.current?.scrollIntoView();
+    ref.current?.focus();
+  }, []);
+  return (
+    <section className="lab-card replay" aria-label="Replay" ref={ref} tabIndex={-1}>
+      <p>{introductionOf(replay, ownSteps)}</p>
+      <div className="lab-buttons">
+        {replay.type !== 'restored' && (
+          <button type="button" onClick={onRestore}>
+            Replay with the rule restored
+          </button>
+        )}
+        <button type="button" onClick={onLeave}>
+          Back to my steps
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function introductionOf({ type, steps, keptSteps }: ChallengeReplay, ownSteps: number): string {
+  const count = stepCountText(steps.length - keptSteps);
+  if (type === 'restored') return 'These are the same steps, on nodes that keep every rule.';
+  if (type === 'shortest') return `The shortest known solution has ${count}.`;
+  if (keptSteps > 0)
+    return `The search went on from your step ${keptSteps}, and needed ${count} more.`;
+  return ownSteps > 0
+    ? `The search found no way on from your position, so it started over. It needed ${count}.`
+    : `The search found a solution with ${count}.`;
+}

@@ -1,0 +1,45 @@
+/** The step of a run that is shown. It moves by buttons, by keys, or by itself. */
+
+import { useEffect, useState } from 'react';
+import { useKeys } from '../../../screens/web/page/index.js';
+
+/** Long enough to read a sentence, and to follow its messages. */
+const stepMs = 1800;
+
+export interface Playhead {
+  readonly at: number;
+  readonly last: number;
+  readonly isPlaying: boolean;
+  readonly goTo: (at: number) => void;
+  /** Plays or pauses. At the end, it plays from the start. */
+  readonly toggle: () => void;
+}
+
+interface PlayheadStart {
+  readonly at: number;
+  readonly isPlaying: boolean;
+}
+
+export function usePlayhead(last: number, start: PlayheadStart): Playhead {
+  const [{ at, isPlaying }, set] = useState(start);
+  useEffect(() => {
+    if (!isPlaying) return;
+    const next = { at: Math.min(last, at + 1), isPlaying: at + 1 < last };
+    const timer = setTimeout(() => set(next), stepMs);
+    return () => clearTimeout(timer);
+  }, [at, isPlaying, last]);
+  const goTo = (to: number) => set({ at: Math.max(0, Math.min(last, to)), isPlaying: false });
+  const toggle = () => set({ at: at === last ? 0 : at, isPlaying: !isPlaying });
+  useKeys((key) => {
+    const to = new Map([
+      ['ArrowLeft', at - 1],
+      ['ArrowRight', at + 1],
+      ['Home', 0],
+      ['End', last],
+    ]).get(key);
+    if (to !== undefined) goTo(to);
+    else if (key === ' ') toggle();
+    return to !== undefined || key === ' ';
+  });
+  return { at, last, isPlaying, goTo, toggle };
+}

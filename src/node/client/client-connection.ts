@@ -1,0 +1,144 @@
+/** A Redis client connection to one node, with one pipeline in flight at a time. */
+
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import { assert, assertPresent, type ByteString } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import type * as Resp from '../resp/index.js';
+
+export type RespReply = ReturnType<Resp.ReplyDecoder['decode']>[number];
+
+/** A pipeline in flight, and the replies so far. */
+interface Pipeline {
+  readonly length: number;
+  readonly replies: RespReply[];
+  readonly resolve: (replies: readonly RespReply[]) => void;
+  readonly reject: (error: Error) => void;
+}
+
+/** Where a node serves clients. With `tls` the connection uses TLS. */
+interface Endpoint extends Address {
+  readonly tls?: ConnectionOptions | null;
+}
+
+/** The connection closed while a reply was due. */
+export class ConnectionClosed extends Error {
+  /** `foreignStart` holds the first bytes of an answer in another protocol; null without one. */
+  constructor(readonly foreignStart: string | null) {
+    super('the connection closed');
+  }
+}
+
+const foreignBytesKept = 16;
+
+/** The sockets that each signal closes. One listener serves them all, however many are open. */
+const socketsBySignal = new WeakMap<AbortSignal, Set<Socket>>();
+
+/** Node's own option `signal` leaves its listener behind when the socket closes. */
+function closeOnAbort(socket: Socket, signal: AbortSignal): void {
+  const sockets = socketsBySignal.get(signal) ?? new Set();
+  if (!socketsBySignal.has(signal)) {
+    socketsBySignal.set(signal, sockets);
+    signal.addEventListener('abort', () => {
+      for (const open of sockets) open.destroy(new Error('the operation was aborted'));
+    });
+  }
+  sockets.add(socket);
+  socket.once('close', () => sockets.delete(socket));
+}
+
+export class ClientConnection {
+  readonly #socket: Socket;
+  readonly #encode: typeof Resp.encodeRequest;
+  readonly #decoder: Resp.ReplyDecoder;
+  #pipeline: Pipeline | null = null;
+  #foreignStart: string | null = null;
+
+  private constructor(socket: Socket, { encodeRequest, ReplyDecoder }: typeof Resp) {
+    this.#socket = socket;
+    this.#encode = encodeRequest;
+    this.#decoder = new ReplyDecoder();
+    socket.on('data', (chunk) => this.#handleData(chunk));
+    socket.on('error', () => {});
+    socket.on('close', () => this.#pipeline?.reject(new ConnectionClosed(this.#foreignStart)));
+  }
+
+  /**
+   * Connects to a node, and rejects when that fails. The connection closes by itself when it is
+   * silent for `replyTimeoutMs`, or when the signal aborts.
+   */
+  static async open(
+    { host, port, tls }: Endpoint,
+    replyTimeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<ClientConnection> {
+    // Loaded on demand: it brings the whole state machine along, which most verbs do not need.
+    const resp = await import('../resp/index.js');
+    signal?.throwIfAborted();
+    const options = { host, port, noDelay: true };
+    const socket = tls ? connectTls({ ...tls, ...options }) : connect(options);
+    if (signal) closeOnAbort(socket, signal);
+    socket.setTimeout(replyTimeoutMs, () =>
+      socket.destroy(new Error(`no reply within ${replyTimeoutMs / 1000} s`)),
+    );
+    await once(socket, tls ? 'secureConnect' : 'connect');
+    return new ClientConnection(socket, resp);
+  }
+
+  get isOpen(): boolean {
+    return this.#socket.readyState === 'open';
+  }
+
+  /** Sends one command; see `askAll`. */
+  async ask(args: readonly ByteString[]): Promise<RespReply> {
+    const [reply] = await this.askAll([args]);
+    return assertPresent(reply, 'each command has a reply');
+  }
+
+  /**
+   * Sends at least one command as a pipeline, and resolves with the replies; an error reply is a
+   * reply. Rejects when the connection closes or times out: the commands may have taken effect.
+   */
+  askAll(commands: readonly (readonly ByteString[])[]): Promise<readonly RespReply[]> {
+    // A socket that has closed since the last reply reports nothing more.
+    if (this.#socket.closed) return Promise.reject(new ConnectionClosed(this.#foreignStart));
+    assert(this.#pipeline === null && commands.length > 0, 'one pipeline at a time');
+    return new Promise((resolve, reject) => {
+      this.#pipeline = { length: commands.length, replies: [], resolve, reject };
+      this.#socket.write(commands.map(this.#encode).join(''), 'latin1');
+    });
+  }
+
+  /** Lets the process end while this connection is open. */
+  unref(): void {
+    this.#socket.unref();
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  #handleData(chunk: Buffer): void {
+    try {
+      for (const reply of this.#decoder.decode(chunk)) this.#handleReply(reply);
+    } catch {
+      // The peer does not speak RESP.
+      this.#foreignStart = chunk.toString('latin1', 0, foreignBytesKept);
+      this.#socket.destroy();
+    }
+  }
+
+  #handleReply(reply: RespReply): void {
+    const pipeline = this.#pipeline;
+    // After an unrequested reply, no reply can be matched to its command.
+    if (pipeline === null) {
+      this.#socket.destroy();
+      return;
+    }
+    pipeline.replies.push(reply);
+    if (pipeline.replies.length < pipeline.length) return;
+    this.#pipeline = null;
+    pipeline.resolve(pipeline.replies);
+  }
+}

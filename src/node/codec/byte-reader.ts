@@ -1,0 +1,89 @@
+/**
+ * Reads the binary form that byte-writer.ts writes. Bytes from a disk or a network may be anything,
+ * so every read checks for the end of the bytes.
+ */
+
+import { type ByteString, LetoError } from '../../core/base/index.js';
+
+/**
+ * Reads values in the order in which they were written.
+ * @throws {LetoError} LETO_DATA_DAMAGED from any read, when the bytes end early or are malformed
+ */
+export class ByteReader {
+  readonly #bytes: ByteString;
+  #at = 0;
+
+  /** A buffer is copied. */
+  constructor(bytes: ByteString | Uint8Array) {
+    this.#bytes = typeof bytes === 'string' ? bytes : toByteString(bytes);
+  }
+
+  /** The offset of the next byte to read. */
+  get at(): number {
+    return this.#at;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#at === this.#bytes.length;
+  }
+
+  uint8(): number {
+    this.#need(1);
+    const value = this.#bytes.charCodeAt(this.#at);
+    this.#at += 1;
+    return value;
+  }
+
+  uint32(): number {
+    let value = 0;
+    for (let shift = 0; shift < 32; shift += 8) value |= this.uint8() << shift;
+    return value >>> 0;
+  }
+
+  /** Reads a LEB128 number from 0 to 2^53 - 1. */
+  varint(): number {
+    const first = this.uint8();
+    return first < 0x80 ? first : this.#longVarint(first);
+  }
+
+  #longVarint(first: number): number {
+    let value = first & 0x7f;
+    for (let factor = 0x80; factor <= 2 ** 49; factor *= 0x80) {
+      const byte = this.uint8();
+      value += (byte & 0x7f) * factor;
+      if (byte < 0x80 && value <= Number.MAX_SAFE_INTEGER) return value;
+    }
+    throw damaged('a number is too large');
+  }
+
+  /** Reads a length and then that many bytes. They are a view, which keeps all bytes of the reader in memory. */
+  bytes(): ByteString {
+    const length = this.varint();
+    this.#need(length);
+    const bytes = this.#bytes.slice(this.#at, this.#at + length);
+    this.#at += length;
+    return bytes;
+  }
+
+  /** Returns the bytes that were read from the offset `from` on, as a view. */
+  since(from: number): ByteString {
+    return this.#bytes.slice(from, this.#at);
+  }
+
+  #need(bytes: number): void {
+    if (this.#at + bytes > this.#bytes.length) throw damaged('the data ends too early');
+  }
+}
+
+/** Copies the bytes of a buffer to a string. */
+export function toByteString(bytes: Uint8Array): ByteString {
+  const buffer = Buffer.isBuffer(bytes)
+    ? bytes
+    : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  return buffer.toString('latin1');
+}
+
+/** Returns, without throwing it, the error for data that cannot be read. */
+export function damaged(what: string): LetoError {
+  return new LetoError('LETO_DATA_DAMAGED', what);
+}

@@ -1,0 +1,120 @@
+/**
+ * Reads the text files that users write or carry, up to a limit. They may be pipes or devices, whose size is unknown.
+ * The decoding is in src/core/base.
+ */
+
+import { closeSync, existsSync, fstatSync, openSync, readSync, type Stats } from 'node:fs';
+import {
+  decodeText,
+  type ErrorCode,
+  LetoError,
+  type TextEncoding,
+  textFormOf,
+} from '../../core/base/index.js';
+import { codeOf } from './system.js';
+
+/** What a file is for. */
+export interface FileKind {
+  /** Precedes the path in messages, such as `-config` or `the lesson`. */
+  readonly label: string;
+  readonly bytesMax: number;
+  /** The code of all errors. */
+  readonly code: ErrorCode;
+}
+
+/** The limit of the files that people type: settings, passwords, secrets, lessons and cluster.json. */
+export const typedFileBytesMax = 1024 ** 2;
+
+const chunkBytes = 64 * 1024;
+
+/**
+ * Returns the text of a file, with `\n` at the end of lines.
+ * @throws {LetoError} when the file cannot be read, is too large, or is not plain text
+ */
+export function readTextFile(path: string, kind: FileKind): string {
+  return textOfFile(readUserFile(path, kind).bytes, path, kind);
+}
+
+/** @throws {LetoError} when the bytes are not plain text */
+export function textOfFile(bytes: Uint8Array, path: string, kind: FileKind): string {
+  const { problem } = textFormOf(bytes);
+  if (problem !== null) throw fileError(path, kind, problem);
+  return decodeText(bytes);
+}
+
+/** @throws {LetoError} when the file cannot be read, or is too large */
+export function readUserFile(path: string, kind: FileKind): { bytes: Buffer; stats: Stats } {
+  const { descriptor, stats } = openUserFile(path, kind);
+  try {
+    if (stats.size > kind.bytesMax) throw tooLargeError(path, kind);
+    return { bytes: readToEnd(descriptor, path, kind), stats };
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/**
+ * Opens a file for reading; the caller closes it.
+ * @throws {LetoError} when it cannot be opened, or is a folder
+ */
+export function openUserFile(path: string, kind: FileKind): { descriptor: number; stats: Stats } {
+  let descriptor: number;
+  try {
+    descriptor = openSync(path, 'r');
+  } catch (error) {
+    throw unreadableError(path, kind, error);
+  }
+  const stats = fstatSync(descriptor);
+  if (!stats.isDirectory()) return { descriptor, stats };
+  closeSync(descriptor);
+  throw unreadableError(path, kind, { code: 'EISDIR' });
+}
+
+/** @throws {LetoError} when the file cannot be read, or is too large */
+export function readToEnd(descriptor: number, path: string, kind: FileKind): Buffer {
+  const chunks: Buffer[] = [];
+  const chunk = Buffer.alloc(chunkBytes);
+  for (let total = 0; total <= kind.bytesMax; ) {
+    let count = 0;
+    try {
+      count = readSync(descriptor, chunk);
+    } catch (error) {
+      // Windows reports the end of a pipe as an error.
+      if (codeOf(error) !== 'EOF') throw unreadableError(path, kind, error);
+    }
+    if (count === 0) return Buffer.concat(chunks);
+    chunks.push(Buffer.from(chunk.subarray(0, count)));
+    total += count;
+  }
+  throw tooLargeError(path, kind);
+}
+
+/** Returns the bytes that a text has in a file of this encoding. */
+export function encodeAs(text: string, encoding: TextEncoding): Buffer {
+  return encoding === 'utf-16be'
+    ? Buffer.from(text, 'utf16le').swap16()
+    : Buffer.from(text, encoding);
+}
+
+/** `problem` completes the sentence "<label> <path> ...". */
+export function fileError(path: string, { label, code }: FileKind, problem: string): LetoError {
+  return new LetoError(code, `${label} ${path} ${problem}`);
+}
+
+export function unreadableError(path: string, kind: FileKind, error: unknown): LetoError {
+  const code = codeOf(error);
+  return fileError(path, kind, `can't be read (${code})${adviceFor(path, code)}`);
+}
+
+function adviceFor(path: string, code: string): string {
+  if (code === 'EISDIR') return ': it is a folder; give a file';
+  if (code !== 'ENOENT') return '';
+  // Notepad and TextEdit add these endings, and Explorer and Finder hide them.
+  const saved = [`${path}.txt`, `${path}.rtf`].find((name) => existsSync(name));
+  return `: no such file${saved === undefined ? '' : `, but there is ${saved}`}`;
+}
+
+function tooLargeError(path: string, kind: FileKind): LetoError {
+  const problem = `is larger than ${kind.bytesMax / 1024 ** 2} MiB; check that it is the right file`;
+  return fileError(path, kind, problem);
+}

@@ -1,0 +1,84 @@
+/**
+ * Paths as users type them. A Unix shell expands `~`, but cmd.exe, Windows PowerShell, `-raftdir=~/x`, settings files
+ * and programs pass it on unchanged.
+ */
+
+import { readdirSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve, sep } from 'node:path';
+import { badOption } from '../../core/base/index.js';
+import { isClutter } from './clutter.js';
+
+export interface PathCare {
+  /** Receives the warning when the literal path is kept. The default is a warning of the process. */
+  readonly warn?: (message: string) => void;
+  /** True when a path holds something worth keeping. The default is a file, or a folder that is not empty. */
+  readonly isInUse?: (path: string) => boolean;
+}
+
+/** The spellings of the home folder in the common shells, alone or before a separator. */
+const homeForm = /^(?:~|\$HOME|\$\{HOME\}|\$env:USERPROFILE|%USERPROFILE%)(?=$|[\\/])/i;
+
+/**
+ * Expands a leading `~`, unless the literal path is in use: see `choosePath`. Other paths are returned unchanged,
+ * and so is the result of an earlier call.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function userPath(path: string, care: PathCare = {}): string {
+  return choosePath(path, expandHome(path), care);
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when the path needs a home folder, and this user has none */
+export function expandHome(path: string): string {
+  const [prefix] = homeForm.exec(path) ?? [];
+  if (prefix === undefined) return path;
+  const home = homeOfUser();
+  if (home === null) throw badOption(`this user has no home folder; write ${path} as a full path`);
+  return join(home, path.slice(prefix.length).replaceAll('\\', sep));
+}
+
+/** Returns null when this user has no home folder. */
+export function homeOfUser(): string | null {
+  try {
+    return homedir() || null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Chooses between the literal and the intended reading of a path. Releases took every path literally, so data may
+ * live in a folder named `~`. Leaving it silently would start a new, empty cluster.
+ * @throws {LetoError} LETO_BAD_OPTION when both are in use
+ */
+export function choosePath(literal: string, intended: string, care: PathCare = {}): string {
+  const { isInUse = holdsAnything } = care;
+  const [kept, other] = [resolve(literal), resolve(intended)];
+  if (kept === other) return intended;
+  if (isInUse(kept) && isInUse(other))
+    throw badOption(
+      `both "${kept}" and "${other}" are in use; write the full path of one of them, in quotes`,
+    );
+  return (
+    keepIfInUse(literal, `move it to "${other}", or write its full path in quotes`, care) ??
+    intended
+  );
+}
+
+/** Returns the full form of a literal path, after a warning that ends with `advice`. Null when it is not in use. */
+export function keepIfInUse(literal: string, advice: string, care: PathCare): string | null {
+  const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
+  const kept = resolve(literal);
+  if (!isInUse(kept)) return null;
+  warn(`using "${kept}", which already exists; ${advice}`);
+  return kept;
+}
+
+function holdsAnything(path: string): boolean {
+  try {
+    return !statSync(path).isDirectory() || !readdirSync(path).every(isClutter);
+  } catch (error) {
+    // What this user may not look into may well hold data.
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
+  }
+}

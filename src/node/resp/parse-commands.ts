@@ -1,0 +1,42 @@
+/**
+ * Parses array commands with redis-parser. Only whole, valid ones may be passed in: given a part of one the parser
+ * may wait forever, and given garbage it may throw or grow without bound. request-scanner.ts checks the bytes first.
+ */
+
+/// <reference path="./redis-parser.d.ts" />
+import Parser from 'redis-parser';
+import { assert, type ByteString } from '../../core/base/index.js';
+
+/** The words of a command. Null for an array with a negative count. */
+type Words = readonly ByteString[] | null;
+
+let parsed: Words[] = [];
+
+/** One parser serves all connections, because it keeps no state between whole commands. */
+const parser = new Parser({
+  returnBuffers: true,
+  stringNumbers: true,
+  returnReply: (words) => parsed.push(words as Words),
+  returnError: fail,
+  returnFatalError: fail,
+});
+
+/** Returns copies of the words of each command in bytes[from, to). */
+export function parseCommands(bytes: Buffer, from: number, to: number): readonly Words[] {
+  try {
+    parser.execute(Object.assign(bytes.subarray(from, to), { slice: copyWord }));
+    return parsed;
+  } finally {
+    parsed = [];
+    parser.reset();
+  }
+}
+
+/** The parser calls `slice` of its buffer for each word. A real slice would keep the whole chunk alive. */
+function copyWord(this: Buffer, from: number, to: number): ByteString {
+  return this.toString('latin1', from, to);
+}
+
+function fail(error: Error): void {
+  assert(false, error.message);
+}

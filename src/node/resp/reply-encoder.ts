@@ -1,0 +1,171 @@
+/**
+ * Encodes replies in RESP2 or RESP3. For the requests of our own clients see request-encoder.ts.
+ */
+
+import { assert, type ByteString, unreachable } from '../../core/base/index.js';
+import { arrayReply, okReply, type Reply } from '../../core/kv/index.js';
+import { replyBytesMax } from './reply-limits.js';
+
+/** The longest simple string or error, in chars. A longer one is truncated. */
+const lineLengthMax = 1024;
+/** Control characters, and chars that are no byte. */
+const unsafe = /[^ -~\x80-\xff]/;
+const allUnsafe = /[^ -~\x80-\xff]/g;
+/** Values beyond this size are encoded in pieces of this size. */
+const pieceBytesMax = 64 * 1024;
+
+/** The approximate size of an item's header and end in an array. */
+const itemBytes = 10;
+
+const tooLargeReply = '-ERR the reply is too large: ask for less at once\r\n';
+const ok = '+OK\r\n';
+const nulls = { 2: '$-1\r\n', 3: '_\r\n' } as const;
+const nullArrays = { 2: '*-1\r\n', 3: '_\r\n' } as const;
+const smallIntegers: readonly ByteString[] = Array.from(
+  { length: 1024 },
+  (_, value) => `:${value}\r\n`,
+);
+
+/**
+ * Returns a reply in RESP2 or RESP3, to be written as latin1. A reply beyond the size limit becomes
+ * an error: MGET can name one large value many times.
+ */
+export function encodeReply(reply: Reply, protocol: 2 | 3): ByteString {
+  const text = encode(reply, protocol);
+  return text.length <= replyBytesMax ? text : tooLargeReply;
+}
+
+/** Returns the approximate size of a reply, without encoding it. */
+export function sizeOfReply(reply: Reply): number {
+  switch (reply.type) {
+    case 'bulk':
+      return reply.bytes.length;
+    case 'array':
+      return sizeOfAll(reply.items);
+    case 'map':
+      return reply.pairs.reduce((sum, pair) => sum + sizeOfAll(pair), 0);
+    case 'simple':
+    case 'error':
+      return reply.text.length;
+    case 'integer':
+    case 'null':
+      return 0;
+    default:
+      return unreachable(reply);
+  }
+}
+
+function sizeOfAll(replies: readonly Reply[]): number {
+  return replies.reduce((sum, reply) => sum + itemBytes + sizeOfReply(reply), 0);
+}
+
+/**
+ * Encodes a large reply as `encodeReply` does, but only as far as the caller asks for more. So it
+ * takes neither one long turn nor a second copy of its values.
+ */
+export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<ByteString, void> {
+  if (sizeOfReply(reply) > replyBytesMax) {
+    yield tooLargeReply;
+  } else if (reply.type === 'array') {
+    const { header, items } = formOf(reply, protocol);
+    yield header;
+    for (const item of items) yield* encodeReplyPieces(item, protocol);
+  } else if (reply.type === 'bulk' && reply.bytes.length > pieceBytesMax) {
+    yield `$${reply.bytes.length}\r\n`;
+    for (let at = 0; at < reply.bytes.length; at += pieceBytesMax) {
+      yield reply.bytes.slice(at, at + pieceBytesMax);
+    }
+    yield '\r\n';
+  } else {
+    yield encode(reply, protocol);
+  }
+}
+
+function encode(reply: Reply, protocol: 2 | 3): ByteString {
+  switch (reply.type) {
+    case 'simple':
+      return reply === okReply ? ok : `+${escapeLine(reply.text)}\r\n`;
+    case 'error':
+      return `-${escapeLine(reply.text)}\r\n`;
+    case 'integer':
+      return encodeInteger(reply.value);
+    case 'bulk':
+      if (reply.resp3 && protocol === 3) return `,${reply.bytes}\r\n`;
+      return `$${reply.bytes.length}\r\n${reply.bytes}\r\n`;
+    case 'null':
+      return reply.replaces === 'array' ? nullArrays[protocol] : nulls[protocol];
+    case 'array': {
+      const { header, items } = formOf(reply, protocol);
+      return header + encodeAll(items, protocol);
+    }
+    case 'map': {
+      const header = protocol === 2 ? `*${2 * reply.pairs.length}` : `%${reply.pairs.length}`;
+      return `${header}\r\n${encodeAll(reply.pairs.flat(), protocol)}`;
+    }
+    default:
+      return unreachable(reply);
+  }
+}
+
+/** Returns the header and the items that an array has in a protocol. */
+function formOf(
+  { items, resp3 }: Extract<Reply, { readonly type: 'array' }>,
+  protocol: 2 | 3,
+): { readonly header: ByteString; readonly items: readonly Reply[] } {
+  switch (protocol === 3 ? resp3 : undefined) {
+    case undefined:
+      return { header: `*${items.length}\r\n`, items };
+    case 'set':
+      return { header: `~${items.length}\r\n`, items };
+    case 'push':
+      return { header: `>${items.length}\r\n`, items };
+    case 'pairs':
+      return { header: `*${items.length / 2}\r\n`, items: inPairs(items) };
+    case 'map': {
+      const keysAndValues = items.flatMap((item) => (item.type === 'array' ? item.items : item));
+      return { header: `%${items.length}\r\n`, items: keysAndValues };
+    }
+  }
+}
+
+function inPairs(items: readonly Reply[]): Reply[] {
+  const pairs: Reply[] = [];
+  for (let at = 0; at < items.length; at += 2) pairs.push(arrayReply(items.slice(at, at + 2)));
+  return pairs;
+}
+
+function encodeAll(replies: readonly Reply[], protocol: 2 | 3): ByteString {
+  let text = '';
+  for (const reply of replies) {
+    if (text.length > replyBytesMax) break;
+    text += encode(reply, protocol);
+  }
+  return text;
+}
+
+function encodeInteger(value: number | bigint): ByteString {
+  const small = smallIntegers[Number(value)];
+  if (small !== undefined) return small;
+  return `:${typeof value === 'number' && Number.isSafeInteger(value) ? value : toInt64(value)}\r\n`;
+}
+
+/**
+ * RESP has integers of 64 bits. Beyond them a counter of a stream wraps around, and the estimate of a forged HyperLogLog
+ * becomes the lowest integer, as in Redis.
+ */
+function toInt64(value: number | bigint): bigint {
+  if (typeof value === 'bigint') return BigInt.asIntN(64, value);
+  assert(Number.isInteger(value) || Math.abs(value) === Infinity, 'not an integer', value);
+  return Math.abs(value) < 2 ** 63 ? BigInt(value) : -(2n ** 63n);
+}
+
+/**
+ * A line may echo bytes from a client; a CR LF among them would start a reply of its own. They become blanks, as
+ * in Redis, and other control characters dots, since terminals would obey them.
+ */
+function escapeLine(text: string): string {
+  const line = text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)}...` : text;
+  // One search is cheap; few texts have anything to replace.
+  if (!unsafe.test(line)) return line;
+  return line.replace(allUnsafe, (char) => (char === '\r' || char === '\n' ? ' ' : '.'));
+}

@@ -1,0 +1,86 @@
+/**
+ * Makes replies of bytes that are whole and valid; reply-scanner.ts checks that before. redis-parser
+ * serves for requests alone, since it knows neither the types of RESP3 nor simple strings.
+ */
+
+import { assert, type ByteString } from '../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  doubleReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  nullArrayReply,
+  nullReply,
+  type Reply,
+} from '../../core/kv/index.js';
+import { carriageReturn } from './lines.js';
+
+/** Reads one reply after the other. */
+export class ReplyReader {
+  readonly #bytes: Buffer;
+  #at = 0;
+
+  constructor(bytes: Buffer) {
+    this.#bytes = bytes;
+  }
+
+  read(): Reply {
+    const type = String.fromCharCode(this.#bytes[this.#at] as number);
+    const line = this.#readLine();
+    const isNull = line.startsWith('-');
+    switch (type) {
+      case '+':
+        return { type: 'simple', text: line };
+      case '-':
+        return errorReply(line);
+      case ':':
+        return toInteger(line);
+      case '$':
+        return isNull ? nullReply : bulkReply(this.#readBytes(Number(line)));
+      case ',':
+        return doubleReply(line);
+      case '_':
+        return nullReply;
+      case '*':
+        return isNull ? nullArrayReply : arrayReply(this.#readItems(Number(line)));
+      case '~':
+        return arrayReply(this.#readItems(Number(line)), 'set');
+      default:
+        assert(type === '%', 'the scanner let an unknown type pass', type);
+        return mapReply(this.#readPairs(Number(line)));
+    }
+  }
+
+  /** Returns the line after its type. */
+  #readLine(): ByteString {
+    const end = this.#bytes.indexOf(carriageReturn, this.#at);
+    const line = this.#bytes.toString('latin1', this.#at + 1, end);
+    this.#at = end + 2;
+    return line;
+  }
+
+  #readBytes(length: number): ByteString {
+    const start = this.#at;
+    this.#at += length + 2;
+    return this.#bytes.toString('latin1', start, start + length);
+  }
+
+  #readItems(count: number): Reply[] {
+    const items: Reply[] = [];
+    for (let at = 0; at < count; at += 1) items.push(this.read());
+    return items;
+  }
+
+  #readPairs(count: number): [Reply, Reply][] {
+    const pairs: [Reply, Reply][] = [];
+    for (let at = 0; at < count; at += 1) pairs.push([this.read(), this.read()]);
+    return pairs;
+  }
+}
+
+function toInteger(digits: string): Reply {
+  const value = Number(digits);
+  return integerReply(Number.isSafeInteger(value) ? value : BigInt(digits));
+}

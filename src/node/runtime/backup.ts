@@ -1,0 +1,167 @@
+/**
+ * Backups of the data of nodes that are down, and new clusters from backups. A backup of a running
+ * member is `backupMember` in src/programs/cli; the file itself is in src/node/storage/backup.
+ */
+
+import { crc32cOfString, LetoError, toErrorData } from '../../core/base/index.js';
+import { entryFailure, StateMachine, StateMachineRestorer } from '../../core/kv/index.js';
+import { beforeLog, type Entry } from '../../core/raft/index.js';
+import {
+  type BackupHeader,
+  BackupReader,
+  BackupWriter,
+  type DataOptions,
+  restoreFolder,
+  type StateVisitor,
+  visitState,
+} from '../storage/index.js';
+
+const chunkBytesMax = 120 * 1024;
+
+/** Builds the state machine that a node would have once it has applied its whole log. */
+export class Replay implements StateVisitor {
+  readonly #restorer = new StateMachineRestorer();
+  #machine: StateMachine | null = null;
+
+  /** The state machine; an empty one when the folder holds neither a snapshot nor entries. */
+  get machine(): StateMachine {
+    this.#machine ??= new StateMachine();
+    return this.#machine;
+  }
+
+  takeChunk(data: string, isLast: boolean): void {
+    this.#restorer.take(data);
+    if (isLast) this.#machine = this.#restorer.finish();
+  }
+
+  /** It makes the calls that a node makes, so that it fails wherever the node would. */
+  takeEntry(entry: Entry): void {
+    const { machine } = this;
+    try {
+      machine.foreseeEntry(entry);
+      if (entry.kind === 'noop') machine.termBegins();
+      if (entry.kind === 'command') machine.apply(entry.data);
+    } catch (error) {
+      throw entryFailure(entry.index, machine.commandName, error);
+    }
+  }
+}
+
+/**
+ * Lets `fill` write a backup, and reads it back as a restore would. Only then does the file get its name, so a backup
+ * that fails leaves nothing and replaces nothing.
+ * @throws {LetoError} what `fill` throws; LETO_DATA_UNWRITABLE; LETO_DATA_DAMAGED when it does not restore
+ */
+export async function writeBackup(
+  file: string,
+  options: { readonly replaces: boolean },
+  fill: (writer: BackupWriter) => Promise<BackupHeader>,
+): Promise<{ readonly header: BackupHeader; readonly bytes: number }> {
+  const writer = await BackupWriter.create(file, options);
+  try {
+    const header = await fill(writer);
+    await writer.finish((path) => readBack(file, path));
+    return { header, bytes: writer.bytes };
+  } finally {
+    await writer.discard();
+  }
+}
+
+async function readBack(file: string, temporaryPath: string): Promise<void> {
+  try {
+    const backup = await BackupReader.open(temporaryPath);
+    await restoreState(backup).finally(() => backup.close());
+  } catch (error) {
+    const { code, message } = toErrorData(error);
+    if (code !== 'LETO_DATA_DAMAGED' && code !== 'LETO_DATA_FOREIGN') {
+      const reason = message.replace(temporaryPath, 'it').replace(/; check the name$/, '');
+      throw new LetoError(
+        code,
+        `${file} was not written, because it could not be checked: ${reason}`,
+      );
+    }
+    // The advice after the reason is for somebody who restores.
+    const [reason] = message.replace(temporaryPath, 'the file').split('; ');
+    const isNewer = code === 'LETO_DATA_FOREIGN';
+    const advice = isNewer
+      ? "take the backup with the node's own version of leto"
+      : 'check the disk, and try again or with another node';
+    throw new LetoError(
+      code,
+      `${file} was not written, because the backup does not restore: ${reason}; ${advice}`,
+    );
+  }
+}
+
+/**
+ * Writes the state in the data folder of a node that is down, and changes no byte there. It includes
+ * all entries of the log, also the last ones, which may not be committed, or those before `beforeIndex`.
+ * @throws {LetoError} as `leto -verify` does; LETO_DATA_UNWRITABLE; LETO_BAD_OPTION for the index
+ */
+export async function backupFolder(
+  folder: string,
+  writer: BackupWriter,
+  source: Pick<BackupHeader, 'takenAt' | 'writtenBy'>,
+  beforeIndex?: number,
+): Promise<BackupHeader> {
+  const replay = new Replay();
+  const end = await visitState(folder, replay, beforeIndex);
+  if (end.index === beforeLog) throw noState(folder);
+  const header = { ...end, ...source };
+  await writer.begin(header);
+  const slices = replay.machine.beginSnapshot();
+  for (let checksum = 0, isWhole = false; !isWhole; ) {
+    const { data, isLast } = slices.take(chunkBytesMax);
+    checksum = crc32cOfString(data, checksum);
+    await writer.add({ data, checksum, isLast });
+    isWhole = isLast;
+  }
+  return header;
+}
+
+/** What a backup holds. */
+export interface BackupContent extends BackupHeader {
+  readonly keys: number;
+}
+
+/**
+ * Creates the data of the first nodes of a new cluster from a backup, which is checked before: a folder
+ * for each that `nodesOf` returns, all of which are voters.
+ * @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED for the backup;
+ * LETO_DATA_UNWRITABLE for a folder, also when it holds data
+ */
+export async function restoreBackup(
+  file: string,
+  nodesOf: (backup: BackupHeader) => readonly Omit<DataOptions, 'isNew'>[],
+): Promise<BackupContent> {
+  const backup = await BackupReader.open(file);
+  try {
+    const keys = await countKeys(file, backup);
+    for (const node of nodesOf(backup.header)) await restoreFolder(node, backup);
+    return { ...backup.header, keys };
+  } finally {
+    await backup.close();
+  }
+}
+
+async function restoreState(backup: BackupReader): Promise<StateMachine> {
+  const restorer = new StateMachineRestorer();
+  for await (const { data } of backup.chunks()) restorer.take(data);
+  return restorer.finish();
+}
+
+async function countKeys(file: string, backup: BackupReader): Promise<number> {
+  try {
+    return (await restoreState(backup)).keyspace.size;
+  } catch (error) {
+    if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
+    // The state machine's advice is for a member of a cluster.
+    const advice = `use leto ${backup.header.writtenBy} or a later one`;
+    throw new LetoError(error.code, `${file} holds a snapshot of a newer version; ${advice}`);
+  }
+}
+
+function noState(folder: string): LetoError {
+  const message = `${folder} belongs to a node that has not written anything yet; choose another node`;
+  return new LetoError('LETO_NODE_STATE', message);
+}

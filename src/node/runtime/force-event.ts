@@ -1,0 +1,83 @@
+/**
+ * Single steps for a node whose clock is stopped: forces one event, then reports the resulting
+ * state. The choice of the next event is the supervisor's.
+ */
+
+import { unreachable } from '../../core/base/index.js';
+import { type ForcedEvent, heldShownMax, type StepReport } from '../../core/control/index.js';
+import type { Replica } from '../../core/replica/index.js';
+import type { FaultyTransport } from '../transport/index.js';
+import type { Driver } from './driver.js';
+
+/** The parts of a node that depend on time. */
+interface TimedParts {
+  readonly driver: Driver;
+  readonly replica: Replica;
+  readonly transport: FaultyTransport;
+  readonly counts: Pick<StepReport, 'sent' | 'received'>;
+}
+
+/**
+ * Forces the event, if any, and calls `onReport` when everything that follows from it is done.
+ * Messages that were posted to the node before the call have arrived by then. An election timer expires
+ * at once, since a pause may follow.
+ */
+export function forceEvent(
+  timed: TimedParts,
+  event: ForcedEvent | null,
+  onReport: (report: StepReport) => void,
+): void {
+  if (event?.type === 'electionTimeout') timed.driver.electionTimeout();
+  setImmediate(() => {
+    if (event && event.type !== 'electionTimeout') inject(timed, event);
+    timed.driver.whenIdle(() => onReport(stepReportOf(timed)));
+  });
+}
+
+function inject(timed: TimedParts, event: Exclude<ForcedEvent, { type: 'electionTimeout' }>): void {
+  switch (event.type) {
+    case 'message': {
+      const message = timed.driver.held.take(event.number);
+      if (message) timed.driver.deliver(message);
+      break;
+    }
+    case 'lose':
+      timed.driver.held.take(event.number);
+      break;
+    case 'delay': {
+      const message = timed.driver.held.take(event.number);
+      if (message) timed.driver.held.add(message);
+      break;
+    }
+    case 'timer':
+      fireNextTimer(timed);
+      break;
+    default:
+      unreachable(event);
+  }
+}
+
+/** Fires the earliest timer; a delayed message on a slow link counts as a timer of its own. */
+function fireNextTimer({ driver, replica, transport }: TimedParts): void {
+  if (transport.nextDueMs <= replica.nextDeadlineMs) transport.deliverNext();
+  else driver.tick();
+}
+
+/** The time at which the next timer of the node expires, on the cluster's clock. */
+export function nextTimerAtMs({
+  replica,
+  transport,
+}: Pick<TimedParts, 'replica' | 'transport'>): number {
+  return Math.min(transport.nextDueMs, replica.nextDeadlineMs);
+}
+
+function stepReportOf({ driver, replica, transport, counts }: TimedParts): StepReport {
+  return {
+    role: replica.raftState.role,
+    term: replica.raftState.currentTerm,
+    held: driver.held.first(heldShownMax),
+    nextTimerAtMs: nextTimerAtMs({ replica, transport }),
+    sent: counts.sent,
+    received: counts.received,
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * A cluster's state at one log index, restored in this process from the chunks of a backup. It answers the reads of an
+ * export as a server would in which nothing changes, not even the time.
+ */
+
+import { setImmediate } from 'node:timers/promises';
+import {
+  assertPresent,
+  type ByteString,
+  crc32cOfString,
+  LetoError,
+} from '../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  databaseCount,
+  errorReply,
+  findCommand,
+  hasRightArity,
+  okReply,
+  type Reply,
+  type StateMachine,
+  StateMachineRestorer,
+  unknownCommand,
+  wrongArity,
+} from '../../core/kv/index.js';
+import type { SnapshotChunk } from '../../core/raft/index.js';
+
+export class FrozenState {
+  readonly label: string;
+  #restorer = new StateMachineRestorer();
+  #checksum = 0;
+  #machine: StateMachine | null = null;
+  #dateAheadMs = 0;
+  #database = 0;
+
+  constructor(label: string) {
+    this.label = label;
+  }
+
+  /** Starts over. */
+  async begin(): Promise<void> {
+    this.#restorer = new StateMachineRestorer();
+    this.#checksum = 0;
+  }
+
+  /** @throws {LetoError} LETO_DATA_DAMAGED; LETO_DATA_FOREIGN for the snapshot of a newer version */
+  async add({ data, checksum, isLast }: Omit<SnapshotChunk, 'number'>): Promise<void> {
+    this.#checksum = crc32cOfString(data, this.#checksum);
+    if (this.#checksum !== checksum)
+      throw new LetoError('LETO_DATA_DAMAGED', 'the snapshot fails its checksum; try another node');
+    this.#restorer.take(data);
+    if (!isLast) return;
+    this.#machine = this.#restorer.finish();
+    // Only then is DBSIZE exact.
+    const { keyspace } = this.#machine;
+    while ((keyspace.nextDeadlineMs ?? Number.POSITIVE_INFINITY) <= keyspace.logTimeMs)
+      keyspace.removeExpired();
+  }
+
+  /** Gives log time its dates. Where a node does not tell `logStartMs`, the last entry counts as made at `takenMs`. */
+  setDate(logStartMs: number | null, takenMs: number): void {
+    this.#dateAheadMs = logStartMs ?? takenMs - this.#restored.logTimeMs;
+  }
+
+  async askAll(commands: readonly (readonly ByteString[])[]): Promise<Reply[]> {
+    // Lets the process notice signals.
+    await setImmediate();
+    return commands.map(([name = '', ...args]) => this.#answer(name, args));
+  }
+
+  get #restored(): StateMachine {
+    return assertPresent(this.#machine, 'the snapshot is complete');
+  }
+
+  #answer(name: ByteString, args: readonly ByteString[]): Reply {
+    const machine = this.#restored;
+    if (name === 'TIME') {
+      const dateMs = machine.logTimeMs + this.#dateAheadMs;
+      const parts = [Math.floor(dateMs / 1000), (dateMs % 1000) * 1000];
+      return arrayReply(parts.map((part) => bulkReply(`${part}`)));
+    }
+    if (name === 'SELECT') {
+      if (Number(args[0]) >= databaseCount) return errorReply('ERR DB index is out of range');
+      this.#database = Number(args[0]);
+      return okReply;
+    }
+    const spec = findCommand(name);
+    if (!spec) return unknownCommand(name, []);
+    if (!hasRightArity(spec.arity, args.length)) return wrongArity(spec.name);
+    const command = { spec, args, database: this.#database };
+    // FUNCTION LIST belongs to a command that writes.
+    if (spec.kind !== 'read') return machine.run(command);
+    return machine.read(command, machine.logTimeMs, this.#dateAheadMs);
+  }
+}

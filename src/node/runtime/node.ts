@@ -1,0 +1,483 @@
+/**
+ * One life of a node: connects a Replica, which makes all decisions, to the parts that carry them
+ * out (disk, peers, clients, clock). It decides nothing itself.
+ */
+
+import type { MessagePort } from 'node:worker_threads';
+import { assertPresent, type LetoError, unreachable } from '../../core/base/index.js';
+import {
+  type Address,
+  type ClusterClock,
+  ClusterCounters,
+  type ClusterRows,
+  type FromNode,
+  formatAddress,
+  type Ledger,
+  memoryBudget,
+  type NodePorts,
+  type NodeSettings,
+  type NodeStatus,
+  type ToNode,
+  toNodeStatus,
+} from '../../core/control/index.js';
+import {
+  type AdminOutcome,
+  beforeLog,
+  bestTransferTarget,
+  type Entry,
+  type NodeId,
+  noTerm,
+  type Persist,
+  type RaftEvent,
+} from '../../core/raft/index.js';
+import {
+  type AdminAnswer,
+  defaultReplicaOptions,
+  type Effects,
+  Replica,
+  type ReplicaOptions,
+} from '../../core/replica/index.js';
+import {
+  describeEntry,
+  LedgerWriter,
+  RowWriter,
+  toNodeReport,
+} from '../../core/telemetry/index.js';
+import {
+  answerRequests,
+  ClientService,
+  type HttpModules,
+  HttpServer,
+  Metrics,
+  type NodeAdminRequest,
+  type NodeObserver,
+  type NodeRequest,
+  RespServer,
+} from '../server/index.js';
+import { DiskClient } from '../storage/index.js';
+import type { HistoryClaim } from '../transport/index.js';
+import { answerQuestion } from './answer-question.js';
+import { Driver, type EffectHandlers } from './driver.js';
+import { forceEvent, nextTimerAtMs } from './force-event.js';
+import { HeldMessages } from './held-messages.js';
+import { IdleCollector } from './idle-collector.js';
+import { openPeerNetwork, type PeerNetwork } from './peer-network.js';
+import { eventNowMs } from './real-time.js';
+import { type Recovered, recover } from './recover.js';
+import { ClientWatch } from './telemetry/client-watch.js';
+import { NodeTelemetry } from './telemetry/node-telemetry.js';
+
+/** How long a stop waits for its snapshot, in real time. An unfinished one is dropped at the next start. */
+const stopSnapshotMsMax = 2000;
+
+interface NodeOptions {
+  readonly post: (message: FromNode) => void;
+  /** Called when the disk fails; the node confirms nothing after that. */
+  readonly onDiskFailed: (error: LetoError) => void;
+  readonly observer?: NodeObserver;
+  /** Shared by all nodes of a cluster in one process. */
+  readonly counters?: ClusterCounters;
+  /** Only a supervisor reads the rows and the ledger, so a node without one has neither. */
+  readonly rows?: ClusterRows | null;
+  readonly ledger?: Ledger;
+  readonly clock: ClusterClock;
+  /** What `loadHttp` returned. Null for a node that serves no HTTP. */
+  readonly http: HttpModules | null;
+}
+
+/**
+ * Starts a node whose disk thread is at the other end of `diskPort`; resolves when it serves clients.
+ * @throws {LetoError} the disk's error, or LETO_PORT_TAKEN when a port is taken
+ */
+export async function startNode(
+  settings: NodeSettings,
+  diskPort: MessagePort,
+  options: NodeOptions,
+): Promise<Node> {
+  const disk = new DiskClient(diskPort, options.onDiskFailed);
+  const node = new Node(settings, disk, await recover(disk), options);
+  try {
+    await node.start();
+    return node;
+  } catch (error) {
+    await node.stop();
+    throw error;
+  }
+}
+
+export class Node {
+  /** All parts read it whenever they need it, so that `protect` can change it. */
+  readonly #settings: NodeSettings;
+  readonly #post: (message: FromNode) => void;
+  readonly #disk: DiskClient;
+  readonly #clock: ClusterClock;
+  readonly #replica: Replica;
+  readonly #driver: Driver;
+  readonly #clients: ClientService;
+  readonly #server: RespServer;
+  readonly #http: HttpServer | null;
+  /** Null on a node that serves no HTTP. */
+  readonly #metrics: Metrics | null;
+  readonly #telemetry: NodeTelemetry;
+  readonly #ledgerWriter: LedgerWriter | null;
+  readonly #rowWriter: RowWriter | null;
+  readonly #idleCollector = new IdleCollector();
+  #network: PeerNetwork | null = null;
+  #ports: NodePorts = { respPort: 0, raftPort: null, httpPort: null };
+
+  constructor(
+    settings: NodeSettings,
+    disk: DiskClient,
+    recovered: Recovered,
+    options: NodeOptions,
+  ) {
+    const { post, observer, clock, rows, ledger, http, counters = new ClusterCounters() } = options;
+    this.#settings = { ...settings };
+    this.#disk = disk;
+    this.#post = post;
+    this.#clock = clock;
+    this.#replica = new Replica(
+      toReplicaOptions(settings),
+      recovered.durable,
+      this.#clock.nowMs,
+      recovered.machine,
+    );
+    const clientWatch = new ClientWatch(post, this.#replica, settings.hideValues);
+    this.#telemetry = new NodeTelemetry(
+      post,
+      () => this.#report(),
+      observer,
+      counters,
+      clientWatch,
+    );
+    const { raftState } = this.#replica;
+    const describe = (entry: Entry) => describeEntry(entry, settings.hideValues);
+    this.#ledgerWriter = ledger ? new LedgerWriter(ledger, raftState, eventNowMs, describe) : null;
+    this.#rowWriter = rows ? new RowWriter(rows) : null;
+    disk.onShortage = () =>
+      this.#telemetry.warn('the disk waits: too many files are open; raise ulimit -n');
+    this.#clients = this.#newClientService();
+    this.#server = new RespServer(this.#clients);
+    this.#metrics = http && new Metrics(this.#clients, http);
+    this.#http = http && this.#newHttpServer(http);
+    const held = new HeldMessages(
+      () => counters.takeArrival(),
+      () => this.#telemetry.heldNotice.messageHeld(),
+    );
+    this.#driver = this.#newDriver(held);
+  }
+
+  #newClientService(): ClientService {
+    return new ClientService({
+      settings: this.#settings,
+      replica: this.#replica,
+      clock: this.#clock,
+      submit: (command) => this.#submit(command),
+      promptly: (submitAll) => this.#driver.promptly(submitAll),
+      admin: (request) => this.#driver.admin(request),
+      readSnapshotChunk: (snapshotIndex, number) => {
+        this.#driver.snapshotRead();
+        return this.#disk.readSnapshotChunk(snapshotIndex, number);
+      },
+      warn: (reason) => this.#telemetry.warn(reason),
+      observer: this.#telemetry,
+      raftCounters: this.#telemetry,
+      sendToPeers: (publications) => this.#network?.transport.send(publications),
+    });
+  }
+
+  #newHttpServer(modules: HttpModules): HttpServer {
+    return new HttpServer(this.#clients, {
+      modules,
+      port: assertPresent(this.#settings.httpPort, 'HTTP was loaded without a port for it'),
+      status: () => this.#status(),
+      metrics: async () => (await this.#metrics?.text()) ?? '',
+    });
+  }
+
+  #submit(request: NodeRequest): void {
+    this.#metrics?.requestSubmitted(request);
+    this.#telemetry.clientWatch.requestSubmitted(request);
+    this.#driver.request(request);
+  }
+
+  #newDriver(held: HeldMessages): Driver {
+    const disk = this.#disk;
+    const handlers: EffectHandlers = {
+      turnTaken: (effects) => this.#turnTaken(effects),
+      persist: (persist: Persist, onPersisted) =>
+        disk.persist(
+          persist,
+          this.#telemetry.timedSync((ms) => {
+            this.#metrics?.observeSync(ms);
+            this.#driver.promptly(onPersisted);
+          }),
+        ),
+      send: (messages) => this.#network?.transport.send(messages),
+      answer: (answers) => {
+        this.#metrics?.requestsAnswered(answers);
+        answerRequests(answers);
+        this.#telemetry.clientWatch.requestsAnswered(answers);
+      },
+      answerAdmin: (answers) => settleAdminRequests(answers),
+      readChunk: ({ snapshotIndex, number }, onRead) => {
+        // The DiskClient reports a failed disk itself, which ends the node.
+        disk.readSnapshotChunk(snapshotIndex, number).then(onRead, () => {});
+      },
+      turnEnded: () => this.#turnEnded(),
+    };
+    return new Driver(this.#replica, this.#clock, held, handlers, this.#settings.trustClocks);
+  }
+
+  /**
+   * Opens all ports and begins to serve peers and clients.
+   * @throws {LetoError} as `listen` in `transport` does: LETO_PORT_TAKEN, for example
+   */
+  async start(): Promise<void> {
+    const respPort = await this.#server.listen();
+    const httpPort = (await this.#http?.listen()) ?? null;
+    // The network comes last, since it announces the client ports to the peers.
+    this.#network = await this.#openNetwork({ respPort, httpPort });
+    this.#ports = { respPort, raftPort: this.#network.raftPort, httpPort };
+    this.#network.updateConfiguration(this.#replica.raftState.configuration);
+    this.#rowWriter?.write(this.#replica.raftState);
+    this.#driver.start();
+    const { id, advertised } = this.#settings;
+    if (advertised) this.#driver.nodeAddress(id, formatAddress(advertised.raft));
+    this.#post({ type: 'running', ...this.#ports });
+    this.#telemetry.start();
+  }
+
+  #openNetwork(clientPorts: Omit<NodePorts, 'raftPort'>): Promise<PeerNetwork> {
+    return openPeerNetwork({
+      settings: this.#settings,
+      clock: this.#clock,
+      telemetry: this.#telemetry,
+      clientPorts,
+      clientAddresses: {
+        resp: this.#clients.addresses,
+        http: this.#http?.addresses ?? new Map(),
+      },
+      historyClaim: () => this.#historyClaim,
+      clients: this.#clients,
+      replica: this.#replica,
+      onMessage: (message) => {
+        if (message.type === 'Publish') {
+          this.#clients.subscriptions.deliver(message);
+          return;
+        }
+        this.#telemetry.messageReceived(message);
+        this.#driver.promptly(() => this.#driver.message(message));
+      },
+      onPeerLost: (peer) => this.#driver.peerLost(peer),
+      onPeerHello: (peer, address, ruleSetMax) => {
+        this.#driver.nodeAddress(peer, address);
+        this.#driver.peerRuleSet(peer, ruleSetMax);
+      },
+    });
+  }
+
+  /** The addresses at which the members, including this node, are known to serve clients. */
+  get clientAddresses(): ReadonlyMap<NodeId, Address> {
+    return this.#clients.addresses;
+  }
+
+  /** True when the node has neither a term nor a log: it has never heard of a cluster. */
+  get isBlank(): boolean {
+    return this.#historyClaim.isBlank;
+  }
+
+  /**
+   * Uses another password and other certificates from now on. Open connections stay, and TLS is
+   * neither switched on nor off.
+   */
+  protect(protection: Pick<NodeSettings, 'password' | 'passwordAlias' | 'tls'>): void {
+    Object.assign(this.#settings, protection);
+    for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
+  }
+
+  /** Looks for members also at these Raft addresses, which another member named. */
+  lookForMembers(addresses: ReadonlyMap<NodeId, Address>): void {
+    this.#network?.lookForMembers(addresses);
+  }
+
+  handle(message: Exclude<ToNode<MessagePort>, { type: 'pause' | 'stop' }>): void {
+    switch (message.type) {
+      case 'link':
+        this.#network?.link(message);
+        break;
+      case 'peerAddress':
+        this.#clients.addresses.set(message.peer, message.resp);
+        if (message.http) this.#http?.addresses.set(message.peer, message.http);
+        this.#network?.link(message);
+        break;
+      case 'linkFaults':
+        this.#network?.transport.setFaults(new Map(message.links.map((link) => [link.to, link])));
+        this.#post({ type: 'linkFaultsObeyed', number: message.number });
+        break;
+      case 'admin':
+        this.#handleAdmin(message);
+        break;
+      case 'clockChanged':
+        this.#driver.clockChanged();
+        this.#network?.transport.clockChanged();
+        break;
+      case 'forceEvent':
+        this.#forceEvent(message);
+        break;
+      case 'question':
+        void this.#answer(message);
+        break;
+      case 'watch':
+        this.#telemetry.watch(message.isWatched);
+        break;
+      default:
+        unreachable(message);
+    }
+  }
+
+  #handleAdmin({ number, command }: Extract<ToNode<MessagePort>, { type: 'admin' }>): void {
+    const settle = (outcome: AdminOutcome) =>
+      this.#post({ type: 'adminAnswered', number, outcome });
+    const request: NodeAdminRequest = { command, settle };
+    this.#driver.admin(request);
+  }
+
+  #forceEvent({ number, event }: Extract<ToNode<MessagePort>, { type: 'forceEvent' }>): void {
+    const { transport } = assertPresent(this.#network, 'the node has not started');
+    const [driver, replica] = [this.#driver, this.#replica];
+    const timed = { driver, replica, transport, counts: this.#telemetry.counts };
+    forceEvent(timed, event, (report) => this.#post({ type: 'stepReport', number, report }));
+  }
+
+  async #answer({ number, question }: Extract<ToNode<MessagePort>, { type: 'question' }>) {
+    const answer = await answerQuestion(this.#replica, question, this.#settings.hideValues);
+    this.#post({ type: 'questionAnswered', number, answer });
+  }
+
+  /**
+   * Prepares a graceful stop: a leader transfers its leadership (3.10), and clients get the answers to what is
+   * under way. Does nothing while the clock is stopped.
+   */
+  async handOver(): Promise<void> {
+    if (this.#clock.isStopped) return;
+    this.#server.stopListening();
+    this.#http?.stopListening();
+    const target = bestTransferTarget(this.#replica.raftState);
+    if (target !== null) await this.#transferTo(target);
+    await Promise.all([this.#server.finishRequests(), this.#http?.untilClientsLeave()]);
+  }
+
+  /** Resolves when the clients have had time to move to the new leader. */
+  async #transferTo(target: NodeId): Promise<void> {
+    await new Promise<void>((resolve) => {
+      const request: NodeAdminRequest = {
+        command: { type: 'transfer', target },
+        settle: () => resolve(),
+      };
+      this.#driver.admin(request);
+    });
+    await Promise.all([this.#server.untilClientsLeave(), this.#http?.untilClientsLeave()]);
+  }
+
+  /** Prepares a graceful stop: takes a snapshot if the log is long, so that the next start has little to apply. */
+  async shortenLog(): Promise<void> {
+    if (!this.#replica.wantsSnapshotAtStop) return;
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, stopSnapshotMsMax);
+      const settle = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+      const request: NodeAdminRequest = { command: { type: 'snapshot' }, settle };
+      this.#driver.admin(request);
+    });
+  }
+
+  async stop(): Promise<void> {
+    this.#driver.stop();
+    this.#telemetry.stop();
+    this.#idleCollector.stop();
+    await Promise.all([this.#server.close(), this.#http?.close(), this.#network?.close()]);
+    await this.#disk.close();
+  }
+
+  #turnTaken(effects: Effects): void {
+    const { raftState } = this.#replica;
+    this.#ledgerWriter?.turnTaken(this.#replica, effects);
+    this.#rowWriter?.write(raftState);
+    this.#telemetry.turnTaken(raftState, effects);
+    if (effects.events.length > 0) this.#follow(effects.events);
+  }
+
+  #follow(events: readonly RaftEvent[]): void {
+    if (events.some(({ type }) => type === 'configurationChanged')) {
+      this.#network?.updateConfiguration(this.#replica.raftState.configuration);
+    }
+    if (events.some(({ type }) => type === 'steppedDown')) this.#clients.leadershipLost();
+  }
+
+  #turnEnded(): void {
+    this.#clients.turnEnded();
+    this.#telemetry.turnEnded(this.#replica.raftState);
+    if (this.#clock.isStopped && this.#network) {
+      const timed = { replica: this.#replica, transport: this.#network.transport };
+      this.#telemetry.heldNotice.nextTimerIsAt(nextTimerAtMs(timed));
+    }
+  }
+
+  /** The claim that static members without data wait for; a running node awaits none itself. */
+  get #historyClaim(): HistoryClaim {
+    const { currentTerm, log } = this.#replica.raftState;
+    return {
+      isBlank: currentTerm === noTerm && log.lastIndex === beforeLog,
+      isAwaitingClaim: false,
+    };
+  }
+
+  #status(): NodeStatus {
+    const { id, host, dataDir } = this.#settings;
+    const { startedAtMs, uptimeMs } = this.#clients;
+    const lives = { state: 'running', error: null, startedAtMs, report: this.#report() } as const;
+    return toNodeStatus({ id, host, dataDir, ...this.#ports, ...lives }, startedAtMs + uptimeMs);
+  }
+
+  #report() {
+    const { store, sessions } = this.#replica.machine;
+    return toNodeReport(this.#replica.raftState, {
+      keys: store.size,
+      usedBytes: store.usedBytes,
+      clients: this.#clients.connections.size,
+      sessions: sessions.size,
+      syncMsP99: this.#telemetry.syncMsP99,
+    });
+  }
+}
+
+function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
+  const { id, prngSeed, maxMemoryBytes } = settings;
+  const { preVote, checkQuorum, fastFailover, campaignsFirst } = settings;
+  const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = settings;
+  return {
+    ...defaultReplicaOptions,
+    id,
+    prngSeed,
+    electionTimeoutMsMin,
+    electionTimeoutMsMax,
+    heartbeatIntervalMs,
+    preVote,
+    checkQuorum,
+    fastFailover,
+    campaignsFirst,
+    ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
+    ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
+    maxMemoryBytes,
+    logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
+    // Only a node without a supervisor advertises its addresses.
+    peersRunSameVersion: !settings.advertised,
+  };
+}
+
+function settleAdminRequests(answers: readonly AdminAnswer[]): void {
+  for (const { request, outcome } of answers) (request as NodeAdminRequest).settle(outcome);
+}

@@ -1,0 +1,216 @@
+/**
+ * Connects a node to its peers, over MessagePorts or TCP, with link faults on top. Without a
+ * supervisor, peer addresses come from the configuration and from the peers' hellos: see
+ * MemberLinks. The protocols themselves are in `transport`.
+ */
+
+import type { MessagePort } from 'node:worker_threads';
+import { Prng } from '../../core/base/index.js';
+import {
+  type Address,
+  type ClusterClock,
+  formatAddress,
+  type NodePorts,
+  type NodeSettings,
+  type ToNode,
+} from '../../core/control/index.js';
+import { firstRuleSet } from '../../core/kv/index.js';
+import type { Configuration, NodeId } from '../../core/raft/index.js';
+import type { Replica } from '../../core/replica/index.js';
+import { type ClientService, healthCheckIntervalMs } from '../server/index.js';
+import {
+  type DigestReport,
+  FaultyTransport,
+  type HistoryClaim,
+  isOfRaft,
+  type PeerMessage,
+  PortTransport,
+  type TcpHandlers,
+  TcpTransport,
+  type Transport,
+} from '../transport/index.js';
+import { type ClientAddresses, MemberLinks } from './member-links.js';
+import { comparisonIntervalMs, StateComparison } from './state-comparison.js';
+import { toTcpOptions } from './tcp-options.js';
+import type { NodeTelemetry } from './telemetry/node-telemetry.js';
+import { UnreachedMembers } from './unreached-members.js';
+
+type LinkMessage = Extract<ToNode<MessagePort>, { type: 'link' | 'peerAddress' }>;
+
+/** The interval at which the links to the members are looked at. */
+const reachCheckIntervalMs = 1000;
+
+interface PeerNetworkOptions {
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  readonly clock: ClusterClock;
+  readonly telemetry: NodeTelemetry;
+  /** The ports on which this node serves clients; the node announces them to its peers. */
+  readonly clientPorts: Omit<NodePorts, 'raftPort'>;
+  /** The addresses at which the members serve clients, updated here from the peers' hellos. */
+  readonly clientAddresses: ClientAddresses;
+  /** It is told who was heard and who was lost, for what it says to clients about the members. */
+  readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
+  /** Called for every hello to a peer. */
+  historyClaim(): HistoryClaim;
+  onMessage(message: Exclude<PeerMessage, DigestReport>): void;
+  onPeerLost(peer: NodeId): void;
+  /** Called with the Raft address and the rule set that a peer announced; null when it has disconnected. */
+  onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
+}
+
+export interface PeerNetwork {
+  readonly transport: FaultyTransport;
+  /** Null when peers are connected by MessagePorts. */
+  readonly raftPort: number | null;
+  /** False for a peer that may run a release which neither sends digests nor can read them. */
+  knowsDigests(peer: NodeId): boolean;
+  /** True while the connection to such a peer is open. */
+  isLinkedToOlder(peer: NodeId): boolean;
+  /** Connects to a peer by the port or address that the supervisor sent. */
+  link(message: LinkMessage): void;
+  /** Links the members of the configuration in force, when no supervisor does. */
+  updateConfiguration(configuration: Configuration): void;
+  /** Looks for members also at these Raft addresses, which another member named. */
+  lookForMembers(addresses: ReadonlyMap<NodeId, Address>): void;
+  /** Must be called when the certificates in the settings have changed. */
+  renewCertificates(): void;
+  close(): Promise<void>;
+}
+
+/** @throws {LetoError} as `TcpTransport.listen` does: LETO_PORT_TAKEN, for example */
+export async function openPeerNetwork(options: PeerNetworkOptions): Promise<PeerNetwork> {
+  const { settings, replica, telemetry, clients } = options;
+  const comparison = new StateComparison(replica, (message) => telemetry.warn(message));
+  const onMessage = (message: PeerMessage) => {
+    clients.health.heard(message);
+    if (message.type === 'Digests') comparison.hear(message);
+    else options.onMessage(message);
+  };
+  const open = settings.transport === 'tcp' ? openTcp : openPorts;
+  const network = await open(options, onMessage);
+  const timer = setInterval(
+    () => network.transport.sendAside(comparison.reports(network.knowsDigests)),
+    comparisonIntervalMs,
+  );
+  const healthTimer = setInterval(
+    () => clients.checkHealth(network.isLinkedToOlder),
+    healthCheckIntervalMs,
+  );
+  return {
+    ...network,
+    close: () => {
+      clearInterval(timer);
+      clearInterval(healthTimer);
+      return network.close();
+    },
+  };
+}
+
+type OnMessage = TcpHandlers['onMessage'];
+
+function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerNetwork {
+  const ports = new PortTransport(options.settings.id, {
+    onMessage,
+    onPeerLost: (peer) => handlePeerLost(options, transport, peer),
+  });
+  const transport = withFaults(options, ports);
+  return {
+    transport,
+    raftPort: null,
+    knowsDigests: () => true,
+    isLinkedToOlder: () => false,
+    link: (message) => {
+      if (message.type === 'link') ports.link(message.peer, message.port);
+    },
+    updateConfiguration: () => {},
+    lookForMembers: () => {},
+    renewCertificates: () => {},
+    close: () => transport.close(),
+  };
+}
+
+async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promise<PeerNetwork> {
+  const { settings, replica, telemetry, clientPorts, clientAddresses, historyClaim } = options;
+  // Peers may connect as soon as the port is open, before `listen` has returned.
+  let links: MemberLinks | null = null;
+  let transport: FaultyTransport | null = null;
+  const newerPeers = new Set<NodeId>();
+  // The nodes of a supervisor run the same version, and announce none.
+  const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
+  const handlers: TcpHandlers = {
+    onMessage,
+    onPeerLost: (peer) => handlePeerLost(options, transport, peer),
+    onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
+      links?.handlePeerConnected(peer, addresses);
+      if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
+      else newerPeers.delete(peer);
+      options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
+      telemetry.peerConnected(peer);
+    },
+    onPeerDisconnected: (peer) => {
+      newerPeers.delete(peer);
+      options.onPeerHello(peer, null, null);
+    },
+    onPeerUnreachable: (reason) => telemetry.warn(reason),
+  };
+  const tcp = await TcpTransport.listen(
+    toTcpOptions(settings, clientPorts, historyClaim, () => replica.machine.keyspace.rules.number),
+    handlers,
+  );
+  const memberLinks = new MemberLinks(settings.id, tcp, clientAddresses);
+  links = memberLinks;
+  const faulty = withFaults(options, tcp);
+  transport = faulty;
+  const stopChecking = checkReach(options, memberLinks);
+  return {
+    transport: faulty,
+    raftPort: tcp.port,
+    knowsDigests,
+    isLinkedToOlder: (peer) => !knowsDigests(peer) && tcp.isLinked(peer),
+    link: (message) => {
+      if (message.type === 'peerAddress' && message.raft) tcp.link(message.peer, message.raft);
+    },
+    updateConfiguration: (configuration) => memberLinks.updateConfiguration(configuration),
+    lookForMembers: (addresses) => memberLinks.handleNamedAddresses(addresses),
+    renewCertificates: () => tcp.renewCertificates(),
+    close: () => {
+      stopChecking();
+      return faulty.close();
+    },
+  };
+}
+
+/** Warns about members that cannot be reached. Returns a function that stops the checks. */
+function checkReach({ telemetry, replica }: PeerNetworkOptions, links: MemberLinks): () => void {
+  const unreached = new UnreachedMembers();
+  const timer = setInterval(() => {
+    const hasLeader = replica.raftState.leaderId !== null;
+    const reason = unreached.check(performance.now(), links.members, hasLeader);
+    if (reason !== null) telemetry.warn(reason);
+  }, reachCheckIntervalMs);
+  return () => clearInterval(timer);
+}
+
+/** Reports a lost peer, except across a cut link: real networks would not deliver the close. */
+function handlePeerLost(
+  { telemetry, clients, onPeerLost }: PeerNetworkOptions,
+  transport: FaultyTransport | null,
+  peer: NodeId,
+): void {
+  if (!transport?.isCut(peer)) {
+    clients.health.lost(peer);
+    onPeerLost(peer);
+  }
+  telemetry.peerLost(peer);
+}
+
+function withFaults(
+  { settings, clock, telemetry }: PeerNetworkOptions,
+  inner: Transport,
+): FaultyTransport {
+  const prng = new Prng(settings.prngSeed);
+  return new FaultyTransport(telemetry.counted(inner), clock, prng, (message, isLost) => {
+    if (isOfRaft(message)) telemetry.messageSent(message, isLost);
+  });
+}

@@ -1,0 +1,32 @@
+/**
+ * Loads the state with which a life begins: the log, and the state machine of the snapshot in
+ * force.
+ */
+
+import { assertPresent } from '../../core/base/index.js';
+import { type StateMachine, StateMachineRestorer } from '../../core/kv/index.js';
+import type { DurableState } from '../../core/raft/index.js';
+import type { DiskClient } from '../storage/index.js';
+
+export interface Recovered {
+  readonly durable: DurableState;
+  /** Undefined when there is no snapshot yet. */
+  readonly machine: StateMachine | undefined;
+}
+
+/** @throws {LetoError} the disk thread's error, or LETO_DATA_DAMAGED for a damaged snapshot */
+export async function recover(disk: DiskClient): Promise<Recovered> {
+  const durable = await disk.load();
+  const { index } = durable.snapshot;
+  if (index === 0) return { durable, machine: undefined };
+  const restorer = new StateMachineRestorer();
+  let reading = disk.readSnapshotChunk(index, 0);
+  for (let number = 0; ; number += 1) {
+    const chunk = assertPresent(await reading, `chunk ${number} of the snapshot is missing`);
+    // The disk thread reads the next chunk meanwhile. If this one is damaged, nobody awaits it.
+    if (!chunk.isLast) reading = disk.readSnapshotChunk(index, number + 1);
+    reading.catch(() => {});
+    restorer.take(chunk.data);
+    if (chunk.isLast) return { durable, machine: restorer.finish() };
+  }
+}

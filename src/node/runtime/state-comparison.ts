@@ -1,0 +1,97 @@
+/**
+ * Compares the state of this node with those of its peers, by their digests. Raft makes the logs equal;
+ * this notices when equal logs have led to different states.
+ * Reasons: docs/internals/design.md#state-digests
+ */
+
+import { joinNames, LetoError } from '../../core/base/index.js';
+import { firstRuleSet } from '../../core/kv/index.js';
+import { isMember, type LogIndex, majority, type NodeId, peersOf } from '../../core/raft/index.js';
+import type { Replica } from '../../core/replica/index.js';
+import type { DigestReport } from '../transport/index.js';
+
+/** How often a node sends its digests, in real time. They are also its sign of life: see node/server/forward/member-health.ts. */
+export const comparisonIntervalMs = 500;
+
+type Digests = ReadonlyMap<LogIndex, number>;
+
+const noDigests: Digests = new Map();
+
+export class StateComparison {
+  readonly #replica: Replica;
+  readonly #warn: (message: string) => void;
+  /** The latest digests of each member. */
+  readonly #heard = new Map<NodeId, Digests>();
+  /** The peers about which it has warned, until they agree again. */
+  readonly #differing = new Set<NodeId>();
+
+  constructor(replica: Replica, warn: (message: string) => void) {
+    this.#replica = replica;
+    this.#warn = warn;
+  }
+
+  /**
+   * Returns what to tell the peers that know the message; an older one would hang up. Under the first rule set it
+   * is empty, and only a sign of life.
+   */
+  reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
+    const { raftState, machine } = this.#replica;
+    const digests = machine.keyspace.rules === firstRuleSet ? noDigests : this.#replica.digests;
+    const { id: from, currentTerm: term, configuration } = raftState;
+    return peersOf(configuration, from)
+      .filter(knowsDigests)
+      .map((to) => ({ type: 'Digests', from, to, term, digests }));
+  }
+
+  /** @throws {LetoError} LETO_STATE_DIVERGED when a majority of the voters agree on another state than this node's */
+  hear({ from, digests }: DigestReport): void {
+    const { raftState, digests: own } = this.#replica;
+    this.#heard.set(from, digests);
+    for (const peer of this.#heard.keys())
+      if (!isMember(raftState.configuration, peer)) this.#forget(peer);
+    if (!this.#heard.has(from)) return;
+    const newestFirst = [...own].reverse();
+    this.#heard.set(raftState.id, own);
+    this.#judge(newestFirst);
+    const [index, digest] = newestFirst.find(([at]) => digests.has(at)) ?? [];
+    if (index === undefined) return;
+    if (digests.get(index) === digest) this.#differing.delete(from);
+    else if (!this.#differing.has(from)) this.#warnOf(from, index);
+  }
+
+  /** Only the newest index with a majority counts, because a later write may have replaced what differed. */
+  #judge(newestFirst: readonly (readonly [LogIndex, number])[]): void {
+    const { id, configuration } = this.#replica.raftState;
+    const { voters } = configuration;
+    for (const [index, own] of newestFirst) {
+      const digestOf = (voter: NodeId) => this.#heard.get(voter)?.get(index);
+      for (const digest of new Set(voters.map(digestOf))) {
+        const agreeing = voters.filter((voter) => digestOf(voter) === digest);
+        if (digest === undefined || agreeing.length < majority(voters.length)) continue;
+        if (digest === own) return;
+        throw diverged(id, agreeing, index);
+      }
+    }
+  }
+
+  #warnOf(peer: NodeId, index: LogIndex): void {
+    this.#differing.add(peer);
+    this.#warn(
+      `its state at index ${index} differs from that of ${peer}; a node stops as soon as a majority disagrees with it`,
+    );
+  }
+
+  #forget(peer: NodeId): void {
+    this.#heard.delete(peer);
+    this.#differing.delete(peer);
+  }
+}
+
+function diverged(id: NodeId, agreeing: readonly NodeId[], index: LogIndex): LetoError {
+  return new LetoError(
+    'LETO_STATE_DIVERGED',
+    `its state at index ${index} differs from that of the majority (${joinNames(agreeing)}), so it stops serving; ` +
+      `to repair the cluster, add a new node, which gets its state from the leader, and then remove ${id}; please ` +
+      'report this, and keep its data folder',
+  );
+}

@@ -1,0 +1,49 @@
+/** Translates a node's settings into options for its Raft port over TCP. */
+
+import type { Address, NodePorts, NodeSettings } from '../../core/control/index.js';
+import { allRuleSets, firstRuleSet } from '../../core/kv/index.js';
+import type { AdvertisedAddresses, TcpTransportOptions } from '../transport/index.js';
+
+/** The ports for clients; null for a port that is not open. */
+type ClientPorts = { readonly respPort: number | null } & Pick<NodePorts, 'httpPort'>;
+
+/** The ports of a node that does not serve clients yet. */
+export const noClientPorts: ClientPorts = { respPort: null, httpPort: null };
+
+export function toTcpOptions(
+  settings: NodeSettings,
+  ports: ClientPorts,
+  historyClaim: TcpTransportOptions['historyClaim'],
+  currentRuleSet = () => firstRuleSet.number,
+): TcpTransportOptions {
+  const { id, clusterId, raftHost: host, raftPort: port, portFlags } = settings;
+  const advertisedAddresses = toAdvertisedAddresses(settings, ports);
+  return {
+    ...{
+      id,
+      clusterId,
+      host,
+      port,
+      advertisedAddresses,
+      historyClaim,
+      currentRuleSet,
+    },
+    ruleSetMax: allRuleSets.length,
+    flag: portFlags.raft,
+    // Not a copy, since its certificates may change.
+    protection: settings,
+  };
+}
+
+function toAdvertisedAddresses(
+  { advertised }: NodeSettings,
+  { respPort, httpPort }: ClientPorts,
+): AdvertisedAddresses | null {
+  if (!advertised) return null;
+  const { raft, respHost, httpHost } = advertised;
+  return { raft, resp: addressAt(respHost, respPort), http: addressAt(httpHost, httpPort) };
+}
+
+function addressAt(host: string, port: number | null): Address | null {
+  return port === null ? null : { host, port };
+}

@@ -1,0 +1,154 @@
+/**
+ * Everything that a node reports about itself: its state and events to the supervisor, its messages
+ * to the observers of the cluster, and connections to its log. Nothing in the node depends on it.
+ */
+
+import { performance } from 'node:perf_hooks';
+import type {
+  ClusterCounters,
+  FromNode,
+  MessageCounts,
+  NodeReport,
+} from '../../../core/control/index.js';
+import type { Message, NodeId, RaftState } from '../../../core/raft/index.js';
+import type { Effects } from '../../../core/replica/index.js';
+import { NodeNews, SyncTimes } from '../../../core/telemetry/index.js';
+import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.js';
+import type { Transport } from '../../transport/index.js';
+import { eventNowMs } from '../real-time.js';
+import type { ClientWatch } from './client-watch.js';
+import { HeldNotice } from './held-notice.js';
+import { LinkCounts } from './link-counts.js';
+import { RaftChanges } from './raft-changes.js';
+import { Reporter } from './reporter.js';
+import { Traffic } from './traffic.js';
+
+export class NodeTelemetry implements NodeObserver, RaftCounters {
+  readonly #reporter: Reporter;
+  readonly #traffic: Traffic;
+  readonly #observer: NodeObserver | undefined;
+  readonly #raftChanges = new RaftChanges();
+  /** Notices what is held while time is stopped. */
+  readonly heldNotice: HeldNotice;
+  readonly clientWatch: ClientWatch;
+  readonly #linkCounts = new LinkCounts();
+  readonly #news = new NodeNews(() => performance.now());
+  readonly #syncTimes = new SyncTimes();
+
+  /** `takeReport` returns the present state of the node. */
+  constructor(
+    post: (message: FromNode) => void,
+    takeReport: () => NodeReport,
+    observer: NodeObserver | undefined,
+    counters: ClusterCounters,
+    clientWatch: ClientWatch,
+  ) {
+    this.clientWatch = clientWatch;
+    this.#reporter = new Reporter(post, takeReport, eventNowMs, counters);
+    this.#traffic = new Traffic((report) => post({ type: 'traffic', report }));
+    this.heldNotice = new HeldNotice(post);
+    this.#observer = observer;
+  }
+
+  get wantsCommands(): boolean {
+    return this.#observer?.wantsCommands ?? false;
+  }
+
+  /** The 99th percentile of recent sync times, in real milliseconds; null before a write. */
+  get syncMsP99(): number | null {
+    return this.#syncTimes.p99Ms;
+  }
+
+  /** The number of messages in this life, by peer. */
+  get counts(): { readonly sent: MessageCounts; readonly received: MessageCounts } {
+    return this.#linkCounts;
+  }
+
+  get syncedWrites(): number {
+    return this.#syncTimes.count;
+  }
+
+  get messagesSent(): number {
+    return sumOf(this.#linkCounts.sent);
+  }
+
+  get messagesReceived(): number {
+    return sumOf(this.#linkCounts.received);
+  }
+
+  start(): void {
+    this.#reporter.start();
+  }
+
+  stop(): void {
+    this.#reporter.stop();
+    this.heldNotice.stop();
+    this.#traffic.watch(false);
+    this.clientWatch.stop();
+  }
+
+  /** Turns the reporting of messages, requests, keys and election timers on or off. */
+  watch(isWatched: boolean): void {
+    this.#traffic.watch(isWatched);
+    this.clientWatch.watch(isWatched);
+    this.#reporter.watch(isWatched);
+  }
+
+  /** Must be called after each turn of the node, in which its state may have changed. */
+  turnEnded(raft: Readonly<RaftState>): void {
+    if (this.#reporter.isReportDue) return;
+    if (this.#raftChanges.take(raft)) this.#reporter.reportSoon();
+  }
+
+  /** Reports the events of a turn. Must be called before anything leaves that follows from them. */
+  turnTaken(raft: Readonly<RaftState>, effects: Pick<Effects, 'events' | 'uncertain'>): void {
+    this.#reporter.reportEvents(this.#news.take(raft, effects));
+  }
+
+  warn(message: string): void {
+    this.#reporter.reportEvents([{ type: 'warned', reason: { type: 'warning', message } }]);
+  }
+
+  /** A report is due then, since it shows the number of clients. */
+  observe(activity: NodeActivity): void {
+    this.#reporter.reportSoon();
+    this.#observer?.observe(activity);
+  }
+
+  /** Returns `transport` wrapped so that every message it is asked to send is counted. */
+  counted(transport: Transport): Transport {
+    return this.#linkCounts.counted(transport);
+  }
+
+  messageReceived(message: Message): void {
+    this.#linkCounts.countReceived(message);
+  }
+
+  /** Records a message that was sent, or lost by a link fault. */
+  messageSent(message: Message, isLost: boolean): void {
+    this.#traffic.note(message, isLost);
+  }
+
+  /** Returns a function that calls `onSynced` with the real milliseconds from now until then. */
+  timedSync(onSynced: (ms: number) => void): () => void {
+    const startMs = performance.now();
+    return () => {
+      const ms = performance.now() - startMs;
+      this.#syncTimes.add(ms);
+      this.#reporter.reportSoon();
+      onSynced(ms);
+    };
+  }
+
+  peerConnected(peer: NodeId): void {
+    this.observe({ type: 'peerConnected', peer });
+  }
+
+  peerLost(peer: NodeId): void {
+    this.observe({ type: 'peerLost', peer });
+  }
+}
+
+function sumOf(counts: MessageCounts): number {
+  return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}

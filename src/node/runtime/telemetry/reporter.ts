@@ -1,0 +1,86 @@
+/** Sends a node's events and state to the supervisor. Traffic sends the messages for observers. */
+
+import type {
+  ClusterCounters,
+  FromNode,
+  NodeEvent,
+  NodeReport,
+} from '../../../core/control/index.js';
+
+/** The interval between reports without an event; an unchanged node sends none. */
+const reportIntervalMs = 100;
+
+export class Reporter {
+  readonly #post: (message: FromNode) => void;
+  readonly #takeReport: () => NodeReport;
+  readonly #nowMs: () => number;
+  readonly #counters: ClusterCounters;
+  #isRunning = false;
+  #isWatched = false;
+  /** Runs only until the next report is due, so that an idle node is not woken up. */
+  #timer: NodeJS.Timeout | null = null;
+  #lastReportText = '';
+
+  /** `nowMs` reads a clock that all threads share. */
+  constructor(
+    post: (message: FromNode) => void,
+    takeReport: () => NodeReport,
+    nowMs: () => number,
+    counters: ClusterCounters,
+  ) {
+    this.#post = post;
+    this.#takeReport = takeReport;
+    this.#nowMs = nowMs;
+    this.#counters = counters;
+  }
+
+  start(): void {
+    this.#isRunning = true;
+    this.#report();
+    if (this.#isWatched) this.reportSoon();
+  }
+
+  stop(): void {
+    this.#isRunning = false;
+    if (this.#timer) clearTimeout(this.#timer);
+    this.#timer = null;
+  }
+
+  /** While the cluster is observed, a changed election timer alone causes a report. */
+  watch(isWatched: boolean): void {
+    this.#isWatched = isWatched;
+    if (isWatched) this.reportSoon();
+  }
+
+  /** True while a report is due, which will hold every change until then. */
+  get isReportDue(): boolean {
+    return this.#timer !== null;
+  }
+
+  /** Must be called when the state may have changed. */
+  reportSoon(): void {
+    if (this.#isRunning) this.#timer ??= setTimeout(() => this.#endInterval(), reportIntervalMs);
+  }
+
+  /** Sends the events at once, followed by the state of the node if it has changed. */
+  reportEvents(events: readonly NodeEvent[]): void {
+    if (events.length === 0) return;
+    const order = this.#counters.takeEvents(events.length);
+    this.#post({ type: 'events', events, order, atMs: this.#nowMs() });
+    this.#report();
+  }
+
+  #endInterval(): void {
+    this.#timer = null;
+    this.#report();
+    if (this.#isWatched) this.reportSoon();
+  }
+
+  #report(): void {
+    const report = this.#takeReport();
+    const text = JSON.stringify(this.#isWatched ? report : { ...report, electionTimer: null });
+    if (text === this.#lastReportText) return;
+    this.#lastReportText = text;
+    this.#post({ type: 'report', report });
+  }
+}

@@ -1,0 +1,38 @@
+/**
+ * Reports what a node sends while the cluster is observed; costs nothing otherwise. Shows samples
+ * and rates, where LinkCounts keeps exact totals.
+ */
+
+import { performance } from 'node:perf_hooks';
+import type { TrafficReport } from '../../../core/control/index.js';
+import type { Message } from '../../../core/raft/index.js';
+import { SentMessages } from '../../../core/telemetry/index.js';
+
+const reportIntervalMs = 100;
+
+export class Traffic {
+  readonly #post: (report: TrafficReport) => void;
+  #timer: NodeJS.Timeout | null = null;
+  #sent: SentMessages | null = null;
+
+  constructor(post: (report: TrafficReport) => void) {
+    this.#post = post;
+  }
+
+  watch(isWatched: boolean): void {
+    if (isWatched === (this.#timer !== null)) return;
+    if (this.#timer) clearInterval(this.#timer);
+    this.#timer = isWatched ? setInterval(() => this.#report(), reportIntervalMs) : null;
+    this.#sent = isWatched ? new SentMessages(performance.now()) : null;
+  }
+
+  /** Records a message that was sent, or lost by a link fault. */
+  note(message: Message, isLost: boolean): void {
+    this.#sent?.add(message, isLost);
+  }
+
+  #report(): void {
+    const report = this.#sent?.takeReport(performance.now());
+    if (report) this.#post(report);
+  }
+}

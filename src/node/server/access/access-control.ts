@@ -1,0 +1,280 @@
+/**
+ * Decides who a client is and what it may do, by the users that all nodes agree on. Without any, clients are
+ * judged by the password of this node alone. ACL, which changes users, is in commands/acl-commands.ts.
+ */
+
+import { createHash, timingSafeEqual } from 'node:crypto';
+import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import type { NodeSettings } from '../../../core/control/index.js';
+import {
+  type Command,
+  type Denial,
+  defaultUserName,
+  denialOf,
+  errorReply,
+  findCommand,
+  type JudgedCommand,
+  mayDoAll,
+  mayUseChannel,
+  onBehalfOf,
+  type Reply,
+  type User,
+  type Users,
+} from '../../../core/kv/index.js';
+import { beforeLog } from '../../../core/raft/index.js';
+import { describeClient } from '../client/client-list.js';
+import { nodeUserName } from '../client/client-state.js';
+import type { Connection } from '../client/connection.js';
+import type { NodeRequest, RequestOrigin } from '../node-request.js';
+import { AccessLog } from './access-log.js';
+import { PasswordGuesses } from './password-guesses.js';
+
+const deniedTexts = {
+  key: 'NOPERM this user has no permissions to access one of the keys used as arguments',
+  channel: 'NOPERM this user has no permissions to access one of the channels used as arguments',
+};
+
+/** The connection of a deleted user is about to be closed. */
+const userIsGone = errorReply('NOAUTH Authentication required.');
+
+const changedSinceMulti = errorReply(
+  'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +
+    'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
+);
+
+function toByteString(text: string): ByteString {
+  return Buffer.from(text).toString('latin1');
+}
+
+export function sha256(bytes: ByteString): string {
+  return createHash('sha256').update(bytes, 'latin1').digest('hex');
+}
+
+/** How a node logs in at others, and by what it knows that. */
+interface Login {
+  readonly secret: ByteString;
+  readonly password: string | null;
+  readonly words: readonly ByteString[] | null;
+}
+
+type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
+
+export class AccessControl {
+  readonly guesses = new PasswordGuesses(() => performance.now());
+  readonly log = new AccessLog();
+  readonly #users: () => Users;
+  readonly #settings: Passwords;
+  readonly #submit: (request: NodeRequest) => void;
+  #seenVersion = 0;
+  #login: Login = { secret: '', password: null, words: null };
+  /** True when the last leader that refused a password refused the first reading. */
+  #offersAlias = false;
+
+  /** The password in `settings` may change. `submit` hands a request to the replica. */
+  constructor(settings: Passwords, users: () => Users, submit: (request: NodeRequest) => void) {
+    this.#settings = settings;
+    this.#users = users;
+    this.#submit = submit;
+  }
+
+  /**
+   * Calls `then` once this node judges by all changes of users that were committed before the call, or
+   * cannot find out which these are.
+   */
+  whenUpToDate(origin: RequestOrigin, then: () => void): void {
+    // A linearizable read is answered when all that is committed has been applied.
+    const client = { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' } as const;
+    const command = { spec: assertPresent(findCommand('dbsize'), 'no command reads'), args: [] };
+    this.#submit({ command, client, session: null, origin, handleOutcome: then });
+  }
+
+  /** The rules for the password with which the default user begins. */
+  get firstPassword(): string {
+    return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
+  }
+
+  /** The password of this node in each of its readings; empty when there is none. */
+  get #readings(): ByteString[] {
+    const { password, passwordAlias } = this.#settings;
+    if (password === null) return [];
+    return (passwordAlias ? [password, passwordAlias] : [password]).map(toByteString);
+  }
+
+  /**
+   * Extends rules that remove one reading of the default user's first password, so that the other one goes too. Rules
+   * that name both are meant as they are.
+   */
+  withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
+    const readings = this.#readings;
+    const isNamed = (reading: ByteString) =>
+      rules.some(
+        (rule) => /^[<>#!]/.test(rule) && [reading, sha256(reading)].includes(rule.slice(1)),
+      );
+    const other = readings.find((reading) => !isNamed(reading));
+    if (name !== defaultUserName || other === undefined) return rules;
+    const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
+    // It is added first, because removing a password that the user lacks is an error.
+    return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
+  }
+
+  get users(): Users {
+    return this.#users();
+  }
+
+  /** Returns a user; the default one exists also when nobody has ever changed it. */
+  userOf(name: ByteString): User | undefined {
+    const user = this.users.get(name);
+    if (user || name !== defaultUserName) return user;
+    return { ...this.users.preview(name, [], this.firstPassword), birth: 0 };
+  }
+
+  /** Returns all users in the order of their names. */
+  all(): User[] {
+    const all = this.users.all();
+    const initial = this.users.get(defaultUserName) ? undefined : this.userOf(defaultUserName);
+    return initial ? [...all, initial].sort((a, b) => (a.name < b.name ? -1 : 1)) : all;
+  }
+
+  /** True when new clients need no password. */
+  get isOpen(): boolean {
+    const user = this.users.get(defaultUserName);
+    return user ? user.isOn && user.isOpen : this.#settings.password === null;
+  }
+
+  /** Returns the user whose name and password these are. Null when they are wrong. */
+  userWith(name: ByteString, password: ByteString): User | null {
+    const user = this.userOf(name);
+    const hash = sha256(password);
+    const isRight = user?.isOpen || (user?.passwords.some((own) => isSame(own, hash)) ?? false);
+    return user?.isOn && isRight ? user : null;
+  }
+
+  /** True when another node has logged in, which has judged what it forwards. */
+  isNode(name: ByteString, password: ByteString): boolean {
+    const { secret } = this.users;
+    return name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
+  }
+
+  /**
+   * Returns the command by which this node logs in at another one, the same array until another one is needed.
+   * Null when it needs none.
+   */
+  login(): Login['words'] {
+    const { secret } = this.users;
+    const password = (this.#offersAlias && this.#settings.passwordAlias) || this.#settings.password;
+    if (secret !== this.#login.secret || password !== this.#login.password)
+      this.#login = { secret, password, words: loginWords(secret, password) };
+    return this.#login.words;
+  }
+
+  /** Must be called when another node has refused a login. Returns true when the alias is still to be tried. */
+  handleRefusedLogin(words: Login['words']): boolean {
+    const { passwordAlias } = this.#settings;
+    if (!passwordAlias || this.users.secret !== '') return false;
+    this.#offersAlias = words?.at(-1) !== toByteString(passwordAlias);
+    return this.#offersAlias;
+  }
+
+  /**
+   * Returns the user of a client. Null for one that may do all: another node, or the default user as long as
+   * nobody has changed it. Undefined when the user was deleted.
+   */
+  userBehind({ client }: Connection): User | null | undefined {
+    if (client.userName === nodeUserName) return null;
+    const user = this.users.get(client.userName);
+    if (client.userName === defaultUserName) return user ?? null;
+    return user?.birth === client.userBirth ? user : undefined;
+  }
+
+  /** True once anybody has changed a user: before, whoever has logged in may do all. */
+  get isUsed(): boolean {
+    return this.users.births > 0;
+  }
+
+  /**
+   * Returns a command of the state machine as the user of a client may run it, or the error reply. A script
+   * runs on behalf of the user, since it shows only then what it does.
+   */
+  prepare(connection: Connection, command: Command): Command | Reply {
+    const refusal = this.refuse(connection, command.spec, command.args);
+    if (refusal) return refusal;
+    const user = this.userBehind(connection);
+    if (!user || mayDoAll(user) || !command.spec.runsScript?.(command.args)) return command;
+    return onBehalfOf(user, command, findCommand);
+  }
+
+  /** Does what `prepare` does for a command since MULTI, which was allowed when it arrived. */
+  prepareAtExec(connection: Connection, command: Command): Command | Reply {
+    const prepared = this.prepare(connection, command);
+    return 'type' in prepared ? changedSinceMulti : prepared;
+  }
+
+  /** Returns the error reply when the user of a client may not run a command; otherwise null. */
+  refuse(
+    connection: Connection,
+    command: JudgedCommand,
+    args: readonly ByteString[],
+  ): Reply | null {
+    const user = this.userBehind(connection);
+    if (user === undefined) return userIsGone;
+    const denial = user && denialOf(user, command, args);
+    if (!denial) return null;
+    const context = connection.client.transaction ? 'multi' : 'toplevel';
+    this.log.add({
+      ...denial,
+      context,
+      username: user.name,
+      clientInfo: describeClient(connection),
+    });
+    return errorReply(deniedText(denial));
+  }
+
+  /** Must be called for each AUTH that was refused. */
+  logWrongPassword(connection: Connection, username: ByteString): void {
+    const clientInfo = describeClient(connection);
+    const object = connection.client.lastCommand;
+    this.log.add({ reason: 'auth', context: 'toplevel', object, username, clientInfo });
+  }
+
+  /**
+   * Must be called after entries were applied. Closes the connections of users who were deleted, and of
+   * those that listen to what their user may not hear any more.
+   */
+  closeForbidden(connections: Iterable<Connection>): void {
+    const { version } = this.users;
+    if (version === this.#seenVersion) return;
+    this.#seenVersion = version;
+    for (const connection of connections) {
+      const user = this.userBehind(connection);
+      if (user === null || (user && mayHearAll(user, connection))) continue;
+      if (connection.isWaiting) connection.closeNow();
+      connection.closeSoon();
+      connection.proceed();
+    }
+  }
+}
+
+function loginWords(secret: ByteString, password: string | null): Login['words'] {
+  if (secret !== '') return ['auth', nodeUserName, secret];
+  return password === null ? null : ['auth', toByteString(password)];
+}
+
+function isSame(a: string, b: string): boolean {
+  return timingSafeEqual(Buffer.from(a), Buffer.from(b));
+}
+
+function mayHearAll(user: User, { client: { subscribed } }: Connection): boolean {
+  const mayHear = (name: ByteString, isPattern: boolean) =>
+    [user, ...user.selectors].some((selector) => mayUseChannel(selector, name, isPattern));
+  const { channel, pattern, shard } = subscribed;
+  return (
+    [...channel, ...shard].every((name) => mayHear(name, false)) &&
+    [...pattern].every((name) => mayHear(name, true))
+  );
+}
+
+function deniedText({ reason, object }: Denial): string {
+  return reason === 'command'
+    ? `NOPERM this user has no permissions to run the '${object}' command`
+    : deniedTexts[reason];
+}

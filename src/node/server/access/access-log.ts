@@ -1,0 +1,85 @@
+/** What ACL LOG shows: the latest refusals at this node. It is not shared with other nodes. */
+
+import { type ByteString, printable } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  doubleReply,
+  integerReply,
+  mapReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+
+/** How many entries are kept, as in the default of Redis. */
+const accessLogMax = 128;
+/** The same refusal within this time is counted in one entry. */
+const repeatMsMax = 60_000;
+const objectCharsMax = 256;
+
+interface Refused {
+  readonly reason: 'command' | 'key' | 'channel' | 'auth';
+  readonly context: 'toplevel' | 'multi';
+  readonly object: ByteString;
+  readonly username: ByteString;
+  readonly clientInfo: string;
+}
+
+interface LoggedRefusal extends Refused {
+  count: number;
+  latestMs: number;
+  readonly id: number;
+  /** Dates, unlike `latestMs`. */
+  readonly createdAtMs: number;
+  readonly updatedAtMs: number;
+}
+
+export class AccessLog {
+  #entries: LoggedRefusal[] = [];
+  #nextId = 0;
+
+  add(refused: Refused): void {
+    const nowMs = performance.now();
+    const object = printable(refused.object, objectCharsMax);
+    const username = printable(refused.username, objectCharsMax);
+    const same = this.#entries.find(
+      (entry) =>
+        entry.reason === refused.reason &&
+        entry.context === refused.context &&
+        entry.object === object &&
+        entry.username === username &&
+        nowMs - entry.latestMs < repeatMsMax,
+    );
+    const updatedAtMs = Date.now();
+    const first = same ?? { id: this.#nextId, createdAtMs: updatedAtMs, count: 0 };
+    if (!same) this.#nextId += 1;
+    const latest = { object, username, count: first.count + 1, latestMs: nowMs, updatedAtMs };
+    const entry = { ...first, ...refused, ...latest };
+    const others = this.#entries.filter((each) => each !== same);
+    this.#entries = [entry, ...others].slice(0, accessLogMax);
+  }
+
+  clear(): void {
+    this.#entries = [];
+  }
+
+  /** Returns the latest entries, newest first, in Redis's form. */
+  toReply(countMax: number): Reply {
+    const nowMs = performance.now();
+    return arrayReply(
+      this.#entries.slice(0, countMax).map((entry) =>
+        mapReply([
+          [bulkReply('count'), integerReply(entry.count)],
+          [bulkReply('reason'), bulkReply(entry.reason)],
+          [bulkReply('context'), bulkReply(entry.context)],
+          [bulkReply('object'), bulkReply(entry.object)],
+          [bulkReply('username'), bulkReply(entry.username)],
+          [bulkReply('age-seconds'), doubleReply(`${(nowMs - entry.latestMs) / 1000}`)],
+          [bulkReply('client-info'), bulkReply(entry.clientInfo)],
+          [bulkReply('entry-id'), integerReply(entry.id)],
+          [bulkReply('timestamp-created'), integerReply(entry.createdAtMs)],
+          [bulkReply('timestamp-last-updated'), integerReply(entry.updatedAtMs)],
+        ]),
+      ),
+    );
+  }
+}

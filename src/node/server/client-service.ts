@@ -1,0 +1,258 @@
+/**
+ * The context that the RESP port and the HTTP port of a node share: the connections, their commands' way to the replica,
+ * and the state that commands read. The ports themselves only listen (resp-server.ts, http/http-server.ts).
+ */
+
+import type { Socket } from 'node:net';
+import {
+  type Address,
+  type ClusterClock,
+  memoryBudget,
+  type NodeSettings,
+} from '../../core/control/index.js';
+import type { NodeId } from '../../core/raft/index.js';
+import type { Replica } from '../../core/replica/index.js';
+import type { Publication } from '../transport/index.js';
+import { AccessControl } from './access/access-control.js';
+import { isCaughtUp } from './caught-up.js';
+import { ClientMemory } from './client/client-memory.js';
+import { ClientPause } from './client/client-pause.js';
+import { ClientState } from './client/client-state.js';
+import { closeSlowest } from './client/close-slowest.js';
+import { Connection, type ConnectionHandlers } from './client/connection.js';
+import { ConnectionTurns } from './client/connection-turns.js';
+import type { PendingCommand } from './client/pending-command.js';
+import { ReplicaWaits } from './client/replica-waits.js';
+import { WaitingClients } from './client/waiting-clients.js';
+import { BackupReads, type ReadSnapshotChunk } from './commands/backup-reads.js';
+import { findServerCommand } from './commands/server-commands.js';
+import { dispatch } from './dispatch.js';
+import { CommandRouter } from './forward/command-router.js';
+import { MemberHealth } from './forward/member-health.js';
+import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
+import { masterNamesOf, topologyOf } from './forward/topology.js';
+import type { Counters, NodeAdminRequest, NodeContext, RaftCounters } from './node-context.js';
+import { KeyNotifications } from './pubsub/key-notifications.js';
+import { Subscriptions } from './pubsub/subscriptions.js';
+import { clientsMax } from './server-limits.js';
+import { LastSave } from './statistics/last-save.js';
+import { Monitors } from './statistics/monitors.js';
+import { type NodeObserver, toCommandActivity } from './statistics/node-activity.js';
+import { Statistics } from './statistics/statistics.js';
+
+interface ClientServiceOptions {
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  readonly clock: ClusterClock;
+  readonly submit: NodeContext['submit'];
+  /** Calls `submitAll`, and may let the replica handle its requests before it returns. */
+  promptly(submitAll: () => void): void;
+  admin(request: NodeAdminRequest): void;
+  readonly readSnapshotChunk: ReadSnapshotChunk;
+  warn(reason: string): void;
+  readonly observer: NodeObserver;
+  readonly raftCounters: RaftCounters;
+  /** Sends what a client published to the other nodes. */
+  sendToPeers(publications: readonly Publication[]): void;
+}
+
+/** The interval between warnings; repeated attacks of a web page would push out other events. */
+const warningIntervalMs = 60_000;
+
+export class ClientService implements NodeContext, ConnectionHandlers {
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  readonly addresses = new Map<NodeId, Address>();
+  readonly health: MemberHealth;
+  readonly connections = new Set<Connection>();
+  connectionsMax = clientsMax;
+  readonly clientMemory: ClientMemory;
+  readonly access: AccessControl;
+  readonly startedAtMs = Date.now();
+  readonly counters: Counters = {
+    connectionsReceived: 0,
+    connectionsRejected: 0,
+    commandsProcessed: 0,
+    closedInputBytes: 0,
+    closedOutputBytes: 0,
+  };
+  readonly statistics: Statistics;
+  readonly monitors: Monitors;
+  readonly subscriptions = new Subscriptions();
+  readonly keyNotifications = new KeyNotifications(this.subscriptions);
+  readonly waitingClients: WaitingClients;
+  readonly replicaWaits: ReplicaWaits;
+  readonly lastSave = new LastSave();
+  readonly clientPause = new ClientPause(this, findServerCommand);
+  readonly backupReads: BackupReads;
+  readonly submit: NodeContext['submit'];
+  readonly #options: ClientServiceOptions;
+  readonly #startedMs = performance.now();
+  readonly #router: CommandRouter;
+  readonly #sentinelEvents = new SentinelEvents();
+  readonly turns = new ConnectionTurns(() => performance.now());
+  /** One closure for all requests. */
+  readonly #submitCommand = (command: PendingCommand) => this.#router.submit(command);
+  #latestSenderId = 0;
+  #nextWarningMs = 0;
+  #hasCaughtUp = false;
+
+  constructor(options: ClientServiceOptions) {
+    this.#options = options;
+    this.settings = options.settings;
+    this.replica = options.replica;
+    this.submit = options.submit;
+    this.health = new MemberHealth(this.replica.raftState, options.clock, this.settings);
+    this.#router = new CommandRouter(this, this.turns);
+    this.statistics = new Statistics(this.settings.hideValues);
+    this.monitors = new Monitors(this.settings.hideValues);
+    this.backupReads = new BackupReads(options.readSnapshotChunk);
+    const users = () => this.replica.machine.keyspace.users;
+    this.access = new AccessControl(this.settings, users, this.submit);
+    const { clientBytes } = memoryBudget(this.settings.maxMemoryBytes);
+    this.clientMemory = new ClientMemory(clientBytes, () => closeSlowest(this.connections));
+    this.waitingClients = new WaitingClients({
+      keyspace: () => this.replica.machine.keyspace,
+      submit: (command) => this.#router.submitHere(command),
+    });
+    this.replicaWaits = new ReplicaWaits(options.replica);
+  }
+
+  get raftCounters(): RaftCounters {
+    return this.#options.raftCounters;
+  }
+
+  get uptimeMs(): number {
+    return performance.now() - this.#startedMs;
+  }
+
+  admin(request: NodeAdminRequest): void {
+    this.#options.admin(request);
+  }
+
+  sendToPeers(publications: readonly Publication[]): void {
+    this.#options.sendToPeers(publications);
+  }
+
+  /**
+   * Must be called when this node leads no more. Clients that take it for a Redis server with replicas
+   * look for the new leader only when their connection closes. The answers of this turn come first.
+   */
+  leadershipLost(): void {
+    this.waitingClients.tryAll();
+    setImmediate(() => {
+      for (const connection of this.connections) {
+        if (connection.client.followerMode !== 'readonly' || isSentinelClient(connection)) continue;
+        connection.closeSoon();
+        connection.proceed();
+      }
+    });
+  }
+
+  /** Must be called after each turn of the replica. */
+  turnEnded(): void {
+    if (this.health.followLeader()) this.#publishSentinelEvents();
+    this.statistics.slowLog.settle();
+    this.waitingClients.turnEnded();
+    this.replicaWaits.turnEnded();
+    this.clientPause.turnEnded();
+    this.access.closeForbidden(this.connections);
+    const { machine, raftState } = this.replica;
+    this.lastSave.follow(raftState.snapshot.index);
+    const { published } = machine.keyspace.scripts;
+    this.keyNotifications.follow(machine.keyspace);
+    for (const message of published.take()) this.subscriptions.deliver(message);
+    // What a node reads again after its start was published before its clients came.
+    this.#hasCaughtUp ||= isCaughtUp(raftState);
+    published.isHeard = this.#hasCaughtUp;
+  }
+
+  /** Must be called as `MemberHealth.check` must. */
+  checkHealth(isLinkedToOlder: (peer: NodeId) => boolean): void {
+    this.health.check(isLinkedToOlder);
+    this.#publishSentinelEvents();
+  }
+
+  #publishSentinelEvents(): void {
+    const { currentTerm } = this.replica.raftState;
+    for (const { channel, text } of this.#sentinelEvents.take(topologyOf(this), currentTerm)) {
+      for (const message of new Set(masterNamesOf(this.settings).map(text)))
+        this.subscriptions.deliver({ isSharded: false, channel, text: message });
+    }
+  }
+
+  /** A client that is the only one to send need not wait for requests of others that could share its turn. */
+  onBytes(connection: Connection): void {
+    const isAlone = connection.client.id === this.#latestSenderId;
+    this.#latestSenderId = connection.client.id;
+    if (isAlone) this.#options.promptly(() => connection.proceed());
+    else connection.proceed();
+  }
+
+  onRequest(connection: Connection, request: readonly string[]): void {
+    this.counters.commandsProcessed += 1;
+    connection.client.lastActiveMs = this.turns.latestMs;
+    const { observer } = this.#options;
+    if (observer.wantsCommands) observer.observe(toCommandActivity(connection.client.id, request));
+    if (!this.monitors.isEmpty) this.monitors.show(connection, request, Date.now());
+    dispatch(this, connection, request, this.#submitCommand);
+  }
+
+  readsState(request: readonly string[]): boolean {
+    return findServerCommand(request[0] ?? '')?.readsState?.(request.slice(1)) ?? false;
+  }
+
+  onAttack({ socket }: Connection): void {
+    const from = socket.remoteAddress ?? 'an unknown address';
+    socket.destroy();
+    const nowMs = performance.now();
+    if (nowMs < this.#nextWarningMs) return;
+    this.#nextWarningMs = nowMs + warningIntervalMs;
+    this.#options.warn(`closed a connection from ${from}: HTTP on the RESP port may be an attack`);
+  }
+
+  onClose(connection: Connection): void {
+    this.connections.delete(connection);
+    this.counters.closedInputBytes += connection.socket.bytesRead;
+    this.counters.closedOutputBytes += connection.socket.bytesWritten;
+    this.waitingClients.remove(connection);
+    this.replicaWaits.remove(connection);
+    this.monitors.delete(connection);
+    connection.routes.close();
+    this.subscriptions.forget(connection);
+    this.#options.observer.observe({ type: 'clientDisconnected', client: connection.client.id });
+  }
+
+  /** Serves a RESP client that the port has admitted and counted. */
+  connect(socket: Socket): void {
+    const id = this.counters.connectionsReceived;
+    const client = new ClientState(
+      id,
+      performance.now(),
+      socket.remotePort ?? 0,
+      this.settings,
+      this.access.isOpen,
+    );
+    const connection = new Connection(
+      socket,
+      client,
+      this.#router,
+      this,
+      this.turns,
+      this.clientMemory,
+    );
+    this.connections.add(connection);
+    this.#options.observer.observe({
+      type: 'clientConnected',
+      client: id,
+      from: connection.address,
+    });
+  }
+}
+
+/** True for a client that talks to this node as to a Sentinel, which stays connected through a failover. */
+function isSentinelClient({ client }: Connection): boolean {
+  return (
+    client.subscribed.channel.has(switchMasterChannel) || client.lastCommand.startsWith('sentinel|')
+  );
+}

@@ -1,0 +1,113 @@
+/**
+ * The answers that one connection owes. They are sent in the order of the requests, in whatever
+ * order they become known. Answers that a slow client does not read wait here as references to
+ * values, not as copies.
+ */
+
+import type { Socket } from 'node:net';
+import { type ByteString, Fifo } from '../../../core/base/index.js';
+import type { Reply } from '../../../core/kv/index.js';
+import { encodeReply, encodeReplyPieces, sizeOfReply } from '../../resp/index.js';
+import type { Protocol } from './client-state.js';
+
+/** How many answers one connection may owe; beyond that its socket is not read. */
+export const pipelineMax = 1024;
+/** How many bytes of arguments the open requests may have; a larger request is served alone. */
+const pipelineBytesMax = 8 * 1024 * 1024;
+/**
+ * The approximate size up to which answers are gathered for one write to the socket. A larger
+ * answer is encoded and written in pieces, as fast as the client reads it.
+ */
+const writeBytesMax = 64 * 1024;
+
+/** A place in the order of answers. */
+export interface AnswerSlot {
+  /** Null until the reply is known. */
+  readonly reply: Reply | null;
+  /** The protocol that the client spoke when its request arrived. */
+  readonly protocol: Protocol;
+  readonly requestBytes: number;
+  /** The size of a reply that was made for this client. 0 for one that refers to a stored value. */
+  readonly replyBytes: number;
+}
+
+export class AnswerQueue {
+  readonly #slots = new Fifo<AnswerSlot>();
+  /** The answers that the client does not want: see CLIENT REPLY. */
+  readonly #unwanted = new Set<AnswerSlot>();
+  #requestBytes = 0;
+  #replyBytes = 0;
+  /** What is left of a large answer that is being written. */
+  #pieces: Iterator<ByteString, void> | null = null;
+  /** The share of that answer in `#replyBytes`. */
+  #piecesBytes = 0;
+
+  get isEmpty(): boolean {
+    return this.#slots.length === 0 && this.#pieces === null;
+  }
+
+  get isFull(): boolean {
+    const bytes = this.#requestBytes + this.#replyBytes;
+    return this.#slots.length >= pipelineMax || bytes >= pipelineBytesMax;
+  }
+
+  /** The size of the arguments of the open requests. */
+  get requestBytes(): number {
+    return this.#requestBytes;
+  }
+
+  /** The size of the replies that were made for this client and are not sent yet. */
+  get replyBytes(): number {
+    return this.#replyBytes;
+  }
+
+  add(slot: AnswerSlot, isWanted = true): void {
+    this.#slots.add(slot);
+    if (!isWanted) this.#unwanted.add(slot);
+    this.#requestBytes += slot.requestBytes;
+    this.#replyBytes += slot.replyBytes;
+  }
+
+  /** Must be called when the `replyBytes` of a slot have changed from 0. */
+  replyArrived({ replyBytes }: AnswerSlot): void {
+    this.#replyBytes += replyBytes;
+  }
+
+  /** Writes answers until one is not known yet or the socket's buffer is full. */
+  writeTo(socket: Socket): void {
+    let text = '';
+    while (!socket.writableNeedDrain) {
+      const encoded = this.#takeEncoded();
+      if (encoded === null) break;
+      text += encoded;
+      if (text.length < writeBytesMax) continue;
+      socket.write(text, 'latin1');
+      text = '';
+    }
+    if (text !== '') socket.write(text, 'latin1');
+  }
+
+  /** Returns the next known answer, or a piece of a large one. Null when none is known. */
+  #takeEncoded(): ByteString | null {
+    const piece = this.#pieces?.next();
+    if (piece && !piece.done) return piece.value;
+    this.#pieces = null;
+    this.#replyBytes -= this.#piecesBytes;
+    this.#piecesBytes = 0;
+    const slot = this.#slots.first;
+    if (!slot?.reply) return null;
+    this.#slots.take();
+    this.#requestBytes -= slot.requestBytes;
+    if (this.#unwanted.size > 0 && this.#unwanted.delete(slot)) {
+      this.#replyBytes -= slot.replyBytes;
+      return this.#takeEncoded();
+    }
+    if (sizeOfReply(slot.reply) <= writeBytesMax) {
+      this.#replyBytes -= slot.replyBytes;
+      return encodeReply(slot.reply, slot.protocol);
+    }
+    this.#piecesBytes = slot.replyBytes;
+    this.#pieces = encodeReplyPieces(slot.reply, slot.protocol);
+    return this.#takeEncoded();
+  }
+}

@@ -1,0 +1,340 @@
+/**
+ * One client's connection to the RESP port: bytes become requests, which are handed over one by
+ * one, and the answers go back in order. It knows no commands; dispatch.ts does.
+ */
+
+import type { Socket } from 'node:net';
+import { Fifo } from '../../../core/base/index.js';
+import { errorReply, findCommand, type Reply, type User } from '../../../core/kv/index.js';
+import { outOfMemoryText } from '../../../core/replica/index.js';
+import {
+  type RawRequest,
+  RequestDecoder,
+  requestLimits,
+  sizeOfReply,
+  unauthenticatedLimits,
+} from '../../resp/index.js';
+import type { LeaderRoutes } from '../forward/leader-routes.js';
+import type { Subscriber } from '../pubsub/subscriptions.js';
+import { AnswerQueue, type AnswerSlot } from './answer-queue.js';
+import type { ClientMemory } from './client-memory.js';
+import type { ClientState } from './client-state.js';
+import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
+import { endThenDestroy } from './end-then-destroy.js';
+import { type CommandOrigin, PendingCommand, type Router } from './pending-command.js';
+import { UndecodedBytes } from './undecoded-bytes.js';
+
+/** How many requests one connection takes before the next connection has its turn. */
+export const requestsPerSlice = 64;
+/** A request with more words than this may take long, so the clock is looked at after it. */
+const quickWordsMax = 32;
+/** The memory that an unsent push takes beyond its content. */
+const pushOverheadBytes = 200;
+/** A subscriber that reads so slowly that it is owed more than this is disconnected, as by Redis. */
+export const pushedBytesMax = 32 * 1024 * 1024;
+
+export interface ConnectionHandlers {
+  /** Called when bytes have arrived. It must let the connection proceed. */
+  onBytes(connection: Connection): void;
+  /** Answers the request, or reserves a place for its answer, before it returns. */
+  onRequest(connection: Connection, request: RawRequest): void;
+  /** What this client must wait with at the moment. */
+  readonly clientPause: { holds(client: ClientState, request: RawRequest): boolean };
+  /** Returns whether a request reports or saves what earlier commands have changed, and so must wait for them. */
+  readsState(request: RawRequest): boolean;
+  /** Called for a request that a web page made a browser send (`POST`, `Host:`); it is not run. */
+  onAttack(connection: Connection): void;
+  onClose(connection: Connection): void;
+}
+
+/** An answer for which the client's next commands wait. */
+interface HoldingSlot extends AnswerSlot {
+  readonly mayWait: boolean;
+}
+
+export class Connection implements CommandOrigin, TurnTaker, Subscriber {
+  /**
+   * The number of unanswered reads. The next write waits for these reads, which must not see its
+   * effect.
+   */
+  readsPending = 0;
+  /** The number of unanswered writes, without those that may wait for long. */
+  writesPending = 0;
+  /** The number of commands whose outcome this node's replica owes, so without those that the leader has. */
+  submittedCount = 0;
+  /** How many of these are writes. */
+  submittedWrites = 0;
+  readonly routes: LeaderRoutes;
+  readonly #handlers: ConnectionHandlers;
+  readonly #turns: ConnectionTurns;
+  readonly #memory: ClientMemory;
+  readonly #decoder: RequestDecoder;
+  readonly #input: UndecodedBytes;
+  readonly #requests = new Fifo<RawRequest>();
+  readonly #answers = new AnswerQueue();
+  #ownBytes = 0;
+  #protocolError: string | null = null;
+  /** Null until somebody asks for it. A closed socket knows it no more. */
+  #address: string | null = null;
+  /** The latest answer for which what follows must wait. */
+  #holding: HoldingSlot | null = null;
+  /** True when the latest request has been answered at once. */
+  #hasAnswered = false;
+  /** True when the client has closed its half of the connection. */
+  #hasEnded = false;
+  /** True when no more requests are read; the socket closes after the last owed answer. */
+  #isClosing = false;
+  /** True until the messages pushed in this turn are written. */
+  #hasPushed = false;
+
+  constructor(
+    readonly socket: Socket,
+    readonly client: ClientState,
+    readonly router: Router,
+    handlers: ConnectionHandlers,
+    turns: ConnectionTurns,
+    memory: ClientMemory,
+  ) {
+    this.routes = router.newRoutes();
+    this.#input = new UndecodedBytes(socket);
+    this.#handlers = handlers;
+    this.#turns = turns;
+    this.#memory = memory;
+    const limits = client.isAuthenticated ? requestLimits : unauthenticatedLimits;
+    this.#decoder = new RequestDecoder(limits);
+    socket.on('data', (chunk) => this.#read(chunk));
+    socket.on('drain', () => this.proceed());
+    socket.on('end', () => {
+      this.#hasEnded = true;
+      if (this.#isParked || this.isPostponed) this.closeNow();
+      else this.proceed();
+    });
+    socket.on('error', () => {});
+    socket.once('close', () => {
+      this.#recordMemory(0);
+      handlers.onClose(this);
+    });
+  }
+
+  /** Lifts the limits for unauthenticated clients and retries a request that exceeded them. */
+  authenticate({ name, birth }: Pick<User, 'name' | 'birth'>): void {
+    this.client.userName = name;
+    this.client.userBirth = birth;
+    this.client.isAuthenticated = true;
+    this.#decoder.limits = requestLimits;
+    this.#decode(Buffer.alloc(0));
+  }
+
+  answer(reply: Reply): void {
+    this.#hasAnswered = true;
+    const { protocol } = this.client;
+    const slot = { reply, protocol, requestBytes: 0, replyBytes: sizeOfReply(reply) };
+    this.#answers.add(slot, this.client.wantsReply);
+  }
+
+  /** Reserves a place for the answer of a command, which `resolve` and then `proceed` deliver. */
+  awaitOutcome(command: PendingCommand): void {
+    if (command.command.spec.kind === 'read') this.readsPending += 1;
+    else if (!command.mayWait) this.writesPending += 1;
+    if (command.holdsNext) this.#holding = command;
+    this.#answers.add(command, this.client.wantsReply);
+  }
+
+  get isClosed(): boolean {
+    return this.socket.destroyed;
+  }
+
+  push(reply: Reply): void {
+    const replyBytes = sizeOfReply(reply) + pushOverheadBytes;
+    this.#answers.add({ reply, protocol: this.client.protocol, requestBytes: 0, replyBytes });
+    if (this.#answers.replyBytes + this.socket.writableLength > pushedBytesMax) this.closeNow();
+    if (this.#hasPushed) return;
+    this.#hasPushed = true;
+    setImmediate(() => {
+      this.#hasPushed = false;
+      this.proceed();
+    });
+  }
+
+  awaitReply(slot: AnswerSlot): void {
+    this.#answers.add(slot, this.client.wantsReply);
+  }
+
+  /** Runs nothing that follows before this answer, for which there is a place already, is known. */
+  waitFor(slot: HoldingSlot): void {
+    this.#holding = slot;
+  }
+
+  replyArrived(slot: AnswerSlot): void {
+    this.#answers.replyArrived(slot);
+  }
+
+  get address(): string {
+    this.#address ??= `${this.socket.remoteAddress}:${this.socket.remotePort}`;
+    return this.#address;
+  }
+
+  /** The memory of the answers that this client does not read, or that are on their way to it. */
+  get owedBytes(): number {
+    return this.#answers.replyBytes + this.routes.incomingBytes;
+  }
+
+  /** The memory that this connection takes, as the node knows it. */
+  get ownBytes(): number {
+    return this.#ownBytes;
+  }
+
+  /** Closes the connection without the owed answers, and frees their memory. */
+  closeNow(): void {
+    this.socket.destroy();
+    this.routes.close();
+    this.#recordMemory(0);
+  }
+
+  /** Reads no more requests, and closes the connection after the last owed answer. */
+  closeSoon(): void {
+    this.#isClosing = true;
+    this.#input.clear();
+    this.#requests.clear();
+    this.#protocolError = null;
+  }
+
+  /** Runs nothing more, and closes the connection after the answers to what runs. BLPOP might take for ever. */
+  finish(): void {
+    const isOwed = !this.#answers.isEmpty || this.socket.writableLength > 0;
+    if (!isOwed || this.isWaiting) {
+      this.closeNow();
+      return;
+    }
+    this.closeSoon();
+    this.proceed();
+  }
+
+  /** Writes the known answers and continues with the waiting requests, now or in a later turn. */
+  proceed(): void {
+    if (!this.socket.destroyed) this.#turns.serve(this);
+  }
+
+  takeSlice(): boolean {
+    if (this.socket.destroyed) return false;
+    this.#write();
+    if (this.#requests.length === 0) this.#decodeNext();
+    for (let count = 0; count < requestsPerSlice && this.#mayTakeRequest(); count += 1) {
+      const request = this.#requests.take() as RawRequest;
+      this.#hasAnswered = false;
+      this.client.requestBegins();
+      this.#handlers.onRequest(this, request);
+      // What is answered at once was run at once, such as a CLIENT LIST of ten thousand clients.
+      if ((this.#hasAnswered || request.length > quickWordsMax) && this.#turns.isOver) break;
+    }
+    if (!this.#hasUnserved) this.#maybeCloseSoon();
+    this.#write();
+    const { requestBytes, replyBytes } = this.#answers;
+    this.#recordMemory(
+      this.#decoder.pendingBytes +
+        requestBytes +
+        replyBytes +
+        this.socket.writableLength +
+        (this.client.transaction?.bytes ?? 0) +
+        this.client.subscribed.bytes,
+    );
+    if (this.#isDeserted) this.closeNow();
+    return this.#requests.length > 0 ? this.#mayTakeRequest() : this.#mayDecode;
+  }
+
+  #recordMemory(bytes: number): void {
+    const before = this.#ownBytes;
+    this.#ownBytes = bytes;
+    this.#memory.replace(before, bytes);
+  }
+
+  /** True when the latest command waits, and not merely for this node's replica, which may find something at once. */
+  get #isParked(): boolean {
+    return this.isWaiting && this.submittedCount === 0;
+  }
+
+  /** True when nobody is there any more for whom an element could be taken, or who remembers what was paused. */
+  get #isDeserted(): boolean {
+    if (!this.#hasEnded) return false;
+    return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);
+  }
+
+  get #hasUnserved(): boolean {
+    return this.#requests.length > 0 || !this.#input.isEmpty;
+  }
+
+  #read(chunk: Buffer): void {
+    if (this.#isClosing) return;
+    this.#input.add(chunk);
+    this.#handlers.onBytes(this);
+  }
+
+  get #mayDecode(): boolean {
+    return !this.#input.isEmpty && this.#mayAnswerMore;
+  }
+
+  #decodeNext(): void {
+    if (!this.#mayDecode) return;
+    if (!this.#memory.mayGrow(this.#ownBytes)) {
+      this.answer(errorReply(outOfMemoryText));
+      this.closeSoon();
+      return;
+    }
+    this.#decode(this.#input.take());
+  }
+
+  #decode(chunk: Buffer): void {
+    const { requests, error: protocolError, isAttack } = this.#decoder.decode(chunk);
+    for (const request of requests) this.#requests.add(request);
+    this.#protocolError = protocolError;
+    if (isAttack) this.#handlers.onAttack(this);
+  }
+
+  #maybeCloseSoon(): void {
+    // An AUTH that waits may lift the limit that a request has exceeded.
+    if (this.#isHeld) return;
+    if (this.#protocolError !== null) this.answer(errorReply(this.#protocolError));
+    if (this.#protocolError !== null || this.#hasEnded) this.closeSoon();
+  }
+
+  #mayTakeRequest(): boolean {
+    const next = this.#requests.first;
+    if (!next || this.#isClosing || this.#isHeld) return false;
+    if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
+    // The replica may yet refuse what came earlier, and that must reach the leader first.
+    if (this.submittedCount > 0 && this.routes.isBusy) return false;
+    if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
+    if (this.#handlers.clientPause.holds(this.client, next)) return false;
+    return this.#mayAnswerMore;
+  }
+
+  get #isHeld(): boolean {
+    return this.#holding?.reply === null;
+  }
+
+  /** True when the latest command may wait for long, such as BLPOP or WAIT, and has no reply. */
+  get isWaiting(): boolean {
+    return this.#isHeld && this.#holding?.mayWait === true;
+  }
+
+  /** False while the client is owed as much as it may be, or reads too slowly. */
+  get #mayAnswerMore(): boolean {
+    return !this.#answers.isFull && !this.socket.writableNeedDrain;
+  }
+
+  /** True when the next command must wait for the end of a CLIENT PAUSE. */
+  get isPostponed(): boolean {
+    const next = this.#requests.first;
+    return next !== undefined && this.#handlers.clientPause.holds(this.client, next);
+  }
+
+  #write(): void {
+    this.#answers.writeTo(this.socket);
+    if (this.#isClosing && this.#answers.isEmpty) endThenDestroy(this.socket);
+  }
+}
+
+function mayWrite(name: string): boolean {
+  const spec = findCommand(name);
+  return spec ? spec.kind === 'write' : name.toLowerCase() === 'exec';
+}

@@ -1,0 +1,63 @@
+/**
+ * The bytes that a client has sent and its connection has not decoded yet. The socket is paused while they are
+ * many. Otherwise it is read, so that the end of a client that waits is noticed.
+ */
+
+import type { Socket } from 'node:net';
+import { assertPresent } from '../../../core/base/index.js';
+
+/** The socket is paused beyond this. */
+export const undecodedBytesMax = 64 * 1024;
+/** More chunks are joined, since a small one may keep 8 KiB of Node's pool in memory. */
+const chunksMax = 8;
+/** How many bytes are decoded at a time; the smallest command has two bytes. */
+const decodedBytesMax = 16 * 1024;
+
+type Source = Pick<Socket, 'pause' | 'resume'>;
+
+export class UndecodedBytes {
+  readonly #source: Source;
+  #chunks: Buffer[] = [];
+  #bytes = 0;
+  #isPaused = false;
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  get isEmpty(): boolean {
+    return this.#chunks.length === 0;
+  }
+
+  add(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.#bytes += chunk.length;
+    if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks)];
+    if (this.#bytes <= undecodedBytesMax) return;
+    this.#isPaused = true;
+    this.#source.pause();
+  }
+
+  /** Removes and returns the next bytes to decode. There must be some. */
+  take(): Buffer {
+    const chunk = assertPresent(this.#chunks.shift(), 'no bytes wait');
+    const isLarge = chunk.length > decodedBytesMax;
+    if (isLarge) this.#chunks.unshift(chunk.subarray(decodedBytesMax));
+    const taken = isLarge ? chunk.subarray(0, decodedBytesMax) : chunk;
+    this.#bytes -= taken.length;
+    this.#maybeResume();
+    return taken;
+  }
+
+  clear(): void {
+    this.#chunks = [];
+    this.#bytes = 0;
+    this.#maybeResume();
+  }
+
+  #maybeResume(): void {
+    if (!this.#isPaused || this.#bytes > undecodedBytesMax) return;
+    this.#isPaused = false;
+    this.#source.resume();
+  }
+}

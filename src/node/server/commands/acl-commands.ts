@@ -1,0 +1,324 @@
+/**
+ * ACL, in Redis's words. What changes users goes through the log, so that all nodes judge alike; the rest is
+ * answered by this node from what it has applied. The rules themselves are in src/core/kv/commands/users.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  type Command,
+  categories,
+  categoriesOf,
+  countWords,
+  type Denial,
+  defaultUserName,
+  denialOf,
+  describeUser,
+  errorReply,
+  findCommand,
+  hasRightArity,
+  isCategory,
+  mapReply,
+  notAnIntegerReply,
+  nullReply,
+  okReply,
+  type Reply,
+  refusalIn,
+  type Selector,
+  type User,
+} from '../../../core/kv/index.js';
+import { type AccessControl, sha256 } from '../access/access-control.js';
+import { PendingCommand } from '../client/pending-command.js';
+import { namesMax } from '../server-limits.js';
+import type { CommandContext, CommandTable, ServerCommand } from './server-command.js';
+import { type Subcommand, withSubcommands } from './subcommands.js';
+
+type Args = readonly ByteString[];
+
+/** The bits of the secret by which nodes know each other. */
+const secretBytes = 32;
+const passwordBitsMax = 4096;
+const shownLogEntries = 10;
+/** Each word of a rule is compared with those before it. A user has no room for more anyway. */
+const ruleWordsMax = 16 * 1024;
+
+const badBits = errorReply(
+  `ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to ${passwordBitsMax}`,
+);
+const badName = errorReply("ERR Usernames can't contain spaces or null characters");
+const tooManyRules = errorReply(`ERR the rules may have at most ${ruleWordsMax} words`);
+const defaultStays = errorReply("ERR The 'default' user cannot be removed");
+const noFile = errorReply(
+  'ERR there is no ACL file to load: users are kept in the log of the cluster; change them with ACL SETUSER',
+);
+
+/** A change of users, which is answered when this node judges by it, also when the leader has made it. */
+class UserChange extends PendingCommand {
+  readonly #access: AccessControl;
+
+  constructor({ node, connection, session }: CommandContext, command: Command) {
+    super(command, connection, session);
+    this.#access = node.access;
+  }
+
+  override settle(reply: Reply): void {
+    this.#access.whenUpToDate(this.origin, () => super.settle(reply));
+  }
+}
+
+/** Submits a command of the log, whose reply is that of the client. */
+function change(context: CommandContext, name: string, args: Args): null {
+  const { connection, submit } = context;
+  const spec = assertPresent(findCommand(name), 'no command changes users');
+  const pending = new UserChange(context, { spec, args });
+  connection.awaitOutcome(pending);
+  // What follows may be an AUTH as the new user.
+  connection.waitFor(pending);
+  submit(pending);
+  return null;
+}
+
+/** Joins the words of a selector, which clients may split at blanks; null when a bracket is open. */
+function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString } {
+  const rules: ByteString[] = [];
+  let open: ByteString | null = null;
+  for (const word of words) {
+    if (open === null && !word.startsWith('(')) rules.push(word);
+    else open = open === null ? word : `${open} ${word}`;
+    if (open !== null && word.endsWith(')')) {
+      rules.push(open);
+      open = null;
+    }
+  }
+  return open === null ? rules : { open };
+}
+
+/** No password may be in the log, only its hash. */
+function hashed(rule: ByteString): ByteString {
+  if (rule.startsWith('>')) return `#${sha256(rule.slice(1))}`;
+  return rule.startsWith('<') ? `!${sha256(rule.slice(1))}` : rule;
+}
+
+function setUser(
+  commands: CommandTable,
+  context: CommandContext,
+  [name = '', ...words]: Args,
+): Reply | null {
+  const { access } = context.node;
+  if (name === '' || /[\s\0]/.test(name)) return badName;
+  const joined = joinSelectors(words);
+  if ('open' in joined) {
+    return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${joined.open}'.`);
+  }
+  if (countWords(joined) > ruleWordsMax) return tooManyRules;
+  const unknown = joined.find((rule) => namesUnknownCommand(commands, rule));
+  if (unknown !== undefined) {
+    return errorReply(
+      `ERR Error in ACL SETUSER modifier '${unknown}': Unknown command or category name in ACL`,
+    );
+  }
+  const plain = access.withBothReadings(name, joined);
+  const rules = plain.map(hashed);
+  const refusal = refusalIn(() => access.users.preview(name, rules, access.firstPassword));
+  if (refusal) return withPlainRule(refusal, plain, rules);
+  const secret = randomBytes(secretBytes).toString('hex');
+  return change(context, 'user_set', [secret, access.firstPassword, name, ...rules]);
+}
+
+/** Names in an error the rule that the client sent in place of its hashed form. */
+function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
+  const at = rules.findIndex(
+    (rule) => refusal.type === 'error' && refusal.text.includes(`'${rule}'`),
+  );
+  if (refusal.type !== 'error' || at === -1) return refusal;
+  return errorReply(refusal.text.replace(`'${rules[at]}'`, () => `'${words[at]}'`));
+}
+
+/** Only nodes know all commands, so that the state machine takes the names in rules as they are. */
+function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean {
+  const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
+  return rules.some((each) => {
+    if (!/^[+-]./.test(each)) return false;
+    const name = each.slice(1).toLowerCase();
+    if (name.startsWith('@')) return name !== '@all' && !isCategory(name.slice(1));
+    return commands.find(name.split('|')[0] ?? '') === undefined;
+  });
+}
+
+function deleteUsers(context: CommandContext, names: Args): Reply | null {
+  if (names.includes(defaultUserName)) return defaultStays;
+  return change(context, 'user_delete', names);
+}
+
+function describeSelector({ commands, keys, channels }: Selector): [Reply, Reply][] {
+  return [
+    [bulkReply('commands'), bulkReply(commands.join(' '))],
+    [bulkReply('keys'), bulkReply(keys.join(' '))],
+    [bulkReply('channels'), bulkReply(channels.join(' '))],
+  ];
+}
+
+function getUser({ node: { access } }: CommandContext, [name = '']: Args): Reply {
+  const user = access.userOf(name);
+  if (!user) return nullReply;
+  const flags = [user.isOn ? 'on' : 'off', ...(user.isOpen ? ['nopass'] : [])];
+  return mapReply([
+    [bulkReply('flags'), arrayReply(flags.map(bulkReply), 'set')],
+    [bulkReply('passwords'), arrayReply(user.passwords.map(bulkReply))],
+    ...describeSelector(user),
+    [
+      bulkReply('selectors'),
+      arrayReply(user.selectors.map((selector) => mapReply(describeSelector(selector)))),
+    ],
+  ]);
+}
+
+function showCategory(commands: CommandTable, [category]: Args): Reply {
+  if (category === undefined) return arrayReply(categories.map(bulkReply));
+  const name = category.toLowerCase();
+  if (!isCategory(name)) return errorReply(`ERR Unknown category '${category}'`);
+  const names = commands.listed().flatMap((command) => {
+    if (categoriesOf(command).has(name)) return [command.name];
+    const inside = command.adminSubcommands?.filter((word) =>
+      categoriesOf(command, word).has(name),
+    );
+    return inside?.map((word) => `${command.name}|${word}`) ?? [];
+  });
+  return arrayReply(names.map(bulkReply));
+}
+
+function makePassword(_context: CommandContext, [bits = '256']: Args): Reply {
+  const count = /^[0-9]{1,5}$/.test(bits) ? Number(bits) : 0;
+  if (count === 0 || count > passwordBitsMax) return badBits;
+  const digits = Math.ceil(count / 4);
+  return bulkReply(
+    randomBytes(Math.ceil(digits / 2))
+      .toString('hex')
+      .slice(0, digits),
+  );
+}
+
+function showLog(
+  { node: { access } }: CommandContext,
+  [count = `${shownLogEntries}`]: Args,
+): Reply {
+  if (count.toLowerCase() === 'reset') {
+    access.log.clear();
+    return okReply;
+  }
+  return /^-?[0-9]{1,9}$/.test(count)
+    ? access.log.toReply(Math.max(0, Number(count)))
+    : notAnIntegerReply;
+}
+
+function tryCommand(
+  commands: CommandTable,
+  { node: { access } }: CommandContext,
+  [name = '', word = '', ...args]: Args,
+): Reply {
+  const user = access.userOf(name);
+  if (!user) return errorReply(`ERR User '${name}' not found`);
+  const command = commands.find(word);
+  if (!command) return errorReply(`ERR Command '${word}' not found`);
+  if (!hasRightArity(command.arity, args.length)) {
+    return errorReply(`ERR wrong number of arguments for '${command.name}' command`);
+  }
+  const denial = denialOf(user, command, args);
+  return denial ? bulkReply(describeDenial(denial)) : okReply;
+}
+
+function describeDenial({ reason, object }: Denial): string {
+  return reason === 'command'
+    ? `This user has no permissions to run the '${object}' command`
+    : `This user has no permissions to access the '${object}' ${reason}`;
+}
+
+const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcommand>> => ({
+  cat: {
+    argCount: { min: 0, max: 1 },
+    help: ['[<category>]', 'List all categories, or all commands of one.'],
+    run: (_context, args) => showCategory(commands, args),
+  },
+  deluser: {
+    isAdmin: true,
+    argCount: { min: 1, max: namesMax },
+    help: ['<username> [<username> ...]', 'Delete users and close their connections.'],
+    run: deleteUsers,
+  },
+  dryrun: {
+    isAdmin: true,
+    argCount: { min: 2, max: namesMax },
+    help: ['<username> <command> [<arg> ...]', 'Check whether a user may run a command.'],
+    run: (context, args) => tryCommand(commands, context, args),
+  },
+  genpass: {
+    argCount: { min: 0, max: 1 },
+    help: ['[<bits>]', 'Generate a random password, of 256 bits by default.'],
+    run: makePassword,
+  },
+  getuser: {
+    isAdmin: true,
+    argCount: 1,
+    help: ['<username>', 'Show the rules of a user.'],
+    run: getUser,
+  },
+  list: {
+    isAdmin: true,
+    argCount: 0,
+    help: ['', 'Show all users with their rules.'],
+    run: ({ node: { access } }) => listOf(access.all(), describeUser),
+  },
+  load: {
+    isAdmin: true,
+    argCount: 0,
+    help: ['', 'Refused: there is no file, because users are in the log.'],
+    run: () => noFile,
+  },
+  log: {
+    isAdmin: true,
+    argCount: { min: 0, max: 1 },
+    help: ['[<count> | RESET]', 'Show what this node has refused recently, or clear that log.'],
+    run: showLog,
+  },
+  // Whatever changed a user was answered when a majority had it on disk.
+  save: {
+    isAdmin: true,
+    argCount: 0,
+    help: ['', 'Do nothing: users are saved already.'],
+    run: () => okReply,
+  },
+  setuser: {
+    isAdmin: true,
+    argCount: { min: 1, max: namesMax },
+    help: ['<username> [<rule> ...]', 'Create a user, or add rules to one.'],
+    run: (context, args) => setUser(commands, context, args),
+  },
+  users: {
+    isAdmin: true,
+    argCount: 0,
+    help: ['', 'List the names of all users.'],
+    run: ({ node: { access } }) => listOf(access.all(), ({ name }) => name),
+  },
+  whoami: {
+    argCount: 0,
+    help: ['', 'Return the user of this connection.'],
+    run: ({ connection }) => bulkReply(connection.client.shownUserName),
+  },
+});
+
+function listOf(users: readonly User[], textOf: (user: User) => ByteString): Reply {
+  return arrayReply(users.map((user) => bulkReply(textOf(user))));
+}
+
+export function aclCommand(commands: CommandTable): ServerCommand {
+  return {
+    name: 'acl',
+    arity: -2,
+    group: 'server',
+    since: '6.0.0',
+    summary: 'Manages users and their permissions.',
+    ...withSubcommands('acl', subcommandsFor(commands)),
+  };
+}

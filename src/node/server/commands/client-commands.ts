@@ -1,0 +1,377 @@
+/** CLIENT and its subcommands, which name, list and close connections. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  notAnIntegerReply,
+  nullReply,
+  okReply,
+  parseInt64,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import { describeClient } from '../client/client-list.js';
+import type { Connection } from '../client/connection.js';
+import { PendingReply } from '../client/pending-command.js';
+import type { NodeContext } from '../node-context.js';
+import { clientTextBytesMax } from '../server-limits.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { type Subcommand, withSubcommands } from './subcommands.js';
+
+/** The most words that one CLIENT LIST or CLIENT KILL takes. */
+const wordsMax = 1024;
+const anyWords = { min: 0, max: wordsMax };
+
+const badClientId = errorReply('ERR client-id should be greater than 0');
+const noTracking = errorReply(
+  'ERR client side caching is not supported; read with GET, or with RAFT READS local',
+);
+const notTracking = errorReply(
+  'ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled',
+);
+const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
+
+/** Returns the error reply to a name that a connection cannot have, or null. */
+export function refuseName(name: ByteString): Reply | null {
+  if (/[^!-~]/.test(name)) {
+    return errorReply('ERR Client names cannot contain spaces, newlines or special characters.');
+  }
+  if (name.length > clientTextBytesMax) {
+    return errorReply(`ERR Client names cannot be longer than ${clientTextBytesMax} bytes.`);
+  }
+  return null;
+}
+
+function setName({ connection }: CommandContext, [name = '']: readonly ByteString[]): Reply {
+  const refusal = refuseName(name);
+  if (refusal) return refusal;
+  connection.client.name = name;
+  return okReply;
+}
+
+function setInfo({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+  const [attribute = '', value = ''] = args;
+  if (/[^!-~]/.test(value)) {
+    return errorReply(`ERR ${attribute} cannot contain spaces, newlines or special characters.`);
+  }
+  if (value.length > clientTextBytesMax) {
+    return errorReply(`ERR ${attribute} cannot be longer than ${clientTextBytesMax} bytes.`);
+  }
+  if (attribute.toLowerCase() === 'lib-name') connection.client.libName = value;
+  else if (attribute.toLowerCase() === 'lib-ver') connection.client.libVersion = value;
+  else return errorReply(`ERR Unrecognized option '${attribute}'`);
+  return okReply;
+}
+
+/** Returns whether a connection is one of those that a command names. */
+type Filter = (connection: Connection) => boolean;
+
+/** The filters of CLIENT KILL by their word; each returns an error reply for a value that it does not know. */
+const filters: ReadonlyMap<string, (value: ByteString, node: NodeContext) => Filter | Reply> =
+  new Map([
+    ['id', (value: ByteString) => (isId(value) ? byId(value) : badClientId)],
+    [
+      'addr',
+      (value: ByteString) =>
+        ({ address }) =>
+          value === address,
+    ],
+    [
+      'laddr',
+      (value: ByteString) =>
+        ({ socket }) =>
+          value === `${socket.localAddress}:${socket.localPort}`,
+    ],
+    ['user', userFilter],
+    ['type', (value: ByteString) => typeFilter(value) ?? unknownType(value)],
+  ]);
+
+function byId(id: ByteString): Filter {
+  return ({ client }) => client.id === Number(id);
+}
+
+function userFilter(name: ByteString, { access }: NodeContext): Filter | Reply {
+  return access.userOf(name)
+    ? ({ client }) => client.isAuthenticated && client.userName === name
+    : errorReply(`ERR No such user '${name}'`);
+}
+
+function unknownType(type: ByteString): Reply {
+  return errorReply(`ERR Unknown client type '${type}'`);
+}
+
+function isId(text: ByteString): boolean {
+  return /^[1-9][0-9]{0,14}$/.test(text);
+}
+
+/** Other nodes are no clients of the RESP port, so that there are no masters and no replicas. */
+function typeFilter(type: ByteString): Filter | null {
+  switch (type.toLowerCase()) {
+    case 'normal':
+      return ({ client }) => client.subscribed.size === 0;
+    case 'pubsub':
+      return ({ client }) => client.subscribed.size > 0;
+    case 'master':
+    case 'replica':
+    case 'slave':
+      return () => false;
+    default:
+      return null;
+  }
+}
+
+function listClients({ node }: CommandContext, [word = '', ...values]: readonly ByteString[]) {
+  const connections = [...node.connections];
+  const list = (filter: Filter) =>
+    bulkReply(
+      connections
+        .filter(filter)
+        .map((connection) => `${describeClient(connection)}\n`)
+        .join(''),
+    );
+  const [type = ''] = values;
+  if (word === '') return list(() => true);
+  if (word.toLowerCase() === 'type' && values.length === 1) {
+    const filter = typeFilter(type);
+    return filter ? list(filter) : unknownType(type);
+  }
+  if (word.toLowerCase() !== 'id' || values.length === 0) return syntaxErrorReply;
+  if (!values.every(isId)) return errorReply('ERR Invalid client ID');
+  const ids = new Set(values.map(Number));
+  return list(({ client }) => ids.has(client.id));
+}
+
+/** Closes the connections that all filters name. The old form takes one address only. */
+function killClients(context: CommandContext, args: readonly ByteString[]): Reply {
+  const [first = ''] = args;
+  if (args.length === 1) {
+    const killed = kill(context, [({ address }) => address === first], false);
+    return killed > 0 ? okReply : errorReply('ERR No such client');
+  }
+  const chosen: Filter[] = [];
+  let skipsMe = true;
+  for (let at = 0; at < args.length; at += 2) {
+    const [word = '', value] = [args[at]?.toLowerCase(), args[at + 1]];
+    if (word === 'skipme' && /^(yes|no)$/i.test(value ?? '')) {
+      skipsMe = value?.toLowerCase() === 'yes';
+      continue;
+    }
+    const filter = value === undefined ? undefined : filters.get(word)?.(value, context.node);
+    if (typeof filter !== 'function') return filter ?? syntaxErrorReply;
+    chosen.push(filter);
+  }
+  return integerReply(kill(context, chosen, skipsMe));
+}
+
+/** Returns how many connections were closed. That of this command gets its reply before. */
+function kill(
+  { node, connection: own }: CommandContext,
+  chosen: readonly Filter[],
+  skipsMe: boolean,
+): number {
+  const named = [...node.connections].filter((each) => chosen.every((filter) => filter(each)));
+  const killed = named.filter((each) => !(skipsMe && each === own));
+  for (const each of killed) {
+    if (each === own) each.closeSoon();
+    else each.closeNow();
+  }
+  return killed.length;
+}
+
+function unblockClient(
+  { node, connection, isInExec }: CommandContext,
+  [id = '', reason = 'timeout']: readonly ByteString[],
+): Reply | null {
+  const word = reason.toLowerCase();
+  if (word !== 'timeout' && word !== 'error')
+    return errorReply('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR');
+  if (!isId(id)) return notAnIntegerReply;
+  const named = [...node.connections].find(({ client }) => client.id === Number(id));
+  const isUnblocked =
+    named &&
+    [node.waitingClients, node.replicaWaits].some((each) => each.unblock(named, word === 'error'));
+  const idAtLeader = named?.routes.waitingId;
+  if (isUnblocked || !idAtLeader || isInExec) return integerReply(isUnblocked ? 1 : 0);
+  connection.routes.forwardAdmin(
+    ['client', 'unblock', idAtLeader, word],
+    new PendingReply(connection),
+  );
+  return null;
+}
+
+function setSwitch(name: 'noEvict' | 'noTouch'): Subcommand['run'] {
+  return ({ connection }, [word = '']) => {
+    if (!/^(on|off)$/i.test(word)) return syntaxErrorReply;
+    connection.client.switches[name] = word.toLowerCase() === 'on';
+    return okReply;
+  };
+}
+
+/** Only ON is answered: the client does not expect anything else. */
+function chooseReplies(
+  { connection: { client } }: CommandContext,
+  [word = '']: readonly ByteString[],
+): Reply | null {
+  switch (word.toLowerCase()) {
+    case 'on':
+      client.replies = 'on';
+      return okReply;
+    case 'off':
+      client.replies = 'off';
+      return null;
+    case 'skip':
+      if (client.replies !== 'off') client.replies = 'skipNext';
+      return null;
+    default:
+      return syntaxErrorReply;
+  }
+}
+
+/** CLIENT PAUSE timeout [WRITE|ALL]. The writes of this node's clients that are under way are done before OK. */
+function pauseClients(
+  { connection, node: { clientPause }, isInExec }: CommandContext,
+  [duration = '', word = 'all']: readonly ByteString[],
+): Reply | null {
+  const scope = word.toLowerCase();
+  if (scope !== 'all' && scope !== 'write')
+    return errorReply('ERR CLIENT PAUSE mode must be WRITE or ALL');
+  const durationMs = parseInt64(duration);
+  if (durationMs === null) return errorReply('ERR timeout is not an integer or out of range');
+  if (durationMs < 0) return errorReply('ERR timeout is negative');
+  clientPause.begin(scope, Number(durationMs));
+  if (isInExec) return okReply;
+  clientPause.settleAfterWrites(new PendingReply(connection));
+  return null;
+}
+
+function switchTracking(_context: CommandContext, [word = '']: readonly ByteString[]): Reply {
+  const lower = word.toLowerCase();
+  if (lower === 'off') return okReply;
+  return lower === 'on' ? noTracking : syntaxErrorReply;
+}
+
+const trackingInfo = mapReply([
+  [bulkReply('flags'), arrayReply([bulkReply('off')], 'set')],
+  [bulkReply('redirect'), integerReply(-1)],
+  [bulkReply('prefixes'), arrayReply([])],
+]);
+
+const clientSubcommands = withSubcommands('client', {
+  id: {
+    argCount: 0,
+    help: ['', 'Return the ID of the current connection.'],
+    run: ({ connection }) => integerReply(connection.client.id),
+  },
+  getname: {
+    argCount: 0,
+    help: ['', 'Return the name of the current connection.'],
+    run: ({ connection }) =>
+      connection.client.name ? bulkReply(connection.client.name) : nullReply,
+  },
+  setname: {
+    argCount: 1,
+    help: ['<name>', 'Assign the name <name> to the current connection.'],
+    run: setName,
+  },
+  setinfo: {
+    argCount: 2,
+    help: ['<option> <value>', 'Set client meta attr. Options are LIB-NAME and LIB-VER.'],
+    run: setInfo,
+  },
+  info: {
+    argCount: 0,
+    help: ['', 'Return information about the current client connection.'],
+    run: ({ connection }) => bulkReply(`${describeClient(connection)}\n`),
+  },
+  list: {
+    isAdmin: true,
+    argCount: anyWords,
+    help: ['[TYPE (NORMAL|PUBSUB) | ID <id> ...]', 'Return information about connections.'],
+    run: listClients,
+  },
+  kill: {
+    isAdmin: true,
+    argCount: { min: 1, max: wordsMax },
+    help: [
+      '<ip:port> | <option> <value> ...',
+      'Kill connections. Options are ID, ADDR, LADDR, TYPE, USER and SKIPME.',
+    ],
+    run: killClients,
+  },
+  unblock: {
+    isAdmin: true,
+    argCount: { min: 1, max: 2 },
+    help: ['<clientid> [TIMEOUT|ERROR]', 'Unblock the specified blocked client.'],
+    run: unblockClient,
+  },
+  reply: {
+    argCount: 1,
+    help: ['(ON|OFF|SKIP)', 'Control the replies sent to the current connection.'],
+    run: chooseReplies,
+  },
+  getredir: {
+    argCount: 0,
+    help: ['', 'Return -1, since there is no client side caching.'],
+    run: () => integerReply(-1),
+  },
+  tracking: {
+    argCount: anyWords,
+    help: ['(ON|OFF) ...', 'Client side caching, which is not supported.'],
+    run: switchTracking,
+  },
+  caching: {
+    argCount: 1,
+    help: ['(YES|NO)', 'Refused, since there is no client side caching.'],
+    run: () => notTracking,
+  },
+  trackinginfo: {
+    argCount: 0,
+    help: ['', 'Tell that client side caching is off.'],
+    run: () => trackingInfo,
+  },
+  pause: {
+    isAdmin: true,
+    argCount: { min: 1, max: 2 },
+    help: [
+      '<timeout> [WRITE|ALL]',
+      'Let the clients of this node wait with their writes, or with all\ncommands, for <timeout> milliseconds.',
+    ],
+    run: pauseClients,
+  },
+  unpause: {
+    isAdmin: true,
+    argCount: 0,
+    help: ['', 'End a pause, so that commands which wait run now.'],
+    run: ({ node }) => {
+      node.clientPause.end();
+      return okReply;
+    },
+  },
+  'no-evict': {
+    isAdmin: true,
+    argCount: 1,
+    help: ['(ON|OFF)', 'Accepted without effect: keys are never evicted, slow clients may be.'],
+    run: setSwitch('noEvict'),
+  },
+  'no-touch': {
+    argCount: 1,
+    help: ['(ON|OFF)', 'Accepted without effect: no command changes when a key was last used.'],
+    run: setSwitch('noTouch'),
+  },
+});
+
+export const clientCommand: ServerCommand = {
+  name: 'client',
+  since: '2.4.0',
+  arity: -2,
+  group: 'connection',
+  inTransaction: 'queued',
+  // A list may be long, and a transaction could hold many; its replies are one.
+  check: ([word = '']) => (/^(list|reply)$/i.test(word) ? notInTransaction : null),
+  summary: 'Lists, names, closes and pauses connections.',
+  ...clientSubcommands,
+};

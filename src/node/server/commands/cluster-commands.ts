@@ -1,0 +1,232 @@
+/**
+ * CLUSTER, READONLY, READWRITE and ASKING, for clients of Redis Cluster. They find the leader as the
+ * master of all slots, and look again when it answers with MOVED; see redirection.ts.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  okReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import { keySlot, slotCount } from '../forward/redirection.js';
+import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
+import type { NodeContext } from '../node-context.js';
+import { clusterFailover } from './failover-commands.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { type Subcommand, withSubcommands } from './subcommands.js';
+
+const lastSlot = slotCount - 1;
+/** Keys are counted one by one, so that a larger store would hold up heartbeats. */
+const countedKeysMax = 100_000;
+
+const disabled = errorReply('ERR This instance has cluster support disabled');
+const tooManyKeys = errorReply(
+  `ERR keys are counted only while there are at most ${countedKeysMax}`,
+);
+
+/**
+ * As in Redis Cluster, a node in a minority only suspects the others, and goes on offering them: its clients
+ * need them to find the majority.
+ */
+function hasFailed({ isInMinority }: Topology, { isDown }: RedisNode): boolean {
+  return isDown && !isInMinority;
+}
+
+/** The master is named even when it has failed, but a replica is not. */
+function slots({ node }: CommandContext): Reply {
+  const topology = topologyOf(node);
+  const { master, replicas } = topology;
+  if (!master) return arrayReply([]);
+  const offered = [master, ...replicas.filter((member) => !hasFailed(topology, member))];
+  const described = offered.map(({ address: { host, port }, hexId }) =>
+    arrayReply([bulkReply(host), integerReply(port), bulkReply(hexId), arrayReply([])]),
+  );
+  return arrayReply([arrayReply([integerReply(0), integerReply(lastSlot), ...described])]);
+}
+
+function shards({ node }: CommandContext): Reply {
+  const topology = topologyOf(node);
+  const owned = topology.master ? [integerReply(0), integerReply(lastSlot)] : [];
+  const described = topology.members.map((member) =>
+    mapReply([
+      [bulkReply('id'), bulkReply(member.hexId)],
+      [bulkReply('port'), integerReply(member.address.port)],
+      [bulkReply('ip'), bulkReply(member.address.host)],
+      [bulkReply('endpoint'), bulkReply(member.address.host)],
+      [bulkReply('role'), bulkReply(member === topology.master ? 'master' : 'replica')],
+      [bulkReply('replication-offset'), integerReply(member.offset)],
+      [bulkReply('health'), bulkReply(hasFailed(topology, member) ? 'fail' : 'online')],
+    ]),
+  );
+  const shard = mapReply([
+    [bulkReply('slots'), arrayReply(owned)],
+    [bulkReply('nodes'), arrayReply(described)],
+  ]);
+  return arrayReply([shard]);
+}
+
+/** One line a node, as in the file nodes.conf of Redis Cluster. */
+function lineOf(node: NodeContext, topology: Topology, member: RedisNode): string {
+  const { hexId, address, isSelf, isDown } = member;
+  const isMaster = member === topology.master;
+  const flags = [...(isSelf ? ['myself'] : []), isMaster ? 'master' : 'slave'];
+  if (isDown) flags.push(hasFailed(topology, member) ? 'fail' : 'fail?');
+  return [
+    hexId,
+    `${address.host}:${address.port}@${address.port}`,
+    flags.join(','),
+    isMaster ? '-' : (topology.master?.hexId ?? '-'),
+    ...['0', '0', String(node.replica.raftState.currentTerm)],
+    isDown ? 'disconnected' : 'connected',
+    ...(isMaster ? [`0-${lastSlot}`] : []),
+  ].join(' ');
+}
+
+function nodes({ node }: CommandContext): Reply {
+  const topology = topologyOf(node);
+  return bulkReply(topology.members.map((each) => `${lineOf(node, topology, each)}\n`).join(''));
+}
+
+function info({ node }: CommandContext): Reply {
+  const { hasLeader, isMasterDown, isInMinority, members } = topologyOf(node);
+  const owned = hasLeader && !isMasterDown && !isInMinority ? slotCount : 0;
+  const suspected = isInMinority ? slotCount : 0;
+  const { currentTerm } = node.replica.raftState;
+  const fields = {
+    cluster_state: owned > 0 ? 'ok' : 'fail',
+    cluster_slots_assigned: slotCount,
+    cluster_slots_ok: owned,
+    cluster_slots_pfail: suspected,
+    cluster_slots_fail: slotCount - owned - suspected,
+    cluster_known_nodes: members.length,
+    cluster_size: 1,
+    cluster_current_epoch: currentTerm,
+    cluster_my_epoch: currentTerm,
+  };
+  return bulkReply(
+    Object.entries(fields)
+      .map(([field, value]) => `${field}:${value}\r\n`)
+      .join(''),
+  );
+}
+
+function countKeys({ node }: CommandContext, [slot = '']: readonly ByteString[]): Reply {
+  const { store } = node.replica.machine;
+  if (!/^[0-9]{1,5}$/.test(slot) || Number(slot) >= slotCount)
+    return errorReply('ERR Invalid slot');
+  if (store.size > countedKeysMax) return tooManyKeys;
+  let count = 0;
+  for (const key of store.keys()) if (keySlot(key) === Number(slot)) count += 1;
+  return integerReply(count);
+}
+
+function replicas({ node }: CommandContext, [hexId = '']: readonly ByteString[]): Reply {
+  const topology = topologyOf(node);
+  const named = topology.members.find((member) => member.hexId === hexId);
+  if (!named) return errorReply(`ERR Unknown node ${hexId}`);
+  if (named !== topology.master) return errorReply('ERR The specified node is not a master');
+  return arrayReply(topology.replicas.map((member) => bulkReply(lineOf(node, topology, member))));
+}
+
+const replicasCommand: Subcommand = {
+  isAdmin: true,
+  argCount: 1,
+  help: ['<node-id>', 'Lists the followers, if the node is the leader.'],
+  run: replicas,
+};
+
+const clusterSubcommands = withSubcommands('cluster', {
+  slots: {
+    argCount: 0,
+    help: ['', 'Lists the nodes, the leader as the owner of all slots.'],
+    run: slots,
+  },
+  shards: { argCount: 0, help: ['', 'Lists the nodes with their roles.'], run: shards },
+  nodes: {
+    argCount: 0,
+    help: ['', 'Lists the nodes, one a line.'],
+    run: nodes,
+  },
+  info: { argCount: 0, help: ['', 'Shows whether there is a leader.'], run: info },
+  myid: {
+    argCount: 0,
+    help: ['', "Shows this node's id."],
+    run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
+  },
+  keyslot: {
+    argCount: 1,
+    help: ['<key>', 'Shows the slot of a key.'],
+    run: (_context, [key = '']) => integerReply(keySlot(key)),
+  },
+  countkeysinslot: {
+    argCount: 1,
+    help: ['<slot>', 'Counts the keys of a slot.'],
+    run: countKeys,
+  },
+  links: {
+    argCount: 0,
+    help: ['', 'Returns nothing, since there is no cluster bus.'],
+    run: () => arrayReply([]),
+  },
+  failover: {
+    isAdmin: true,
+    argCount: { min: 0, max: 1 },
+    help: ['[FORCE|TAKEOVER]', 'Makes this follower the leader. It needs a majority in any case.'],
+    run: clusterFailover,
+  },
+  replicas: replicasCommand,
+  slaves: replicasCommand,
+});
+
+/** Runs a command only for the clients that are redirected as those of Redis Cluster. */
+function whenEnabled(run: Subcommand['run']): Subcommand['run'] {
+  return (context, args) =>
+    context.connection.client.followerMode === 'moved' ? run(context, args) : disabled;
+}
+
+const cluster = { group: 'cluster' } as const;
+
+export const clusterCommands: readonly ServerCommand[] = [
+  {
+    ...cluster,
+    name: 'cluster',
+    since: '3.0.0',
+    arity: -2,
+    summary: 'Shows the nodes as those of a Redis Cluster.',
+    readsState: () => true,
+    ...clusterSubcommands,
+    run: whenEnabled(clusterSubcommands.run),
+  },
+  {
+    ...cluster,
+    name: 'readonly',
+    since: '3.0.0',
+    arity: 1,
+    summary: 'Allows reads on followers; they are always allowed here.',
+    categories: ['fast', 'connection'],
+    run: whenEnabled(() => okReply),
+  },
+  {
+    ...cluster,
+    name: 'readwrite',
+    since: '3.0.0',
+    arity: 1,
+    summary: 'Ends READONLY.',
+    categories: ['fast', 'connection'],
+    run: whenEnabled(() => okReply),
+  },
+  {
+    ...cluster,
+    name: 'asking',
+    since: '3.0.0',
+    arity: 1,
+    summary: 'Accepted without effect, because nodes never reply with ASK.',
+    categories: ['fast', 'connection'],
+    run: whenEnabled(() => okReply),
+  },
+];

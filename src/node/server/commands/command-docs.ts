@@ -1,0 +1,252 @@
+/**
+ * COMMAND and its subcommands, which describe the commands of the state machine and of the node.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  type CommandSpec,
+  categoriesOf,
+  errorReply,
+  hasMovableKeys,
+  hasRightArity,
+  integerReply,
+  type KeyAccess,
+  keysOf,
+  mapReply,
+  matchesGlob,
+  nullReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import { namesMax } from '../server-limits.js';
+import type { CommandTable, NodeCommand } from './server-command.js';
+
+const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
+
+/** The version of leto-cluster that had the commands first which Redis lacks. */
+const ownSince = '0.1.0';
+
+const helpLines = [
+  'COMMAND <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
+  '(no subcommand)',
+  '    Return details about all Redis commands.',
+  'COUNT',
+  '    Return the total number of commands in this Redis server.',
+  'LIST [FILTERBY (MODULE|ACLCAT|PATTERN) <value>]',
+  '    Return a list of all commands in this Redis server.',
+  'INFO [<command-name> ...]',
+  '    Return details about multiple Redis commands.',
+  'DOCS [<command-name> ...]',
+  '    Return documentation details about multiple Redis commands.',
+  'GETKEYS <full-command>',
+  '    Return the keys from a full Redis command.',
+  'GETKEYSANDFLAGS <full-command>',
+  '    Return the keys and the access flags from a full Redis command.',
+  'HELP',
+  '    Print this help.',
+] as const;
+
+/** The facts about a command or a subcommand from which all COMMAND replies are built. */
+interface Description {
+  /** As in `client|list` for a subcommand. */
+  readonly name: string;
+  readonly arity: number;
+  readonly flags: readonly string[];
+  readonly keys: CommandSpec['keys'];
+  readonly group: string;
+  readonly categories: ReadonlySet<string>;
+  readonly since: string;
+  readonly summary: string;
+  readonly subcommands: readonly Description[];
+}
+
+/** The key of all subcommands that name one, as in OBJECT ENCODING. */
+const keyOfSubcommand = { first: 2, last: 2, step: 1 };
+
+/**
+ * The categories that are flags too. Some clients of a Redis Cluster, such as redis-py's, cannot publish without
+ * the flag `pubsub`, since they then look for a key.
+ */
+const flaggedCategories = ['admin', 'pubsub', 'blocking', 'fast'];
+
+function flagsOf(command: CommandSpec | NodeCommand): string[] {
+  if (command.kind === null)
+    return ['loading', 'stale', ...(command.isAllowedBeforeAuth ? ['no_auth'] : [])];
+  const flags = [command.kind === 'read' ? 'readonly' : 'write'];
+  if (command.growsMemory !== false) flags.push('denyoom');
+  if (hasMovableKeys(command)) flags.push('movablekeys');
+  return flags;
+}
+
+function describe(command: CommandSpec | NodeCommand): Description {
+  const { name, arity, group, summary, since = ownSince } = command;
+  const flags = flagsOf(command);
+  // Clients find keys by these positions only when no count comes before them.
+  const keys =
+    command.keys && (command.keys.countAt ?? Infinity) > command.keys.first ? command.keys : null;
+  const categories = categoriesOf(command);
+  const parts = { name, arity, flags, keys, group, categories, since, summary };
+  return { ...parts, subcommands: describeSubcommands(command, flags, since) };
+}
+
+/** Reads the subcommands from what HELP shows: a line with the arguments of each, and indented what it does. */
+function describeSubcommands(
+  command: CommandSpec | NodeCommand,
+  flags: readonly string[],
+  since: string,
+): Description[] {
+  const [, ...lines] = command.help ?? [];
+  const starts = lines.flatMap((line, at) => (/^[A-Z]/.test(line) ? [at] : []));
+  return starts.map((start, at) => {
+    const [word = '', ...args] = (lines[start] as string).split(' ');
+    const name = `${command.name}|${word.toLowerCase()}`;
+    const optional = args.findIndex((arg) => /^(\[|\||\.\.\.)/.test(arg));
+    const needed = 2 + (optional < 0 ? args.length : optional);
+    const summary = lines.slice(start + 1, starts[at + 1]).map((line) => line.trim());
+    return {
+      name,
+      arity: optional < 0 ? needed : -needed,
+      flags,
+      keys: args[0] === '<key>' ? keyOfSubcommand : null,
+      group: command.group,
+      categories: categoriesOf(command, word.toLowerCase()),
+      since,
+      summary: summary.join(' '),
+      subcommands: [],
+    };
+  });
+}
+
+export class CommandDocs {
+  readonly #commands: readonly Description[];
+  /** Subcommands have names of their own. */
+  readonly #byName: ReadonlyMap<string, Description>;
+
+  readonly #table: CommandTable;
+
+  constructor(table: CommandTable) {
+    this.#table = table;
+    const all = table.listed().map(describe);
+    this.#commands = all;
+    this.#byName = new Map(
+      all.flatMap((one) => [one, ...one.subcommands]).map((each) => [each.name, each]),
+    );
+  }
+
+  answer([name, ...args]: readonly ByteString[]): Reply {
+    if (args.length > namesMax) return tooManyNames;
+    switch (name?.toLowerCase()) {
+      case undefined:
+        return arrayReply(this.#commands.map(infoOf));
+      case 'count':
+        return integerReply(this.#commands.length);
+      case 'list':
+        return this.#list(args);
+      case 'getkeys':
+        return findKeys('getkeys', args, this.#callable(args), ({ key }) => bulkReply(key));
+      case 'getkeysandflags':
+        return findKeys('getkeysandflags', args, this.#callable(args), ({ key, flags }) =>
+          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simple), 'set')]),
+        );
+      case 'help':
+        return arrayReply(helpLines.map(simple));
+      case 'info':
+        return arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf));
+      case 'docs':
+        return this.#docs(args);
+      default:
+        return errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
+    }
+  }
+
+  #list([word, ...filter]: readonly ByteString[]): Reply {
+    const names = (isWanted: (description: Description) => boolean) =>
+      arrayReply([...this.#byName.values()].filter(isWanted).map(({ name }) => bulkReply(name)));
+    if (word === undefined) return names(() => true);
+    const [kind = '', value = ''] = filter;
+    if (word.toLowerCase() !== 'filterby' || filter.length !== 2) return syntaxErrorReply;
+    switch (kind.toLowerCase()) {
+      case 'module':
+        return arrayReply([]);
+      case 'aclcat':
+        return names(({ categories }) => categories.has(value.toLowerCase()));
+      case 'pattern':
+        return names(({ name }) => matchesGlob(value.toLowerCase(), name));
+      default:
+        return syntaxErrorReply;
+    }
+  }
+
+  #callable([name = '']: readonly ByteString[]): CommandSpec | NodeCommand | undefined {
+    const command = this.#table.find(name);
+    return command?.internalTo ? undefined : command;
+  }
+
+  #docs(names: readonly ByteString[]): Reply {
+    const described = names.length > 0 ? this.#named(names) : this.#commands;
+    const known = described.filter((description) => description !== undefined);
+    return mapReply(known.map((description) => [bulkReply(description.name), docsOf(description)]));
+  }
+
+  #named(names: readonly ByteString[]): (Description | undefined)[] {
+    return names.map((name) => this.#byName.get(name.toLowerCase()));
+  }
+}
+
+function findKeys(
+  subcommand: string,
+  [, ...args]: readonly ByteString[],
+  command: CommandSpec | NodeCommand | undefined,
+  show: (access: KeyAccess) => Reply,
+): Reply {
+  if (args.length === 0)
+    return errorReply(`ERR wrong number of arguments for 'command|${subcommand}' command`);
+  if (!command) return errorReply('ERR Invalid command specified');
+  if (!hasRightArity(command.arity, args.length))
+    return errorReply('ERR Invalid number of arguments specified for command');
+  const keys = keysOf(command, args);
+  // Scripts need no keys.
+  return keys.length > 0 || command.group === 'scripting'
+    ? arrayReply(keys.map(show))
+    : errorReply('ERR The command has no key arguments');
+}
+
+function infoOf(description: Description | undefined): Reply {
+  if (!description) return nullReply;
+  const { name, arity, keys, categories, subcommands } = description;
+  const flags = [
+    ...description.flags,
+    ...flaggedCategories.filter((category) => categories.has(category)),
+  ];
+  return arrayReply([
+    bulkReply(name),
+    integerReply(arity),
+    arrayReply(flags.map(simple), 'set'),
+    integerReply(keys?.first ?? 0),
+    integerReply(keys?.last ?? 0),
+    integerReply(keys?.step ?? 0),
+    arrayReply(
+      [...categories].map((category) => simple(`@${category}`)),
+      'set',
+    ),
+    arrayReply([], 'set'),
+    arrayReply([], 'set'),
+    arrayReply(subcommands.map(infoOf), 'set'),
+  ]);
+}
+
+function docsOf({ summary, since, group, subcommands }: Description): Reply {
+  const parts = subcommands.map((each) => [bulkReply(each.name), docsOf(each)] as const);
+  return mapReply([
+    [bulkReply('summary'), bulkReply(summary)],
+    [bulkReply('since'), bulkReply(since)],
+    [bulkReply('group'), bulkReply(group)],
+    ...(parts.length > 0 ? [[bulkReply('subcommands'), mapReply(parts)] as const] : []),
+  ]);
+}
+
+function simple(text: string): Reply {
+  return { type: 'simple', text };
+}

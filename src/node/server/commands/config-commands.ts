@@ -1,0 +1,206 @@
+/** CONFIG: the parameters of this node under the names that Redis gives them. */
+
+import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
+import { size } from '../../../core/control/index.js';
+import {
+  bulkReply,
+  databaseCount,
+  errorReply,
+  mapReply,
+  matchesGlob,
+  okReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import type { NodeContext } from '../node-context.js';
+import { namesMax } from '../server-limits.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+interface Parameter {
+  readonly read: (node: NodeContext) => string | number;
+  /** Checks a new value, and returns what sets it, or a text that says what is wrong. */
+  readonly parse?: (text: string) => string | ((node: NodeContext) => void);
+  /** Returns a value in the form in which `read` has it. */
+  readonly normalize?: (text: string) => string;
+}
+
+/** A parameter whose value follows from how the node was started, or never changes. */
+function fixed(read: Parameter['read'] | string | number): Parameter {
+  return { read: typeof read === 'function' ? read : () => read };
+}
+
+/** A fixed size, which may be written with the units that Redis accepts, and no others. */
+function fixedSize(bytes: Parameter['read'] | number): Parameter {
+  const normalize = (text: string) => (/^\d+[kmg]?b?$/i.test(text) ? `${size.read(text)}` : text);
+  return { ...fixed(bytes), normalize };
+}
+
+/** A whole number from `min` to `max` that may be changed while the node runs. */
+function numeric(
+  min: number,
+  max: number,
+  read: (node: NodeContext) => number,
+  write: (node: NodeContext, value: number) => void,
+): Parameter {
+  return {
+    read,
+    parse: (text) => {
+      if (!/^-?[0-9]{1,16}$/.test(text)) return "argument couldn't be parsed into an integer";
+      const value = Number(text);
+      return value < min || value > max
+        ? `argument must be between ${min} and ${max} inclusive`
+        : (node) => write(node, value);
+    },
+  };
+}
+
+/** How many slow commands a node may keep. Redis has no limit. */
+const slowLogLengthMax = 10_000;
+
+const parameters: ReadonlyMap<string, Parameter> = new Map(
+  Object.entries({
+    appendfsync: fixed('always'),
+    appendonly: fixed('yes'),
+    bind: fixed(({ settings }) => settings.host),
+    'cluster-enabled': fixed(({ settings }) => (settings.follower === 'moved' ? 'yes' : 'no')),
+    databases: fixed(databaseCount),
+    'hash-max-listpack-entries': fixed(512),
+    'hash-max-listpack-value': fixedSize(64),
+    'latency-monitor-threshold': numeric(
+      0,
+      Number.MAX_SAFE_INTEGER,
+      ({ statistics }) => statistics.latency.thresholdMs,
+      ({ statistics }, value) => {
+        statistics.latency.thresholdMs = value;
+      },
+    ),
+    'list-max-listpack-size': fixed(-2),
+    maxclients: fixed(({ connectionsMax }) => connectionsMax),
+    maxmemory: fixedSize(({ settings }) => settings.maxMemoryBytes),
+    'maxmemory-policy': fixed('noeviction'),
+    'notify-keyspace-events': {
+      read: ({ keyNotifications }) => keyNotifications.letters,
+      parse: (letters) => {
+        const isValid = /^[Ag$lshzxeKEtmdn]*$/.test(letters);
+        return isValid
+          ? ({ keyNotifications, replica }) => {
+              keyNotifications.choose(letters);
+              keyNotifications.follow(replica.machine.keyspace);
+            }
+          : "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
+      },
+    },
+    port: fixed(({ addresses, settings }) => addresses.get(settings.id)?.port ?? 0),
+    'proto-max-bulk-len': fixedSize(valueBytesMax),
+    save: fixed(''),
+    'set-max-intset-entries': fixed(512),
+    'slowlog-log-slower-than': numeric(
+      -1,
+      Number.MAX_SAFE_INTEGER,
+      ({ statistics }) => statistics.slowLog.thresholdUs,
+      ({ statistics }, value) => {
+        statistics.slowLog.thresholdUs = value;
+      },
+    ),
+    'slowlog-max-len': numeric(
+      0,
+      slowLogLengthMax,
+      ({ statistics }) => statistics.slowLog.lengthMax,
+      ({ statistics }, value) => {
+        statistics.slowLog.lengthMax = value;
+      },
+    ),
+    timeout: fixed(0),
+    'zset-max-listpack-entries': fixed(128),
+    'zset-max-listpack-value': fixedSize(64),
+  }),
+);
+
+function runGet({ node }: CommandContext, patterns: readonly ByteString[]): Reply {
+  if (patterns.length > namesMax) {
+    return errorReply(`ERR too many patterns: at most ${namesMax} are allowed`);
+  }
+  const globs = patterns.map((pattern) => pattern.toLowerCase());
+  return mapReply(
+    [...parameters]
+      .filter(([name]) => globs.some((glob) => matchesGlob(glob, name)))
+      .map(([name, { read }]) => [bulkReply(name), bulkReply(String(read(node)))]),
+  );
+}
+
+/** Changes all of the named parameters or none. A fixed one may be set to what it is. */
+function runSet({ node }: CommandContext, words: readonly ByteString[]): Reply {
+  if (words.length % 2 === 1)
+    return errorReply("ERR wrong number of arguments for 'config|set' command");
+  const changes = new Map<string, (node: NodeContext) => void>();
+  for (let at = 0; at < words.length; at += 2) {
+    const [given = '', value = ''] = words.slice(at, at + 2);
+    const name = given.toLowerCase();
+    const parameter = parameters.get(name);
+    if (!parameter) return unknownOption(given);
+    if (changes.has(name)) return failure(name, 'duplicate parameter');
+    const change = parameter.parse ? parameter.parse(value) : keep(parameter, node, value);
+    if (typeof change === 'string') return failure(name, change);
+    changes.set(name, change);
+  }
+  for (const change of changes.values()) change(node);
+  return okReply;
+}
+
+function keep(
+  { read, normalize }: Parameter,
+  node: NodeContext,
+  value: string,
+): string | (() => void) {
+  return String(read(node)) === (normalize?.(value) ?? value)
+    ? () => {}
+    : "can't set immutable config";
+}
+
+function unknownOption(name: string): Reply {
+  return errorReply(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`);
+}
+
+function failure(name: string, what: string): Reply {
+  return errorReply(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${what}`);
+}
+
+function resetStatistics({ node: { statistics, counters } }: CommandContext): Reply {
+  statistics.reset(counters);
+  return okReply;
+}
+
+export const configCommand: ServerCommand = {
+  name: 'config',
+  inTransaction: 'queued',
+  arity: -2,
+  group: 'server',
+  since: '2.0.0',
+  summary: 'Shows and changes the parameters of this node.',
+  ...withSubcommands('config', {
+    get: {
+      isAdmin: true,
+      argCount: { min: 1, max: Number.POSITIVE_INFINITY },
+      help: ['<pattern>', 'Return parameters matching the glob-like <pattern> and their values.'],
+      run: runGet,
+    },
+    set: {
+      isAdmin: true,
+      argCount: { min: 2, max: 2 * namesMax },
+      help: ['<directive> <value>', 'Set the configuration <directive> to <value>.'],
+      run: runSet,
+    },
+    resetstat: {
+      isAdmin: true,
+      argCount: 0,
+      help: ['', 'Reset statistics reported by the INFO command.'],
+      run: resetStatistics,
+    },
+    rewrite: {
+      isAdmin: true,
+      argCount: 0,
+      help: ['', 'Rewrite the configuration file.'],
+      run: () => errorReply('ERR The server is running without a config file'),
+    },
+  }),
+};

@@ -1,0 +1,282 @@
+/**
+ * The commands about the client's own connection: HELLO, AUTH, SELECT, PING, ECHO, RESET and QUIT. CLIENT
+ * is in client-commands.ts.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  defaultUserName,
+  errorReply,
+  findDatabase,
+  integerReply,
+  mapReply,
+  okReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import type { ClientState } from '../client/client-state.js';
+import { nodeUserName } from '../client/client-state.js';
+import { PendingReply } from '../client/pending-command.js';
+import { clientCommand, refuseName } from './client-commands.js';
+import { modeOf, redisVersion } from './info.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+
+const pong: Reply = { type: 'simple', text: 'PONG' };
+const wrongPassword = errorReply('WRONGPASS invalid username-password pair or user is disabled.');
+const tooManyWrong = errorReply(
+  'ERR too many wrong passwords from your address wait for an answer; try again later',
+);
+const noPassword = errorReply(
+  'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
+);
+
+/** Authenticates the connection; returns null on success, or the error reply. */
+function authenticate(
+  { node, connection }: CommandContext,
+  user: ByteString,
+  password: ByteString,
+): Reply | null {
+  const { access } = node;
+  if (access.isNode(user, password)) {
+    connection.authenticate({ name: nodeUserName, birth: 0 });
+    return null;
+  }
+  const found = access.userWith(user, password);
+  if (found) {
+    connection.authenticate(found);
+    return null;
+  }
+  access.guesses.wrongFrom(connection.socket.remoteAddress ?? '');
+  access.logWrongPassword(connection, user);
+  return wrongPassword;
+}
+
+/** Returns the reply to a login that is refused. What follows must not run as the earlier user. */
+function refuseLogin({ connection }: CommandContext, refusal: Reply): Reply {
+  connection.client.isAuthenticated = false;
+  return refusal;
+}
+
+/** Runs what looks at a password, as soon as the client's address may send one. */
+function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null {
+  const { node, connection } = context;
+  const run = () => {
+    const reply = logIn();
+    return reply.type === 'error' ? refuseLogin(context, reply) : reply;
+  };
+  const { socket } = connection;
+  const address = socket.remoteAddress ?? '';
+  const turn = node.access.guesses.turnOf(address);
+  if (turn === 'now') return run();
+  if (turn === 'never') return refuseLogin(context, tooManyWrong);
+  const pending = new PendingReply(connection);
+  connection.waitFor(pending);
+  node.access.guesses.wait(address, {
+    look: () => pending.settle(run()),
+    isGone: () => socket.destroyed,
+  });
+  return null;
+}
+
+function runAuth(context: CommandContext, args: readonly ByteString[]): Reply | null {
+  const [first = '', second] = args;
+  const { node, connection } = context;
+  if (args.length > 2) return refuseLogin(context, syntaxErrorReply);
+  if (second === undefined && node.access.userOf(defaultUserName)?.isOpen) {
+    const isDefault = connection.client.userName === defaultUserName;
+    return isDefault ? noPassword : refuseLogin(context, noPassword);
+  }
+  const [user, password] = second === undefined ? [defaultUserName, first] : [first, second];
+  return whenMayGuess(context, () => authenticate(context, user, password) ?? okReply);
+}
+
+function runHello(context: CommandContext, args: readonly ByteString[]): Reply | null {
+  const hasPassword = args.some((word) => word.toLowerCase() === 'auth');
+  return hasPassword ? whenMayGuess(context, () => greet(context, args)) : greet(context, args);
+}
+
+/** Runs HELLO [version [AUTH user password] [SETNAME name]]. */
+function greet(context: CommandContext, [version, ...words]: readonly ByteString[]): Reply {
+  const { connection } = context;
+  if (version !== undefined && version !== '2' && version !== '3') {
+    return /^[0-9]+$/.test(version)
+      ? errorReply('NOPROTO unsupported protocol version')
+      : errorReply('ERR Protocol version is not an integer or out of range');
+  }
+  const refusal = runHelloWords(context, words);
+  if (refusal) return refusal;
+  if (!connection.client.isAuthenticated) {
+    return errorReply(
+      'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
+    );
+  }
+  if (version !== undefined) connection.client.protocol = version === '3' ? 3 : 2;
+  return helloReply(context);
+}
+
+/** Logs in and sets the name, or returns an error reply; a HELLO that is refused has done neither. */
+function runHelloWords(context: CommandContext, words: readonly ByteString[]): Reply | null {
+  let login: readonly [user: ByteString, password: ByteString] | null = null;
+  let name: ByteString | null = null;
+  for (let at = 0; at < words.length; ) {
+    const [word = '', first, second] = words.slice(at, at + 3);
+    if (word.toLowerCase() === 'auth' && first !== undefined && second !== undefined) {
+      login = [first, second];
+      at += 3;
+    } else if (word.toLowerCase() === 'setname' && first !== undefined) {
+      name = first;
+      at += 2;
+    } else {
+      return errorReply(`ERR Syntax error in HELLO option '${word}'`);
+    }
+  }
+  const refusal = (name !== null && refuseName(name)) || (login && authenticate(context, ...login));
+  if (refusal) return refusal;
+  if (name !== null) context.connection.client.name = name;
+  return null;
+}
+
+function helloReply({ connection, node }: CommandContext): Reply {
+  const role = node.replica.raftState.role === 'leader' ? 'master' : 'replica';
+  return mapReply([
+    [bulkReply('server'), bulkReply('redis')],
+    [bulkReply('version'), bulkReply(redisVersion)],
+    [bulkReply('proto'), integerReply(connection.client.protocol)],
+    [bulkReply('id'), integerReply(connection.client.id)],
+    [bulkReply('mode'), bulkReply(modeOf(node.settings))],
+    [bulkReply('role'), bulkReply(role)],
+    [bulkReply('modules'), arrayReply([])],
+  ]);
+}
+
+/**
+ * Selects a database. What follows a refused SELECT must not run on the one that was selected before, and a
+ * transaction with a refused SELECT runs nothing.
+ */
+function runSelect({ connection: { client } }: CommandContext, args: readonly ByteString[]): Reply {
+  const { transaction } = client;
+  const found = databaseFor(client, args[0]);
+  if (typeof found !== 'number') {
+    if (transaction) transaction.abort();
+    else client.database = null;
+    return found;
+  }
+  const select = () => {
+    client.database = found;
+    return okReply;
+  };
+  return transaction ? transaction.select(found, select) : select();
+}
+
+/** A client that is sent on begins on database 0 at the next node, so it must not leave that. */
+function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
+  const found = findDatabase(text);
+  const isLeft = followerMode === 'moved' && typeof found === 'number' && found !== 0;
+  return isLeft ? errorReply('ERR SELECT is not allowed in cluster mode') : found;
+}
+
+function runPing({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+  const [message] = args;
+  if (args.length > 1) return errorReply("ERR wrong number of arguments for 'ping' command");
+  const { subscribed, protocol } = connection.client;
+  if (subscribed.size > 0 && protocol === 2) {
+    return arrayReply([bulkReply('pong'), bulkReply(message ?? '')]);
+  }
+  return message === undefined ? pong : bulkReply(message);
+}
+
+/** Gives the connection the state that it had when it was opened. */
+function runReset({ connection, node }: CommandContext): Reply {
+  node.subscriptions.forget(connection);
+  node.monitors.delete(connection);
+  connection.client.reset(node.settings, node.access.isOpen);
+  return { type: 'simple', text: 'RESET' };
+}
+
+export const connectionCommands: readonly ServerCommand[] = [
+  {
+    name: 'ping',
+    since: '1.0.0',
+    inTransaction: 'queued',
+    arity: -1,
+    group: 'connection',
+    summary: 'Returns PONG, or the given message.',
+    categories: ['fast'],
+    isAllowedWhileSubscribed: true,
+    run: runPing,
+  },
+  {
+    name: 'echo',
+    since: '1.0.0',
+    inTransaction: 'queued',
+    arity: 2,
+    group: 'connection',
+    summary: 'Returns the given string.',
+    categories: ['fast'],
+    run: (_context, [message = '']) => bulkReply(message),
+  },
+  {
+    name: 'quit',
+    since: '1.0.0',
+    inTransaction: 'runs',
+    arity: -1,
+    group: 'connection',
+    summary: 'Closes the connection.',
+    categories: ['fast'],
+    isAllowedWhileSubscribed: true,
+    isAllowedAfterRefusedMulti: true,
+    isAllowedBeforeAuth: true,
+    run: ({ connection }) => {
+      connection.closeSoon();
+      return okReply;
+    },
+  },
+  {
+    name: 'reset',
+    since: '6.2.0',
+    inTransaction: 'runs',
+    arity: 1,
+    group: 'connection',
+    summary: 'Resets the connection.',
+    categories: ['fast'],
+    isAllowedWhileSubscribed: true,
+    isAllowedAfterRefusedMulti: true,
+    isAllowedBeforeAuth: true,
+    run: runReset,
+  },
+  {
+    name: 'select',
+    since: '1.0.0',
+    inTransaction: 'runs',
+    arity: 2,
+    group: 'connection',
+    summary: 'Changes the selected database.',
+    categories: ['fast'],
+    run: runSelect,
+  },
+  {
+    name: 'auth',
+    since: '1.0.0',
+    arity: -2,
+    group: 'connection',
+    summary: 'Authenticates the connection.',
+    categories: ['fast'],
+    isAllowedAfterRefusedMulti: true,
+    isAllowedBeforeAuth: true,
+    run: runAuth,
+  },
+  {
+    name: 'hello',
+    since: '6.0.0',
+    arity: -1,
+    group: 'connection',
+    summary: 'Handshakes with the server.',
+    categories: ['fast'],
+    isAllowedAfterRefusedMulti: true,
+    isAllowedBeforeAuth: true,
+    run: runHello,
+  },
+  clientCommand,
+];

@@ -1,0 +1,61 @@
+/**
+ * SENTINEL FAILOVER and CLUSTER FAILOVER. Both transfer the leadership (3.10), so they lose no write. Redis says OK
+ * when a failover begins; these say it when it is done.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { errorReply, type Reply, syntaxErrorReply } from '../../../core/kv/index.js';
+import type { NodeId } from '../../../core/raft/index.js';
+import { submitAdminCommand } from '../admin-reply.js';
+import { PendingReply } from '../client/pending-command.js';
+import { masterNamesOf, topologyOf } from '../forward/topology.js';
+import type { CommandContext } from './server-command.js';
+
+export const noSuchMasterReply = errorReply('ERR No such master with that name');
+const inProgress = errorReply('INPROG Failover already in progress');
+const noGoodReplica = errorReply('NOGOODSLAVE No suitable replica to promote');
+const notReplica = errorReply('ERR You should send CLUSTER FAILOVER to a replica');
+const masterIsDown = errorReply('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE');
+const notVoter = errorReply('ERR A learner cannot lead; promote it first');
+const noMajority = errorReply(
+  'NOQUORUM No node can lead without a majority, not even with FORCE or TAKEOVER; bring back more nodes',
+);
+
+/** A follower asks the leader, or the next one that is elected. */
+function transferTo({ connection, node }: CommandContext, target: NodeId): null {
+  if (node.replica.raftState.leadership)
+    return submitAdminCommand(connection, node, { type: 'transfer', target });
+  connection.routes.forwardAdmin(['raft', 'transfer', target], new PendingReply(connection));
+  return null;
+}
+
+/** Unlike the questions of SENTINEL, which take any name, it must not act on a cluster that was not meant. */
+export function sentinelFailover(
+  context: CommandContext,
+  [name = '']: readonly ByteString[],
+): Reply | null {
+  const { node } = context;
+  if (!masterNamesOf(node.settings).includes(name)) return noSuchMasterReply;
+  const { replicas, hasLeader, isInMinority } = topologyOf(node);
+  const [best] = replicas
+    .filter(({ isVoter, isDown }) => isVoter && !isDown)
+    .sort((a, b) => Number(b.isSelf) - Number(a.isSelf) || b.offset - a.offset);
+  if (!best || isInMinority) return noGoodReplica;
+  if (!hasLeader || node.replica.raftState.leadership?.transfer) return inProgress;
+  return transferTo(context, best.id);
+}
+
+/** FORCE and TAKEOVER do not need the master: they wait for the election, and take over from its winner. */
+export function clusterFailover(
+  context: CommandContext,
+  [option]: readonly ByteString[],
+): Reply | null {
+  const isForced = option !== undefined;
+  if (isForced && !/^(force|takeover)$/i.test(option)) return syntaxErrorReply;
+  const { id, leadership, configuration } = context.node.replica.raftState;
+  const { hasLeader, isMasterDown, isInMinority } = topologyOf(context.node);
+  if (leadership) return notReplica;
+  if (!configuration.voters.includes(id)) return notVoter;
+  if (!isForced && (isMasterDown || !hasLeader)) return masterIsDown;
+  return isInMinority ? noMajority : transferTo(context, id);
+}

@@ -1,0 +1,226 @@
+/** MONITOR, SLOWLOG and LATENCY, which show what this node does, and what took long. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  okReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import type { CommandCounts } from '../statistics/command-statistics.js';
+import type { SlowCommand } from '../statistics/slow-log.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+const slowCommandsDefault = 10;
+const anyNames = { min: 0, max: 1024 };
+
+function showSlowCommands(
+  { node: { statistics } }: CommandContext,
+  [digits = String(slowCommandsDefault)]: readonly ByteString[],
+): Reply {
+  if (!/^(-1|0|[1-9][0-9]{0,8})$/.test(digits))
+    return errorReply('ERR count should be greater than or equal to -1');
+  const { commands } = statistics.slowLog;
+  const count = digits === '-1' ? commands.length : Number(digits);
+  return arrayReply(commands.slice(0, count).map(showSlowCommand));
+}
+
+function showSlowCommand(command: SlowCommand): Reply {
+  return arrayReply([
+    integerReply(command.id),
+    integerReply(Math.floor(command.atMs / 1000)),
+    integerReply(Math.round(command.tookMs * 1000)),
+    arrayReply(command.words.map(bulkReply)),
+    bulkReply(command.address),
+    bulkReply(command.clientName),
+  ]);
+}
+
+function showLatest({ node: { statistics } }: CommandContext): Reply {
+  return arrayReply(
+    [...statistics.latency.kinds()].map(([name, { samples, maxMs }]) => {
+      const { second = 0, tookMs = 0 } = samples.at(-1) ?? {};
+      return arrayReply([bulkReply(name), ...[second, tookMs, maxMs].map(integerReply)]);
+    }),
+  );
+}
+
+function showHistory(
+  { node: { statistics } }: CommandContext,
+  [event = '']: readonly ByteString[],
+): Reply {
+  const samples = statistics.latency.samplesOf(event);
+  return arrayReply(
+    samples.map(({ second, tookMs }) => arrayReply([integerReply(second), integerReply(tookMs)])),
+  );
+}
+
+/** Shows for each command how many calls took no longer than a time, in steps of twice that time. */
+function showHistogram(
+  { node: { statistics } }: CommandContext,
+  names: readonly ByteString[],
+): Reply {
+  const wanted = new Set(names.map((name) => name.toLowerCase()));
+  return mapReply(
+    [...statistics.commands.commands()]
+      .filter(([name, { calls }]) => calls > 0 && (wanted.size === 0 || wanted.has(name)))
+      .map(([name, counts]) => [bulkReply(name), histogramOf(counts)]),
+  );
+}
+
+function histogramOf({ calls, ranges }: CommandCounts): Reply {
+  const steps: [Reply, Reply][] = [];
+  let count = 0;
+  for (const [power, more] of ranges.entries()) {
+    count += more;
+    if (more > 0) steps.push([integerReply(2 ** (power + 1)), integerReply(count)]);
+  }
+  return mapReply([
+    [bulkReply('calls'), integerReply(calls)],
+    [bulkReply('histogram_usec'), mapReply(steps)],
+  ]);
+}
+
+const disabledText =
+  'Latency monitoring is disabled at this node. Use "CONFIG SET latency-monitor-threshold <milliseconds>" to ' +
+  'enable it.';
+
+function diagnose({ node: { statistics } }: CommandContext): Reply {
+  const { latency } = statistics;
+  if (latency.thresholdMs === 0) return bulkReply(disabledText);
+  const lines = [...latency.kinds()].map(([name, { samples, maxMs }]) => {
+    const sumMs = samples.reduce((sum, { tookMs }) => sum + tookMs, 0);
+    const averageMs = Math.round(sumMs / samples.length);
+    return `${name}: ${samples.length} seconds with latency spikes, ${averageMs} ms on average, ${maxMs} ms at most.`;
+  });
+  return bulkReply(
+    lines.length === 0
+      ? `Nothing took ${latency.thresholdMs} ms or longer since the monitor was enabled.`
+      : lines.join('\n'),
+  );
+}
+
+/** The longest line of a graph, in characters. */
+const barCharsMax = 40;
+
+function drawGraph(
+  { node: { statistics } }: CommandContext,
+  [event = '']: readonly ByteString[],
+): Reply {
+  const samples = statistics.latency.samplesOf(event);
+  if (samples.length === 0) return errorReply(`ERR No samples available for event '${event}'`);
+  const highestMs = Math.max(...samples.map(({ tookMs }) => tookMs));
+  const lines = samples.map(({ second, tookMs }) => {
+    const bar = '#'.repeat(Math.ceil((tookMs / highestMs) * barCharsMax));
+    return `${new Date(second * 1000).toISOString().slice(11, 19)} ${bar} ${tookMs} ms`;
+  });
+  return bulkReply(lines.join('\n'));
+}
+
+const server = { group: 'server', inTransaction: 'queued', arity: -2 } as const;
+
+export const latencyCommands: readonly ServerCommand[] = [
+  {
+    name: 'monitor',
+    arity: 1,
+    group: 'server',
+    since: '1.0.0',
+    summary: 'Shows each command that this node receives, without passwords.',
+    categories: ['admin'],
+    run: ({ connection, node }) => {
+      node.monitors.add(connection);
+      return okReply;
+    },
+  },
+  {
+    ...server,
+    name: 'slowlog',
+    since: '2.2.12',
+    summary: 'Shows slow commands, timed from their arrival to their reply.',
+    ...withSubcommands('slowlog', {
+      get: {
+        isAdmin: true,
+        argCount: { min: 0, max: 1 },
+        help: [
+          '[<count>]',
+          'Return top <count> entries from the slowlog (default: 10, -1 mean all).\n' +
+            'Entries are made of:\n' +
+            'id, timestamp, time in microseconds, arguments array, client IP and port,\n' +
+            'client name',
+        ],
+        run: showSlowCommands,
+      },
+      len: {
+        isAdmin: true,
+        argCount: 0,
+        help: ['', 'Return the length of the slowlog.'],
+        run: ({ node }) => integerReply(node.statistics.slowLog.commands.length),
+      },
+      reset: {
+        isAdmin: true,
+        argCount: 0,
+        help: ['', 'Reset the slowlog.'],
+        run: ({ node }) => {
+          node.statistics.slowLog.clear();
+          return okReply;
+        },
+      },
+    }),
+  },
+  {
+    ...server,
+    name: 'latency',
+    since: '2.8.13',
+    summary: 'Shows latency spikes on this node, by event.',
+    ...withSubcommands('latency', {
+      doctor: {
+        isAdmin: true,
+        argCount: 0,
+        help: ['', 'Return a human readable latency analysis report.'],
+        run: diagnose,
+      },
+      graph: {
+        isAdmin: true,
+        argCount: 1,
+        help: ['<event>', 'Return an ASCII latency graph for the <event> class.'],
+        run: drawGraph,
+      },
+      history: {
+        isAdmin: true,
+        argCount: 1,
+        help: ['<event>', 'Return time-latency samples for the <event> class.'],
+        run: showHistory,
+      },
+      latest: {
+        isAdmin: true,
+        argCount: 0,
+        help: ['', 'Return the latest latency samples for all events.'],
+        run: showLatest,
+      },
+      reset: {
+        isAdmin: true,
+        argCount: anyNames,
+        help: [
+          '[<event> ...]',
+          'Reset latency data of one or more <event> classes.\n' +
+            '(default: reset all data for all event classes)',
+        ],
+        run: ({ node }, events) => integerReply(node.statistics.latency.reset(events)),
+      },
+      histogram: {
+        isAdmin: true,
+        argCount: anyNames,
+        help: [
+          '[COMMAND ...]',
+          'Return a cumulative distribution of latencies in the format of a histogram for the specified command names.\n' +
+            'If no commands are specified then all histograms are replied.',
+        ],
+        run: showHistogram,
+      },
+    }),
+  },
+];

@@ -1,0 +1,118 @@
+/** MEMORY, which estimates what keys take, and shows what this node takes. */
+
+import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import {
+  bulkReply,
+  doubleReply,
+  findCommand,
+  integerReply,
+  keyAfterSubcommand,
+  mapReply,
+  notAnIntegerReply,
+  okReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import { noDatabaseReply } from '../client/client-state.js';
+import { PendingCommand } from '../client/pending-command.js';
+import { memoryOf } from './info.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+const memoryUsage = assertPresent(findCommand('memory_usage'), 'no command estimates memory');
+
+/** The memory of a value is known, so nothing is sampled. */
+function showUsage(
+  { connection, submit }: CommandContext,
+  [key = '', word, count]: readonly ByteString[],
+): Reply | null {
+  if (word !== undefined) {
+    if (word.toLowerCase() !== 'samples' || count === undefined) return syntaxErrorReply;
+    if (!/^-?[0-9]{1,15}$/.test(count)) return notAnIntegerReply;
+    if (Number(count) < 0) return syntaxErrorReply;
+  }
+  const { database } = connection.client;
+  if (database === null) return noDatabaseReply;
+  const command = new PendingCommand(
+    { spec: memoryUsage, args: [key], database },
+    connection,
+    null,
+  );
+  connection.awaitOutcome(command);
+  submit(command);
+  return null;
+}
+
+function showStats({ node }: CommandContext): Reply {
+  const { keyBytes, keyCount, logBytes, clientBytes, processBytes } = memoryOf(node);
+  const integers = {
+    'total.allocated': keyBytes + logBytes + clientBytes,
+    'replication.backlog': logBytes,
+    'clients.normal': clientBytes,
+    'keys.count': keyCount,
+    'keys.bytes-per-key': keyCount === 0 ? 0 : Math.floor(keyBytes / keyCount),
+    'dataset.bytes': keyBytes,
+    'process.resident': processBytes,
+  };
+  const share = (100 * keyBytes) / Math.max(1, integers['total.allocated']);
+  return mapReply([
+    ...Object.entries(integers).map(
+      ([name, value]) => [bulkReply(name), integerReply(value)] as const,
+    ),
+    [bulkReply('dataset.percentage'), doubleReply(String(share))],
+  ]);
+}
+
+/** The share of its budget beyond which a part of the memory is worth a word. */
+const highShare = 0.8;
+
+function diagnose({ node }: CommandContext): Reply {
+  const { keyBytes, logBytes, clientBytes, budget } = memoryOf(node);
+  const parts: readonly (readonly [name: string, bytes: number, bytesMax: number])[] = [
+    ['the values, beyond which writes are refused with OOM', keyBytes, budget.valueBytes],
+    ['the log, which the next snapshot cuts', logBytes, budget.logBytes],
+    ['the answers that clients do not read', clientBytes, budget.clientBytes],
+  ];
+  const high = parts.filter(([, bytes, bytesMax]) => bytes > highShare * bytesMax);
+  return bulkReply(
+    high.length === 0
+      ? 'No part of the memory is near its limit; INFO memory shows them all.'
+      : high
+          .map(
+            ([name, bytes, max]) => `${Math.round((100 * bytes) / max)} % of the limit: ${name}.`,
+          )
+          .join('\n'),
+  );
+}
+
+export const memoryCommand: ServerCommand = {
+  name: 'memory',
+  arity: -2,
+  group: 'server',
+  since: '4.0.0',
+  summary: 'Shows the memory use of a key and of this node.',
+  findKeys: keyAfterSubcommand,
+  access: 'RO',
+  readsState: () => true,
+  ...withSubcommands('memory', {
+    doctor: { argCount: 0, help: ['', 'Return memory problems reports.'], run: diagnose },
+    purge: {
+      argCount: 0,
+      help: ['', 'Do nothing, since memory is reclaimed by itself.'],
+      run: () => okReply,
+    },
+    stats: {
+      argCount: 0,
+      help: ['', 'Return information about the memory usage of the server.'],
+      run: showStats,
+    },
+    usage: {
+      argCount: { min: 1, max: 3 },
+      help: [
+        '<key> [SAMPLES <count>]',
+        'Return memory in bytes used by <key> and its value. Nothing is sampled.',
+      ],
+      run: showUsage,
+    },
+  }),
+};

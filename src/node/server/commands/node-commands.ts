@@ -1,0 +1,100 @@
+/** TIME, LOLWUT and DEBUG. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  notAnIntegerReply,
+  okReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import { PendingReply } from '../client/pending-command.js';
+import { redisVersion } from './info.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+/** The calendar of this node; those of other nodes may differ. */
+function showTime(): Reply {
+  const nowMs = performance.timeOrigin + performance.now();
+  const [seconds, microseconds] = [Math.floor(nowMs / 1000), Math.floor((nowMs % 1000) * 1000)];
+  return arrayReply([bulkReply(`${seconds}`), bulkReply(`${microseconds}`)]);
+}
+
+const raft = [
+  '             |\\',
+  '             | \\',
+  '             |__\\',
+  '        _____|_______',
+  '   ~ ~ (=============) ~ ~',
+  '  ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~',
+];
+
+function lolwut(
+  _context: CommandContext,
+  [word = '', version = '0']: readonly ByteString[],
+): Reply {
+  if (word.toLowerCase() === 'version' && !/^-?[0-9]{1,9}$/.test(version)) return notAnIntegerReply;
+  return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
+}
+
+/** The longest time that DEBUG SLEEP stops a node, in seconds. */
+const sleepSecondsMax = 60;
+
+/**
+ * Blocks the node's thread, as Redis blocks its own, so a leader that sleeps for an election timeout is replaced.
+ * It begins in a task of its own, because a turn that had read the clock before would trust an expired lease.
+ */
+function sleep({ connection }: CommandContext, [text = '']: readonly ByteString[]): Reply | null {
+  const seconds = Number(text);
+  if (!(seconds >= 0 && seconds <= sleepSecondsMax))
+    return errorReply(`ERR DEBUG SLEEP takes up to ${sleepSecondsMax} seconds`);
+  const pending = new PendingReply(connection);
+  connection.waitFor(pending);
+  setImmediate(() => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, seconds * 1000);
+    pending.settle(okReply);
+  });
+  return null;
+}
+
+export const nodeCommands: readonly ServerCommand[] = [
+  {
+    name: 'time',
+    inTransaction: 'queued',
+    arity: 1,
+    group: 'server',
+    since: '2.6.0',
+    summary: 'Returns the time of this node.',
+    categories: ['fast'],
+    run: showTime,
+  },
+  {
+    name: 'lolwut',
+    inTransaction: 'queued',
+    arity: -1,
+    group: 'server',
+    since: '5.0.0',
+    summary: 'Displays computer art and the Redis version.',
+    categories: ['fast'],
+    run: lolwut,
+  },
+  {
+    name: 'debug',
+    arity: -2,
+    group: 'server',
+    since: '1.0.0',
+    summary: 'Stops this node for a time, with DEBUG SLEEP.',
+    categories: ['admin'],
+    readsState: () => true,
+    ...withSubcommands('debug', {
+      sleep: {
+        argCount: 1,
+        help: ['<seconds>', 'Stop the node for <seconds>. Decimals allowed.'],
+        run: sleep,
+      },
+    }),
+    // As in Redis, ACL rules treat DEBUG as one command.
+    isContainer: false,
+  },
+];

@@ -1,0 +1,157 @@
+/**
+ * What operators of Redis are used to: SAVE and its kin write a snapshot, and what the cluster does by other means
+ * says by which.
+ */
+
+import {
+  arrayReply,
+  errorReply,
+  integerReply,
+  okReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import { replyToAdmin } from '../admin-reply.js';
+import { PendingReply } from '../client/pending-command.js';
+import type { NodeContext } from '../node-context.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+/** Writes a snapshot; `onDone` gets OK when the latest one has everything already. */
+function save(node: NodeContext, onDone: (reply: Reply) => void): void {
+  node.admin({
+    command: { type: 'snapshot' },
+    settle: (outcome) => {
+      if (outcome.type === 'nothingNew') node.lastSave.confirm();
+      onDone(outcome.type === 'nothingNew' ? okReply : replyToAdmin(outcome, node));
+    },
+  });
+}
+
+function saveNow({ connection, node }: CommandContext): null {
+  const slot = new PendingReply(connection);
+  save(node, (reply) => slot.settle(reply));
+  return null;
+}
+
+function saveSoon(text: string) {
+  return ({ node }: CommandContext, [word = 'schedule']: readonly string[]): Reply => {
+    if (word.toLowerCase() !== 'schedule') return syntaxErrorReply;
+    save(node, () => {});
+    return { type: 'simple', text };
+  };
+}
+
+const noShutdown = errorReply(
+  'ERR a client cannot stop a node; use leto-cluster kill or down, or end the process of leto',
+);
+const moveAdvice = 'to move data from or to Redis, use leto-cluster import or leto-cluster export';
+const noReplicaOf = errorReply(
+  `ERR a node follows the leader by itself; use FAILOVER to choose another leader, and leto-cluster add for another node; ${moveAdvice}`,
+);
+const noModules = errorReply('ERR modules are not supported');
+
+/** Returns the error for a command that needs Redis's RDB format. It stays unknown, since tools look for that word. */
+export function refuseRdbCommand(name: string): Reply | null {
+  if (!/^(dump|restore|restore-asking|migrate|sync|psync|replconf)$/i.test(name)) return null;
+  return errorReply(`ERR unknown command '${name}'; ${moveAdvice}`);
+}
+
+/** Only what is so already is possible. */
+function runReplicaOf({ node }: CommandContext, [host = '', port = '']: readonly string[]): Reply {
+  const isLeader = node.replica.raftState.role === 'leader';
+  return isLeader && /^no one$/i.test(`${host} ${port}`) ? okReply : noReplicaOf;
+}
+
+const server = { group: 'server' } as const;
+
+export const operatorCommands: readonly ServerCommand[] = [
+  {
+    ...server,
+    name: 'save',
+    since: '1.0.0',
+    arity: 1,
+    summary: 'Writes a snapshot of all keys on this node, and answers when it is done.',
+    categories: ['admin'],
+    readsState: () => true,
+    run: saveNow,
+  },
+  {
+    ...server,
+    name: 'bgsave',
+    since: '1.0.0',
+    arity: -1,
+    summary: 'Writes a snapshot of all keys on this node.',
+    categories: ['admin'],
+    readsState: () => true,
+    inTransaction: 'queued',
+    run: saveSoon('Background saving started'),
+  },
+  {
+    ...server,
+    name: 'bgrewriteaof',
+    since: '1.0.0',
+    arity: 1,
+    summary: 'Replaces the log of this node with a snapshot of all keys.',
+    categories: ['admin'],
+    inTransaction: 'queued',
+    run: saveSoon('Background append only file rewriting started'),
+  },
+  {
+    ...server,
+    name: 'lastsave',
+    since: '1.0.0',
+    arity: 1,
+    summary: 'Returns when this node wrote its latest snapshot, in seconds since 1970.',
+    categories: ['fast', 'admin'],
+    inTransaction: 'queued',
+    run: ({ node }) => integerReply(Math.floor(node.lastSave.atMs / 1000)),
+  },
+  {
+    ...server,
+    name: 'shutdown',
+    since: '1.0.0',
+    arity: -1,
+    summary: 'Refused, with an error that explains how to stop a node.',
+    categories: ['admin'],
+    run: () => noShutdown,
+  },
+  {
+    ...server,
+    name: 'replicaof',
+    since: '5.0.0',
+    arity: 3,
+    summary: 'Accepts only NO ONE on the leader; otherwise explains how to change the leader.',
+    categories: ['admin'],
+    run: runReplicaOf,
+  },
+  {
+    ...server,
+    name: 'slaveof',
+    since: '1.0.0',
+    arity: 3,
+    summary: 'Same as REPLICAOF.',
+    categories: ['admin'],
+    run: runReplicaOf,
+  },
+  {
+    ...server,
+    name: 'module',
+    since: '4.0.0',
+    arity: -2,
+    summary: 'Returns an empty list, because no module can be loaded.',
+    ...withSubcommands('module', {
+      list: { argCount: 0, help: ['', 'Return an empty list.'], run: () => arrayReply([]) },
+      load: {
+        argCount: { min: 1, max: Number.POSITIVE_INFINITY },
+        help: ['<path> [<arg> ...]', 'Refused, since there are no modules.'],
+        run: () => noModules,
+      },
+      unload: {
+        argCount: 1,
+        help: ['<name>', 'Refused, since there are no modules.'],
+        run: () => noModules,
+      },
+    }),
+  },
+];

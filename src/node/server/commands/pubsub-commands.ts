@@ -1,0 +1,162 @@
+/**
+ * SUBSCRIBE, PUBLISH and their relatives, and RESET. A message reaches the subscribers at all nodes that
+ * the network reaches; node/server/pubsub/subscriptions.ts gives it to those at this node.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  matchesGlob,
+  type Reply,
+} from '../../../core/kv/index.js';
+import type { Publication } from '../../transport/index.js';
+import type { NodeContext } from '../node-context.js';
+import { type SubscriptionKind, subscriptionsMax } from '../pubsub/subscriptions.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { withSubcommands } from './subcommands.js';
+
+const tooManySubscriptions = errorReply(
+  `ERR too many subscriptions: a client may have at most ${subscriptionsMax}`,
+);
+
+function subscribeCommand(name: string, kind: SubscriptionKind, summary: string): ServerCommand {
+  return {
+    name,
+    arity: -2,
+    group: 'pubsub',
+    since: kind === 'shard' ? '7.0.0' : '2.0.0',
+    summary,
+    channels: kind === 'pattern' ? 'patterns' : 'all',
+    isAllowedWhileSubscribed: true,
+    run: ({ connection, node }, names) => {
+      const isTooMuch = connection.client.subscribed.size + names.length > subscriptionsMax;
+      if (isTooMuch) return tooManySubscriptions;
+      for (const channel of names) node.subscriptions.subscribe(connection, kind, channel);
+      return null;
+    },
+  };
+}
+
+function unsubscribeCommand(name: string, kind: SubscriptionKind, summary: string): ServerCommand {
+  return {
+    name,
+    arity: -1,
+    group: 'pubsub',
+    since: kind === 'shard' ? '7.0.0' : '2.0.0',
+    summary,
+    isAllowedWhileSubscribed: true,
+    run: ({ connection, node }, names) => {
+      node.subscriptions.unsubscribe(connection, kind, names);
+      return null;
+    },
+  };
+}
+
+function publishCommand(name: string, isSharded: boolean, summary: string): ServerCommand {
+  return {
+    name,
+    inTransaction: 'queued',
+    arity: 3,
+    group: 'pubsub',
+    since: isSharded ? '7.0.0' : '2.0.0',
+    summary,
+    categories: ['fast'],
+    channels: 'first',
+    isPausedWithWrites: true,
+    run: ({ node }, [channel = '', text = '']) => {
+      node.sendToPeers(publicationsFor(node, { isSharded, channel, text }));
+      return integerReply(node.subscriptions.deliver({ isSharded, channel, text }));
+    },
+  };
+}
+
+/** Returns the message for each of the other members. */
+function publicationsFor(
+  { settings, replica }: NodeContext,
+  message: Pick<Publication, 'isSharded' | 'channel' | 'text'>,
+): Publication[] {
+  const { configuration, currentTerm: term } = replica.raftState;
+  const from = settings.id;
+  return [...configuration.voters, ...configuration.learners]
+    .filter((to) => to !== from)
+    .map((to) => ({ type: 'Publish', from, to, term, ...message }));
+}
+
+function listNames(kind: SubscriptionKind) {
+  return ({ node }: CommandContext, [pattern = '*']: readonly ByteString[]): Reply => {
+    const names = node.subscriptions.names(kind).filter((name) => matchesGlob(pattern, name));
+    return arrayReply(names.map(bulkReply));
+  };
+}
+
+function countListeners(kind: SubscriptionKind) {
+  return ({ node }: CommandContext, names: readonly ByteString[]): Reply =>
+    arrayReply(
+      names.flatMap((name) => [
+        bulkReply(name),
+        integerReply(node.subscriptions.countListeners(kind, name)),
+      ]),
+    );
+}
+
+const pubsubSubcommands = withSubcommands('pubsub', {
+  channels: {
+    argCount: { min: 0, max: 1 },
+    help: ['[<pattern>]', 'Return the channels that clients of this node listen to.'],
+    run: listNames('channel'),
+  },
+  numpat: {
+    argCount: 0,
+    help: ['', 'Return the number of patterns that clients of this node listen to.'],
+    run: ({ node }) => integerReply(node.subscriptions.names('pattern').length),
+  },
+  numsub: {
+    argCount: { min: 0, max: subscriptionsMax },
+    help: ['[<channel> ...]', 'Return how many clients of this node listen to each channel.'],
+    run: countListeners('channel'),
+  },
+  shardchannels: {
+    argCount: { min: 0, max: 1 },
+    help: ['[<pattern>]', 'Return the shard channels that clients of this node listen to.'],
+    run: listNames('shard'),
+  },
+  shardnumsub: {
+    argCount: { min: 0, max: subscriptionsMax },
+    help: ['[<channel> ...]', 'Return how many clients listen to each shard channel.'],
+    run: countListeners('shard'),
+  },
+});
+
+export const pubsubCommands: readonly ServerCommand[] = [
+  subscribeCommand('subscribe', 'channel', 'Listens for messages published to channels.'),
+  subscribeCommand(
+    'psubscribe',
+    'pattern',
+    'Listens for messages published to channels that match one or more patterns.',
+  ),
+  subscribeCommand('ssubscribe', 'shard', 'Listens for messages published to shard channels.'),
+  unsubscribeCommand('unsubscribe', 'channel', 'Stops listening to messages posted to channels.'),
+  unsubscribeCommand(
+    'punsubscribe',
+    'pattern',
+    'Stops listening to messages published to channels that match one or more patterns.',
+  ),
+  unsubscribeCommand(
+    'sunsubscribe',
+    'shard',
+    'Stops listening to messages posted to shard channels.',
+  ),
+  publishCommand('publish', false, 'Posts a message to a channel.'),
+  publishCommand('spublish', true, 'Posts a message to a shard channel.'),
+  {
+    name: 'pubsub',
+    since: '2.8.0',
+    arity: -2,
+    group: 'pubsub',
+    summary: 'Shows the subscriptions of the clients of this node.',
+    ...pubsubSubcommands,
+  },
+];

@@ -1,0 +1,330 @@
+/** RAFT and its subcommands, and SNAPSHOT. JOIN and LEAVE are in member-commands.ts. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { followerModes, formatAddress } from '../../../core/control/index.js';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  nullReply,
+  okReply,
+  type Reply,
+  syntaxErrorReply,
+  type Usage,
+} from '../../../core/kv/index.js';
+import { type LogIndex, nodeId, type ReadMode } from '../../../core/raft/index.js';
+import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
+import { submitAdminCommand } from '../admin-reply.js';
+import { writeOrderIn } from '../client/client-state.js';
+import { hostAndPort } from '../forward/redirection.js';
+import { knownLeader } from '../node-context.js';
+import { readChunk } from './backup-commands.js';
+import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { adminNamesIn } from './subcommands.js';
+
+/** How many entries one answer of RAFT LOG holds at most. */
+const logEntriesMax = 1000;
+/** How many of the latest entries RAFT LOG shows without a range. */
+const logEntriesDefault = 20;
+const sessionIdBytesMax = 256;
+const readModes: readonly ReadMode[] = ['linearizable', 'lease', 'local'];
+
+/** RAFT HELP, the ACL categories and docs/reference/raft-commands.md are all made from these. */
+interface RaftSubcommand {
+  readonly summary: string;
+  readonly usage: Usage;
+  /** True when it shows values or changes the cluster. */
+  readonly isAdmin: boolean;
+  /** True when it waits for the client's earlier commands. */
+  readonly readsState?: boolean;
+  readonly run: ServerCommand['run'];
+}
+
+export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
+  Object.entries<RaftSubcommand>({
+    leader: {
+      summary: 'Shows the id and the client address of the leader, or null.',
+      usage: {
+        args: '',
+        reply: 'An array of the id and `host:port`, or null when this node knows no leader.',
+      },
+      isAdmin: false,
+      run: showLeader,
+    },
+    status: {
+      summary: 'Shows role, term, vote and indexes of this node, and the members it knows.',
+      usage: {
+        args: '',
+        reply:
+          'A map of `id`, `role`, `term`, `votedFor`, `leader`, `lastLogIndex`, `lastLogTerm`, `commitIndex`, ' +
+          '`lastApplied`, `firstLogIndex`, `snapshotIndex`, `snapshotTerm`, `voters`, `learners` and `peers`.',
+        details:
+          'Only the leader lists `peers`, each with `id`, `mode`, `nextIndex` and `matchIndex`. Where nodes join by ' +
+          '`JOIN`, the map also has `clusterId`, `raftAddress` and the `addresses` of all members.',
+      },
+      isAdmin: false,
+      readsState: true,
+      run: showStatus,
+    },
+    log: {
+      summary: 'Lists entries: index, term, command, applied|committed|uncommitted.',
+      usage: {
+        args: '[from to]',
+        reply: 'An array of entries, each an array of these four values.',
+        details: `Without a range it lists the last ${logEntriesDefault} entries. One reply holds at most ${logEntriesMax}.`,
+      },
+      isAdmin: true,
+      readsState: true,
+      run: showLog,
+    },
+    reads: {
+      summary: 'Sets the consistency of reads on this connection.',
+      usage: {
+        args: readModes.join('|'),
+        reply: '`OK`.',
+        details:
+          'With `linearizable` the leader confirms its leadership with a majority before it answers. With `lease` it ' +
+          'relies on its clock instead. With `local` any node answers from its own state, which may be stale.',
+      },
+      isAdmin: false,
+      run: setReads,
+    },
+    follower: {
+      summary: 'Sets how a follower answers what needs the leader.',
+      usage: {
+        args: followerModes.join('|'),
+        reply: '`OK`.',
+        details:
+          'The mode applies to this connection. `error` replies with an error that names the leader, `readonly` ' +
+          'replies `READONLY` like a Redis replica, `moved` replies `MOVED` like Redis Cluster, and `proxy` forwards ' +
+          'the command to the leader.',
+      },
+      isAdmin: false,
+      run: setFollower,
+    },
+    session: {
+      summary: 'Runs the next command once, however often it is sent.',
+      usage: {
+        args: 'id serial',
+        reply: '`OK`. If it is refused, so is the next command.',
+        details:
+          `Choose an \`id\` of at most ${sessionIdBytesMax} bytes for each client, and increase \`serial\` with each ` +
+          'write. To retry after a lost connection or `UNCERTAIN`, send the same id, serial and write again.',
+      },
+      isAdmin: false,
+      run: setSession,
+    },
+    transfer: {
+      summary: 'Transfers leadership to that node. Send it to the leader.',
+      usage: { args: 'id', reply: '`OK`, or an error if the target does not take over in time.' },
+      isAdmin: true,
+      run: transfer,
+    },
+    chunk: {
+      summary: 'Reads a part of the latest snapshot, for a backup.',
+      usage: {
+        args: 'snapshotIndex number',
+        reply:
+          'An array of the bytes, the checksum of the snapshot up to their end, and 1 for the last chunk or else 0. ' +
+          'Null when a newer snapshot has replaced this one.',
+      },
+      isAdmin: true,
+      run: readChunk,
+    },
+    join: {
+      summary: 'Same as JOIN, but only the leader accepts it.',
+      usage: { args: 'raftAddr id', reply: 'As for `JOIN`.' },
+      isAdmin: true,
+      run: joinOnLeader,
+    },
+    leave: {
+      summary: 'Same as LEAVE, but only the leader accepts it.',
+      usage: { args: 'id', reply: 'As for `LEAVE`.' },
+      isAdmin: true,
+      run: leaveOnLeader,
+    },
+    help: {
+      summary: 'Shows this text.',
+      usage: { args: '', reply: 'An array with a line for each subcommand.' },
+      isAdmin: false,
+      run: showHelp,
+    },
+  }),
+);
+
+function showLeader({ node }: CommandContext): Reply {
+  const leader = knownLeader(node);
+  return leader
+    ? arrayReply([bulkReply(leader.id), bulkReply(hostAndPort(leader.address))])
+    : nullReply;
+}
+
+function showStatus({ node }: CommandContext): Reply {
+  const { raftState: raft } = node.replica;
+  return mapReply([
+    [bulkReply('id'), bulkReply(raft.id)],
+    [bulkReply('role'), bulkReply(raft.role)],
+    [bulkReply('term'), integerReply(raft.currentTerm)],
+    [bulkReply('votedFor'), raft.votedFor === null ? nullReply : bulkReply(raft.votedFor)],
+    [bulkReply('leader'), raft.leaderId === null ? nullReply : bulkReply(raft.leaderId)],
+    [bulkReply('lastLogIndex'), integerReply(raft.log.lastIndex)],
+    [bulkReply('lastLogTerm'), integerReply(raft.log.lastTerm)],
+    [bulkReply('commitIndex'), integerReply(raft.commitIndex)],
+    [bulkReply('lastApplied'), integerReply(raft.lastApplied)],
+    [bulkReply('firstLogIndex'), integerReply(raft.log.firstIndex)],
+    [bulkReply('snapshotIndex'), integerReply(raft.snapshot.index)],
+    [bulkReply('snapshotTerm'), integerReply(raft.snapshot.term)],
+    [bulkReply('voters'), arrayReply(raft.configuration.voters.map(bulkReply))],
+    [bulkReply('learners'), arrayReply(raft.configuration.learners.map(bulkReply))],
+    ...showClusterIdAndAddresses(node),
+    [bulkReply('peers'), arrayReply([...(raft.leadership?.progress ?? [])].map(showPeer))],
+  ]);
+}
+
+/**
+ * Shows the clusterId only when the configuration holds addresses: nodes join such a cluster by
+ * JOIN, and a joining node learns the clusterId from the leader anyway. In other clusters it stays
+ * hidden, since it admits peers to the Raft port. `addresses` are those of the configuration in
+ * force, `raftAddress` is where this node is now.
+ */
+function showClusterIdAndAddresses({
+  replica,
+  settings,
+}: CommandContext['node']): [Reply, Reply][] {
+  const { addresses } = replica.raftState.configuration;
+  if (!addresses) return [];
+  const { clusterId, advertised } = settings;
+  const own = advertised ? bulkReply(formatAddress(advertised.raft)) : nullReply;
+  const all = Object.entries(addresses).map(
+    ([id, address]) => [bulkReply(id), bulkReply(address)] as const,
+  );
+  return [
+    [bulkReply('clusterId'), bulkReply(clusterId)],
+    [bulkReply('raftAddress'), own],
+    [bulkReply('addresses'), mapReply(all)],
+  ];
+}
+
+function showPeer([id, { mode, nextIndex, matchIndex }]: readonly [
+  string,
+  { readonly mode: string; readonly nextIndex: number; readonly matchIndex: number },
+]): Reply {
+  return mapReply([
+    [bulkReply('id'), bulkReply(id)],
+    [bulkReply('mode'), bulkReply(mode)],
+    [bulkReply('nextIndex'), integerReply(nextIndex)],
+    [bulkReply('matchIndex'), integerReply(matchIndex)],
+  ]);
+}
+
+/** RAFT LOG [from to]: returns entries as index, term, command, state. */
+function showLog({ node }: CommandContext, args: readonly ByteString[]): Reply {
+  const { raftState: raft } = node.replica;
+  const { lastIndex } = raft.log;
+  const [from, to] =
+    args.length === 0 ? [lastIndex - logEntriesDefault + 1, lastIndex] : args.map(Number);
+  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to)) return syntaxErrorReply;
+  return arrayReply(
+    entriesBetween(raft, from as number, to as number, logEntriesMax).map((entry) =>
+      arrayReply([
+        integerReply(entry.index),
+        integerReply(entry.term),
+        bulkReply(describeEntry(entry, node.settings.hideValues)),
+        bulkReply(stateOf(entry.index, raft.lastApplied, raft.commitIndex)),
+      ]),
+    ),
+  );
+}
+
+function stateOf(index: LogIndex, lastApplied: LogIndex, commitIndex: LogIndex): string {
+  if (index <= lastApplied) return 'applied';
+  return index <= commitIndex ? 'committed' : 'uncommitted';
+}
+
+/** RAFT READS mode: sets the read mode of this connection. */
+function setReads({ connection }: CommandContext, [word = '']: readonly ByteString[]): Reply {
+  const mode = readModes.find((known) => known === word.toLowerCase());
+  if (!mode) return errorReply(`ERR RAFT READS takes one of ${readModes.join(', ')}`);
+  connection.client.readMode = mode;
+  return okReply;
+}
+
+/**
+ * RAFT FOLLOWER mode: sets the follower mode of this connection. A node that forwards commands adds `forwarder`: then
+ * everything behind a refused write is refused too, until the node sends this again. Older leaders ignore that word.
+ */
+function setFollower(
+  { connection: { client } }: CommandContext,
+  [word = '', role = '']: readonly ByteString[],
+): Reply {
+  const mode = followerModes.find((known) => known === word.toLowerCase());
+  if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
+  client.followerMode = mode;
+  client.writeOrder = role === 'forwarder' ? 'kept' : writeOrderIn(mode);
+  return okReply;
+}
+
+const serialPattern = /^[0-9]{1,15}$/;
+
+/** RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. */
+function setSession({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+  const [id = '', serial = ''] = args;
+  const isValid = args.length === 2 && id !== '' && serialPattern.test(serial);
+  if (!isValid || id.length > sessionIdBytesMax) {
+    connection.client.session = 'refused';
+    return errorReply(
+      'ERR RAFT SESSION takes an id and a serial number that increases with each command',
+    );
+  }
+  connection.client.session = { id, serial: Number(serial) };
+  return okReply;
+}
+
+/** RAFT TRANSFER id: transfers leadership; only the leader accepts it. */
+function transfer({ connection, node }: CommandContext, args: readonly ByteString[]): null {
+  const [target = ''] = args;
+  return submitAdminCommand(connection, node, { type: 'transfer', target: nodeId(target) });
+}
+
+function showHelp(): Reply {
+  return arrayReply(
+    [...raftSubcommands].map(([name, { usage, summary }]) => {
+      const syntax = `RAFT ${name.toUpperCase()} ${usage.args}`.trim();
+      return { type: 'simple', text: `${syntax} -- ${summary}` };
+    }),
+  );
+}
+
+export const raftCommands: readonly ServerCommand[] = [
+  ...memberCommands,
+  {
+    name: 'snapshot',
+    arity: 1,
+    group: 'raft',
+    summary: 'Writes a snapshot of all keys on this node and compacts its log.',
+    usage: {
+      args: '',
+      reply: '`OK` when the snapshot is on disk, or the error `nothing new to snapshot`.',
+    },
+    categories: ['admin'],
+    readsState: () => true,
+    run: ({ connection, node }) => submitAdminCommand(connection, node, { type: 'snapshot' }),
+  },
+  {
+    name: 'raft',
+    arity: -2,
+    group: 'raft',
+    summary: 'Shows and controls Raft on this node; see RAFT HELP.',
+    isContainer: true,
+    adminSubcommands: adminNamesIn(raftSubcommands),
+    readsState: ([word = '']) => raftSubcommands.get(word.toLowerCase())?.readsState ?? false,
+    run: (context, [name = '', ...args]) => {
+      const subcommand = raftSubcommands.get(name.toLowerCase());
+      if (subcommand) return subcommand.run(context, args);
+      return errorReply(`ERR unknown subcommand '${name}'. Try RAFT HELP.`);
+    },
+  },
+];

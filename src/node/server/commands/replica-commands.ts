@@ -1,0 +1,183 @@
+/** WAIT, WAITAOF and FAILOVER: what Redis lets clients ask of its replicas, by the means of Raft. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  errorReply,
+  notAnIntegerReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/kv/index.js';
+import { beforeLog, type NodeId } from '../../../core/raft/index.js';
+import { submitAdminCommand } from '../admin-reply.js';
+import type { Connection } from '../client/connection.js';
+import { PendingReply } from '../client/pending-command.js';
+import { notLeaderReply } from '../forward/redirection.js';
+import { knownLeader, type NodeContext } from '../node-context.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+
+const integerPattern = /^(0|-?[1-9][0-9]{0,15})$/;
+
+const onFollower = errorReply(
+  'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is ' +
+    'configured to be writable (which is not the default) writes to replicas are just local and are not propagated.',
+);
+const aofOnFollower = errorReply(
+  'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and ' +
+    'are not propagated.',
+);
+const leadsNoMore = errorReply(
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+);
+
+/** A follower confirms only what it has synced, so WAITAOF differs from WAIT only in asking for the leader's disk. */
+function runWaitAof(
+  context: CommandContext,
+  [local = '', ...args]: readonly ByteString[],
+): Reply | null {
+  if (!integerPattern.test(local)) return notAnIntegerReply;
+  if (local !== '0' && local !== '1')
+    return errorReply('ERR value is out of range, value must between 0 and 1');
+  if (args[0]?.startsWith('-')) return errorReply('ERR value is out of range, must be positive');
+  return runWait(context, args, Number(local));
+}
+
+/** Waits until enough nodes have stored what this connection wrote last, or until the timeout. */
+function runWait(
+  { connection, node }: CommandContext,
+  [count = '', timeout = '']: readonly ByteString[],
+  localMin: number | null = null,
+): Reply | null {
+  if (!integerPattern.test(count)) return notAnIntegerReply;
+  if (!integerPattern.test(timeout))
+    return errorReply('ERR timeout is not an integer or out of range');
+  const [followersMin, timeoutMs] = [Number(count), Number(timeout)];
+  if (timeoutMs < 0) return errorReply('ERR timeout is negative');
+  const { leadership, log } = node.replica.raftState;
+  const { followerMode, lastWriteIndex } = connection.client;
+  if (!leadership && followerMode !== 'proxy')
+    return refuseWait(connection, node, localMin === null ? onFollower : aofOnFollower);
+  // A client that has written nothing here may ask about what it wrote through an earlier leader.
+  const index = lastWriteIndex === beforeLog ? log.lastIndex : lastWriteIndex;
+  const goal = { index, followersMin, localMin };
+  const reply = leadership && node.replicaWaits.replyIfReached(goal);
+  if (reply) return reply;
+  const pending = new PendingReply(connection, true);
+  connection.waitFor(pending);
+  const endMs = performance.now() + timeoutMs;
+  const askLeader = () =>
+    forwardWait(connection, pending, () => {
+      const leftMs = timeoutMs === 0 ? 0 : Math.max(1, Math.ceil(endMs - performance.now()));
+      return [...(localMin === null ? ['wait'] : ['waitaof', `${localMin}`]), count, `${leftMs}`];
+    });
+  const onLost = () =>
+    followerMode === 'proxy'
+      ? askLeader()
+      : pending.settle(refuseWait(connection, node, leadsNoMore));
+  if (leadership) node.replicaWaits.add(connection, { ...goal, pending, timeoutMs, onLost });
+  else askLeader();
+  return null;
+}
+
+/** Returns the reply of a node that does not lead: one that names the leader, or Redis's own text. */
+function refuseWait({ client }: Connection, node: NodeContext, text: Reply): Reply {
+  const { followerMode: follower } = client;
+  return follower === 'error'
+    ? notLeaderReply({ follower, leader: knownLeader(node), key: null })
+    : text;
+}
+
+/**
+ * The leader knows what was written through this node, since the connection to it did that. `wordsNow` is called for
+ * each leader that is asked, since an earlier one may have used up some of the time.
+ */
+function forwardWait(
+  { routes }: Connection,
+  pending: PendingReply,
+  wordsNow: () => readonly ByteString[],
+): void {
+  routes.forward({
+    get words() {
+      return wordsNow();
+    },
+    database: 0,
+    protocol: pending.protocol,
+    isRepeatable: true,
+    mayWait: true,
+    session: null,
+    mayHaveHappened: false,
+    settle: (reply) => pending.settle(reply),
+  });
+}
+
+/** Returns the follower that holds most of the log, or the one at an address. */
+function targetOf({ replica, addresses }: NodeContext, address: string | null): NodeId | null {
+  const { leadership, configuration, id } = replica.raftState;
+  const voters = new Set(configuration.voters);
+  const others = [...(leadership?.progress ?? [])]
+    .filter(([peer]) => peer !== id && voters.has(peer))
+    .sort(([, a], [, b]) => b.matchIndex - a.matchIndex);
+  if (address === null) return others[0]?.[0] ?? null;
+  const isThere = ([peer]: readonly [NodeId, unknown]) => {
+    const known = addresses.get(peer);
+    return known !== undefined && `${known.host}:${known.port}` === address;
+  };
+  return others.find(isThere)?.[0] ?? null;
+}
+
+/** FAILOVER [TO host port] [TIMEOUT ms]: the transfer has a time limit of its own. */
+function runFailover({ connection, node }: CommandContext, args: readonly ByteString[]) {
+  const words = args.map((arg) => arg.toLowerCase());
+  if (words[0] === 'abort') return errorReply('ERR No failover in progress.');
+  const to = words.indexOf('to');
+  const isKnown = words.every(
+    (word, at) =>
+      ['to', 'timeout', 'force'].includes(word) ||
+      words[at - 1] === 'to' ||
+      words[at - 2] === 'to' ||
+      words[at - 1] === 'timeout',
+  );
+  if (!isKnown || (to >= 0 && words.length < to + 3)) return syntaxErrorReply;
+  if (!node.replica.raftState.leadership)
+    return errorReply('ERR FAILOVER is not valid when server is a replica.');
+  const target = targetOf(node, to < 0 ? null : `${args[to + 1]}:${args[to + 2]}`);
+  if (target === null)
+    return errorReply(
+      to < 0
+        ? 'ERR FAILOVER requires connected replicas.'
+        : 'ERR FAILOVER target HOST and PORT is not a replica.',
+    );
+  return submitAdminCommand(connection, node, { type: 'transfer', target });
+}
+
+export const replicaCommands: readonly ServerCommand[] = [
+  {
+    name: 'wait',
+    arity: 3,
+    group: 'generic',
+    since: '3.0.0',
+    summary: 'Waits until a number of followers have stored the last write of this connection.',
+    categories: ['connection'],
+    readsState: () => true,
+    run: runWait,
+  },
+  {
+    name: 'waitaof',
+    arity: 4,
+    group: 'generic',
+    since: '7.2.0',
+    summary:
+      'Waits until the leader and a number of followers have synced the last write of this connection.',
+    categories: ['connection'],
+    readsState: () => true,
+    run: runWaitAof,
+  },
+  {
+    name: 'failover',
+    arity: -1,
+    group: 'server',
+    since: '6.2.0',
+    summary: 'Transfers leadership to a follower.',
+    categories: ['admin'],
+    run: runFailover,
+  },
+];

@@ -1,0 +1,170 @@
+/**
+ * SENTINEL and ROLE, for clients that ask where the master is. Every node answers as a Sentinel would that
+ * watches this one cluster. Questions take any name for the master, but only those of `masterNamesOf` are listed.
+ */
+
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  mapReply,
+  nullArrayReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import { hexIdOf, masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
+import type { NodeContext } from '../node-context.js';
+import { noSuchMasterReply, sentinelFailover } from './failover-commands.js';
+import { roleReply } from './replication-report.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+import { type Subcommand, withSubcommands } from './subcommands.js';
+
+/** Redis's default priority of a replica. One with 0 is never promoted. */
+const voterPriority = 100;
+
+function toMap(fields: Readonly<Record<string, string | number>>): Reply {
+  return mapReply(
+    Object.entries(fields).map(([name, value]) => [bulkReply(name), bulkReply(String(value))]),
+  );
+}
+
+function describeNode({ health }: NodeContext, member: RedisNode, kind: string) {
+  const { id, hexId, address, isDown, silentMs } = member;
+  return {
+    name: id,
+    ip: address.host,
+    port: address.port,
+    runid: hexId,
+    flags: isDown ? `s_down,${kind},disconnected` : kind,
+    'last-ok-ping-reply': silentMs,
+    'down-after-milliseconds': health.downAfterMs,
+  };
+}
+
+/**
+ * Returns null when this node has neither a leader nor a majority. The others may have elected one long ago, and
+ * node-redis asks the next Sentinel only after an error.
+ */
+function describeMaster(node: NodeContext, name: string): Reply | null {
+  const { master, replicas, hasLeader, isMasterDown, isInMinority, quorum } = topologyOf(node);
+  if (!master || (isInMinority && !hasLeader)) return null;
+  const kind = hasLeader ? 'master' : 'master,failover_in_progress';
+  return toMap({
+    ...describeNode(node, { ...master, isDown: isMasterDown }, kind),
+    name,
+    'role-reported': 'master',
+    'config-epoch': node.replica.raftState.currentTerm,
+    'num-slaves': replicas.length,
+    'num-other-sentinels': replicas.length,
+    quorum,
+  });
+}
+
+function followers({ node }: CommandContext): Reply {
+  const { master, replicas, hasLeader, isMasterDown } = topologyOf(node);
+  return arrayReply(
+    replicas.map((member) =>
+      toMap({
+        ...describeNode(node, member, 'slave'),
+        'role-reported': 'slave',
+        'master-link-status': hasLeader && !isMasterDown && !member.isDown ? 'ok' : 'err',
+        ...(master && { 'master-host': master.address.host, 'master-port': master.address.port }),
+        'slave-priority': member.isVoter ? voterPriority : 0,
+        'slave-repl-offset': member.offset,
+      }),
+    ),
+  );
+}
+
+function otherSentinels({ node }: CommandContext): Reply {
+  const others = topologyOf(node).members.filter(({ isSelf }) => !isSelf);
+  return arrayReply(others.map((member) => toMap(describeNode(node, member, 'sentinel'))));
+}
+
+function checkQuorum({ node }: CommandContext): Reply {
+  const { votersUp, quorum, hasLeader } = topologyOf(node);
+  const usable = `${votersUp} usable Sentinels.`;
+  if (votersUp < quorum) {
+    return errorReply(
+      `NOQUORUM ${usable} Not enough available Sentinels to reach the specified quorum for this master. ` +
+        'Not enough available Sentinels to reach the majority and authorize a failover',
+    );
+  }
+  if (!hasLeader) return errorReply('NOQUORUM there is no leader');
+  return { type: 'simple', text: `OK ${usable} Quorum and failover authorization can be reached` };
+}
+
+/**
+ * Like Sentinel, it names the last leader during an election. Otherwise ioredis keeps asking, and closes for good when
+ * `+switch-master` arrives meanwhile. A node that knows of no leader but itself, or is cut off, names none.
+ */
+function masterAddress({ node }: CommandContext): Reply {
+  const { master, hasLeader, isInMinority } = topologyOf(node);
+  if (!master || master.id !== node.health.lastLeaderId) return nullArrayReply;
+  if (!hasLeader && (isInMinority || master.isSelf)) return nullArrayReply;
+  return arrayReply([bulkReply(master.address.host), bulkReply(String(master.address.port))]);
+}
+
+const replicas: Subcommand = {
+  argCount: 1,
+  help: ['<name>', 'Lists the followers.'],
+  run: followers,
+};
+
+const sentinelSubcommands = withSubcommands('sentinel', {
+  'get-master-addr-by-name': {
+    argCount: 1,
+    help: ['<name>', 'Returns host and port of the leader.'],
+    run: masterAddress,
+  },
+  masters: {
+    argCount: 0,
+    help: ['', 'Lists the leader, once for each of its names.'],
+    run: ({ node }) =>
+      arrayReply(masterNamesOf(node.settings).flatMap((name) => describeMaster(node, name) ?? [])),
+  },
+  master: {
+    argCount: 1,
+    help: ['<name>', 'Describes the leader.'],
+    run: ({ node }, [name = '']) => describeMaster(node, name) ?? noSuchMasterReply,
+  },
+  replicas,
+  slaves: replicas,
+  sentinels: { argCount: 1, help: ['<name>', 'Lists the other nodes.'], run: otherSentinels },
+  ckquorum: {
+    argCount: 1,
+    help: ['<name>', 'Tells whether a majority is up and has a leader.'],
+    run: checkQuorum,
+  },
+  failover: {
+    isAdmin: true,
+    argCount: 1,
+    help: ['<name>', 'Transfers the leadership to a follower.'],
+    run: sentinelFailover,
+  },
+  myid: {
+    argCount: 0,
+    help: ['', "Shows this node's id."],
+    run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
+  },
+});
+
+export const sentinelCommands: readonly ServerCommand[] = [
+  {
+    name: 'sentinel',
+    since: '2.8.4',
+    arity: -2,
+    group: 'sentinel',
+    summary: 'Returns the address of the leader, as Redis Sentinel does.',
+    ...sentinelSubcommands,
+  },
+  {
+    name: 'role',
+    since: '2.8.12',
+    arity: 1,
+    group: 'server',
+    summary: 'Returns the replication role.',
+    categories: ['fast', 'admin'],
+    inTransaction: 'queued',
+    run: ({ node }) => roleReply(node),
+  },
+];

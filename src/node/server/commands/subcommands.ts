@@ -1,0 +1,57 @@
+/** Finds and runs the subcommands of a command, with Redis's errors for unknown ones. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  arrayReply,
+  type Reply,
+  type SubcommandShape,
+  subcommandCheck,
+} from '../../../core/kv/index.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+
+export interface Subcommand extends SubcommandShape {
+  /** What HELP shows: the arguments, and in one or more lines what the subcommand does. */
+  readonly help: readonly [args: string, text: string];
+  /** True when it is in the ACL category `admin`. */
+  readonly isAdmin?: boolean;
+  readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
+}
+
+/** Returns the lines of a help text in Redis's own form. */
+function helpOf(name: string, table: ReadonlyMap<string, Subcommand>): readonly string[] {
+  const lines = [`${name} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`];
+  for (const [word, subcommand] of table) {
+    const [args, text] = subcommand.help;
+    lines.push(`${word.toUpperCase()} ${args}`.trim());
+    lines.push(...text.split('\n').map((line) => `    ${line}`));
+  }
+  lines.push('HELP', '    Prints this help.');
+  return lines;
+}
+
+export function adminNamesIn(table: ReadonlyMap<string, Pick<Subcommand, 'isAdmin'>>): string[] {
+  return [...table].filter(([, { isAdmin }]) => isAdmin).map(([name]) => name);
+}
+
+/** Returns the parts of the command `name` that run these subcommands and HELP. */
+export function withSubcommands(
+  name: string,
+  subcommands: Readonly<Record<string, Subcommand>>,
+): Required<
+  Pick<ServerCommand, 'help' | 'isContainer' | 'adminSubcommands' | 'checkSubcommand' | 'run'>
+> {
+  const table = new Map(Object.entries(subcommands));
+  const help = helpOf(name.toUpperCase(), table);
+  const helpReply = arrayReply(help.map((text): Reply => ({ type: 'simple', text })));
+  const run: Subcommand['run'] = (context, [word = '', ...args]) => {
+    const subcommand = table.get(word.toLowerCase());
+    return subcommand ? subcommand.run(context, args) : helpReply;
+  };
+  return {
+    help,
+    isContainer: true,
+    adminSubcommands: adminNamesIn(table),
+    checkSubcommand: subcommandCheck(name, subcommands),
+    run,
+  };
+}

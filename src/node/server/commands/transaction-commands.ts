@@ -1,0 +1,123 @@
+/**
+ * WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are gathered by
+ * dispatch.ts.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  allKeys,
+  errorReply,
+  nullArrayReply,
+  okReply,
+  type Reply,
+} from '../../../core/kv/index.js';
+import { noDatabaseReply } from '../client/client-state.js';
+import { PendingExec, PendingWatch } from '../client/pending-transaction.js';
+import { TransactionQueue, Watch } from '../client/transaction-queue.js';
+import type { CommandContext, ServerCommand } from './server-command.js';
+
+const nested = errorReply('ERR MULTI calls can not be nested');
+const watchInMulti = errorReply('ERR WATCH inside MULTI is not allowed');
+const execWithoutMulti = errorReply('ERR EXEC without MULTI');
+const discardWithoutMulti = errorReply('ERR DISCARD without MULTI');
+const aborted = errorReply('EXECABORT Transaction discarded because of previous errors.');
+
+function runWatch({ connection, submit }: CommandContext, keys: readonly ByteString[]) {
+  const { client } = connection;
+  if (client.transaction) return watchInMulti;
+  if (client.database === null) {
+    client.watch.isRefused = true;
+    return noDatabaseReply;
+  }
+  const watch = new PendingWatch(keys, client.database, connection);
+  connection.awaitOutcome(watch);
+  submit(watch);
+  return null;
+}
+
+function runUnwatch({ connection: { client } }: CommandContext): Reply {
+  client.watch = new Watch();
+  return okReply;
+}
+
+function runMulti({ connection: { client }, session }: CommandContext): Reply {
+  if (client.transaction && !client.transaction.isRefused) return nested;
+  client.transaction = new TransactionQueue(session, client.database);
+  return okReply;
+}
+
+function runExec({ node, connection, submit, session }: CommandContext): Reply | null {
+  const { transaction, watch } = connection.client;
+  if (!transaction) return execWithoutMulti;
+  connection.client.endTransaction();
+  if (transaction.isAborted || watch.isRefused) return aborted;
+  if (watch.isChanged) return nullArrayReply;
+  if (node.access.isUsed)
+    transaction.prepare((command) => node.access.prepareAtExec(connection, command));
+  if (transaction.commands.length + watch.keys.length === 0) return transaction.answer([]);
+  const exec = new PendingExec(transaction, watch.keys, connection, session);
+  connection.awaitOutcome(exec);
+  submit(exec);
+  return null;
+}
+
+function runDiscard({ connection: { client } }: CommandContext): Reply {
+  if (!client.transaction) return discardWithoutMulti;
+  client.endTransaction();
+  return okReply;
+}
+
+const transactions = { group: 'transactions', inTransaction: 'runs' } as const;
+
+export const transactionCommands: readonly ServerCommand[] = [
+  {
+    ...transactions,
+    name: 'watch',
+    since: '2.2.0',
+    arity: -2,
+    summary: 'Makes the next transaction fail if one of the keys changes.',
+    categories: ['fast'],
+    keys: allKeys,
+    access: 'RO',
+    run: runWatch,
+  },
+  {
+    ...transactions,
+    name: 'unwatch',
+    since: '2.2.0',
+    arity: 1,
+    summary: 'Forgets about watched keys of a transaction.',
+    categories: ['fast'],
+    inTransaction: 'queued',
+    run: runUnwatch,
+  },
+  {
+    ...transactions,
+    name: 'multi',
+    since: '1.2.0',
+    arity: 1,
+    summary: 'Starts a transaction.',
+    categories: ['fast'],
+    isAllowedAfterRefusedMulti: true,
+    run: runMulti,
+  },
+  {
+    ...transactions,
+    name: 'exec',
+    since: '1.2.0',
+    arity: 1,
+    summary: 'Executes all commands in a transaction.',
+    isAllowedAfterRefusedMulti: true,
+    run: runExec,
+  },
+  {
+    ...transactions,
+    name: 'discard',
+    since: '2.0.0',
+    arity: 1,
+    summary: 'Discards a transaction.',
+    categories: ['fast'],
+    isAllowedAfterRefusedMulti: true,
+    run: runDiscard,
+  },
+];

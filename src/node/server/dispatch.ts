@@ -1,0 +1,210 @@
+/**
+ * Finds the command of a request and runs it, submits it to the replica, or adds it to the client's
+ * transaction. The commands of the node itself are in `commands`; those of the state machine are in
+ * `kv`.
+ */
+
+import { type ByteString, printable } from '../../core/base/index.js';
+import {
+  type Command,
+  type CommandSpec,
+  errorReply,
+  findCommand,
+  hasRightArity,
+  type Reply,
+  unknownCommand,
+  wrongArity,
+} from '../../core/kv/index.js';
+import type { RawRequest } from '../resp/index.js';
+import { noDatabaseReply } from './client/client-state.js';
+import type { Connection } from './client/connection.js';
+import { type PendingCommand, PendingReply } from './client/pending-command.js';
+import { pendingAlone } from './client/pending-transaction.js';
+import { queuedReply, TransactionQueue } from './client/transaction-queue.js';
+import { refuseRdbCommand } from './commands/operator-commands.js';
+import type { CommandContext, NodeCommand } from './commands/server-command.js';
+import { findServerCommand } from './commands/server-commands.js';
+import { followerServiceOf, scriptAsRead } from './forward/follower-service.js';
+import type { NodeContext } from './node-context.js';
+
+const notAuthenticated = errorReply('NOAUTH Authentication required.');
+const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
+const printedCharsMax = 128;
+
+const multiRefused = errorReply(
+  'ERR MULTI was refused, so nothing runs until EXEC, DISCARD or RESET ends what should have been a transaction',
+);
+const sessionRefused = errorReply(
+  'ERR RAFT SESSION was refused, so this command did not run; it could run twice when it is sent again',
+);
+
+/** Answers a request at once, or reserves its place in the connection and calls `submit`. */
+export function dispatch(
+  node: NodeContext,
+  connection: Connection,
+  request: RawRequest,
+  submit: (command: PendingCommand) => void,
+): void {
+  const { client } = connection;
+  const name = request[0] ?? '';
+  const args = request.slice(1);
+  // A session is for the next command only, even when that is refused.
+  const session = client.takeSession();
+  // Another RAFT SESSION may be right.
+  const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
+  const context = { node, connection, session: session === 'refused' ? null : session, submit };
+  const refusal = isRefused ? sessionRefused : run(context, name, args);
+  if (refusal) refuse(node, connection, request, refusal);
+}
+
+/** Runs a command, or returns the reply with which it is refused. */
+function run(context: CommandContext, name: ByteString, args: readonly ByteString[]): Reply | null {
+  const { client } = context.connection;
+  if (
+    client.subscribed.size > 0 &&
+    client.protocol === 2 &&
+    !findServerCommand(name)?.isAllowedWhileSubscribed
+  )
+    return whileListening(name);
+  if (client.transaction?.isRefused && !findServerCommand(name)?.isAllowedAfterRefusedMulti)
+    return multiRefused;
+  const spec = client.isAuthenticated ? findCommand(name) : undefined;
+  return spec ? submitCommand(context, spec, args) : runServerCommand(context, name, args);
+}
+
+function submitCommand(
+  context: CommandContext,
+  spec: CommandSpec,
+  args: readonly ByteString[],
+): Reply | null {
+  const { connection } = context;
+  const { access } = context.node;
+  const { client } = connection;
+  const database = client.transaction ? client.transaction.database : client.database;
+  client.lastCommand = spec.help ? calledName(spec.name, args) : spec.name;
+  if (!hasRightArity(spec.arity, args.length)) return wrongArity(spec.name);
+  const malformed = spec.checkSubcommand?.(args);
+  if (malformed) return malformed;
+  if (database === null) return noDatabaseReply;
+  const command = { spec, args, database };
+  const allowed = access.isUsed ? access.prepare(connection, command) : command;
+  if ('type' in allowed) return allowed;
+  if (client.transaction)
+    connection.answer(client.transaction.add({ command }, args) ?? queuedReply);
+  else submitAlone(context, command, allowed);
+  return null;
+}
+
+/** `allowed` is the command as the client's user may run it. */
+function submitAlone(
+  { node, connection, session, submit }: CommandContext,
+  command: Command,
+  allowed: Command,
+): void {
+  // A resent command with a session must get its stored reply, which only the log has.
+  const service = session ? null : followerServiceOf(node, connection.client, command);
+  if (service === 'atLeader') {
+    const reply = new PendingReply(connection);
+    connection.waitFor(reply);
+    connection.routes.forwardAdmin([command.spec.name, ...command.args], reply);
+    return;
+  }
+  const pending = pendingAlone(
+    service ? scriptAsRead(allowed, service) : allowed,
+    connection,
+    session,
+  );
+  connection.awaitOutcome(pending);
+  submit(pending);
+}
+
+function runServerCommand(
+  context: CommandContext,
+  name: ByteString,
+  args: readonly ByteString[],
+): Reply | null {
+  const { client } = context.connection;
+  const command = findServerCommand(name);
+  if (!client.isAuthenticated && !command?.isAllowedBeforeAuth) return notAuthenticated;
+  if (!command) return refuseRdbCommand(name) ?? unknownCommand(name, args);
+  client.lastCommand = command.help ? calledName(command.name, args) : command.name;
+  if (!hasRightArity(command.arity, args.length)) return wrongArity(command.name);
+  const malformed = command.checkSubcommand?.(args);
+  if (malformed) return malformed;
+  const { access } = context.node;
+  if (access.isUsed && !command.isAllowedBeforeAuth) {
+    const refusal = access.refuse(context.connection, command, args);
+    if (refusal) return refusal;
+  }
+  if (client.transaction && command.inTransaction !== 'runs')
+    return queue(client.transaction, command, context, args);
+  runNow(context, command, args);
+  return null;
+}
+
+/** Runs a command of the node, which answers at once or reserves a place for its answer. */
+function runNow(context: CommandContext, command: NodeCommand, args: readonly ByteString[]): void {
+  const { connection, node } = context;
+  const reply = command.run(context, args);
+  if (!reply) return;
+  connection.answer(reply);
+  const tookMs = performance.now() - connection.client.lastActiveMs;
+  if (node.statistics.answered(command.name, tookMs, reply))
+    node.statistics.slowLog.add({ words: [command.name, ...args], origin: connection }, tookMs);
+}
+
+/** Leaves a command of the node to EXEC, or returns the reply with which it is refused. */
+function queue(
+  transaction: TransactionQueue,
+  command: NodeCommand,
+  context: CommandContext,
+  args: readonly ByteString[],
+): Reply | null {
+  if (command.inTransaction !== 'queued') return notInTransaction;
+  const refusal = command.check?.(args);
+  if (refusal) return refusal;
+  const inExec = { ...context, isInExec: true };
+  const step = { run: () => command.run(inExec, args) ?? notInTransaction };
+  context.connection.answer(transaction.add(step, args) ?? queuedReply);
+  return null;
+}
+
+/**
+ * Answers with an error. What depends on a refused command must not run: neither the others of its transaction, nor
+ * those that were to be one after MULTI, nor a transaction whose keys nobody watches.
+ */
+function refuse(
+  node: NodeContext,
+  connection: Connection,
+  [word = '', subcommand = '']: RawRequest,
+  refusal: Reply,
+): void {
+  const { client } = connection;
+  const name = findCommand(word)?.name ?? findServerCommand(word)?.name ?? null;
+  const reply = name === 'exec' ? discarded(refusal) : refusal;
+  node.statistics.commands.refused(name, reply);
+  client.transaction?.abort();
+  if (name === 'watch') client.watch.isRefused = true;
+  if (name === 'multi' && client.isAuthenticated) client.transaction ??= TransactionQueue.refused();
+  if (name === 'exec') client.endTransaction();
+  if (name === 'raft' && subcommand.toLowerCase() === 'session') client.session = 'refused';
+  connection.answer(reply);
+}
+
+/** Returns the answer to an EXEC that is refused, and with it the whole transaction. */
+function discarded(refusal: Reply): Reply {
+  const reason = refusal.type === 'error' ? refusal.text.replace(/^ERR /, '') : '';
+  return errorReply(`EXECABORT Transaction discarded because of: ${reason}`);
+}
+
+/** Returns the name of a command with that of its subcommand, as in `client|list`. */
+function calledName(name: string, [word = '']: readonly ByteString[]): string {
+  return /^[a-z-]{1,32}$/i.test(word) ? `${name}|${word.toLowerCase()}` : name;
+}
+
+function whileListening(name: ByteString): Reply {
+  return errorReply(
+    `ERR Can't execute '${printable(name.toLowerCase(), printedCharsMax)}': only (P|S)SUBSCRIBE / ` +
+      '(P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context',
+  );
+}

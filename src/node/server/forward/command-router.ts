@@ -1,0 +1,125 @@
+/**
+ * Decides where a command of a RESP client runs, at this node's replica or at the leader, and what follows from its
+ * outcome. The connection to the leader is in leader-proxy.ts.
+ */
+
+import type { Reply } from '../../../core/kv/index.js';
+import type { NodeId } from '../../../core/raft/index.js';
+import type { Outcome } from '../../../core/replica/index.js';
+import type { ConnectionTurns } from '../client/connection-turns.js';
+import type { PendingCommand, Router } from '../client/pending-command.js';
+import { leaderWithAddress, type NodeContext } from '../node-context.js';
+import { ForwardingSessions } from './forwarding-sessions.js';
+import { LeaderRoutes } from './leader-routes.js';
+import { LeaderSearch } from './leader-search.js';
+import { replyTo } from './outcome-reply.js';
+
+export class CommandRouter implements Router {
+  readonly #node: NodeContext;
+  readonly #turns: ConnectionTurns;
+  readonly #search: LeaderSearch;
+  readonly #forwardingSessions = new ForwardingSessions();
+
+  constructor(node: NodeContext, turns: ConnectionTurns) {
+    this.#node = node;
+    this.#turns = turns;
+    this.#search = new LeaderSearch(node);
+  }
+
+  /** Answers a command, lets it wait, or forwards it. */
+  handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void {
+    const { isClosed, routes } = command.origin;
+    if (outcome.type === 'null' && outcome.wait && !isClosed) {
+      this.#node.waitingClients.foundNothing(command, outcome.wait);
+      return;
+    }
+    this.#node.waitingClients.remove(command.origin);
+    if (isClosed || !this.#isForLeader(command, outcome)) {
+      this.#returnSession(command);
+      const reply = replyTo(outcome, (leader) => this.#redirection(command, leader));
+      command.resolve(reply);
+      this.#count(command, reply, nowMs);
+      return;
+    }
+    command.mayHaveHappened = outcome.type === 'uncertain';
+    routes.addRefused(command);
+  }
+
+  /** A client that waited for data was not kept waiting by this node. */
+  #count(command: PendingCommand, reply: Reply, nowMs: number): void {
+    const tookMs = command.mayWait ? 0 : nowMs - command.arrivedMs;
+    if (this.#node.statistics.answered(command.name, tookMs, reply))
+      this.#node.statistics.slowLog.add(command, tookMs);
+    if (reply.type !== 'array') return;
+    for (const [at, { spec }] of command.parts.entries())
+      this.#node.statistics.commands.ran(spec.name, 0, reply.items[at] ?? reply);
+  }
+
+  /**
+   * Returns true when the leader must run the command: because this node does not lead, or not any more,
+   * or because an earlier command was forwarded meanwhile and this read has to see its effect.
+   */
+  #isForLeader(
+    { client, command, isOvertaken, session }: PendingCommand,
+    { type }: Outcome,
+  ): boolean {
+    if (client.followerMode !== 'proxy') return false;
+    if (type === 'uncertain') return session !== null && !this.#isLeader;
+    return type === 'notLeader' || (isOvertaken && command.spec.kind === 'read');
+  }
+
+  /** Submits a command here, or forwards it behind an earlier forwarded one, to keep the order. */
+  submit(command: PendingCommand): void {
+    const { routes } = command.origin;
+    if (routes.isBusy) {
+      routes.forward(command);
+      return;
+    }
+    // Another leader may have to end what this one begins.
+    const isForwardable = command.client.followerMode === 'proxy' && !command.isRepeatable;
+    if (isForwardable && this.#isLeader) {
+      command.session ??= this.#forwardingSessions.take(command.mayWait);
+    }
+    this.submitHere(command);
+  }
+
+  submitHere(command: PendingCommand): void {
+    command.submitted();
+    this.#node.submit(command);
+  }
+
+  /** Another node, or a proxy of this one, is still using the session of a command that it forwards. */
+  #returnSession({ client, session, mayWait }: PendingCommand): void {
+    if (client.followerMode === 'proxy') this.#forwardingSessions.release(session, mayWait);
+  }
+
+  get #isLeader(): boolean {
+    return this.#node.replica.raftState.role === 'leader';
+  }
+
+  newRoutes(): LeaderRoutes {
+    const { settings } = this.#node;
+    const leaderAddress = () => this.#search.address();
+    const [memory, turns, sessions] = [
+      this.#node.clientMemory,
+      this.#turns,
+      this.#forwardingSessions,
+    ];
+    return new LeaderRoutes({
+      ...{ leaderAddress, memory, turns, sessions },
+      onLeaderMissed: (address) => this.#search.missed(address),
+      // They may change before the leader is dialled.
+      login: () => this.#node.access.login(),
+      onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
+      get tls() {
+        return settings.tls;
+      },
+    });
+  }
+
+  #redirection({ client, command: { spec, args } }: PendingCommand, leaderId: NodeId | null) {
+    const key = spec.keys ? (args[spec.keys.first - 1] ?? null) : null;
+    const leader = leaderWithAddress(leaderId, this.#node.addresses);
+    return { follower: client.followerMode, leader, key };
+  }
+}

@@ -1,0 +1,41 @@
+/**
+ * Where a node forwards commands to. A member hears who leads. A leader that has removed itself does not, and so asks
+ * the voters in turn, to finish the writes that it had accepted.
+ */
+
+import type { Address } from '../../../core/control/index.js';
+import { isMember } from '../../../core/raft/index.js';
+import { knownLeader, type NodeContext } from '../node-context.js';
+import { leaderWaitMsMax } from './leader-proxy.js';
+
+export class LeaderSearch {
+  readonly #node: NodeContext;
+  #missCount = 0;
+  /** A removed node learns of no change of users or members, so it stops serving. Null while it does not search. */
+  #endMs: number | null = null;
+
+  constructor(node: NodeContext) {
+    this.#node = node;
+  }
+
+  /** The address of the leader, or of the voter that is to be tried next. */
+  address(): Address | null {
+    const { replica, addresses } = this.#node;
+    const { configuration, id } = replica.raftState;
+    const leader = knownLeader(this.#node);
+    if (leader || isMember(configuration, id)) {
+      this.#endMs = null;
+      return leader?.address ?? null;
+    }
+    this.#endMs ??= performance.now() + leaderWaitMsMax;
+    if (performance.now() >= this.#endMs) return null;
+    const candidates = configuration.voters.flatMap((voter) => addresses.get(voter) ?? []);
+    return candidates[this.#missCount % candidates.length] ?? null;
+  }
+
+  /** Many proxies find out the same about one address, which counts once. */
+  missed({ host, port }: Address): void {
+    const current = this.address();
+    if (current?.host === host && current.port === port) this.#missCount += 1;
+  }
+}

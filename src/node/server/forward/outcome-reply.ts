@@ -1,0 +1,32 @@
+/**
+ * The RESP reply to each outcome of a command. http-answer.ts does the same for HTTP, and
+ * admin-reply.ts for admin commands.
+ */
+
+import { unreachable } from '../../../core/base/index.js';
+import { errorReply, type Reply } from '../../../core/kv/index.js';
+import type { NodeId } from '../../../core/raft/index.js';
+import { failureText, type Outcome } from '../../../core/replica/index.js';
+import { notLeaderReply, type Redirection } from './redirection.js';
+
+/** Returns the reply to an outcome; `redirect` is called only when this node does not lead. */
+export function replyTo(outcome: Outcome, redirect: (leader: NodeId | null) => Redirection): Reply {
+  switch (outcome.type) {
+    case 'notLeader':
+      return notLeaderReply(redirect(outcome.leader));
+    case 'uncertain':
+    case 'overloaded':
+    case 'outOfMemory':
+      return errorReply(failureText(outcome));
+    case 'simple':
+    case 'error':
+    case 'integer':
+    case 'bulk':
+    case 'null':
+    case 'array':
+    case 'map':
+      return outcome;
+    default:
+      return unreachable(outcome);
+  }
+}

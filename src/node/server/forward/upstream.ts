@@ -1,0 +1,182 @@
+/** The connection over which a LeaderProxy talks to the leader. It knows nothing of retries. */
+
+import type { Socket } from 'node:net';
+import { type ByteString, LetoError } from '../../../core/base/index.js';
+import type { Address, TlsSettings } from '../../../core/control/index.js';
+import type { Reply, SessionSerial } from '../../../core/kv/index.js';
+import { readDescriptorsMax } from '../../platform/index.js';
+import { encodeRequest, ReplyDecoder } from '../../resp/index.js';
+import { dial, onceReady } from '../../transport/index.js';
+import type { ClientMemory } from '../client/client-memory.js';
+import type { Protocol } from '../client/client-state.js';
+import type { ConnectionTurns } from '../client/connection-turns.js';
+import { PacedInput } from '../client/paced-input.js';
+import { admit, descriptorOf } from '../descriptors.js';
+import { tooManyClients } from '../server-limits.js';
+
+/** A connection to the leader must leave descriptors to disks and peers, as a client's must. */
+const descriptorsMax = readDescriptorsMax();
+
+/** How many bytes of a reply are decoded at a time. */
+const decodedBytesMax = 64 * 1024;
+
+/** Makes the leader refuse all writes behind a refused one, until it gets this again. */
+const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
+
+export type Login = readonly ByteString[] | null;
+
+export interface UpstreamContext {
+  /** Called when the leader has refused a login. Returns true when `login` now has another one to try. */
+  onLoginRefused?(login: Login): boolean;
+  readonly tls: TlsSettings | null;
+  readonly memory: ClientMemory;
+  readonly turns: ConnectionTurns;
+}
+
+export interface UpstreamCommand {
+  readonly words: readonly ByteString[];
+  /** The number of the database on which it runs. */
+  readonly database: number;
+  /** The protocol of the client. The leader replies in it, since each has types that the other lacks. */
+  readonly protocol: Protocol;
+  /** True when the leader may let it wait for long, as BLPOP does. */
+  readonly mayWait?: boolean;
+}
+
+interface UpstreamHandlers {
+  onOpen(): void;
+  onReply(reply: Reply): void;
+  /** Called when the connection closes, but not after a call of `close`. */
+  onClose(): void;
+}
+
+/** A connection to the leader, as an ordinary client. */
+export class Upstream {
+  /** How this node has logged in; another way needs another connection. */
+  readonly login: Login;
+  readonly address: Address;
+  readonly #socket: Socket;
+  readonly #handlers: UpstreamHandlers;
+  readonly #decoder = new ReplyDecoder();
+  /** For each expected reply, in order, whether a client waits for it: none does for a greeting. */
+  readonly #expected: boolean[];
+  readonly #memory: ClientMemory;
+  readonly #onLoginRefused: UpstreamContext['onLoginRefused'];
+  #protocol: Protocol = 2;
+  #incomingBytes = 0;
+  /** The database that this connection has selected. */
+  #database = 0;
+  #isClosed = false;
+  isOpen = false;
+  /** What the leader calls this connection. Null until a command may wait there. */
+  clientId: string | null = null;
+
+  constructor(
+    address: Address,
+    login: Login,
+    context: UpstreamContext,
+    handlers: UpstreamHandlers,
+  ) {
+    const { tls, memory } = context;
+    this.login = login;
+    this.#memory = memory;
+    this.#onLoginRefused = context.onLoginRefused;
+    const greetings = [[...forwarderGreeting]];
+    if (login) greetings.unshift([...login]);
+    this.#expected = greetings.map(() => false);
+    this.address = address;
+    this.#handlers = handlers;
+    this.#socket = dial(address, tls);
+    this.#socket.on('data', (chunk) => this.#read(chunk));
+    const input = new PacedInput(this.#socket, context.turns, decodedBytesMax);
+    this.#socket.once('end', () => input.flush());
+    this.#socket.on('error', () => {});
+    onceReady(this.#socket, () => {
+      if (admit(descriptorOf(this.#socket), descriptorsMax) === 'hangUp') {
+        this.#socket.destroy();
+        return;
+      }
+      this.isOpen = true;
+      for (const greeting of greetings) this.#socket.write(encodeRequest(greeting), 'latin1');
+      handlers.onOpen();
+    });
+    this.#socket.once('close', () => {
+      this.#recordMemory(0);
+      if (!this.#isClosed) handlers.onClose();
+    });
+  }
+
+  isAt(address: Address | null): boolean {
+    return address?.host === this.address.host && address.port === this.address.port;
+  }
+
+  send(proxied: UpstreamCommand, session: SessionSerial | null): void {
+    const { words, database, protocol, mayWait } = proxied;
+    if (mayWait && this.clientId === null) this.#write(['client', 'id'], false);
+    if (protocol !== this.#protocol) this.#write(['hello', `${protocol}`], false);
+    this.#protocol = protocol;
+    if (database !== this.#database) this.#write(['select', `${database}`], false);
+    this.#database = database;
+    if (session) this.#write(['raft', 'session', session.id, `${session.serial}`], false);
+    this.#write(words, true);
+  }
+
+  /** Lets the leader accept writes again after a refusal. No command may be open. */
+  resume(): void {
+    this.#write(forwarderGreeting, false);
+  }
+
+  /** Nobody waits for the reply to what only prepares the next command. */
+  #write(words: readonly ByteString[], isExpected: boolean): void {
+    this.#expected.push(isExpected);
+    this.#socket.write(encodeRequest(words), 'latin1');
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#socket.destroy();
+    this.#recordMemory(0);
+  }
+
+  get incomingBytes(): number {
+    return this.#incomingBytes;
+  }
+
+  #recordMemory(bytes: number): void {
+    const before = this.#incomingBytes;
+    this.#incomingBytes = bytes;
+    this.#memory.replace(before, bytes);
+  }
+
+  #read(chunk: Buffer): void {
+    const replies = this.#decode(chunk);
+    if (!this.#isClosed) this.#recordMemory(this.#decoder.pendingBytes);
+    for (const reply of replies) {
+      if (this.#isClosed) return;
+      if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
+      // Among the replies for which nobody waits, only that of CLIENT ID is a number.
+      else if (reply.type === 'integer') this.clientId = `${reply.value}`;
+      // The leader may learn of the first users a little later than this node.
+      else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
+        this.#socket.destroy();
+        if (this.#onLoginRefused?.(this.login)) return;
+      }
+    }
+  }
+
+  /** Closes the connection on invalid bytes: another program may have taken over the port. */
+  #decode(chunk: Buffer): readonly Reply[] {
+    try {
+      return this.#decoder.decode(chunk);
+    } catch (error) {
+      if (!(error instanceof LetoError)) throw error;
+      this.#socket.destroy();
+      return [];
+    }
+  }
+}
+
+/** True when the leader has closed the connection because it has too many clients. */
+export function isFullReply(reply: Reply): boolean {
+  return reply.type === 'error' && reply.text === tooManyClients;
+}

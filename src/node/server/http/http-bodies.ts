@@ -1,0 +1,67 @@
+/** Reads the bodies of HTTP requests, which count for the memory of all clients of the node. */
+
+import type { IncomingMessage } from 'node:http';
+import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
+import type { ClientMemory } from '../client/client-memory.js';
+import { type HttpAnswer, textAnswer } from './http-answer.js';
+
+const tooLarge = textAnswer(413, `a value can have at most ${valueBytesMax} bytes`);
+const tooMany = textAnswer(503, 'too many large values at once; this one was not set; try again');
+
+/** So many pieces of a body are joined to one, since each takes memory beyond its bytes. */
+const piecesJoinedMax = 1024;
+
+/** A body that is arriving. A client may send it byte by byte. */
+class PartialBody {
+  readonly #joined: Buffer[] = [];
+  #pieces: Buffer[] = [];
+
+  add(piece: Buffer): void {
+    this.#pieces.push(piece);
+    if (this.#pieces.length === piecesJoinedMax) this.#join();
+  }
+
+  /** Returns the body and keeps nothing of it. */
+  takeBytes(): ByteString {
+    this.#join();
+    return Buffer.concat(this.#joined.splice(0)).toString('latin1');
+  }
+
+  #join(): void {
+    this.#joined.push(Buffer.concat(this.#pieces));
+    this.#pieces = [];
+  }
+}
+
+export class HttpBodies {
+  readonly #memory: ClientMemory;
+
+  constructor(memory: ClientMemory) {
+    this.#memory = memory;
+  }
+
+  /**
+   * Resolves with what `run` answers to the body, or with the answer that refuses it.
+   * @throws when the client closes the connection before the end of the body
+   */
+  async take(
+    incoming: IncomingMessage,
+    run: (body: ByteString) => Promise<HttpAnswer | null>,
+  ): Promise<HttpAnswer | null> {
+    if (Number(incoming.headers['content-length'] ?? 0) > valueBytesMax) return tooLarge;
+    const body = new PartialBody();
+    let bytes = 0;
+    try {
+      for await (const chunk of incoming.iterator({ destroyOnReturn: false })) {
+        body.add(chunk);
+        this.#memory.replace(bytes, bytes + chunk.length);
+        bytes += chunk.length;
+        if (bytes > valueBytesMax) return tooLarge;
+        if (!this.#memory.mayGrow(bytes)) return tooMany;
+      }
+      return await run(body.takeBytes());
+    } finally {
+      this.#memory.replace(bytes, 0);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+/** Refuses HTTP requests that a web page may have caused, and requests without the password. */
+
+import type { IncomingMessage } from 'node:http';
+import { isIPv4 } from 'node:net';
+import { isLoopback } from '../../../core/control/index.js';
+import { defaultUserName, denialOf, findCommand, type User } from '../../../core/kv/index.js';
+import type { AccessControl } from '../access/access-control.js';
+import { type HttpAnswer, textAnswer } from './http-answer.js';
+import type { HttpRoute } from './http-routes.js';
+
+export type HttpScheme = 'http' | 'https';
+
+/** A name or an IPv4 address, or an IPv6 address in brackets, and an optional port. */
+const hostPattern = /^(?:\[([0-9a-f:.]+)\]|([^\s:@/[\]]+))(?::[0-9]{1,5})?$/i;
+
+const foreignHost = textAnswer(
+  403,
+  "this Host is not allowed; use the node's IP address or localhost",
+);
+/** Servers in front of this one may have read another of them. */
+const severalHosts = textAnswer(400, 'send one Host header');
+const foreignOrigin = textAnswer(403, 'requests from web pages are not allowed');
+const noPassword = textAnswer(401, 'password required; send it as Authorization: Basic or Bearer', {
+  'www-authenticate': 'Basic realm="leto-cluster", charset="UTF-8"',
+});
+const denied = textAnswer(403, 'this user has no permission for that key');
+const tooManyGuesses = textAnswer(
+  429,
+  'too many wrong passwords from your address; try again later',
+);
+
+/** Which Host headers a request may have. */
+interface HostRules {
+  readonly scheme: HttpScheme;
+  /** The hosts that the node listens on or advertises. */
+  readonly ownHosts: readonly string[];
+  /** True when a page would gain nothing by the request, so that other machines may use any name. */
+  readonly isHarmless: boolean;
+}
+
+/**
+ * Returns the refusal of a request that a web page may have caused, otherwise null. A page whose
+ * name was rebound to our address shows in Host; any other page shows in Origin, or in
+ * Sec-Fetch-Site when the browser sends no Origin (for an image).
+ */
+export function refuseForeign(
+  { headers, headersDistinct, socket }: IncomingMessage,
+  rules: HostRules,
+): HttpAnswer | null {
+  const host = (headers.host ?? '').toLowerCase();
+  if ((headersDistinct.host?.length ?? 0) > 1) return severalHosts;
+  if (!isOwnHost(host, socket.localAddress, rules)) return foreignHost;
+  const { origin, 'sec-fetch-site': site = 'none' } = headers;
+  const isOwnOrigin = origin === undefined || origin.toLowerCase() === `${rules.scheme}://${host}`;
+  const isOwnSite = site === 'none' || site === 'same-origin';
+  return isOwnOrigin && isOwnSite ? null : foreignOrigin;
+}
+
+/** `localAddress` is where the request arrived, which a node on a wildcard address knows only now. */
+function isOwnHost(host: string, localAddress: string | undefined, rules: HostRules): boolean {
+  const [, ipv6, name] = hostPattern.exec(host) ?? [];
+  const hostname = ipv6 ?? name;
+  if (hostname === undefined) return false;
+  if (hostname === 'localhost' || hostname === '::1') return true;
+  if (rules.ownHosts.some((own) => own.toLowerCase() === hostname)) return true;
+  if (isIPv4(hostname) && hostname.startsWith('127.')) return true;
+  const arrival = localAddress?.replace(/^::ffff:(?=\d+\.)/, '');
+  if (arrival === undefined || isLoopback({ host: arrival, port: 0 })) return false;
+  return hostname === arrival || rules.isHarmless;
+}
+
+/**
+ * Returns the user of a request, or the refusal when its password is wrong. A name that is no user's stands
+ * for the default one. An address that has sent many wrong passwords waits before its next one is looked at.
+ */
+export function userOf(
+  { headers: { authorization = '' }, socket }: IncomingMessage,
+  access: AccessControl,
+): User | HttpAnswer | Promise<User | HttpAnswer> {
+  const { guesses } = access;
+  const [scheme = '', ...credentials] = authorization.split(' ');
+  const given = givenPassword(scheme.toLowerCase(), credentials.join(' '));
+  const defaultUser = access.isOpen ? access.userOf(defaultUserName) : undefined;
+  if (given === null) return defaultUser ?? noPassword;
+  const [name, password] = given.map((text) => Buffer.from(text).toString('latin1'));
+  const named = access.userOf(name ?? '') ? name : defaultUserName;
+  const address = socket.remoteAddress ?? '';
+  const look = () => {
+    const user = access.userWith(named ?? '', password ?? '');
+    if (user) return user;
+    guesses.wrongFrom(address);
+    return noPassword;
+  };
+  const turn = guesses.turnOf(address);
+  if (turn !== 'later') return turn === 'now' ? look() : tooManyGuesses;
+  // This never resolves for a client that is gone.
+  return new Promise((resolve) =>
+    guesses.wait(address, { look: () => resolve(look()), isGone: () => socket.destroyed }),
+  );
+}
+
+/** Returns the refusal of a request whose command the user may not run, otherwise null. */
+export function refuseDenied(user: User, route: HttpRoute): HttpAnswer | null {
+  if (route.type !== 'get' && route.type !== 'set' && route.type !== 'delete') return null;
+  const spec = findCommand(route.type === 'delete' ? 'del' : route.type);
+  return spec && denialOf(user, spec, [route.key]) ? denied : null;
+}
+
+/** Returns the name, which may be empty, and the password. */
+function givenPassword(scheme: string, credentials: string): readonly [string, string] | null {
+  if (scheme === 'bearer') return ['', Buffer.from(credentials, 'latin1').toString('utf8')];
+  if (scheme !== 'basic') return null;
+  const [name = '', ...password] = Buffer.from(credentials, 'base64').toString('utf8').split(':');
+  return [name, password.join(':')];
+}

@@ -1,0 +1,345 @@
+/**
+ * The HTTP port of a node, for the clients of raftd and of goraft's kvapi. Routes are parsed in
+ * http-routes.ts, answers are made in http-answer.ts.
+ */
+
+import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
+import { isIPv6, type Socket } from 'node:net';
+import { assertPresent, type ByteString, unreachable } from '../../../core/base/index.js';
+import type { Address, NodeSettings, NodeStatus } from '../../../core/control/index.js';
+import { type Command, findCommand } from '../../../core/kv/index.js';
+import { beforeLog, type NodeId, type RaftState, type ReadMode } from '../../../core/raft/index.js';
+import type { Outcome } from '../../../core/replica/index.js';
+import { readDescriptorsMax } from '../../platform/index.js';
+import {
+  listen,
+  paceHandshakes,
+  renewCertificates,
+  toTlsServerOptions,
+} from '../../transport/index.js';
+import { isCaughtUp } from '../caught-up.js';
+import { ConnectionTurns } from '../client/connection-turns.js';
+import { PacedInput } from '../client/paced-input.js';
+import { keepReserve } from '../descriptors.js';
+import { leaderWithAddress, type NodeContext } from '../node-context.js';
+import type { NodeClient, RequestOrigin } from '../node-request.js';
+import { ServerShutdown } from '../server-shutdown.js';
+import { untilHandedOver } from './hand-over.js';
+import {
+  type HttpAnswer,
+  leaderWithoutHttpAnswer,
+  metricsAnswer,
+  noLeaderAnswer,
+  notLeaderAnswer,
+  sendAnswer,
+  statusAnswer,
+  textAnswer,
+  toHttpAnswer,
+} from './http-answer.js';
+import { HttpBodies } from './http-bodies.js';
+import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-guard.js';
+import { HttpPlaces } from './http-places.js';
+import { findRoute, type HttpRoute } from './http-routes.js';
+import type { HttpModules } from './load-http.js';
+
+/** How many bytes are parsed at a time; the smallest request has about 30 bytes. */
+const parsedBytesMax = 1024;
+
+interface HttpServerOptions {
+  readonly modules: HttpModules;
+  /** The port to listen on; 0 takes any free port. */
+  readonly port: number;
+  /** Returns the present status of this node. */
+  status(): NodeStatus;
+  /** Returns the metrics of this node in the text format of Prometheus. */
+  metrics(): Promise<string>;
+}
+
+interface HttpLimits {
+  /** The number of connections; beyond it, the silent ones make room for new ones. */
+  readonly connectionsMax: number;
+  /** The number of unanswered requests on one connection; a connection with more is closed. */
+  readonly pipelineMax: number;
+  /** The size of the request line and headers, which also limits a key. */
+  readonly headerBytesMax: number;
+  /** The time in which all headers must arrive. */
+  readonly headersMsMax: number;
+  /** The time in which the whole request must arrive. */
+  readonly requestMsMax: number;
+  /** The interval at which these two times are checked. */
+  readonly timeoutCheckIntervalMs: number;
+  /** The time that a connection may be idle between two requests. */
+  readonly idleMsMax: number;
+  /** The time in which a client must read some of its answer, or its connection is closed. */
+  readonly stallMsMax: number;
+}
+
+export const httpLimits: HttpLimits = {
+  connectionsMax: 1000,
+  pipelineMax: 128,
+  headerBytesMax: 64 * 1024,
+  headersMsMax: 10_000,
+  requestMsMax: 60_000,
+  timeoutCheckIntervalMs: 1000,
+  idleMsMax: 30_000,
+  stallMsMax: 30_000,
+};
+
+/** The unanswered requests of one connection. */
+interface Pipeline {
+  last: Promise<void>;
+  length: number;
+}
+
+export class HttpServer {
+  /** The addresses at which the members, including this node, serve HTTP. */
+  readonly addresses = new Map<NodeId, Address>();
+  readonly #node: NodeContext;
+  readonly #options: HttpServerOptions;
+  readonly #limits: HttpLimits;
+  readonly #server: Server;
+  readonly #shutdown: ServerShutdown;
+  readonly #bodies: HttpBodies;
+  readonly #pipelines = new WeakMap<Socket, Pipeline>();
+  /** True when this node led at the latest request, and has heard of no other leader since. */
+  #hasLed = false;
+
+  constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
+    this.#node = node;
+    this.#options = options;
+    this.#limits = limits;
+    this.#bodies = new HttpBodies(node.clientMemory);
+    this.#server = createHttpServer(options.modules, node.settings, {
+      maxHeaderSize: limits.headerBytesMax,
+      headersTimeout: limits.headersMsMax,
+      requestTimeout: limits.requestMsMax,
+      connectionsCheckingInterval: limits.timeoutCheckIntervalMs,
+      keepAliveTimeout: limits.idleMsMax,
+    });
+    const places = new HttpPlaces(limits.connectionsMax);
+    // The places are for clients that are connected; as many may be in a TLS handshake.
+    this.#server.maxConnections = 2 * limits.connectionsMax;
+    // HTTP may use a part of the reserve: its probes are wanted most when clients take the rest.
+    keepReserve(this.#server, readDescriptorsMax());
+    const turns = new ConnectionTurns(() => performance.now());
+    const ready = node.settings.tls ? 'secureConnection' : 'connection';
+    this.#server.on(ready, (socket: Socket) => {
+      places.take(socket);
+      if (!socket.destroyed) new PacedInput(socket, turns, parsedBytesMax);
+    });
+    const receive = (incoming: IncomingMessage, response: ServerResponse) => {
+      places.hasAsked(incoming.socket);
+      this.#receive(incoming, response);
+    };
+    this.#server.on('request', receive);
+    // A client that sends Expect: 100-continue gets its 100 only when its body is wanted.
+    this.#server.on('checkContinue', receive);
+    this.#shutdown = new ServerShutdown(this.#server);
+  }
+
+  /**
+   * Opens the port and returns it.
+   * @throws {LetoError} as `listen` in `transport` does
+   */
+  async listen(): Promise<number> {
+    const { id, httpHost: host, portFlags } = this.#node.settings;
+    const port = await listen(this.#server, {
+      host,
+      port: this.#options.port,
+      flag: portFlags.http,
+    });
+    this.addresses.set(id, { host: this.#advertisedHost, port });
+    return port;
+  }
+
+  /** Must be called when the certificates in the settings have changed. */
+  renewCertificates(): void {
+    renewCertificates(this.#server, this.#node.settings.tls);
+  }
+
+  /** Accepts no new connections; the open ones are still served. */
+  stopListening(): void {
+    this.#shutdown.begin();
+  }
+
+  untilClientsLeave(): Promise<void> {
+    return this.#shutdown.untilClientsLeave();
+  }
+
+  async close(): Promise<void> {
+    this.#shutdown.begin();
+    this.#server.closeAllConnections();
+    await this.#shutdown.done();
+  }
+
+  /** Serves the pipelined requests of a connection one after another, in their order. */
+  #receive(incoming: IncomingMessage, response: ServerResponse): void {
+    const { socket } = incoming;
+    const pipeline = this.#pipelines.get(socket) ?? { last: Promise.resolve(), length: 0 };
+    this.#pipelines.set(socket, pipeline);
+    pipeline.length += 1;
+    if (pipeline.length > this.#limits.pipelineMax) socket.destroy();
+    pipeline.last = pipeline.last.then(async () => {
+      await this.#serve(incoming, response);
+      pipeline.length -= 1;
+    });
+  }
+
+  /** Does nothing for a client that has disconnected. */
+  async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { socket } = incoming;
+    if (socket.destroyed) return;
+    const answer = await this.#answer(incoming, response);
+    if (!answer || socket.destroyed) return;
+    incoming.resume();
+    response.setTimeout(this.#limits.stallMsMax);
+    await sendAnswer(response, answer);
+  }
+
+  /** Resolves with null when the client disconnects before the end of its request. */
+  async #answer(incoming: IncomingMessage, response: ServerResponse): Promise<HttpAnswer | null> {
+    const { method = '', url = '', headers } = incoming;
+    this.#hasLed = this.#raft.leadership !== null || (this.#hasLed && this.#raft.leaderId === null);
+    const route = findRoute(method, url);
+    const foreign = this.#refuseForeign(incoming, route);
+    if (foreign) return foreign;
+    if (!isProbe(route)) {
+      const user = await userOf(incoming, this.#node.access);
+      const refusal = 'status' in user ? user : refuseDenied(user, route);
+      if (refusal) return refusal;
+    }
+    if (route.type !== 'set' || route.value !== null) return this.#runRoute(route, incoming);
+    if (!this.#raft.leadership) return this.#notLeader(url);
+    if (headers.expect !== undefined) response.writeContinue();
+    try {
+      return await this.#bodies.take(incoming, (value) =>
+        this.#runRoute({ ...route, value }, incoming),
+      );
+    } catch (error) {
+      if (incoming.socket.destroyed) return null;
+      throw error;
+    }
+  }
+
+  #refuseForeign(incoming: IncomingMessage, route: HttpRoute): HttpAnswer | null {
+    // A page knows no password, and its name is not in the node's certificate.
+    const isProtected = !this.#node.access.isOpen || this.#scheme === 'https';
+    return refuseForeign(incoming, {
+      scheme: this.#scheme,
+      ownHosts: [this.#node.settings.httpHost, this.#advertisedHost],
+      isHarmless: isProbe(route) || (route.type === 'metrics' && isProtected),
+    });
+  }
+
+  async #runRoute(route: HttpRoute, incoming: IncomingMessage): Promise<HttpAnswer | null> {
+    switch (route.type) {
+      case 'get': {
+        const readMode = route.isRelaxed ? 'local' : this.#node.settings.reads;
+        return this.#runCommand('get', [route.key], incoming, readMode);
+      }
+      case 'set':
+        return this.#runCommand('set', [route.key, route.value ?? ''], incoming);
+      case 'delete':
+        return this.#runCommand('del', [route.key], incoming);
+      case 'status':
+        return statusAnswer(this.#options.status());
+      case 'healthz':
+        return this.#raft.leaderId === null ? unhealthy : healthy;
+      case 'readyz':
+        return readinessOf(this.#raft);
+      case 'metrics':
+        return metricsAnswer(await this.#options.metrics());
+      case 'none':
+        return route.answer;
+      default:
+        return unreachable(route);
+    }
+  }
+
+  /** Resolves with null when the client has left before its command could run. */
+  async #runCommand(
+    name: string,
+    args: readonly ByteString[],
+    incoming: IncomingMessage,
+    readMode: ReadMode = this.#node.settings.reads,
+  ): Promise<HttpAnswer | null> {
+    const client = {
+      lastWriteIndex: beforeLog,
+      readMode,
+      port: incoming.socket.remotePort ?? 0,
+    };
+    const spec = assertPresent(findCommand(name), `there is no command ${name}`);
+    const command = { spec, args };
+    const { clientPause } = this.#node;
+    const submit = () => this.#submit(command, client);
+    const outcome = await clientPause.run(command, incoming.socket, submit);
+    if (!outcome) return null;
+    return outcome.type === 'notLeader'
+      ? this.#notLeader(incoming.url ?? '')
+      : toHttpAnswer(outcome);
+  }
+
+  #submit(command: Command, client: NodeClient): Promise<Outcome> {
+    // The next request is taken after this answer, so there is nothing to do here.
+    const origin: RequestOrigin = { proceed: () => {} };
+    return new Promise((resolve) => {
+      this.#node.submit({ command, client, origin, session: null, handleOutcome: resolve });
+    });
+  }
+
+  async #notLeader(url: string): Promise<HttpAnswer> {
+    if (this.#hasLed) await untilHandedOver(this.#raft);
+    const { settings } = this.#node;
+    const { leaderId } = this.#raft;
+    const leader = leaderWithAddress(leaderId, this.addresses);
+    if (leader) return notLeaderAnswer(urlAt(this.#scheme, leader.address, url));
+    return leaderId === null
+      ? noLeaderAnswer
+      : leaderWithoutHttpAnswer(leaderId, settings.portFlags.http);
+  }
+
+  get #scheme(): HttpScheme {
+    return this.#node.settings.tls ? 'https' : 'http';
+  }
+
+  /** The host at which clients reach this node, and so an allowed Host header. */
+  get #advertisedHost(): string {
+    const { httpHost, advertised } = this.#node.settings;
+    return advertised?.httpHost ?? httpHost;
+  }
+
+  get #raft() {
+    return this.#node.replica.raftState;
+  }
+}
+
+function createHttpServer(
+  { http, https }: HttpModules,
+  { tls }: Pick<NodeSettings, 'tls'>,
+  options: ServerOptions,
+): Server {
+  if (!tls) return http.createServer(options);
+  return paceHandshakes(https.createServer({ ...options, ...toTlsServerOptions(tls) }));
+}
+
+/** Probes of a service manager carry no password, and tell no secret. */
+function isProbe({ type }: HttpRoute): boolean {
+  return type === 'healthz' || type === 'readyz';
+}
+
+/** A removed node holds no elections, so it would count as caught up with its last leader forever. */
+function readinessOf(raft: RaftState): HttpAnswer {
+  if (!isCaughtUp(raft)) return notReady;
+  const { voters, learners } = raft.configuration;
+  return voters.includes(raft.id) || learners.includes(raft.id) ? ready : noMember;
+}
+
+const noMember = textAnswer(503, 'not a member of the cluster');
+const ready = textAnswer(200, 'ok');
+const notReady = textAnswer(503, 'not caught up with a leader yet');
+const healthy = textAnswer(200, 'ok');
+const unhealthy = textAnswer(503, 'no leader');
+
+function urlAt(scheme: HttpScheme, { host, port }: Address, path: string): string {
+  return `${scheme}://${isIPv6(host) ? `[${host}]` : host}:${port}${path}`;
+}

@@ -1,0 +1,12 @@
+/** The public interface of src/node/server: the RESP port, the HTTP port, and their commands. */
+export { endThenDestroy } from './client/end-then-destroy.js';
+export { ClientService } from './client-service.js';
+export { healthCheckIntervalMs } from './forward/member-health.js';
+export { HttpServer } from './http/http-server.js';
+export { type HttpModules, loadHttp } from './http/load-http.js';
+export type { NodeAdminRequest, RaftCounters } from './node-context.js';
+export { answerRequests, type NodeRequest } from './node-request.js';
+export { RespServer } from './resp-server.js';
+export { tooManyClients } from './server-limits.js';
+export { Metrics } from './statistics/metrics.js';
+export type { NodeActivity, NodeObserver } from './statistics/node-activity.js';

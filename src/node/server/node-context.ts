@@ -1,0 +1,93 @@
+/** The parts of a node that its ports and commands use. ClientService implements it. */
+
+import type { Address, NodeSettings } from '../../core/control/index.js';
+import type { AdminOutcome, NodeId } from '../../core/raft/index.js';
+import type { AdminRequest, Replica } from '../../core/replica/index.js';
+import type { Publication } from '../transport/index.js';
+import type { AccessControl } from './access/access-control.js';
+import type { ClientMemory } from './client/client-memory.js';
+import type { ClientPause } from './client/client-pause.js';
+import type { Connection } from './client/connection.js';
+import type { ReplicaWaits } from './client/replica-waits.js';
+import type { WaitingClients } from './client/waiting-clients.js';
+import type { BackupReads } from './commands/backup-reads.js';
+import type { MemberHealth } from './forward/member-health.js';
+import type { NodeRequest } from './node-request.js';
+import type { KeyNotifications } from './pubsub/key-notifications.js';
+import type { Subscriptions } from './pubsub/subscriptions.js';
+import type { LastSave } from './statistics/last-save.js';
+import type { Monitors } from './statistics/monitors.js';
+import type { CommandCounters, Statistics } from './statistics/statistics.js';
+
+export interface NodeContext {
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  /** The addresses at which the members, including this node, serve clients. */
+  readonly addresses: ReadonlyMap<NodeId, Address>;
+  readonly health: MemberHealth;
+  readonly connections: ReadonlySet<Connection>;
+  /** How many clients this node serves at once. */
+  readonly connectionsMax: number;
+  readonly clientMemory: ClientMemory;
+  readonly access: AccessControl;
+  readonly startedAtMs: number;
+  /** It does not follow the calendar, which an administrator may set back. */
+  readonly uptimeMs: number;
+  readonly counters: Counters;
+  readonly statistics: Statistics;
+  readonly raftCounters: RaftCounters;
+  readonly subscriptions: Subscriptions;
+  readonly keyNotifications: KeyNotifications;
+  readonly waitingClients: WaitingClients;
+  readonly replicaWaits: ReplicaWaits;
+  readonly lastSave: LastSave;
+  readonly clientPause: ClientPause;
+  readonly monitors: Monitors;
+  /** Sends what a client published to the other nodes. */
+  sendToPeers(publications: readonly Publication[]): void;
+  /** Submits a request to the replica, which answers it later. */
+  readonly submit: (request: NodeRequest) => void;
+  /** Submits an admin command to the replica, which settles it later. */
+  admin(request: NodeAdminRequest): void;
+  readonly backupReads: BackupReads;
+}
+
+/** An admin command from a client or from the supervisor. */
+export interface NodeAdminRequest extends AdminRequest {
+  settle(outcome: AdminOutcome): void;
+}
+
+/** Counts since this life began. */
+export interface Counters extends CommandCounters {
+  /** The bytes that closed connections had received and sent. */
+  closedInputBytes: number;
+  closedOutputBytes: number;
+}
+
+/**
+ * Counts of this node's work for the cluster since this life began. Compared with the number of
+ * writes, they show how many of them shared a sync or a message.
+ */
+export interface RaftCounters {
+  readonly syncedWrites: number;
+  readonly messagesSent: number;
+  readonly messagesReceived: number;
+}
+
+interface KnownLeader {
+  readonly id: NodeId;
+  readonly address: Address;
+}
+
+/** Returns the leader that this node knows, or null when it knows no leader or no address of it. */
+export function knownLeader({ replica, addresses }: NodeContext): KnownLeader | null {
+  return leaderWithAddress(replica.raftState.leaderId, addresses);
+}
+
+export function leaderWithAddress(
+  id: NodeId | null,
+  addresses: NodeContext['addresses'],
+): KnownLeader | null {
+  const address = id === null ? undefined : addresses.get(id);
+  return id === null || !address ? null : { id, address };
+}

@@ -1,0 +1,161 @@
+/**
+ * Who listens to which channel at this node. A message is given to those who listen at that moment, at
+ * most once, as in Redis; it does not go through the log. The commands are in
+ * commands/pubsub-commands.ts.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  bulkReply,
+  integerReply,
+  nullReply,
+  patternFinder,
+  type Reply,
+} from '../../../core/kv/index.js';
+import type { Publication } from '../../transport/index.js';
+
+/** Channels by name, patterns of such names, and the channels of SSUBSCRIBE. */
+export type SubscriptionKind = 'channel' | 'pattern' | 'shard';
+
+/** A connection that listens. */
+export interface Subscriber {
+  readonly client: { readonly subscribed: SubscribedNames };
+  /** Sends a message that was not asked for, behind the answers that are owed. */
+  push(reply: Reply): void;
+}
+
+/** How many channels and patterns one client may listen to. */
+export const subscriptionsMax = 10_000;
+
+/** The memory that a subscription takes beyond the bytes of its name. */
+const overheadBytes = 200;
+
+/** What one client listens to. */
+export class SubscribedNames {
+  readonly channel = new Set<ByteString>();
+  readonly pattern = new Set<ByteString>();
+  readonly shard = new Set<ByteString>();
+  #bytes = 0;
+
+  get size(): number {
+    return this.channel.size + this.pattern.size + this.shard.size;
+  }
+
+  /** The memory that they take. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  add(kind: SubscriptionKind, name: ByteString): void {
+    if (this[kind].has(name)) return;
+    this[kind].add(name);
+    this.#bytes += name.length + overheadBytes;
+  }
+
+  delete(kind: SubscriptionKind, name: ByteString): void {
+    if (this[kind].delete(name)) this.#bytes -= name.length + overheadBytes;
+  }
+}
+
+/** The first word of what a subscriber is told. */
+const words: Readonly<Record<SubscriptionKind, { subscribe: string; unsubscribe: string }>> = {
+  channel: { subscribe: 'subscribe', unsubscribe: 'unsubscribe' },
+  pattern: { subscribe: 'psubscribe', unsubscribe: 'punsubscribe' },
+  shard: { subscribe: 'ssubscribe', unsubscribe: 'sunsubscribe' },
+};
+
+type Listeners = Map<ByteString, Set<Subscriber>>;
+
+export class Subscriptions {
+  readonly #listeners: Readonly<Record<SubscriptionKind, Listeners>> = {
+    channel: new Map(),
+    pattern: new Map(),
+    shard: new Map(),
+  };
+
+  /** Lets a subscriber listen to a name from now on, and tells it so. */
+  subscribe(subscriber: Subscriber, kind: SubscriptionKind, name: ByteString): void {
+    const listeners = this.#listeners[kind];
+    const all = listeners.get(name) ?? new Set();
+    listeners.set(name, all.add(subscriber));
+    subscriber.client.subscribed.add(kind, name);
+    subscriber.push(confirmation(subscriber, kind, words[kind].subscribe, name));
+  }
+
+  /** Ends subscriptions: those given, or all of this kind. The subscriber is told about each. */
+  unsubscribe(subscriber: Subscriber, kind: SubscriptionKind, names: readonly ByteString[]): void {
+    const ended = names.length > 0 ? names : [...subscriber.client.subscribed[kind]];
+    const word = words[kind].unsubscribe;
+    for (const name of ended) {
+      this.#remove(subscriber, kind, name);
+      subscriber.push(confirmation(subscriber, kind, word, name));
+    }
+    if (ended.length === 0) subscriber.push(confirmation(subscriber, kind, word, null));
+  }
+
+  /** Ends all subscriptions of a client that has gone, or that starts anew. */
+  forget(subscriber: Subscriber): void {
+    for (const kind of ['channel', 'pattern', 'shard'] as const)
+      for (const name of subscriber.client.subscribed[kind]) this.#remove(subscriber, kind, name);
+  }
+
+  /** Gives a message to those who listen at this node. Returns how often it was given. */
+  deliver({
+    isSharded,
+    channel,
+    text,
+  }: Pick<Publication, 'isSharded' | 'channel' | 'text'>): number {
+    const [name, message] = [bulkReply(channel), bulkReply(text)];
+    const kind = isSharded ? 'shard' : 'channel';
+    const word = bulkReply(isSharded ? 'smessage' : 'message');
+    const direct = this.#listeners[kind].get(channel) ?? [];
+    let count = give(direct, { type: 'array', resp3: 'push', items: [word, name, message] });
+    if (isSharded) return count;
+    const isMatch = patternFinder(channel);
+    for (const [pattern, subscribers] of this.#listeners.pattern) {
+      if (!isMatch(pattern)) continue;
+      const items = [bulkReply('pmessage'), bulkReply(pattern), name, message];
+      count += give(subscribers, { type: 'array', resp3: 'push', items });
+    }
+    return count;
+  }
+
+  /** Returns the names that somebody listens to at this node. */
+  names(kind: SubscriptionKind): readonly ByteString[] {
+    return [...this.#listeners[kind].keys()];
+  }
+
+  countListeners(kind: SubscriptionKind, name: ByteString): number {
+    return this.#listeners[kind].get(name)?.size ?? 0;
+  }
+
+  #remove(subscriber: Subscriber, kind: SubscriptionKind, name: ByteString): void {
+    subscriber.client.subscribed.delete(kind, name);
+    const listeners = this.#listeners[kind];
+    const all = listeners.get(name);
+    all?.delete(subscriber);
+    if (all?.size === 0) listeners.delete(name);
+  }
+}
+
+function give(subscribers: Iterable<Subscriber>, reply: Reply): number {
+  let count = 0;
+  for (const subscriber of subscribers) {
+    subscriber.push(reply);
+    count += 1;
+  }
+  return count;
+}
+
+/** Says what has changed, and how many subscriptions the client has now. */
+function confirmation(
+  { client: { subscribed } }: Subscriber,
+  kind: SubscriptionKind,
+  word: string,
+  name: ByteString | null,
+): Reply {
+  const { channel, pattern, shard } = subscribed;
+  const count = kind === 'shard' ? shard.size : channel.size + pattern.size;
+  const items = [bulkReply(word), name === null ? nullReply : bulkReply(name), integerReply(count)];
+  return { type: 'array', resp3: 'push', items };
+}

@@ -1,0 +1,53 @@
+/** The clients that sent MONITOR, and so see each command that this node receives. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import type { Connection } from '../client/connection.js';
+import { shownWords } from './shown-words.js';
+
+const escapes: Readonly<Record<string, string>> = {
+  '\\': '\\\\',
+  '"': '\\"',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\u0007': '\\a',
+  '\b': '\\b',
+};
+
+export class Monitors {
+  readonly #connections = new Set<Connection>();
+  readonly #hidesValues: boolean;
+
+  constructor(hidesValues: boolean) {
+    this.#hidesValues = hidesValues;
+  }
+
+  get isEmpty(): boolean {
+    return this.#connections.size === 0;
+  }
+
+  add(connection: Connection): void {
+    this.#connections.add(connection);
+  }
+
+  delete(connection: Connection): void {
+    this.#connections.delete(connection);
+  }
+
+  /** Shows a command to all of them. One that reads too slowly is closed, like a slow subscriber. */
+  show({ address, client }: Connection, words: readonly ByteString[], dateMs: number): void {
+    const shown = shownWords(words, this.#hidesValues).map(quoted).join(' ');
+    const time = (dateMs / 1000).toFixed(6);
+    const text = `${time} [${client.database ?? 0} ${address}] ${shown}`;
+    for (const connection of this.#connections) connection.push({ type: 'simple', text });
+  }
+}
+
+/** Writes a word as Redis does, so that a line has no other bytes than printable ones. */
+function quoted(word: ByteString): string {
+  const text = word.replace(/[^ -~]|["\\]/g, (byte) => {
+    const code = byte.charCodeAt(0).toString(16).padStart(2, '0');
+    return escapes[byte] ?? `\\x${code}`;
+  });
+  return `"${text}"`;
+}

@@ -1,0 +1,43 @@
+/** What SLOWLOG and MONITOR show of a command: no passwords, and no values that are to be hidden. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { findCommand } from '../../../core/kv/index.js';
+
+/** The commands that carry passwords. Redis shows them with this word instead of their arguments. */
+const secretNames = new Set('auth hello acl config migrate user_set'.split(' '));
+const redacted = '(redacted)';
+
+/** How many words of a command are kept, and how many bytes of each, as in Redis. */
+const wordsMax = 32;
+const wordBytesMax = 128;
+
+/** Returns the words of a command, as many and as much of them as is shown; `hidesValues` leaves its name and its first key. */
+export function shownWords(
+  words: readonly ByteString[],
+  hidesValues: boolean,
+): readonly ByteString[] {
+  return shortened(withoutSecrets(words, hidesValues));
+}
+
+function withoutSecrets(words: readonly ByteString[], hidesValues: boolean): readonly ByteString[] {
+  const [name = '', ...args] = words;
+  if (args.length === 0) return words;
+  const lower = name.toLowerCase();
+  if (secretNames.has(lower)) return [name, redacted];
+  if (!hidesValues) return words;
+  const keys = findCommand(lower)?.keys;
+  const key = keys ? args[keys.first - 1] : undefined;
+  return key === undefined ? [name, redacted] : [name, key, redacted];
+}
+
+function shortened(words: readonly ByteString[]): ByteString[] {
+  const kept = words.length > wordsMax ? words.slice(0, wordsMax - 1) : words;
+  const shown = kept.map((word) => {
+    const moreBytes = word.length - wordBytesMax;
+    if (moreBytes <= 0) return word;
+    // `join` copies. A slice alone would keep all of a large value in memory.
+    return [word.slice(0, wordBytesMax), `... (${moreBytes} more bytes)`].join('');
+  });
+  const hidden = words.length - kept.length;
+  return hidden > 0 ? [...shown, `... (${hidden} more arguments)`] : shown;
+}

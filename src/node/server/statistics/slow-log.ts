@@ -1,0 +1,101 @@
+/** The latest commands that took long, as SLOWLOG shows them. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { shownWords } from './shown-words.js';
+
+/** A command and the client that sent it. */
+interface AnsweredCommand {
+  /** The name and the arguments. */
+  readonly words: readonly ByteString[];
+  readonly origin: { readonly address: string; readonly client: { readonly name: string } };
+}
+
+export interface SlowCommand {
+  readonly id: number;
+  /** The date when it was answered, in ms. */
+  readonly atMs: number;
+  readonly tookMs: number;
+  readonly words: readonly ByteString[];
+  /** The host and port of the client. */
+  readonly address: string;
+  readonly clientName: string;
+}
+
+/**
+ * Under load every command waits long. So `add` only notes a command, and most of them are replaced by later
+ * ones before `settle` describes what is left.
+ */
+export class SlowLog {
+  /** A negative one turns the log off. */
+  thresholdUs = 10_000;
+  #lengthMax = 128;
+  #nextId = 0;
+  /** The latest one first. */
+  #commands: SlowCommand[] = [];
+  /** The latest commands since `settle`, each at its number modulo `#lengthMax`. */
+  #noted: AnsweredCommand[] = [];
+  #notedTookMs: number[] = [];
+  #notedCount = 0;
+  readonly #hidesValues: boolean;
+
+  constructor(hidesValues: boolean) {
+    this.#hidesValues = hidesValues;
+  }
+
+  get lengthMax(): number {
+    return this.#lengthMax;
+  }
+
+  set lengthMax(length: number) {
+    this.settle();
+    this.#lengthMax = length;
+    this.#commands.length = Math.min(this.#commands.length, length);
+  }
+
+  isSlow(tookMs: number): boolean {
+    return this.thresholdUs >= 0 && tookMs * 1000 >= this.thresholdUs;
+  }
+
+  /** Keeps the command in memory until `settle` is called, which must be soon. */
+  add(command: AnsweredCommand, tookMs: number): void {
+    const at = this.#notedCount % Math.max(1, this.#lengthMax);
+    this.#noted[at] = command;
+    this.#notedTookMs[at] = tookMs;
+    this.#notedCount += 1;
+  }
+
+  /** Describes the noted commands, and lets go of them. */
+  settle(): void {
+    if (this.#notedCount === 0) return;
+    const keptCount = Math.min(this.#notedCount, this.#lengthMax);
+    const atMs = Date.now();
+    const latest = Array.from({ length: keptCount }, (_, age) => {
+      const number = this.#notedCount - 1 - age;
+      const at = number % this.#lengthMax;
+      const { words, origin } = this.#noted[at] as AnsweredCommand;
+      return {
+        id: this.#nextId + number,
+        atMs,
+        tookMs: this.#notedTookMs[at] as number,
+        words: shownWords(words, this.#hidesValues),
+        address: origin.address,
+        clientName: origin.client.name,
+      };
+    });
+    this.#commands = [...latest, ...this.#commands].slice(0, this.#lengthMax);
+    this.#nextId += this.#notedCount;
+    this.#noted = [];
+    this.#notedTookMs = [];
+    this.#notedCount = 0;
+  }
+
+  get commands(): readonly SlowCommand[] {
+    this.settle();
+    return this.#commands;
+  }
+
+  clear(): void {
+    this.settle();
+    this.#commands = [];
+  }
+}

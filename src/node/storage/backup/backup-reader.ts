@@ -1,0 +1,106 @@
+/** Reads a backup file chunk by chunk, and checks all of it on the way. */
+
+import { type FileHandle, open } from 'node:fs/promises';
+import { crc32c, LetoError } from '../../../core/base/index.js';
+import type { SnapshotChunk } from '../../../core/raft/index.js';
+import {
+  type BackupHeader,
+  chunkHeadBytes,
+  damagedBackup,
+  decodeChunkHead,
+  decodeHeader,
+  headerBytesMax,
+  notBackup,
+} from './backup-format.js';
+
+const lineEnd = 0x0a;
+
+export class BackupReader {
+  readonly header: BackupHeader;
+  readonly #path: string;
+  readonly #file: FileHandle;
+  readonly #headerBytes: number;
+
+  private constructor(path: string, file: FileHandle, header: BackupHeader, headerBytes: number) {
+    this.#path = path;
+    this.#file = file;
+    this.header = header;
+    this.#headerBytes = headerBytes;
+  }
+
+  /** @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN or LETO_DATA_DAMAGED */
+  static async open(path: string): Promise<BackupReader> {
+    const file = await open(path, 'r').catch((error) => {
+      throw unreadable(path, error);
+    });
+    try {
+      const start = await readAt(path, file, 0, headerBytesMax);
+      const length = start.indexOf(lineEnd);
+      if (length < 0) throw notBackup(path);
+      const header = decodeHeader(path, start.toString('utf8', 0, length));
+      return new BackupReader(path, file, header, length + 1);
+    } catch (error) {
+      await file.close();
+      throw error;
+    }
+  }
+
+  /**
+   * Yields the chunks in order. The whole file is sound when the last one has come.
+   * @throws {LetoError} LETO_DATA_DAMAGED
+   */
+  async *chunks(): AsyncGenerator<SnapshotChunk, void> {
+    let position = this.#headerBytes;
+    let previous = 0;
+    for (let number = 0; ; number += 1) {
+      const head = decodeChunkHead(await this.#readWhole(position, chunkHeadBytes));
+      if (!head) throw damagedBackup(this.#path, `chunk ${number} has no valid length`);
+      const { length, checksum, isLast } = head;
+      const bytes = await this.#readWhole(position + chunkHeadBytes, length);
+      if (crc32c(bytes, 0, length, previous) !== checksum)
+        throw damagedBackup(this.#path, `the checksum of chunk ${number} is wrong`);
+      position += chunkHeadBytes + length;
+      previous = checksum;
+      if (isLast && (await readAt(this.#path, this.#file, position, 1)).length > 0)
+        throw damagedBackup(this.#path, 'bytes follow its end');
+      yield { number, data: bytes.toString('latin1'), checksum, isLast };
+      if (isLast) return;
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#file.close();
+  }
+
+  async #readWhole(position: number, length: number): Promise<Buffer> {
+    const bytes = await readAt(this.#path, this.#file, position, length);
+    if (bytes.length < length) throw damagedBackup(this.#path, 'its end is missing');
+    return bytes;
+  }
+}
+
+/** Reads fewer bytes only at the end of the file. */
+async function readAt(
+  path: string,
+  file: FileHandle,
+  position: number,
+  length: number,
+): Promise<Buffer> {
+  const buffer = Buffer.alloc(length);
+  let at = 0;
+  try {
+    while (at < length) {
+      const { bytesRead } = await file.read(buffer, at, length - at, position + at);
+      if (bytesRead === 0) break;
+      at += bytesRead;
+    }
+  } catch (error) {
+    throw unreadable(path, error);
+  }
+  return buffer.subarray(0, at);
+}
+
+function unreadable(path: string, error: unknown): LetoError {
+  const { code } = error as NodeJS.ErrnoException;
+  return new LetoError('LETO_FILE_UNREADABLE', `can't read ${path} (${code}); check the name`);
+}

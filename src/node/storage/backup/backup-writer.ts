@@ -1,0 +1,145 @@
+/**
+ * Writes a backup file under a temporary name, and gives it its own name when all of it is on the disk.
+ * An existing file is never replaced unasked.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { type FileHandle, link, open } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { assert, LetoError } from '../../../core/base/index.js';
+import type { SnapshotChunk } from '../../../core/raft/index.js';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  deleteAtExit,
+  deleteFile,
+  isDevice,
+  keepAtExit,
+  renamePath,
+  syncFolder,
+} from '../../platform/index.js';
+import { fileMode, syncFile } from '../files/durable-file.js';
+import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
+
+interface WriterOptions {
+  /** True to replace a file of this name. */
+  readonly replaces: boolean;
+}
+
+export class BackupWriter {
+  readonly #path: string;
+  readonly #temporaryPath: string;
+  readonly #replaces: boolean;
+  readonly #file: FileHandle;
+  #position = 0;
+  #isWhole = false;
+
+  private constructor(path: string, temporaryPath: string, file: FileHandle, replaces: boolean) {
+    this.#path = path;
+    this.#temporaryPath = temporaryPath;
+    this.#file = file;
+    this.#replaces = replaces;
+  }
+
+  /** @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file exists */
+  static async create(path: string, { replaces }: WriterOptions): Promise<BackupWriter> {
+    if (isDevice(path)) throw notFile(path);
+    if (!replaces && existsSync(path)) throw fileExists(path);
+    const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
+    const file = await explain(path, createFile(temporaryPath));
+    deleteAtExit(temporaryPath);
+    return new BackupWriter(path, temporaryPath, file, replaces);
+  }
+
+  /** The size of the file so far, in bytes. */
+  get bytes(): number {
+    return this.#position;
+  }
+
+  /** Writes the header. A second call starts the file over. */
+  async begin(header: BackupHeader): Promise<void> {
+    await explain(this.#path, this.#file.truncate(0));
+    this.#position = 0;
+    await this.#write(Buffer.from(encodeHeader(header)));
+  }
+
+  /** Adds the next chunk, beginning with number 0. */
+  async add({ data, checksum, isLast }: Omit<SnapshotChunk, 'number'>): Promise<void> {
+    await this.#write(encodeChunkHead({ length: data.length, checksum, isLast }));
+    await this.#write(Buffer.from(data, 'latin1'));
+    this.#isWhole = isLast;
+  }
+
+  /**
+   * Puts the file in its place, durably; must follow the last chunk. Before that, `check` gets the temporary name, and
+   * may reject the file.
+   */
+  async finish(check?: (path: string) => Promise<void>): Promise<void> {
+    assert(this.#isWhole, 'a backup ends without its last chunk');
+    await explain(this.#path, syncFile(this.#file));
+    await this.#file.close();
+    await check?.(this.#temporaryPath);
+    await this.#publish();
+    await syncFolder(dirname(resolve(this.#path)));
+  }
+
+  /** Deletes the unfinished file. Does nothing after `finish`. */
+  async discard(): Promise<void> {
+    await this.#file.close().catch(() => {});
+    await deleteFile(this.#temporaryPath);
+    keepAtExit(this.#temporaryPath);
+  }
+
+  /** A link fails when another program has made the file meanwhile; renaming would replace it. */
+  async #publish(): Promise<void> {
+    if (!this.#replaces) {
+      const refusal = await link(this.#temporaryPath, this.#path).then(
+        () => null,
+        (error: NodeJS.ErrnoException) => error,
+      );
+      if (refusal === null) return deleteFile(this.#temporaryPath);
+      // Some file systems have no links.
+      if (refusal.code === 'EEXIST' || existsSync(this.#path)) throw fileExists(this.#path);
+    }
+    await explain(this.#path, renamePath(this.#temporaryPath, this.#path));
+  }
+
+  async #write(bytes: Buffer): Promise<void> {
+    // A write may take only a part, when the disk is nearly full for example.
+    for (let at = 0; at < bytes.length; ) {
+      const written = this.#file.write(bytes, at, bytes.length - at, this.#position);
+      const { bytesWritten } = await explain(this.#path, written);
+      at += bytesWritten;
+      this.#position += bytesWritten;
+    }
+  }
+}
+
+async function createFile(path: string): Promise<FileHandle> {
+  checkPathNames(path);
+  return open(path, 'wx', fileMode);
+}
+
+async function explain<T>(path: string, written: Promise<T>): Promise<T> {
+  try {
+    return await written;
+  } catch (error) {
+    const message = `can't write ${path} (${codeOrMessageOf(error)}); choose a file in a folder with free space that you may write to`;
+    throw new LetoError('LETO_DATA_UNWRITABLE', message);
+  }
+}
+
+function notFile(path: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `${path} is a device or a pipe, but a backup is read back before it counts; choose a file`,
+  );
+}
+
+function fileExists(path: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `${path} exists already, and a backup replaces no file unasked; choose another name`,
+  );
+}

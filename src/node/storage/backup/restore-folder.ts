@@ -1,0 +1,117 @@
+/** Creates the data folder of a node from a backup, as if a leader had sent it that snapshot. */
+
+import { join } from 'node:path';
+import { LetoError } from '../../../core/base/index.js';
+import {
+  beforeLog,
+  type Configuration,
+  type LogBase,
+  nodeId,
+  noTerm,
+  type SnapshotChunk,
+} from '../../../core/raft/index.js';
+import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
+import { dataUnwritable, toDataError } from '../data-errors.js';
+import { createDatabase, type DataOptions, removeStagedDatabases } from '../data-folder.js';
+import { DiskStore } from '../disk-store.js';
+import { exists } from '../files/exists.js';
+import { identityPath, writeIdentity } from '../identity.js';
+import { databaseName, loadLevelDb } from '../leveldb/database.js';
+import { claimData } from '../leveldb/database-lock.js';
+import type { BackupReader } from './backup-reader.js';
+
+/** How many chunks of a hundred kilobytes one write holds. */
+const chunksPerWriteMax = 16;
+
+/**
+ * Creates the data of one node of a new cluster, whose members are `voters`. All of them must begin
+ * with the same backup, or without data.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the folder holds data; LETO_DATA_LOCKED; LETO_DATA_DAMAGED when the
+ * backup is damaged, and then the folder holds no data
+ */
+export async function restoreFolder(
+  options: Omit<DataOptions, 'isNew'>,
+  backup: BackupReader,
+): Promise<void> {
+  const { folder } = options;
+  checkEmpty(folder);
+  await loadLevelDb(folder);
+  await createFolder(folder, { isDurable: true }).catch((error) => {
+    throw dataUnwritable(folder, error);
+  });
+  const claim = await claimData(folder);
+  await restoreClaimed(options, backup).finally(() => claim.release());
+}
+
+function checkEmpty(folder: string): void {
+  if (exists(join(folder, databaseName)) || exists(identityPath(folder))) throw folderInUse(folder);
+}
+
+async function restoreClaimed(
+  options: Omit<DataOptions, 'isNew'>,
+  backup: BackupReader,
+): Promise<void> {
+  const { folder, clusterId, nodeId: id } = options;
+  // Another owner may have come and gone before the claim.
+  checkEmpty(folder);
+  try {
+    // A restore that was killed leaves as much as it had read.
+    await removeStagedDatabases(folder);
+    await createDatabase(folder, async (staging) => {
+      const counts = await fillStore(staging, options, backup);
+      await syncFolder(folder);
+      // The identity makes the folder count as data. A used database without one would count as damage.
+      await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
+    });
+  } catch (error) {
+    if (!exists(join(folder, databaseName)))
+      await deleteFile(identityPath(folder))
+        .then(() => removeStagedDatabases(folder))
+        .catch(() => {});
+    throw error instanceof LetoError ? error : toDataError(folder, error);
+  }
+}
+
+type Members = Pick<DataOptions, 'voters' | 'addresses'>;
+
+async function fillStore(staging: string, members: Members, backup: BackupReader) {
+  const store = await DiskStore.open(staging);
+  try {
+    const configuration = toConfiguration(members);
+    await store.initialize({ index: beforeLog, term: noTerm, configuration });
+    await writeSnapshot(store, { ...backup.header, configuration }, backup.chunks());
+    return { storeId: store.storeId, writes: store.records, batches: store.batches };
+  } finally {
+    await store.close();
+  }
+}
+
+function toConfiguration({ voters, addresses }: Members): Configuration {
+  const members = { voters: voters.map(nodeId), learners: [] };
+  return addresses ? { ...members, addresses } : members;
+}
+
+async function writeSnapshot(
+  store: DiskStore,
+  { index, term, configuration }: LogBase,
+  chunks: AsyncIterable<SnapshotChunk>,
+): Promise<void> {
+  const snapshot = { index, term, configuration };
+  const hardState = { currentTerm: term, votedFor: null };
+  let batch: SnapshotChunk[] = [];
+  for await (const chunk of chunks) {
+    batch.push(chunk);
+    if (batch.length < chunksPerWriteMax && !chunk.isLast) continue;
+    const install = chunk.isLast ? { snapshot, base: snapshot, keepsLog: false } : null;
+    await store.persist({ hardState, entries: [], snapshot: { chunks: batch, install } });
+    batch = [];
+  }
+}
+
+function folderInUse(folder: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `${folder} holds data already, and a restore replaces none; choose another folder, or start ` +
+      'the node without restoring',
+  );
+}

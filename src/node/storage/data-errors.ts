@@ -1,0 +1,151 @@
+/**
+ * The errors that the data or the disk of a node can cause. Each message names the file or folder,
+ * and says what the user can do.
+ */
+
+import { LetoError, printable, thrownMessage } from '../../core/base/index.js';
+import { diskFailedError } from '../../core/control/index.js';
+import {
+  isDescriptorShortage,
+  isMissing,
+  nativeBuildAdvice,
+  nativeTarget,
+} from '../platform/index.js';
+
+const textLengthMax = 500;
+
+/**
+ * A node with damaged data must not start empty under its old id: it could vote twice in a term
+ * (3.8).
+ */
+const stayDown =
+  'this node stays down so that it cannot vote from a wrong log, and the other nodes keep ' +
+  'running; to repair it, remove it from the cluster (LEAVE, or leto-cluster remove), move its ' +
+  'data folder away and add it again (-join, or leto-cluster add); without a majority, restore ' +
+  'that folder from a copy of its latest state, or a backup into a new cluster';
+
+/** Damage whose message names the file or folder. That of the codec knows only what is wrong. */
+class LocatedDamage extends LetoError {}
+
+/** Makes a LETO_DATA_DAMAGED; `what` completes the sentence "<path> is damaged: ...". */
+export function dataDamaged(path: string, what: string): LetoError {
+  return new LocatedDamage('LETO_DATA_DAMAGED', `${path} is damaged: ${what}; ${stayDown}`);
+}
+
+/** Makes a LETO_DATA_FOREIGN; `what` completes the sentence "<path> ...". */
+export function dataForeign(path: string, what: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_FOREIGN',
+    `${path} ${what}; choose another data folder, or put this node's data back`,
+  );
+}
+
+/** Makes a LETO_DATA_FOREIGN for data that a newer version of this program wrote. */
+export function dataOfNewerVersion(path: string, found: unknown, known: number): LetoError {
+  return new LetoError(
+    'LETO_DATA_FOREIGN',
+    `${path} has format version ${found}, but this program supports only version ${known}; use ` +
+      'the newer version that wrote it, or a later one; nothing was changed',
+  );
+}
+
+export function dataLocked(path: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_LOCKED',
+    `${path} is in use by another process; stop that process, or choose another data folder`,
+  );
+}
+
+/** Makes a LETO_DATA_UNWRITABLE from the error of the write. */
+export function dataUnwritable(path: string, error: unknown): LetoError {
+  if (isDescriptorShortage(error)) return tooManyOpenFiles(path);
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot write to ${path} (${textOf(error)}); make it a writable folder with free space, or ` +
+      'choose another data folder',
+  );
+}
+
+/** Makes a LETO_DISK_FAILED for a write that failed while the node runs. */
+export function diskFailed(location: string, error: unknown): LetoError {
+  return diskFailedError(location, textOf(error));
+}
+
+function tooManyOpenFiles(path: string): LetoError {
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot open ${path}: this process has too many open files; raise the limit with ulimit -n, ` +
+      'or let clients disconnect, then restart the node',
+  );
+}
+
+/** Makes a LETO_LEVELDB_MISSING from the error of loading the package. */
+export function levelDbMissing(error: unknown): LetoError {
+  const [reason = ''] = thrownMessage(error).split('\n');
+  const problem = reason.startsWith('No native build')
+    ? `has no prebuilt binary for this system (${nativeTarget})`
+    : `cannot be loaded (${textOf(reason)})`;
+  return new LetoError(
+    'LETO_LEVELDB_MISSING',
+    `LevelDB, which stores the data, ${problem}; ${nativeBuildAdvice('classic-level')}`,
+  );
+}
+
+/**
+ * Makes the error for a lock that could be neither taken nor found to be held. The cause is often elsewhere, such as in
+ * the temporary folder.
+ */
+export function lockUnknown(location: string, error: unknown): LetoError {
+  const known = toDataError(location, error);
+  if (error instanceof LetoError || known.code === 'LETO_DATA_LOCKED') return known;
+  if (isDescriptorShortage(error)) return known;
+  return new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot find out whether ${location} is in use (${textOf(causeOf(error))}); that needs write access to ` +
+      'it and free space in the temporary folder; nothing was changed',
+  );
+}
+
+/**
+ * Translates an error that occurred while `path` was used. It may come from LevelDB, the system or the codec. Only a
+ * failed check of the content is damage, because the advice for damage is to give the data up.
+ */
+export function toDataError(path: string, error: unknown): LetoError {
+  if (error instanceof LocatedDamage) return error;
+  if (error instanceof LetoError)
+    return error.code === 'LETO_DATA_DAMAGED' ? dataDamaged(path, textOf(error)) : error;
+  const cause = causeOf(error);
+  const { code = '' } = Object(cause) as { readonly code?: string };
+  if (code === 'LEVEL_LOCKED') return dataLocked(path);
+  if (code === 'LEVEL_CORRUPTION') return dataDamaged(path, textOf(cause));
+  if (isDescriptorShortage(cause) || unwritable.test(textOf(cause)))
+    return dataUnwritable(path, cause);
+  const advice =
+    code === 'EBUSY'
+      ? 'close the program that has it open, such as a virus scanner or a backup program'
+      : 'check the disk and the system';
+  return new LetoError(
+    'LETO_UNEXPECTED',
+    `cannot use ${path} (${textOf(cause)}); keep the data, ${advice}, and try again`,
+  );
+}
+
+/** Translates as `toDataError` does, for a read of a file that the data must have. */
+export function toReadError(path: string, error: unknown): LetoError {
+  const isGone = isMissing(error) || (error as NodeJS.ErrnoException).code === 'EISDIR';
+  return isGone ? dataDamaged(path, textOf(error)) : toDataError(path, error);
+}
+
+/** LevelDB wraps errors that occur while it opens a database; the cause says more. */
+function causeOf(error: unknown): unknown {
+  return (error as Error | null)?.cause ?? error;
+}
+
+/** A pattern for the message, because LevelDB has a single code for all errors of the system. The last two are Windows'. */
+const unwritable =
+  /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
+
+/** Escapes and shortens the message, in which LevelDB may quote bytes of a damaged file. */
+function textOf(error: unknown): string {
+  return printable(thrownMessage(error), textLengthMax);
+}

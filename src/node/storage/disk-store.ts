@@ -1,0 +1,331 @@
+/**
+ * The log store on the disk. Only log-appender.ts writes to the data of a running node beside it. The log
+ * and the hard state are in segments (segment-log.ts), snapshots and the meta record in LevelDB
+ * (store-content.ts), most of a large snapshot in a file (chunk-files.ts).
+ * The identity beside them is kept by data-folder.ts.
+ */
+
+import { join } from 'node:path';
+import { assert, crc32c } from '../../core/base/index.js';
+import type { DiskFault } from '../../core/control/index.js';
+import {
+  type DurableState,
+  type LogBase,
+  type LogIndex,
+  type Persist,
+  type SnapshotChunk,
+  successor,
+} from '../../core/raft/index.js';
+import { ByteWriter, damaged } from '../codec/index.js';
+import { diskFailed, toDataError, toReadError } from './data-errors.js';
+import { waitOutShortage } from './files/descriptor-shortage.js';
+import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
+import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
+import { encodeMeta, newMeta } from './leveldb/meta-record.js';
+import {
+  type EncodedPersist,
+  type EncodedSnapshotPersist,
+  encodePersist,
+  encodeSnapshotPersist,
+} from './log/encoded-persist.js';
+import type { LogEnd } from './log/log-appender.js';
+import { gatherParts, type LogPart } from './log/log-part.js';
+import { type LogRecord, storeMarkOf } from './log/log-record.js';
+import type { Run } from './log/run-list.js';
+import { createSegments, segmentsName } from './log/segment-file.js';
+import type { SegmentLog } from './log/segment-log.js';
+import { type Synced, SyncedMark } from './log/synced-mark.js';
+import type { LogStore } from './log-store.js';
+import { type OpenStore, openStore, reopenContent } from './open-store.js';
+import { ChunkFiles } from './snapshots/chunk-files.js';
+import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshots/snapshot-chunk.js';
+import { filedBytesOf } from './snapshots/snapshot-slots.js';
+import type { StoreContent } from './snapshots/store-content.js';
+import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
+import { type Expected, nothingExpected } from './verify/verify-content.js';
+
+/** A part of the log ends with the run that brings it to this size. */
+const partBytesMax = 1024 * 1024;
+
+/**
+ * Stores the log, the hard state and snapshots. The thread that has a store open must never be
+ * terminated, because that crashes LevelDB and with it the whole process.
+ */
+export class DiskStore implements LogStore {
+  readonly #location: string;
+  readonly #database: Database;
+  readonly #disk: FaultyDisk;
+  readonly #chunkFiles: ChunkFiles;
+  readonly #mark: SyncedMark;
+  readonly #writer = new ByteWriter();
+  #content: StoreContent;
+  #log: SegmentLog;
+  #state: 'ready' | 'writing' | 'failed' = 'ready';
+
+  private constructor(location: string, { database, content, log, mark }: OpenStore) {
+    this.#location = location;
+    this.#database = database;
+    this.#disk = new FaultyDisk(database);
+    this.#chunkFiles = new ChunkFiles(location);
+    this.#content = content;
+    this.#log = log;
+    this.#mark = mark;
+    this.#markSynced();
+  }
+
+  /** Creates the files of a new store in an empty folder; `initialize` gives it its base. */
+  static async create(location: string, storeId: string): Promise<void> {
+    await createSegments(join(location, segmentsName));
+    await new SyncedMark(location, storeMarkOf(storeId)).close();
+    // LevelDB syncs the folder when it writes its MANIFEST, and so makes these names durable too.
+    const database = await openDatabase(location, { createIfMissing: true });
+    try {
+      await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), { sync: true });
+    } finally {
+      await database.close();
+    }
+  }
+
+  /**
+   * Opens a store that `create` has made, and verifies all of it before it changes any file. Data of
+   * format version 1 is upgraded.
+   * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN (format version), _LOCKED or _UNWRITABLE
+   */
+  static async open(location: string, expected: Expected = nothingExpected): Promise<DiskStore> {
+    try {
+      return new DiskStore(location, await openStore(location, expected));
+    } catch (error) {
+      throw toDataError(location, error);
+    }
+  }
+
+  get storeId(): string {
+    return this.#content.meta.storeId;
+  }
+
+  /** The number of records of the log since the store was created. */
+  get records(): number {
+    return this.#log.records;
+  }
+
+  /** The number of batches of the database since the store was created. */
+  get batches(): number {
+    return this.#content.meta.batches;
+  }
+
+  /** True after a failed write: what the disk holds is unknown until the store is opened again. */
+  get hasFailed(): boolean {
+    return this.#state === 'failed';
+  }
+
+  /** Gives a store without any write its first snapshot, which is empty and ends at `base`. */
+  async initialize(base: LogBase): Promise<void> {
+    const operations = this.#content.initialize(base);
+    await this.#disk.write([{ type: 'batch', operations }]);
+  }
+
+  async load(): Promise<DurableState> {
+    return await gatherParts(async (from) => this.readLog(from));
+  }
+
+  /**
+   * Reads a part of the log from `from` on: the first index of a run, or `beforeLog` for the start.
+   * @throws {LetoError} LETO_DATA_DAMAGED
+   */
+  readLog(from: LogIndex): LogPart {
+    return { ...this.#stored, ...this.#wrapReadErrors(() => this.#readRuns(from)) };
+  }
+
+  #readRuns(from: LogIndex): Pick<LogPart, 'runs' | 'next'> {
+    const parts: Uint8Array[] = [];
+    let length = 0;
+    let next = from;
+    for (const run of this.#log.runs.runsFrom(from)) {
+      const bytes = this.#readRun(run);
+      parts.push(bytes);
+      length += bytes.length;
+      next = successor(run.lastIndex);
+      if (length >= partBytesMax) break;
+    }
+    this.#log.closeRead();
+    return { runs: concatenate(parts, length), next };
+  }
+
+  #readRun({ segment, position, length, checksum }: Run): Uint8Array {
+    const bytes = this.#disk.read(this.#log.fileOf(segment), position, length);
+    if (crc32c(bytes) === checksum) return bytes;
+    throw damaged('the checksum of a run of its log is wrong');
+  }
+
+  /** @throws {LetoError} LETO_DATA_DAMAGED */
+  async readSnapshotChunk(snapshotIndex: LogIndex, number: number): Promise<SnapshotChunk | null> {
+    const chunk = this.readChunk(snapshotIndex, number);
+    return chunk && decodeSnapshotChunk(chunk);
+  }
+
+  /** Reads a chunk as `readSnapshotChunk` does, but does not decode it. */
+  readChunk(snapshotIndex: LogIndex, number: number): EncodedSnapshotChunk | null {
+    const { meta, slots } = this.#content;
+    const stored = slots.installedChunks[number];
+    if (snapshotIndex !== meta.snapshot.lastIncluded.index || !stored) return null;
+    const { checksum, position } = stored;
+    const previous = slots.installedChunks[number - 1]?.checksum;
+    const bytes = this.#wrapReadErrors(() => {
+      const record =
+        position === null
+          ? this.#disk.get(chunkKey({ slot: slots.slot, number }))
+          : this.#disk.read(this.#chunkFiles.fileOf(slots.slot), position, stored.bytes);
+      if (record === undefined) throw damaged('one of its records is missing');
+      if (crc32c(record, 0, record.length, previous) === checksum) return new Uint8Array(record);
+      throw damaged('the checksum of a chunk of its snapshot is wrong');
+    });
+    return { number, bytes, checksum, isLast: number === slots.installedChunks.length - 1 };
+  }
+
+  async persist(persist: Persist): Promise<void> {
+    await this.persistEncoded(encodePersist(this.#writer, persist));
+  }
+
+  /**
+   * Writes as `persist` does.
+   * @throws {LetoError} LETO_DISK_FAILED, or LETO_ASSERTION for a write that Raft would never make
+   */
+  async persistEncoded(persist: EncodedPersist): Promise<void> {
+    const snapshot = persist.snapshot && encodeSnapshotPersist(persist.snapshot);
+    checkWrite(this.#stored, toCheckedWrite(persist, snapshot?.install ?? null));
+    if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
+    await this.#runWrite(async () =>
+      this.#disk.write(await this.#prepareChanges(persist, snapshot)),
+    );
+    if (this.#disk.hasUnsynced) return;
+    this.#log.release(this.#content.meta.start);
+    if (!snapshot?.install) return;
+    // A failure costs no data, only room until the next snapshot.
+    await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
+  }
+
+  /** Tells a `LogAppender` where to go on. Null while writes must pass through a simulated fault. */
+  get logEnd(): LogEnd | null {
+    if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
+    const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
+    return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
+  }
+
+  /** Takes note of the records that a `LogAppender` has synced. It must know all of them before its next write. */
+  takeAppended(records: readonly LogRecord[]): void {
+    for (const record of records) this.#log.take(record);
+  }
+
+  /** Sets what is called when a write waits for file descriptors. */
+  set onShortage(onShortage: () => void) {
+    this.#disk.onShortage = onShortage;
+  }
+
+  setFault(fault: DiskFault): void {
+    this.#disk.setFault(fault);
+  }
+
+  /** Writes and syncs what a lying disk has confirmed without syncing it. */
+  async flush(): Promise<void> {
+    // A write without changes would still set the mark, behind the records that a `LogAppender` has not told yet.
+    if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
+    await this.#runWrite(() => this.#disk.flush());
+  }
+
+  /**
+   * Drops the writes that a lying disk has confirmed but not synced.
+   * @throws {LetoError} LETO_DATA_DAMAGED
+   */
+  async discardUnsynced(): Promise<void> {
+    if (this.#state === 'failed' || !this.#disk.discardUnsynced()) return;
+    await this.#log.close();
+    this.#chunkFiles.close();
+    try {
+      const { content, log } = await reopenContent(this.#location, this.#database);
+      this.#content = content;
+      this.#log = log;
+    } catch (error) {
+      throw toDataError(this.#location, error);
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#log.close();
+    this.#chunkFiles.close();
+    await this.#mark.close();
+    await this.#database.close();
+  }
+
+  /** Must follow the sync of a write, and precede its confirmation. */
+  #markSynced(): void {
+    if (!this.#disk.hasUnsynced) this.#mark.write(this.#synced);
+  }
+
+  get #synced(): Synced {
+    const { records, firstFullSize, lastSegment } = this.#log;
+    return { records, batches: this.batches, firstFullSize, lastSegment };
+  }
+
+  get #stored(): StoredState {
+    const { snapshot, base } = this.#content.meta;
+    const lastIndex = this.#log.runs.lastIndex ?? base.index;
+    return { hardState: this.#log.hardState, snapshot: snapshot.lastIncluded, base, lastIndex };
+  }
+
+  /**
+   * The log comes first: when a crash comes between the two, term, vote and entries are there without
+   * the chunk, as if Raft had written them alone.
+   */
+  async #prepareChanges(
+    { hardState, runs }: EncodedPersist,
+    snapshot: EncodedSnapshotPersist | null,
+  ): Promise<DiskChange[]> {
+    const changes: DiskChange[] = [];
+    if (hardState || runs.length > 0)
+      changes.push(...(await this.#log.append({ hardState, runs }, this.#disk.onShortage)));
+    if (!snapshot) return changes;
+    const { filed, operations } = this.#content.prepareChunks(snapshot, (install) =>
+      this.#log.cut(install),
+    );
+    for (const chunk of filed)
+      changes.push(
+        ...(await waitOutShortage(() => this.#chunkFiles.prepare(chunk), this.#disk.onShortage)),
+      );
+    return operations.length > 0 ? [...changes, { type: 'batch', operations }] : changes;
+  }
+
+  #wrapReadErrors<T>(read: () => T): T {
+    try {
+      return read();
+    } catch (error) {
+      throw toReadError(this.#location, error);
+    }
+  }
+
+  async #runWrite(write: () => Promise<void>): Promise<void> {
+    assert(this.#state === 'ready', 'a write to a store that is not ready', this.#state);
+    this.#state = 'writing';
+    try {
+      await write();
+      this.#markSynced();
+      this.#state = 'ready';
+    } catch (error) {
+      throw this.#fail(error);
+    }
+  }
+
+  #fail(cause: unknown): Error {
+    this.#state = 'failed';
+    return diskFailed(this.#location, cause);
+  }
+}
+
+function concatenate(pieces: readonly Uint8Array[], length: number): Uint8Array<ArrayBuffer> {
+  const whole = new Uint8Array(length);
+  let at = 0;
+  for (const piece of pieces) {
+    whole.set(piece, at);
+    at += piece.length;
+  }
+  return whole;
+}

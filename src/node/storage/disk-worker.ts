@@ -1,0 +1,20 @@
+/** The entry point of the disk thread, which holds the disks of all nodes in its process. */
+
+import { parentPort } from 'node:worker_threads';
+import { assertPresent, unreachable } from '../../core/base/index.js';
+import type { DiskThreadCommand } from './thread/disk-messages.js';
+import { DiskServer } from './thread/disk-server.js';
+
+const supervisor = assertPresent(parentPort, 'not a worker thread');
+supervisor.on('message', (command: DiskThreadCommand) => {
+  switch (command.type) {
+    case 'open':
+      new DiskServer(command.port, command.options);
+      break;
+    case 'end':
+      supervisor.close();
+      break;
+    default:
+      unreachable(command);
+  }
+});

@@ -1,0 +1,103 @@
+/**
+ * The identity file `node.json` in a data folder: it tells whose data this is, and how many writes
+ * the data must hold at least. data-folder.ts decides when it is written.
+ */
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { crc32c } from '../../core/base/index.js';
+import { isMissing } from '../platform/index.js';
+import { dataDamaged, dataForeign, dataOfNewerVersion, toDataError } from './data-errors.js';
+import { replaceFile } from './files/durable-file.js';
+import { formatVersion } from './leveldb/format-version.js';
+
+/**
+ * The content of the identity file. It detects data that has lost files: LevelDB silently treats a
+ * database without files as an empty one, and a log without its last segment is only shorter.
+ */
+export interface Identity {
+  readonly formatVersion: number;
+  readonly clusterId: string;
+  readonly nodeId: string;
+  /** A random text chosen when the data is created; the database holds it too. */
+  readonly storeId: string;
+  /**
+   * The number of records in the log when this file was written. They were synced, so there may be
+   * more, but never fewer. The last index could not serve for this, since a log may shrink.
+   */
+  readonly writes: number;
+  /** The number of batches in the database, likewise. */
+  readonly batches: number;
+}
+
+/**
+ * Reads the identity in `folder`. Returns null when there is none.
+ * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for a newer version
+ */
+export async function readIdentity(folder: string): Promise<Identity | null> {
+  const path = identityPath(folder);
+  let text: string;
+  try {
+    text = await readFile(path, 'utf8');
+  } catch (error) {
+    if (isMissing(error)) return null;
+    throw toDataError(path, error);
+  }
+  return parseIdentity(path, text);
+}
+
+/** Replaces the identity in `folder`, durably. */
+export async function writeIdentity(
+  folder: string,
+  identity: Omit<Identity, 'formatVersion'>,
+): Promise<void> {
+  const { clusterId, nodeId, storeId, writes, batches } = identity;
+  const content = { formatVersion, clusterId, nodeId, storeId, writes, batches };
+  const checksum = checksumOf(content);
+  await replaceFile(identityPath(folder), `${JSON.stringify({ ...content, checksum })}\n`);
+}
+
+/** @throws {LetoError} LETO_DATA_FOREIGN when the data belongs to another node or cluster */
+export function checkOwner(
+  folder: string,
+  identity: Identity,
+  owner: Pick<Identity, 'clusterId' | 'nodeId'>,
+): void {
+  const { clusterId, nodeId } = identity;
+  if (clusterId !== owner.clusterId) {
+    throw dataForeign(folder, `belongs to another cluster (${clusterId}, not ${owner.clusterId})`);
+  }
+  if (nodeId !== owner.nodeId) {
+    throw dataForeign(folder, `belongs to another node (${nodeId}, not ${owner.nodeId})`);
+  }
+}
+
+export function identityPath(folder: string): string {
+  return join(folder, 'node.json');
+}
+
+function parseIdentity(path: string, text: string): Identity {
+  const { checksum, ...content } = parseObject(path, text);
+  if (checksum !== checksumOf(content)) throw dataDamaged(path, 'its checksum is wrong');
+  const { formatVersion: found } = content;
+  // Version 1 differs only in that it did not count batches. It counted them as writes.
+  if (found === 1) return { ...content, batches: 0 } as unknown as Identity;
+  if (found !== formatVersion) throw dataOfNewerVersion(path, found, formatVersion);
+  return content as unknown as Identity;
+}
+
+function parseObject(path: string, text: string): Record<string, unknown> {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    throw dataDamaged(path, 'it is not valid JSON');
+  }
+}
+
+/**
+ * Returns the checksum of all other fields. The algorithm must never change; otherwise a damaged
+ * file would look like one of another version.
+ */
+function checksumOf(content: object): number {
+  return crc32c(Buffer.from(JSON.stringify(content)));
+}

@@ -1,0 +1,130 @@
+/**
+ * Reads a database from its files, without LevelDB. LevelDB mistakes many kinds of damage for an older or empty
+ * database, and it rewrites and deletes files whenever it opens one. So it gets only data that has passed all checks.
+ * What the records hold is checked by verify-content.ts.
+ */
+
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { ByteString } from '../../../core/base/index.js';
+import { damaged, toBuffer, toByteString } from '../../codec/index.js';
+import { dataDamaged, toReadError } from '../data-errors.js';
+import { checkFileVersion } from '../files/file-version.js';
+import { listSegmentNames, segmentsName } from '../log/segment-file.js';
+import { markName } from '../log/synced-mark.js';
+import { chunkFileNames } from '../snapshots/chunk-files.js';
+import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.js';
+import { type Manifest, readManifest } from './manifest-file.js';
+import { checkMetaVersion } from './meta-record.js';
+import { readTable } from './table-file.js';
+import { visitWrite, WriteAheadLogScan } from './write-ahead-log.js';
+
+/** What LevelDB will find when it opens a database. */
+export interface StoredDatabase {
+  /** In the order of their keys. */
+  readonly records: readonly DatabaseRecord[];
+  /** Names the files that hold the latest writes, for messages. */
+  readonly logNames: string;
+  readonly manifestPath: string;
+  readonly manifest: Manifest;
+}
+
+/**
+ * Reads the database at `location`, and changes no file.
+ * @throws {LetoError} LETO_DATA_FOREIGN for a newer version, LETO_DATA_DAMAGED, or LETO_DATA_UNWRITABLE when a
+ * file cannot be read
+ */
+export async function readDatabase(location: string): Promise<StoredDatabase> {
+  await checkFileVersions(location);
+  const names = await readdir(location);
+  if (!names.includes('CURRENT')) throw dataDamaged(location, 'its file CURRENT is missing');
+  const manifestName = await readAs(join(location, 'CURRENT'), readCurrent);
+  checkPresent(location, names, manifestName, 'CURRENT');
+  const manifestPath = join(location, manifestName);
+  const manifest = await readAs(manifestPath, readManifest);
+  const latest = new LatestRecords(location);
+  for (const [number, bytes] of manifest.tables) {
+    const name = fileName(number, '.ldb');
+    checkPresent(location, names, name, manifestName);
+    await readAs(join(location, name), (table) => readTable(table, bytes, latest.take));
+  }
+  const logs = logsFrom(manifest.logNumber, names);
+  checkPresent(location, logs, fileName(manifest.logNumber, '.log'), manifestName);
+  const scan = new WriteAheadLogScan((write) => visitWrite(write, latest.take));
+  for (const name of logs) await readAs(join(location, name), (log) => scan.take(log));
+  return { records: latest.sorted(), logNames: logs.join(' or '), manifestPath, manifest };
+}
+
+/** Keeps the latest version of each record. */
+class LatestRecords {
+  readonly #location: string;
+  readonly #versions = new Map<ByteString, { sequence: number; value: Uint8Array | null }>();
+
+  constructor(location: string) {
+    this.#location = location;
+  }
+
+  readonly take: RecordVisitor = (key, sequence, value) => {
+    if (value && key === toByteString(metaKey)) checkMetaVersion(this.#location, value);
+    const known = this.#versions.get(key);
+    if (!known || known.sequence < sequence) this.#versions.set(key, { sequence, value });
+  };
+
+  sorted(): DatabaseRecord[] {
+    return [...this.#versions]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .flatMap(([key, { value }]): DatabaseRecord[] => (value ? [[toBuffer(key), value]] : []));
+  }
+}
+
+function readCurrent(file: Buffer): string {
+  const [, name] = /^(MANIFEST-\d+)\n$/.exec(toByteString(file)) ?? [];
+  if (name === undefined) throw damaged('it names no MANIFEST');
+  return name;
+}
+
+function fileName(number: number, ending: string): string {
+  return `${number}`.padStart(6, '0') + ending;
+}
+
+function logsFrom(first: number, names: readonly string[]): string[] {
+  const numberOf = (name: string) => Number.parseInt(name, 10);
+  return names
+    .filter((name) => /^\d+\.log$/.test(name) && numberOf(name) >= first)
+    .sort((a, b) => numberOf(a) - numberOf(b));
+}
+
+/** A list that has lost its end names files that were deleted since, so either file may be the damaged one. */
+function checkPresent(location: string, names: readonly string[], name: string, list: string) {
+  if (!names.includes(name))
+    throw dataDamaged(location, `${name} is missing, or ${list}, which names it, is wrong`);
+}
+
+async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
+  try {
+    return parse(await readFile(path));
+  } catch (error) {
+    throw toReadError(path, error);
+  }
+}
+
+/** Files that are not in use count too, since this program would delete them or write over them. */
+async function checkFileVersions(location: string): Promise<void> {
+  for (const name of [...chunkFileNames, markName])
+    await checkIfPresent(join(location, name), checkFileVersion);
+  await checkIfPresent(join(location, segmentsName), async (folder) => {
+    for (const name of await listSegmentNames(folder)) {
+      await checkIfPresent(join(folder, name), checkFileVersion);
+    }
+  });
+}
+
+async function checkIfPresent(path: string, check: (path: string) => Promise<void>): Promise<void> {
+  try {
+    await check(path);
+  } catch (error) {
+    // A file that the data needs is missed later.
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
+    throw toReadError(path, error);
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * The two locks of a node's data. The claim on its folder comes first. LevelDB's lock of the file LOCK also keeps out
+ * earlier releases and other containers. That is a POSIX lock, which a process loses when it closes any descriptor of
+ * the file. So only the holder of the claim may open LOCK, and no code may read or copy it.
+ */
+
+import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { LetoError } from '../../../core/base/index.js';
+import {
+  claimFolder,
+  deleteAtExit,
+  deleteFolder,
+  isOpenInProcess,
+  keepAtExit,
+  type Lock,
+  locksByOpening,
+} from '../../platform/index.js';
+import { dataLocked, lockUnknown, toDataError } from '../data-errors.js';
+import { exists } from '../files/exists.js';
+import { databaseName, openDatabase } from './database.js';
+
+const lockName = 'LOCK';
+const noLock: Lock = { release: async () => {} };
+
+/**
+ * Claims the existing data folder of a node.
+ * @throws {LetoError} LETO_DATA_LOCKED, or LETO_DATA_UNWRITABLE
+ */
+export async function claimData(folder: string): Promise<Lock> {
+  const location = join(folder, databaseName);
+  let claim: Lock | null = null;
+  try {
+    claim = await claimFolder(folder);
+    // A copy of an earlier release in this process makes no claim.
+    if (claim && !isOpenInProcess(join(location, lockName))) return claim;
+    throw dataLocked(location);
+  } catch (error) {
+    await claim?.release();
+    throw toDataError(folder, error);
+  }
+}
+
+/**
+ * Takes LevelDB's lock without opening the database. The folder must be claimed.
+ * @throws {LetoError} LETO_DATA_LOCKED; LETO_DATA_UNWRITABLE or LETO_LEVELDB_MISSING when it cannot be tested
+ */
+export async function lockDatabase(location: string, scratchParent = tmpdir()): Promise<Lock> {
+  const path = join(location, lockName);
+  if (!exists(path)) return noLock;
+  try {
+    return await (locksByOpening ? keepOpen(path) : lockThroughLink(path, scratchParent));
+  } catch (error) {
+    const isBusy = (error as NodeJS.ErrnoException).code === 'EBUSY';
+    throw isBusy ? dataLocked(location) : lockUnknown(location, error);
+  }
+}
+
+/** On Windows, LevelDB's lock is a handle that shares the file with no other. */
+async function keepOpen(path: string): Promise<Lock> {
+  const handle = await open(path, 'r');
+  return { release: () => handle.close() };
+}
+
+/** Node cannot take a POSIX lock, so an empty database in a temporary folder takes it, through a link. */
+async function lockThroughLink(path: string, scratchParent: string): Promise<Lock> {
+  const scratchFolder = await mkdtemp(join(scratchParent, 'leto-lock-'));
+  deleteAtExit(scratchFolder);
+  const remove = async () => {
+    await deleteFolder(scratchFolder);
+    keepAtExit(scratchFolder);
+  };
+  try {
+    await symlink(await realpath(path), join(scratchFolder, lockName));
+    const database = await openDatabase(scratchFolder, { createIfMissing: true });
+    return { release: () => database.close().finally(remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+/** Data that is about to be deleted may stand in for a temporary folder that is full or read-only. */
+function lockForDeletion(location: string): Promise<Lock> {
+  return lockDatabase(location).catch((error: LetoError) => {
+    if (error.code !== 'LETO_DATA_UNWRITABLE') throw error;
+    return lockDatabase(location, location);
+  });
+}
+
+/**
+ * Runs `task` while no node can start in any of the folders. They may hold no data, or damaged data.
+ * @throws {LetoError} LETO_DATA_LOCKED when one of them is in use; as `lockDatabase` does when that is unknown
+ */
+export async function whileUnused(
+  folders: readonly string[],
+  task: () => Promise<void>,
+): Promise<void> {
+  const locks: Lock[] = [];
+  try {
+    for (const folder of folders) {
+      if (!exists(folder)) continue;
+      locks.unshift(await claimData(folder));
+      const lock = await lockForDeletion(join(folder, databaseName));
+      // Windows cannot rename a folder with an open file in it.
+      if (locksByOpening) await lock.release();
+      else locks.unshift(lock);
+    }
+    await task();
+  } finally {
+    for (const lock of locks) await lock.release();
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * The LevelDB database of a node, which holds snapshots and the meta record: its keys and how it is
+ * opened. The values are in meta-record.ts and snapshot-chunk.ts.
+ */
+
+import { join } from 'node:path';
+import type { Level } from 'level';
+import { type ByteString, LetoError, thrownMessage } from '../../../core/base/index.js';
+import type { LogIndex } from '../../../core/raft/index.js';
+import { damaged } from '../../codec/index.js';
+import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../../platform/index.js';
+import { levelDbMissing, toDataError } from '../data-errors.js';
+
+/**
+ * A key begins with one of these bytes. Then follow, for a chunk its slot and number, and for a run,
+ * which only format version 1 has, its first and last index. They are big-endian, so that keys sort in
+ * the order of the log and of the snapshot.
+ */
+const runKind = 1;
+const metaKind = 2;
+const chunkKind = 3;
+
+/** The folder of the database, inside the data folder of a node. */
+export const databaseName = 'raft-log';
+
+/** The number of bytes that LevelDB reads ahead in an iteration. */
+export const readAheadBytes = 256 * 1024;
+
+export type Database = Level<Uint8Array, Uint8Array>;
+
+export type BatchOperation =
+  | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
+  | { readonly type: 'del'; readonly key: Uint8Array };
+
+export type DatabaseRecord = readonly [key: Uint8Array, value: Uint8Array];
+
+/** Takes a record that was found in a file; null is a deletion. One with a higher sequence number replaces it. */
+export type RecordVisitor = (key: ByteString, sequence: number, value: Uint8Array | null) => void;
+
+/** One slot holds the snapshot in force, while the next snapshot is written to the other. */
+export type Slot = 0 | 1;
+
+/** The key of the meta record. All runs sort before it, and all chunks after it. */
+export const metaKey: Uint8Array = Uint8Array.of(metaKind);
+
+interface IndexRange {
+  readonly firstIndex: LogIndex;
+  readonly lastIndex: LogIndex;
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED for any other key */
+export function parseRunKey(bytes: Uint8Array): IndexRange {
+  if (bytes.length !== 17 || bytes[0] !== runKind) throw damaged('it holds an unknown record');
+  const key = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  return {
+    firstIndex: Number(key.readBigUInt64BE(1)) as LogIndex,
+    lastIndex: Number(key.readBigUInt64BE(9)) as LogIndex,
+  };
+}
+
+interface ChunkLocation {
+  readonly slot: Slot;
+  readonly number: number;
+}
+
+export function chunkKey({ slot, number }: ChunkLocation): Uint8Array {
+  const key = Buffer.alloc(6);
+  key[0] = chunkKind;
+  key[1] = slot;
+  key.writeUInt32BE(number, 2);
+  return key;
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED for any other key */
+export function parseChunkKey(bytes: Uint8Array): ChunkLocation {
+  const [kind, slot] = bytes;
+  const isKnown = bytes.length === 6 && kind === chunkKind && (slot === 0 || slot === 1);
+  if (!isKnown) throw damaged('it holds an unknown record');
+  return { slot, number: new DataView(bytes.buffer, bytes.byteOffset).getUint32(2) };
+}
+
+/**
+ * Loads LevelDB on first use, because the threads of nodes import this folder too and never open a database.
+ * @throws {LetoError} LETO_LEVELDB_MISSING, or LETO_DATA_UNWRITABLE for `folder` when no descriptor is free
+ */
+export async function loadLevelDb(folder: string): Promise<typeof Level> {
+  try {
+    return (await import('level')).Level;
+  } catch (error) {
+    throw isDescriptorShortage(error) ? toDataError(folder, error) : levelDbMissing(error);
+  }
+}
+
+/**
+ * Opens the database at `location`. Without `createIfMissing: false`, LevelDB would create an empty
+ * database in a folder that has lost its files.
+ */
+export async function openDatabase(
+  location: string,
+  options: { readonly createIfMissing: boolean },
+): Promise<Database> {
+  const LevelDb = await loadLevelDb(location);
+  checkPathLength(location);
+  const database: Database = new LevelDb(location, {
+    ...options,
+    // `readTable` reads the tables itself, and cannot decompress them.
+    compression: false,
+    keyEncoding: 'view',
+    valueEncoding: 'view',
+  });
+  await retryWhileHeld(() => database.open(), isFileHeld);
+  return database;
+}
+
+/** LevelDB would report a path that is too long as a lock that is taken. */
+function checkPathLength(location: string): void {
+  const excess = join(location, 'MANIFEST-000000').length - nativePathLengthMax;
+  if (excess <= 0) return;
+  const reason = `the path is ${excess} characters too long for LevelDB on this system`;
+  throw new LetoError(
+    'LETO_DATA_UNWRITABLE',
+    `cannot use ${location}: ${reason}; choose a data folder with a shorter path`,
+  );
+}
+
+/** Only LevelDB for Windows uses these words. The rest of its message is in the user's language. */
+function isFileHeld(error: unknown): boolean {
+  return /^IO error: (RenameFile|LockFile) /.test(thrownMessage((error as Error).cause));
+}

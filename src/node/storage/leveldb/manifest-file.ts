@@ -1,0 +1,79 @@
+/**
+ * Reads LevelDB's MANIFEST by its documented format. It has the form of a write-ahead log, and each of its writes
+ * changes the set of files that make up the database.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { ByteReader, damaged } from '../../codec/index.js';
+import { WriteAheadLogScan } from './write-ahead-log.js';
+
+export interface Manifest {
+  /** The write-ahead logs from this number on hold what is in no table yet. */
+  readonly logNumber: number;
+  /** The size of each table, by its number. */
+  readonly tables: ReadonlyMap<number, number>;
+  /** Where the last whole write ends. What follows was torn by a crash. */
+  readonly wholeBytes: number;
+}
+
+/** A write is a row of fields, each after its tag. */
+const tags = {
+  comparator: 1,
+  logNumber: 2,
+  nextFileNumber: 3,
+  lastSequence: 4,
+  compactPointer: 5,
+  deletedTable: 6,
+  newTable: 7,
+  previousLogNumber: 9,
+} as const;
+
+interface Files {
+  logNumber: number | null;
+  readonly tables: Map<number, number>;
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED */
+export function readManifest(file: Buffer): Manifest {
+  const files: Files = { logNumber: null, tables: new Map() };
+  const wholeBytes = new WriteAheadLogScan((write) => takeWrite(files, write)).take(file);
+  const { logNumber, tables } = files;
+  if (logNumber === null) throw damaged('it has lost the list of the files of the database');
+  return { logNumber, tables, wholeBytes };
+}
+
+function takeWrite(files: Files, write: ByteString): void {
+  const reader = new ByteReader(write);
+  while (!reader.isAtEnd) {
+    const tag = reader.varint();
+    if (tag === tags.comparator) {
+      reader.bytes();
+      continue;
+    }
+    // The fields of tables begin with their level.
+    const number = reader.varint();
+    switch (tag) {
+      case tags.logNumber:
+        files.logNumber = number;
+        break;
+      case tags.compactPointer:
+        reader.bytes();
+        break;
+      case tags.deletedTable:
+        files.tables.delete(reader.varint());
+        break;
+      case tags.newTable:
+        files.tables.set(reader.varint(), reader.varint());
+        // Its smallest and its largest key.
+        reader.bytes();
+        reader.bytes();
+        break;
+      case tags.nextFileNumber:
+      case tags.lastSequence:
+      case tags.previousLogNumber:
+        break;
+      default:
+        throw damaged('it holds an unknown field');
+    }
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * The meta record of the database: its content and its binary form. It tells what the snapshot beside
+ * it must look like, and where the log begins in its segments.
+ */
+
+import { crc32c } from '../../../core/base/index.js';
+import {
+  beforeLog,
+  type LogBase,
+  type LogIndex,
+  noTerm,
+  type Term,
+} from '../../../core/raft/index.js';
+import {
+  ByteReader,
+  type ByteWriter,
+  damaged,
+  readConfiguration,
+  readText,
+  writeConfiguration,
+  writeText,
+} from '../../codec/index.js';
+import { dataOfNewerVersion } from '../data-errors.js';
+import { firstStart, type LogStart, readLogStart, writeLogStart } from '../log/log-start.js';
+import type { Slot } from './database.js';
+import { formatVersion } from './format-version.js';
+
+const checksumBytes = 4;
+
+/** The snapshot in force, and what its chunks must add up to. */
+export interface SnapshotMeta {
+  readonly lastIncluded: LogBase;
+  readonly slot: Slot;
+  readonly chunkCount: number;
+  readonly bytes: number;
+  /** The CRC-32C of all its bytes; 0 when there are none. */
+  readonly checksum: number;
+}
+
+/**
+ * The content of the meta record. Every batch writes it anew, so that a snapshot, the cut of the log
+ * and the beginning of the log in its segments change together.
+ */
+export interface MetaRecord {
+  readonly storeId: string;
+  /** The number of batches since the store was created. */
+  readonly batches: number;
+  readonly snapshot: SnapshotMeta;
+  readonly base: LogBase;
+  readonly start: LogStart;
+}
+
+const emptyBase: LogBase = {
+  index: beforeLog,
+  term: noTerm,
+  configuration: { voters: [], learners: [] },
+};
+
+/** Returns the meta record of a store that has not been initialized yet. */
+export function newMeta(storeId: string): MetaRecord {
+  return {
+    storeId,
+    batches: 0,
+    snapshot: emptySnapshot(emptyBase),
+    base: emptyBase,
+    start: firstStart(),
+  };
+}
+
+/** Returns the snapshot without chunks that a new cluster begins with. */
+export function emptySnapshot(point: LogBase): SnapshotMeta {
+  return { lastIncluded: point, slot: 0, chunkCount: 0, bytes: 0, checksum: 0 };
+}
+
+export function encodeMeta(writer: ByteWriter, meta: MetaRecord): Uint8Array {
+  writer.uint8(formatVersion);
+  writeText(writer, meta.storeId);
+  writer.varint(meta.batches);
+  writeSnapshot(writer, meta.snapshot);
+  writeLogBase(writer, meta.base);
+  writeLogStart(writer, meta.start);
+  writer.uint32(crc32c(writer.peek()));
+  return writer.take();
+}
+
+/**
+ * Decodes a meta record; `location` is only named in errors.
+ * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for an unknown format version
+ */
+export function decodeMeta(location: string, bytes: Uint8Array): MetaRecord {
+  const reader = openMeta(bytes);
+  const found = reader.uint8();
+  if (found !== formatVersion) throw dataOfNewerVersion(location, found, formatVersion);
+  return {
+    storeId: readText(reader),
+    batches: reader.varint(),
+    snapshot: readSnapshot(reader),
+    base: readLogBase(reader),
+    start: readLogStart(reader),
+  };
+}
+
+/**
+ * Returns a reader for a meta record of any version, after a check of its checksum.
+ * @throws {LetoError} LETO_DATA_DAMAGED
+ */
+export function openMeta(bytes: Uint8Array): ByteReader {
+  if (!isWhole(bytes)) throw damaged('the checksum of its meta record is wrong');
+  return new ByteReader(bytes);
+}
+
+/**
+ * Checks the version alone. Damage is left to `decodeMeta`, since this record may have been replaced.
+ * @throws {LetoError} LETO_DATA_FOREIGN for a newer version
+ */
+export function checkMetaVersion(location: string, bytes: Uint8Array): void {
+  const [found = 0] = bytes;
+  if (found > formatVersion && isWhole(bytes))
+    throw dataOfNewerVersion(location, found, formatVersion);
+}
+
+/** In every version the checksum is at the end, so damage is never mistaken for another version. */
+function isWhole(bytes: Uint8Array): boolean {
+  const end = bytes.length - checksumBytes;
+  return end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);
+}
+
+function writeSnapshot(writer: ByteWriter, snapshot: SnapshotMeta): void {
+  writeLogBase(writer, snapshot.lastIncluded);
+  writer.uint8(snapshot.slot);
+  writer.varint(snapshot.chunkCount);
+  writer.varint(snapshot.bytes);
+  writer.uint32(snapshot.checksum);
+}
+
+export function readSnapshot(reader: ByteReader): SnapshotMeta {
+  return {
+    lastIncluded: readLogBase(reader),
+    slot: reader.uint8() as Slot,
+    chunkCount: reader.varint(),
+    bytes: reader.varint(),
+    checksum: reader.uint32(),
+  };
+}
+
+function writeLogBase(writer: ByteWriter, { index, term, configuration }: LogBase): void {
+  writer.varint(index);
+  writer.varint(term);
+  writeConfiguration(writer, configuration);
+}
+
+export function readLogBase(reader: ByteReader): LogBase {
+  return {
+    index: reader.varint() as LogIndex,
+    term: reader.varint() as Term,
+    configuration: readConfiguration(reader),
+  };
+}

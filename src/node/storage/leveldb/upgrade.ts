@@ -1,0 +1,81 @@
+/**
+ * Upgrades the data of format version 1, which kept the log in the database, by copying the log to
+ * segments. One batch makes the copy count and deletes the original. Until then the old data is
+ * untouched, and an interrupted upgrade begins anew.
+ */
+
+import { join } from 'node:path';
+import type { HardState } from '../../../core/raft/index.js';
+import { ByteWriter } from '../../codec/index.js';
+import { deleteFolder, syncFolder } from '../../platform/index.js';
+import type { EncodedRun } from '../log/encoded-run.js';
+import { storeMarkOf } from '../log/log-record.js';
+import { firstStart } from '../log/log-start.js';
+import { readSegments } from '../log/read-segments.js';
+import { createSegments, segmentsName } from '../log/segment-file.js';
+import { SegmentLog } from '../log/segment-log.js';
+import { nothingSynced } from '../log/synced-mark.js';
+import type { DatabaseContent, Expected } from '../verify/verify-content.js';
+import { type BatchOperation, type Database, metaKey } from './database.js';
+import { encodeMeta } from './meta-record.js';
+import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
+
+/** Runs are copied in records of about this size, because each record costs a sync. */
+const recordBytesMin = 1024 * 1024;
+
+/**
+ * Upgrades an open database of format version 1, whose records are `content`. Any other is left as it is.
+ * @throws {LetoError} LETO_DATA_DAMAGED when the old log is damaged
+ */
+export async function upgradeDatabase(
+  location: string,
+  content: DatabaseContent,
+  database: Database,
+  expected: Expected,
+): Promise<void> {
+  const old = await verifyVersion1(location, content, expected);
+  if (!old) return;
+  const value = await convertLog(old, location);
+  const removals = old.runs.map(([key]): BatchOperation => ({ type: 'del', key }));
+  await database.batch([...removals, { type: 'put', key: metaKey, value }], { sync: true });
+}
+
+/** Copies the log to new segments in `location`. Returns the meta record that goes with them. */
+export async function convertLog(old: Version1Content, location: string): Promise<Uint8Array> {
+  const { storeId, writes, snapshot, base } = old.meta;
+  // The records go on from the old number of writes, which the identity knows.
+  const start = firstStart(writes);
+  const folder = join(location, segmentsName);
+  await deleteFolder(folder);
+  await createSegments(folder);
+  await syncFolder(location);
+  const mark = storeMarkOf(storeId);
+  const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start, nothingSynced));
+  await copyLog(old, log).finally(() => log.close());
+  return encodeMeta(new ByteWriter(), { storeId, batches: 0, snapshot, base, start });
+}
+
+/** Copies the hard state and all runs. */
+async function copyLog({ meta, runs: records }: Version1Content, log: SegmentLog): Promise<void> {
+  const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) => {
+    for (const { file, bytes, position } of await log.append({ hardState, runs })) {
+      file.write(bytes, position);
+      await file.sync();
+    }
+    log.closeRead();
+  };
+  await write(meta.hardState, []);
+  const reader = new Version1Log(meta);
+  let runs: EncodedRun[] = [];
+  let bytes = 0;
+  for (const [key, record] of records) {
+    const run = reader.take(key, record);
+    runs.push(run);
+    bytes += run.bytes.length;
+    if (bytes < recordBytesMin) continue;
+    await write(null, runs);
+    runs = [];
+    bytes = 0;
+  }
+  if (runs.length > 0) await write(null, runs);
+}

@@ -1,0 +1,90 @@
+/**
+ * Reads LevelDB's write-ahead log (.log files) by its documented format: blocks of 32 KiB with
+ * records, each a header (masked CRC-32C, length, type) and a fragment of a write.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { ByteReader, damaged, toBuffer, toByteString } from '../../codec/index.js';
+import type { RecordVisitor } from './database.js';
+import { maskedChecksum } from './masked-checksum.js';
+
+const blockBytes = 32 * 1024;
+const headerBytes = 7;
+
+const broken = 0;
+const full = 1;
+const first = 2;
+const last = 4;
+
+const put = 1;
+
+/**
+ * Finds the whole writes. LevelDB silently drops damaged ones. That is right only for the last write, which a crash
+ * may have torn before it was confirmed. All writes before it were synced and confirmed before the next one began.
+ */
+export class WriteAheadLogScan {
+  readonly #onWrite: (write: ByteString) => void;
+  /** The fragments so far of the current write. */
+  #write: ByteString = '';
+  #isBroken = false;
+  #isInside = false;
+
+  constructor(onWrite: (write: ByteString) => void) {
+    this.#onWrite = onWrite;
+  }
+
+  /**
+   * Scans the next file, and returns where its last whole write ends. Files must be taken in order, as their writes
+   * follow each other.
+   * @throws {LetoError} LETO_DATA_DAMAGED when a damaged write has later writes after it
+   */
+  take(file: Buffer): number {
+    let wholeBytes = 0;
+    for (const [type, fragment, end] of recordsIn(file)) {
+      this.#takeRecord(type);
+      this.#write = (type === full || type === first ? '' : this.#write) + fragment;
+      if ((type !== full && type !== last) || this.#isBroken) continue;
+      this.#onWrite(this.#write);
+      wholeBytes = end;
+    }
+    return wholeBytes;
+  }
+
+  #takeRecord(type: number): void {
+    if (type === full || type === first) {
+      if (this.#isBroken || this.#isInside)
+        throw damaged('it holds a damaged write with later writes after it');
+      this.#isInside = type === first;
+    } else {
+      this.#isBroken ||= type === broken || !this.#isInside;
+      if (type === last) this.#isInside = false;
+    }
+  }
+}
+
+/** A write is a sequence number and a count, then for each operation its type, its key, and the value of a put. */
+export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
+  const reader = new ByteReader(write);
+  const sequence = reader.uint32() + reader.uint32() * 2 ** 32;
+  const count = reader.uint32();
+  for (let at = 0; at < count; at += 1) {
+    const type = reader.uint8();
+    onRecord(reader.bytes(), sequence + at, type === put ? toBuffer(reader.bytes()) : null);
+  }
+}
+
+/** Yields the records in order, and `broken` for each byte outside of a valid one. */
+function* recordsIn(file: Buffer): Generator<[type: number, fragment: ByteString, end: number]> {
+  for (let block = 0; block < file.length; block += blockBytes) {
+    const blockEnd = Math.min(block + blockBytes, file.length);
+    for (let at = block; at + headerBytes <= blockEnd; ) {
+      const end = at + headerBytes + file.readUInt16LE(at + 4);
+      const type = file[at + 6] as number;
+      const isRecord = type >= full && type <= last && end <= blockEnd;
+      const isWhole = isRecord && file.readUInt32LE(at) === maskedChecksum(file, at + 6, end);
+      const fragment = isWhole ? toByteString(file.subarray(at + headerBytes, end)) : '';
+      at = isWhole ? end : at + 1;
+      yield [isWhole ? type : broken, fragment, at];
+    }
+  }
+}

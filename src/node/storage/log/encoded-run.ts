@@ -1,0 +1,73 @@
+/**
+ * A run, which is a sequence of entries without a gap in encoded form: how entries are divided into
+ * runs, and how they are read back. Records of the log hold runs; see log-record.ts.
+ */
+
+import type { ByteString } from '../../../core/base/index.js';
+import {
+  defaultRaftOptions,
+  type Entry,
+  entryBytes,
+  type LogIndex,
+  type Term,
+} from '../../../core/raft/index.js';
+import { ByteReader, type ByteWriter, readEntryRun, writeEntryRun } from '../../codec/index.js';
+
+/**
+ * The largest size of the entries in one run; a single larger entry gets a run of its own. It is that of an
+ * AppendEntries, so that both can share their bytes.
+ */
+const runBytesMax = defaultRaftOptions.appendBytesMax;
+
+/** A run on its way to the disk. */
+export interface EncodedRun {
+  readonly firstIndex: LogIndex;
+  readonly lastIndex: LogIndex;
+  readonly lastTerm: Term;
+  /** The entries as codec's `writeEntryRun` encodes them. */
+  readonly bytes: ByteString;
+}
+
+/** Encodes entries into as few runs as possible. */
+export function encodeRuns(writer: ByteWriter, entries: readonly Entry[]): EncodedRun[] {
+  const runs: EncodedRun[] = [];
+  for (let from = 0; from < entries.length; ) {
+    const to = endOfRun(entries, from);
+    runs.push(encodeRun(writer, entries.slice(from, to)));
+    from = to;
+  }
+  return runs;
+}
+
+function endOfRun(entries: readonly Entry[], from: number): number {
+  let bytes = entryBytes(entries[from] as Entry);
+  let to = from + 1;
+  for (; to < entries.length; to += 1) {
+    bytes += entryBytes(entries[to] as Entry);
+    if (bytes > runBytesMax) break;
+  }
+  return to;
+}
+
+function encodeRun(writer: ByteWriter, entries: readonly Entry[]): EncodedRun {
+  writeEntryRun(writer, entries);
+  const first = entries[0] as Entry;
+  const last = entries.at(-1) as Entry;
+  return {
+    firstIndex: first.index,
+    lastIndex: last.index,
+    lastTerm: last.term,
+    bytes: writer.takeString(),
+  };
+}
+
+/**
+ * Decodes the entries of consecutive runs.
+ * @throws {LetoError} LETO_DATA_DAMAGED
+ */
+export function decodeRuns(runs: ByteString | Uint8Array): Entry[] {
+  const entries: Entry[] = [];
+  const reader = new ByteReader(runs);
+  while (!reader.isAtEnd) for (const entry of readEntryRun(reader)) entries.push(entry);
+  return entries;
+}

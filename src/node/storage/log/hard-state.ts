@@ -1,0 +1,16 @@
+/** The binary form of the hard state, in records of the log and in the meta record. */
+
+import { type HardState, nodeId, type Term } from '../../../core/raft/index.js';
+import { type ByteReader, type ByteWriter, readText, writeText } from '../../codec/index.js';
+
+/** Writes the term and the vote, which is empty for none. */
+export function writeHardState(writer: ByteWriter, { currentTerm, votedFor }: HardState): void {
+  writer.varint(currentTerm);
+  writeText(writer, votedFor ?? '');
+}
+
+export function readHardState(reader: ByteReader): HardState {
+  const currentTerm = reader.varint() as Term;
+  const votedFor = readText(reader);
+  return { currentTerm, votedFor: votedFor === '' ? null : nodeId(votedFor) };
+}

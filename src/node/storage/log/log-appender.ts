@@ -1,0 +1,111 @@
+/**
+ * Appends to the log from the node's own thread, so that of a usual write only the sync leaves that thread. It does
+ * nothing that a kill could interrupt worse than a crash does. All other writes go to the disk thread, which lends
+ * it the end of the log after each of them.
+ * Reasons: docs/internals/design.md#who-writes-the-log
+ */
+
+import type { LetoError } from '../../../core/base/index.js';
+import { diskFailed } from '../data-errors.js';
+import { BlockingFile } from '../files/blocking-file.js';
+import { checkWrite, type StoredState, toCheckedWrite } from '../verify/check-write.js';
+import {
+  alignRecord,
+  type ChainEnd,
+  fitsSegment,
+  type LogRecord,
+  type LogWrite,
+  RecordEncoder,
+} from './log-record.js';
+import { type Synced, SyncedMark } from './synced-mark.js';
+
+type Changing<T> = { -readonly [K in keyof T]: T[K] };
+
+/** Where the next record goes, and what it continues. An appender moves its own copy on with each record. */
+export interface LogEnd {
+  /** The folder of the store. */
+  readonly location: string;
+  readonly storeMark: number;
+  readonly segmentPath: string;
+  readonly segmentBytes: number;
+  position: number;
+  chainEnd: ChainEnd;
+  readonly stored: Changing<StoredState>;
+  readonly synced: Changing<Synced>;
+}
+
+/** A larger write would keep the node from its heartbeats while it is copied and summed. */
+const writeBytesMax = 1024 * 1024;
+
+/** Takes one write at a time. After an error it must not be used again. */
+export class LogAppender {
+  readonly #encoder: RecordEncoder;
+  readonly #mark: SyncedMark;
+  #file: BlockingFile;
+  #end: LogEnd;
+  #syncing: Promise<void> = Promise.resolve();
+
+  /** @throws the error of the system when a file cannot be opened */
+  constructor(end: LogEnd) {
+    this.#end = end;
+    this.#encoder = new RecordEncoder(end.storeMark);
+    this.#file = new BlockingFile(end.segmentPath, 'r+');
+    this.#mark = new SyncedMark(end.location, end.storeMark);
+  }
+
+  /** Goes on after a write of the disk thread. */
+  moveTo(end: LogEnd): void {
+    this.#end = end;
+    if (end.segmentPath === this.#file.path) return;
+    this.#file.close();
+    this.#file = new BlockingFile(end.segmentPath, 'r+');
+  }
+
+  /**
+   * Begins a write, and calls back when it is synced or has failed. Returns false, and changes nothing, when the
+   * write is large, needs another segment, or finds no file descriptor.
+   * @throws {LetoError} LETO_ASSERTION for a write that Raft would never make
+   */
+  maybeAppend(
+    write: LogWrite,
+    onSynced: (record: LogRecord) => void,
+    onFailed: (error: LetoError) => void,
+  ): boolean {
+    const { location, position, segmentBytes, chainEnd, stored } = this.#end;
+    if (write.runs.reduce((sum, run) => sum + run.bytes.length, 0) > writeBytesMax) return false;
+    checkWrite(stored, toCheckedWrite(write, null));
+    const { bytes, hardState, runs, length, end } = this.#encoder.encode(chainEnd, write);
+    if (!fitsSegment(position, length, segmentBytes) || !this.#file.maybeOpen()) return false;
+    const record = { hardState, runs, length, end };
+    this.#syncing = this.#write(bytes, position).then(
+      () => {
+        this.#advance(record);
+        onSynced(record);
+      },
+      (cause) => onFailed(diskFailed(location, cause)),
+    );
+    return true;
+  }
+
+  async #write(bytes: Uint8Array, position: number): Promise<void> {
+    this.#file.write(bytes, position);
+    await this.#file.sync();
+  }
+
+  #advance({ hardState, runs, length, end }: LogRecord): void {
+    const { stored, synced } = this.#end;
+    this.#end.position = alignRecord(this.#end.position + length);
+    this.#end.chainEnd = end;
+    stored.hardState = hardState ?? stored.hardState;
+    stored.lastIndex = runs.at(-1)?.lastIndex ?? stored.lastIndex;
+    synced.records = end.number;
+    this.#mark.write(synced);
+  }
+
+  /** Waits for the write under way, and closes the files. */
+  async close(): Promise<void> {
+    await this.#syncing;
+    this.#file.close();
+    await this.#mark.close();
+  }
+}

@@ -1,0 +1,45 @@
+/** Where the log begins on the disk, and its binary form. It is a part of the meta record. */
+
+import { type HardState, noTerm } from '../../../core/raft/index.js';
+import type { ByteReader, ByteWriter } from '../../codec/index.js';
+import { readHardState, writeHardState } from './hard-state.js';
+import type { ChainEnd } from './log-record.js';
+import { firstSegment } from './segment-file.js';
+
+/** The beginning of the log. It moves when a snapshot cuts the log. */
+export interface LogStart {
+  readonly segment: number;
+  /** The end of the chain before the first record of that segment. */
+  readonly previous: ChainEnd;
+  /** The hard state when this start was written. Later records may change it. */
+  readonly hardState: HardState;
+  /** Entries in records up to this number do not count: a leader's snapshot has replaced them. */
+  readonly discardedUpTo: number;
+}
+
+/** The start of a log whose first record will have the number after `previous`. */
+export function firstStart(previousNumber = 0): LogStart {
+  return {
+    segment: firstSegment,
+    previous: { number: previousNumber, checksum: 0 },
+    hardState: { currentTerm: noTerm, votedFor: null },
+    discardedUpTo: 0,
+  };
+}
+
+export function writeLogStart(writer: ByteWriter, start: LogStart): void {
+  writer.varint(start.segment);
+  writer.varint(start.previous.number);
+  writer.uint32(start.previous.checksum);
+  writeHardState(writer, start.hardState);
+  writer.varint(start.discardedUpTo);
+}
+
+export function readLogStart(reader: ByteReader): LogStart {
+  return {
+    segment: reader.varint(),
+    previous: { number: reader.varint(), checksum: reader.uint32() },
+    hardState: readHardState(reader),
+    discardedUpTo: reader.varint(),
+  };
+}

@@ -1,0 +1,215 @@
+/**
+ * Reads the log from its segments at a start, and decides where it ends. It changes nothing, so the
+ * offline check uses it too. segment-log.ts goes on from what it returns.
+ */
+
+import { basename, join } from 'node:path';
+import { assertPresent, type LetoError } from '../../../core/base/index.js';
+import { type HardState, successor } from '../../../core/raft/index.js';
+import { damaged } from '../../codec/index.js';
+import { exists } from '../files/exists.js';
+import {
+  alignRecord,
+  type ChainEnd,
+  type LogRecord,
+  readRecord,
+  readRecordNumber,
+  sealBytes,
+} from './log-record.js';
+import type { LogStart } from './log-start.js';
+import { RunList } from './run-list.js';
+import {
+  listSegments,
+  readSegment,
+  SegmentFile,
+  type SegmentSize,
+  segmentBytesMin,
+  segmentBytesOf,
+  segmentName,
+} from './segment-file.js';
+import type { Synced } from './synced-mark.js';
+
+/** A segment that the log uses. */
+export interface LogSegment extends SegmentSize {
+  readonly previous: ChainEnd;
+}
+
+/** The log as the segments hold it. */
+export interface StoredLog {
+  readonly hardState: HardState;
+  readonly runs: RunList;
+  readonly end: ChainEnd;
+  readonly segments: readonly LogSegment[];
+  /** Where the next record goes, in the last of the segments. */
+  readonly position: number;
+  readonly discardedUpTo: number;
+  /** The segments after the end of the log, and those before its beginning. */
+  readonly unused: readonly SegmentSize[];
+  readonly obsolete: readonly SegmentSize[];
+}
+
+/**
+ * Reads the records from `start` on. The last write may have been torn, and is then left out: it was
+ * never confirmed. A write that was complete, but not confirmed, is kept.
+ * @throws {LetoError} LETO_DATA_DAMAGED when a record is damaged and later ones follow it, when a
+ * segment is missing or cut short, and when the log holds less than was `synced`
+ */
+export async function readSegments(
+  folder: string,
+  mark: number,
+  start: LogStart,
+  synced: Synced,
+): Promise<StoredLog> {
+  if (!exists(folder)) throw damaged(`its folder ${basename(folder)} is missing`);
+  const segments = await listSegments(folder);
+  const reader = new LogReader(folder, mark, start);
+  for (let number = start.segment; reader.goesOn; number += 1) {
+    const segment = segments.find((each) => each.number === number);
+    if (!segment) {
+      const name = join(basename(folder), segmentName(number));
+      throw damaged(`${name} is missing, which its log needs`);
+    }
+    const isFullSize = number >= synced.firstFullSize && number <= synced.lastSegment;
+    if (segment.bytes < (isFullSize ? segmentBytesOf(number) : segmentBytesMin))
+      throw cutShort(segment);
+    await reader.take(segment);
+  }
+  const unused = segments.filter(({ number }) => number > reader.lastSegment);
+  for (const { number } of unused) await reader.checkUnused(number);
+  const { number: records } = reader.log.end;
+  if (records < synced.records) {
+    const name = segmentName(reader.lastSegment);
+    throw damaged(
+      `it holds only ${records} of its ${synced.records} writes: ${name} has lost records`,
+    );
+  }
+  const obsolete = segments.filter(({ number }) => number < start.segment);
+  return { ...reader.log, discardedUpTo: start.discardedUpTo, unused, obsolete };
+}
+
+/** Returns true when a record or a seal has been begun where `log` ended when it was read. */
+export function hasGrown(folder: string, mark: number, log: StoredLog): boolean {
+  const { number } = assertPresent(log.segments.at(-1), 'a log has no segment');
+  const file = new SegmentFile(folder, number, 'r');
+  const header = Buffer.alloc(sealBytes);
+  try {
+    file.read(header, log.position);
+  } finally {
+    file.close();
+  }
+  return readRecordNumber(header, 0, mark) === log.end.number + 1;
+}
+
+function cutShort({ number, bytes }: SegmentSize): LetoError {
+  return damaged(`${segmentName(number)} is cut short, to ${bytes} bytes`);
+}
+
+/** Follows the chain of records through the segments. */
+class LogReader {
+  readonly #folder: string;
+  readonly #mark: number;
+  readonly #discardedUpTo: number;
+  readonly #runs = new RunList();
+  readonly #segments: LogSegment[] = [];
+  #hardState: HardState;
+  #end: ChainEnd;
+  #position = 0;
+  #goesOn = true;
+
+  constructor(folder: string, mark: number, { previous, hardState, discardedUpTo }: LogStart) {
+    this.#folder = folder;
+    this.#mark = mark;
+    this.#discardedUpTo = discardedUpTo;
+    this.#hardState = hardState;
+    this.#end = previous;
+  }
+
+  /** False once the end of the log is found. */
+  get goesOn(): boolean {
+    return this.#goesOn;
+  }
+
+  get lastSegment(): number {
+    return this.#segments.at(-1)?.number ?? 0;
+  }
+
+  get log(): Omit<StoredLog, 'discardedUpTo' | 'unused' | 'obsolete'> {
+    return {
+      hardState: this.#hardState,
+      runs: this.#runs,
+      end: this.#end,
+      segments: this.#segments,
+      position: this.#position,
+    };
+  }
+
+  async take({ number, bytes }: SegmentSize): Promise<void> {
+    const segment = await readSegment(this.#folder, number, bytes);
+    this.#segments.push({ number, bytes, previous: this.#end });
+    this.#position = 0;
+    for (let count = 0; ; count += 1) {
+      const record = readRecord(segment, this.#position, this.#mark, this.#end);
+      if (record === 'seal') return;
+      // Only the first record may make a segment grow. Any other was written where it and a seal had room.
+      const lacksRoom = count > 1 && this.#position + sealBytes > bytes;
+      if (lacksRoom || (record === 'cut' && count > 0)) throw cutShort({ number, bytes });
+      if (record === null || record === 'cut') break;
+      this.#takeRecord(record);
+    }
+    this.#goesOn = false;
+    const later = findLaterRecord(segment, this.#position, this.#mark, this.#end.number + 1);
+    if (later !== null) throw this.#damagedBefore(later);
+  }
+
+  /** Checks a segment after the end of the log: it must not begin with a record that comes later. */
+  async checkUnused(number: number): Promise<void> {
+    const head = await readSegment(this.#folder, number, sealBytes);
+    const later = readRecordNumber(head, 0, this.#mark);
+    if (later !== null && later > this.#end.number) throw this.#damagedBefore(later);
+  }
+
+  #takeRecord({ hardState, runs, length, end }: LogRecord): void {
+    this.#hardState = hardState ?? this.#hardState;
+    if (end.number > this.#discardedUpTo) {
+      for (const { offset, ...run } of runs) {
+        const { lastIndex = run.firstIndex } = this.#runs;
+        if (run.firstIndex > successor(lastIndex)) {
+          throw damaged(`its log has a gap after index ${lastIndex}`);
+        }
+        const position = this.#position + offset;
+        this.#runs.add({ ...run, segment: this.lastSegment, position });
+      }
+    }
+    this.#end = end;
+    this.#position = alignRecord(this.#position + length);
+  }
+
+  #damagedBefore(later: number): LetoError {
+    const number = this.#end.number + 1;
+    const name = segmentName(this.lastSegment);
+    return damaged(`record ${number} in ${name} is damaged, and record ${later} follows it`);
+  }
+}
+
+/**
+ * Finds a record with a number above `number` after the one at `from`. Each write is synced before the next one
+ * begins, so there is none after a torn write.
+ */
+function findLaterRecord(
+  segment: Buffer,
+  from: number,
+  mark: number,
+  number: number,
+): number | null {
+  const markBytes = Buffer.alloc(4);
+  markBytes.writeUInt32LE(mark);
+  for (
+    let at = segment.indexOf(markBytes, from + 1);
+    at >= 0;
+    at = segment.indexOf(markBytes, at + 1)
+  ) {
+    const found = at === alignRecord(at) ? readRecordNumber(segment, at, mark) : null;
+    if (found !== null && found > number) return found;
+  }
+  return null;
+}

@@ -1,0 +1,64 @@
+/**
+ * The list of the log's runs and where they are on the disk, without their bytes. It tells which
+ * runs a change removes; it reads and writes nothing itself.
+ */
+
+import { assert } from '../../../core/base/index.js';
+import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
+
+/** A run on the disk. Entries after `lastIndex` have been replaced, though its bytes hold them. */
+export interface Run {
+  readonly firstIndex: LogIndex;
+  readonly lastIndex: LogIndex;
+  /** The number of the segment. */
+  readonly segment: number;
+  readonly position: number;
+  readonly length: number;
+  readonly checksum: number;
+}
+
+/** The runs of the log, in order. */
+export class RunList {
+  #runs: Run[] = [];
+
+  get count(): number {
+    return this.#runs.length;
+  }
+
+  get first(): Run | undefined {
+    return this.#runs[0];
+  }
+
+  get lastIndex(): LogIndex | undefined {
+    return this.#runs.at(-1)?.lastIndex;
+  }
+
+  /** Yields the run that begins at `from` and those after it; all runs for `beforeLog`. */
+  *runsFrom(from: LogIndex): Generator<Run> {
+    const isFrom = ({ firstIndex }: Run) => firstIndex === from;
+    const position = from === beforeLog ? 0 : this.#runs.findIndex(isFrom);
+    assert(position >= 0, 'no run begins at this index', from);
+    for (let at = position; at < this.#runs.length; at += 1) yield this.#runs[at] as Run;
+  }
+
+  /** Adds a run, which replaces all entries from its first index on. */
+  add(run: Run): void {
+    for (let last = this.#runs.at(-1); last; last = this.#runs.at(-1)) {
+      if (last.lastIndex < run.firstIndex) break;
+      this.#runs.pop();
+      if (last.firstIndex >= run.firstIndex) continue;
+      this.#runs.push({ ...last, lastIndex: (run.firstIndex - 1) as LogIndex });
+    }
+    this.#runs.push(run);
+  }
+
+  /** Removes the runs that end at or before `index`. */
+  removeUpTo(index: LogIndex): void {
+    const kept = this.#runs.findIndex(({ lastIndex }) => lastIndex > index);
+    this.#runs.splice(0, kept === -1 ? this.#runs.length : kept);
+  }
+
+  clear(): void {
+    this.#runs = [];
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * The end of the log, where writes are appended: it turns each write into one record, goes on to the
+ * next segment when one is full, and gives up segments that a snapshot has replaced. disk-store.ts
+ * has its changes carried out; read-segments.ts finds the end of the log at a start.
+ */
+
+import { assert, assertPresent } from '../../../core/base/index.js';
+import type { HardState, SnapshotInstall } from '../../../core/raft/index.js';
+import { waitOutShortage } from '../files/descriptor-shortage.js';
+import type { AppendChange } from '../files/faulty-disk.js';
+import type { LogEnd } from './log-appender.js';
+import {
+  alignRecord,
+  type ChainEnd,
+  type EncodedRecord,
+  fitsSegment,
+  type LogRecord,
+  type LogWrite,
+  RecordEncoder,
+} from './log-record.js';
+import type { LogStart } from './log-start.js';
+import type { LogSegment, StoredLog } from './read-segments.js';
+import type { RunList } from './run-list.js';
+import { SegmentFile, segmentBytesOf } from './segment-file.js';
+import { SegmentSupply } from './segment-supply.js';
+
+/** A segment that the log uses, with its file. */
+interface OpenSegment extends LogSegment {
+  readonly file: SegmentFile;
+}
+
+/** The log in its segments. After a failed change the segments must be read again. */
+export class SegmentLog {
+  readonly runs: RunList;
+  /** The number of the segment from which on all have their full size. */
+  readonly firstFullSize: number;
+  readonly #folder: string;
+  readonly #encoder: RecordEncoder;
+  readonly #supply: SegmentSupply;
+  #segments: OpenSegment[];
+  #hardState: HardState;
+  #discardedUpTo: number;
+  #end: ChainEnd;
+  #position: number;
+
+  constructor(folder: string, mark: number, log: StoredLog) {
+    this.runs = log.runs;
+    const short = log.segments.findLast(({ number, bytes }) => bytes < segmentBytesOf(number));
+    this.firstFullSize = (short?.number ?? 0) + 1;
+    this.#folder = folder;
+    this.#encoder = new RecordEncoder(mark);
+    this.#segments = log.segments.map((segment) => this.#open(segment));
+    this.#hardState = log.hardState;
+    this.#discardedUpTo = log.discardedUpTo;
+    this.#end = log.end;
+    this.#position = log.position;
+    this.#supply = new SegmentSupply(folder, this.#current, log.unused);
+    this.#supply.recycle(log.obsolete);
+  }
+
+  get hardState(): HardState {
+    return this.#hardState;
+  }
+
+  /** The number of records since the log was created. */
+  get records(): number {
+    return this.#end.number;
+  }
+
+  /** The number of the segment in use. */
+  get lastSegment(): number {
+    return this.#current.number;
+  }
+
+  /**
+   * Returns the changes of the disk that append a write. The log already reflects the write. It is a
+   * single change, except where a segment is full. `onShortage` is called when the next segment has to
+   * wait for file descriptors.
+   */
+  async append(write: LogWrite, onShortage: () => void = () => {}): Promise<AppendChange[]> {
+    const record = this.#encoder.encode(this.#end, write);
+    const seals = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
+    const change = this.#change(record.bytes);
+    this.take(record);
+    return [...seals, change];
+  }
+
+  /** Where the next record goes. */
+  get end(): Pick<LogEnd, 'segmentPath' | 'segmentBytes' | 'position' | 'chainEnd'> {
+    const { file, bytes: segmentBytes } = this.#current;
+    return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
+  }
+
+  /** Cuts the log for a snapshot. Returns where it begins then; until that is durable, it may grow. */
+  cut({ base, keepsLog }: SnapshotInstall): LogStart {
+    if (keepsLog) {
+      this.runs.removeUpTo(base.index);
+    } else {
+      this.runs.clear();
+      this.#discardedUpTo = this.#end.number;
+    }
+    const number = this.runs.first?.segment ?? this.#current.number;
+    return {
+      segment: number,
+      previous: this.#segment(number).previous,
+      hardState: this.#hardState,
+      discardedUpTo: this.#discardedUpTo,
+    };
+  }
+
+  /** Gives up the segments before `start`, which must be durable. */
+  release({ segment: first }: LogStart): void {
+    if ((this.#segments[0]?.number ?? first) >= first) return;
+    const released = this.#segments.filter(({ number }) => number < first);
+    this.#segments = this.#segments.slice(released.length);
+    for (const { file } of released) file.close();
+    this.#supply.recycle(released);
+  }
+
+  /** Waits for the segments that are being prepared, and closes all files. */
+  async close(): Promise<void> {
+    await this.#supply.close();
+    for (const { file } of this.#segments) file.close();
+  }
+
+  /** Closes the files of all segments but the last, which were opened to read them. */
+  closeRead(): void {
+    for (const { file } of this.#segments.slice(0, -1)) file.close();
+  }
+
+  fileOf(number: number): SegmentFile {
+    return this.#segment(number).file;
+  }
+
+  #segment(number: number): OpenSegment {
+    const segment = this.#segments.find((each) => each.number === number);
+    return assertPresent(segment, 'a run is in an unknown segment');
+  }
+
+  get #current(): OpenSegment {
+    return assertPresent(this.#segments.at(-1), 'a log has no segment');
+  }
+
+  /** A record that is larger than a segment makes an empty one grow. */
+  #hasRoomFor({ length }: EncodedRecord): boolean {
+    return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
+  }
+
+  /** Goes on to the next segment. Returns the change that seals the full one. */
+  async #beginSegment(onShortage: () => void): Promise<AppendChange> {
+    const seal = this.#change(this.#encoder.encodeSeal(this.#end));
+    const size = await waitOutShortage(() => this.#supply.take(), onShortage);
+    this.#segments.push(this.#open({ ...size, previous: this.#end }));
+    this.#position = 0;
+    return { ...seal, isSeal: true };
+  }
+
+  #change(bytes: Uint8Array): AppendChange {
+    return { type: 'append', file: this.#current.file, position: this.#position, bytes };
+  }
+
+  /** Makes a record the end of the log. The caller writes it, or has written it. */
+  take(record: LogRecord): void {
+    assert(record.end.number === this.records + 1, 'a record does not continue the log');
+    const segment = this.#current;
+    for (const { firstIndex, lastIndex, offset, length, checksum } of record.runs) {
+      const position = this.#position + offset;
+      this.runs.add({ firstIndex, lastIndex, segment: segment.number, position, length, checksum });
+    }
+    this.#hardState = record.hardState ?? this.#hardState;
+    this.#end = record.end;
+    this.#position = alignRecord(this.#position + record.length);
+    if (this.#position > segment.bytes) {
+      this.#segments.splice(-1, 1, { ...segment, bytes: this.#position });
+    }
+    if (this.#position > segment.bytes / 2) this.#supply.prepare();
+  }
+
+  #open(segment: LogSegment): OpenSegment {
+    return { ...segment, file: new SegmentFile(this.#folder, segment.number) };
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * The content of an open database, as far as later writes depend on it: the meta record, and where
+ * the chunks of snapshots are. It turns each write of a snapshot into one batch at most; the log is in
+ * segment-log.ts.
+ */
+
+import { assert } from '../../../core/base/index.js';
+import type { LogBase, SnapshotInstall } from '../../../core/raft/index.js';
+import { ByteWriter } from '../../codec/index.js';
+import { type BatchOperation, metaKey } from '../leveldb/database.js';
+import {
+  emptySnapshot,
+  encodeMeta,
+  type MetaRecord,
+  type SnapshotMeta,
+} from '../leveldb/meta-record.js';
+import type { EncodedSnapshotPersist } from '../log/encoded-persist.js';
+import type { LogStart } from '../log/log-start.js';
+import type { VerifiedContent } from '../verify/verify-content.js';
+import { type SlotChanges, SnapshotSlots } from './snapshot-slots.js';
+
+/** Tracks the content of a database, and turns each write into its changes. */
+export class StoreContent {
+  readonly slots: SnapshotSlots;
+  readonly #writer = new ByteWriter();
+  #meta: MetaRecord;
+
+  constructor({ meta, chunks }: Pick<VerifiedContent, 'meta' | 'chunks'>) {
+    this.slots = new SnapshotSlots(meta.snapshot.slot, chunks);
+    this.#meta = meta;
+  }
+
+  get meta(): MetaRecord {
+    return this.#meta;
+  }
+
+  /** Returns the batch that gives a store without any write its first, empty snapshot. */
+  initialize(base: LogBase): BatchOperation[] {
+    assert(this.#meta.batches === 0, 'a store is initialized twice');
+    this.#meta = { ...this.#meta, snapshot: emptySnapshot(base), base };
+    return [this.#putMeta()];
+  }
+
+  /**
+   * Returns the changes that write chunks. The last chunk puts the snapshot into force, and cuts the
+   * log, which `cutLog` does. The content already reflects the write, so this object must not be used
+   * again when a change fails.
+   */
+  prepareChunks(
+    { chunks, install }: EncodedSnapshotPersist,
+    cutLog: (install: SnapshotInstall) => LogStart,
+  ): SlotChanges {
+    const changes: SlotChanges = { filed: [], operations: [] };
+    for (const chunk of chunks) this.slots.stage(chunk, changes);
+    if (!install && changes.operations.length === 0) return changes;
+    this.#meta = { ...this.#meta, batches: this.#meta.batches + 1 };
+    if (install) {
+      this.slots.install(changes);
+      const snapshot = this.#snapshotMeta(install.snapshot);
+      this.#meta = { ...this.#meta, snapshot, base: install.base, start: cutLog(install) };
+    }
+    changes.operations.push(this.#putMeta());
+    return changes;
+  }
+
+  #snapshotMeta(lastIncluded: LogBase): SnapshotMeta {
+    const { slot, installedChunks } = this.slots;
+    return {
+      lastIncluded,
+      slot,
+      chunkCount: installedChunks.length,
+      bytes: installedChunks.reduce((sum, chunk) => sum + chunk.bytes, 0),
+      checksum: installedChunks.at(-1)?.checksum ?? 0,
+    };
+  }
+
+  #putMeta(): BatchOperation {
+    return { type: 'put', key: metaKey, value: encodeMeta(this.#writer, this.#meta) };
+  }
+}

@@ -1,0 +1,217 @@
+/**
+ * The disk of one node, seen from inside its thread, which holds other disks too. It serves
+ * the lives of the node one after the other; disk-client.ts is the other end, and engines/cluster/threads/disk-handle.ts
+ * starts it.
+ */
+
+import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import {
+  assertPresent,
+  type ErrorData,
+  fromErrorData,
+  toErrorData,
+  unreachable,
+} from '../../../core/base/index.js';
+import type { DiskFault } from '../../../core/control/index.js';
+import { DataFolder, type DataOptions } from '../data-folder.js';
+import type { DiskStore } from '../disk-store.js';
+import { waitOutShortage } from '../files/descriptor-shortage.js';
+import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.js';
+import { LogLender, type LogLoan } from './log-loan.js';
+
+/**
+ * Keeps the data of one node open while lives of the node come and go, as a real disk outlives a
+ * process. All requests go through one queue, so a new life is served only after the writes of the
+ * last one. The queue stays short, because a life has one write and a few reads under way.
+ */
+export class DiskServer {
+  readonly #supervisor: MessagePort;
+  readonly #options: DataOptions;
+  readonly #lender = new LogLender();
+  #queue: Promise<void> = Promise.resolve();
+  #data: DataFolder | null = null;
+  #port: MessagePort | null = null;
+  #hasServed = false;
+  #fault: DiskFault = { type: 'ok' };
+  #failure: ErrorData | null = null;
+
+  constructor(supervisor: MessagePort, options: DataOptions) {
+    this.#supervisor = supervisor;
+    supervisor.on('message', (command: DiskCommand) => this.#handleCommand(command));
+    this.#options = options;
+    this.#enqueue(async () => {
+      // Whoever starts a node waits for it, and must hear immediately that the limit on open files is too low.
+      this.#use(await DataFolder.open(options));
+      this.#report({ type: 'opened' });
+    });
+  }
+
+  #use(data: DataFolder): void {
+    this.#data = data;
+    data.store.onShortage = () => this.#reportDelay();
+    data.store.setFault(this.#fault);
+  }
+
+  /**
+   * Checks the data as a new process would. Files may have been removed or replaced while the node was down, and what
+   * it wrote through their old descriptors would be lost.
+   */
+  async #reopen(): Promise<void> {
+    const data = this.#data;
+    if (!data || this.#failure) return;
+    this.#data = null;
+    await data.close({ keepsIdentity: true });
+    const open = () => DataFolder.open({ ...this.#options, isNew: false });
+    this.#use(await waitOutShortage(open, () => this.#reportDelay()));
+  }
+
+  #handleCommand(command: DiskCommand): void {
+    switch (command.type) {
+      case 'attach':
+        this.#attach(command.port);
+        break;
+      case 'fault':
+        this.#setFault(command.fault);
+        this.#report({ type: 'faultObeyed' });
+        break;
+      case 'close':
+        this.#close();
+        break;
+      default:
+        unreachable(command);
+    }
+  }
+
+  #attach(port: MessagePort): void {
+    this.#handleUnread();
+    if (this.#port) this.#endLife();
+    if (this.#hasServed) this.#enqueue(() => this.#reopen());
+    this.#hasServed = true;
+    this.#port = port;
+    port.on('message', (request: DiskRequest) => {
+      // A request that a dead life posted may arrive only now. It is lost, like any late message.
+      if (port === this.#port) this.#handleRequest(port, request);
+    });
+    port.on('close', () => {
+      if (port === this.#port) this.#endLife();
+    });
+  }
+
+  /** The supervisor's commands have a port of their own, and can overtake the last requests of a life. */
+  #handleUnread(): void {
+    for (let port = this.#port; port; port = this.#port) {
+      const unread = receiveMessageOnPort(port);
+      if (!unread) return;
+      this.#handleRequest(port, unread.message);
+    }
+  }
+
+  #detach(): void {
+    this.#port?.close();
+    this.#port = null;
+    this.#lender.endLoan();
+  }
+
+  /** Handles a kill: a lying disk loses the writes that it has confirmed but not synced. */
+  #endLife(): void {
+    this.#detach();
+    this.#enqueue(async () => this.#data?.store.discardUnsynced());
+  }
+
+  #setFault(fault: DiskFault): void {
+    this.#fault = fault;
+    this.#lender.endLoan();
+    this.#data?.store.setFault(fault);
+    if (fault.type !== 'lying') this.#enqueue(async () => this.#data?.store.flush());
+  }
+
+  #handleRequest(port: MessagePort, request: DiskRequest): void {
+    switch (request.type) {
+      case 'load':
+        this.#serve((store) => {
+          const part = store.readLog(request.from);
+          reply(port, { type: 'loaded', part, loan: this.#lend(port, store) }, [part.runs.buffer]);
+        });
+        break;
+      case 'persist':
+        this.#serve(async (store) => {
+          await store.persistEncoded(request);
+          reply(port, { type: 'persisted', loan: this.#lend(port, store) });
+        });
+        break;
+      case 'appended':
+        this.#serve((store) => store.takeAppended(request.records));
+        break;
+      case 'readChunk':
+        this.#serve((store) => {
+          const { chunkId } = request;
+          const chunk = store.readChunk(chunkId.snapshotIndex, chunkId.number);
+          reply(port, { type: 'chunk', chunkId, chunk }, chunk ? [chunk.bytes.buffer] : []);
+        });
+        break;
+      case 'detach':
+        this.#detach();
+        break;
+      default:
+        unreachable(request);
+    }
+  }
+
+  /** A life that has ended gets no loan. */
+  #lend(port: MessagePort, store: DiskStore): LogLoan | null {
+    return port === this.#port ? this.#lender.lend(store.logEnd) : null;
+  }
+
+  #serve(task: (store: DiskStore) => unknown): void {
+    this.#enqueue(async () => {
+      await task(this.#store);
+    });
+  }
+
+  /** @throws {LetoError} the error with which the disk has failed */
+  get #store(): DiskStore {
+    if (this.#failure) throw fromErrorData(this.#failure);
+    return assertPresent(this.#data, 'a request to a closed disk').store;
+  }
+
+  #close(): void {
+    this.#handleUnread();
+    this.#detach();
+    this.#setFault({ type: 'ok' });
+    this.#enqueue(async () => {
+      const data = this.#data;
+      this.#data = null;
+      await data?.close();
+    });
+    this.#enqueue(async () => {
+      this.#detach();
+      this.#report({ type: 'closed' });
+      this.#supervisor.close();
+    });
+  }
+
+  #enqueue(task: () => Promise<void>): void {
+    this.#queue = this.#queue.then(task).catch((error: unknown) => this.#fail(error));
+  }
+
+  #fail(error: unknown): void {
+    this.#lender.endLoan();
+    if (!this.#failure) {
+      this.#failure = toErrorData(error);
+      this.#report({ type: 'failed', error: this.#failure });
+    }
+    if (this.#port) reply(this.#port, { type: 'failed', error: this.#failure });
+  }
+
+  #reportDelay(): void {
+    if (this.#port) reply(this.#port, { type: 'delayed' });
+  }
+
+  #report(report: DiskReport): void {
+    this.#supervisor.postMessage(report);
+  }
+}
+
+function reply(port: MessagePort, message: DiskReply, transfer?: ArrayBuffer[]): void {
+  port.postMessage(message, transfer);
+}

@@ -1,0 +1,120 @@
+/**
+ * Gives the data folder of a node that is not running to a reader, after the checks of a starting node
+ * (data-folder.ts), and changes no byte of it. Its readers are verify-folder.ts and visit-state.ts.
+ */
+
+import { mkdtemp } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { LetoError } from '../../../core/base/index.js';
+import type { Entry } from '../../../core/raft/index.js';
+import { deleteAtExit, deleteFolder, keepAtExit } from '../../platform/index.js';
+import { toDataError } from '../data-errors.js';
+import { databaseMissing, identityMissing, locationOf } from '../data-folder.js';
+import { exists } from '../files/exists.js';
+import { type Identity, identityPath, readIdentity } from '../identity.js';
+import { type DatabaseRecord, databaseName, metaKey } from '../leveldb/database.js';
+import { claimData, lockDatabase } from '../leveldb/database-lock.js';
+import type { MetaRecord } from '../leveldb/meta-record.js';
+import { convertLog } from '../leveldb/upgrade.js';
+import { decodeRuns } from '../log/encoded-run.js';
+import type { StoredLog } from '../log/read-segments.js';
+import type { Run } from '../log/run-list.js';
+import { SegmentFile, segmentsName } from '../log/segment-file.js';
+import { inspectStore } from './inspect-store.js';
+import { verifyContent } from './verify-content.js';
+
+/** The content of a sound data folder. */
+export interface StoredFolder {
+  readonly identity: Identity;
+  readonly meta: MetaRecord;
+  readonly log: StoredLog;
+  /** The records of the database, in the order of their keys. */
+  readonly records: readonly DatabaseRecord[];
+  /** The folder with the files of snapshots. */
+  readonly location: string;
+  /** The folder with the segments of the log. */
+  readonly segments: string;
+}
+
+/**
+ * Calls `read` with the content of `folder`, and resolves with what it returns. The files are read where they are.
+ * Only the log of format version 1 is converted first, into the system's temporary folder.
+ *
+ * No node can start in the folder meanwhile, because its locks are held.
+ * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the
+ * folder holds no data
+ */
+export async function readFolder<T>(
+  folder: string,
+  read: (stored: StoredFolder) => Promise<T>,
+): Promise<T> {
+  const location = join(folder, databaseName);
+  if (!exists(location) && !exists(identityPath(folder))) throw noData(folder);
+  const claim = await claimData(folder);
+  try {
+    const lock = await lockDatabase(location);
+    return await wrapReadErrors(location, () => readLocked(folder, read)).finally(() =>
+      lock.release(),
+    );
+  } finally {
+    await claim.release();
+  }
+}
+
+/** Yields the entries of each run, without those that later runs have replaced. */
+export function* entriesOfRuns(folder: string, runs: Iterable<Run>): Generator<Entry[]> {
+  let file = null as SegmentFile | null;
+  try {
+    for (const { segment, position, length, lastIndex } of runs) {
+      if (file?.number !== segment) {
+        file?.close();
+        file = new SegmentFile(folder, segment, 'r');
+      }
+      const bytes = new Uint8Array(length);
+      file.read(bytes, position);
+      yield decodeRuns(bytes).filter(({ index }) => index <= lastIndex);
+    }
+  } finally {
+    file?.close();
+  }
+}
+
+async function wrapReadErrors<T>(location: string, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    throw toDataError(location, error);
+  }
+}
+
+async function readLocked<T>(
+  folder: string,
+  read: (stored: StoredFolder) => Promise<T>,
+): Promise<T> {
+  const identity = await readIdentity(folder);
+  if (!identity) throw identityMissing(folder);
+  const location = locationOf(folder, identity);
+  if (!exists(location)) throw databaseMissing(folder);
+  const { database, old, content } = await inspectStore(location, identity);
+  const stored = { identity, location, records: database.records };
+  if (content) return read({ ...stored, ...content, segments: join(location, segmentsName) });
+  const scratchFolder = await mkdtemp(join(tmpdir(), 'leto-verify-'));
+  deleteAtExit(scratchFolder);
+  try {
+    const records = [[metaKey, await convertLog(old, scratchFolder)] as const, ...old.chunks];
+    const converted = await verifyContent(scratchFolder, { ...database, records }, identity);
+    const segments = join(scratchFolder, segmentsName);
+    return await read({ ...stored, ...converted, records, segments });
+  } finally {
+    await deleteFolder(scratchFolder);
+    keepAtExit(scratchFolder);
+  }
+}
+
+function noData(folder: string): LetoError {
+  return new LetoError(
+    'LETO_NODE_STATE',
+    `there is no data in ${folder}; pass the -raftdir of a node`,
+  );
+}

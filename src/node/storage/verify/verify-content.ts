@@ -1,0 +1,107 @@
+/**
+ * Checks the records of a database and the files beside it against its meta record, and against what is known to have
+ * been synced. The files of the database itself are read by database-files.ts.
+ */
+
+import { join } from 'node:path';
+import { successor } from '../../../core/raft/index.js';
+import { damaged } from '../../codec/index.js';
+import { dataForeign } from '../data-errors.js';
+import { type DatabaseRecord, metaKey } from '../leveldb/database.js';
+import type { StoredDatabase } from '../leveldb/database-files.js';
+import { decodeMeta, type MetaRecord } from '../leveldb/meta-record.js';
+import { storeMarkOf } from '../log/log-record.js';
+import { readSegments, type StoredLog } from '../log/read-segments.js';
+import { segmentsName } from '../log/segment-file.js';
+import { readSynced } from '../log/synced-mark.js';
+import type { StoredChunk } from '../snapshots/snapshot-slots.js';
+import { verifySnapshot } from './verify-snapshot.js';
+
+/** The content of sound data, without the bytes of its log and its snapshot. */
+export interface VerifiedContent {
+  readonly meta: MetaRecord;
+  readonly log: StoredLog;
+  /** The chunks of the current snapshot. */
+  readonly chunks: readonly StoredChunk[];
+  /** The keys of the chunks of a snapshot that was not written to its end. */
+  readonly leftovers: readonly Uint8Array[];
+}
+
+/** What the identity of a node says of its store. */
+export interface Expected {
+  readonly storeId: string | null;
+  readonly writes: number;
+  readonly batches: number;
+}
+
+export const nothingExpected: Expected = { storeId: null, writes: 0, batches: 0 };
+
+export type DatabaseContent = Pick<StoredDatabase, 'records' | 'logNames'>;
+
+/**
+ * Checks the records of the database, and reads the other files of `location`.
+ * @throws {LetoError} LETO_DATA_DAMAGED; LETO_DATA_FOREIGN for an unknown format version, or another store
+ */
+export async function verifyContent(
+  location: string,
+  database: DatabaseContent,
+  expected: Expected,
+): Promise<VerifiedContent> {
+  const meta = decodeMeta(location, metaRecordIn(database));
+  checkStoreId(location, meta.storeId, expected);
+  const mark = storeMarkOf(meta.storeId);
+  const synced = await readSynced(location, mark);
+  // This comes first: an older meta record would make sound files look damaged.
+  const batches = Math.max(synced.batches, expected.batches);
+  if (meta.batches < batches) {
+    throw damaged(
+      `its database holds only ${meta.batches} of its ${batches} batches: ` +
+        `${database.logNames} has lost writes, or a later .log file is missing`,
+    );
+  }
+  const chunkRecords = database.records.filter((record) => !isMeta(record));
+  const snapshot = await verifySnapshot(location, meta.snapshot, chunkRecords);
+  const log = await readSegments(join(location, segmentsName), mark, meta.start, {
+    ...synced,
+    records: Math.max(synced.records, expected.writes),
+  });
+  fitLog(log, meta);
+  return { meta, log, ...snapshot };
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED */
+export function metaRecordIn({ records, logNames }: DatabaseContent): Uint8Array {
+  const [, record] = records.find(isMeta) ?? [];
+  if (!record) throw damaged(`its meta record is missing: ${logNames} has lost writes`);
+  return record;
+}
+
+function isMeta([key]: DatabaseRecord): boolean {
+  return Buffer.compare(key, metaKey) === 0;
+}
+
+/** @throws {LetoError} LETO_DATA_FOREIGN */
+export function checkStoreId(location: string, found: string, { storeId }: Expected): void {
+  if (storeId !== null && found !== storeId)
+    throw dataForeign(location, 'is the database of another node');
+}
+
+/**
+ * Removes the entries up to the base from the log, and checks that the rest fits the base and the
+ * snapshot.
+ * @throws {LetoError} LETO_DATA_DAMAGED
+ */
+function fitLog({ runs, hardState }: StoredLog, { base, snapshot }: MetaRecord): void {
+  const { index, term } = snapshot.lastIncluded;
+  runs.removeUpTo(base.index);
+  const firstIndex = runs.first?.firstIndex ?? successor(base.index);
+  if (firstIndex > successor(base.index)) {
+    throw damaged(`its log has a gap after index ${base.index}`);
+  }
+  if ((runs.lastIndex ?? base.index) < index) {
+    throw damaged(`its log ends before its snapshot at index ${index}`);
+  }
+  if (term > hardState.currentTerm) {
+    throw damaged(`its snapshot has term ${term}, which is later than currentTerm`);
+  }
+}

@@ -1,0 +1,65 @@
+/** The offline check of a data folder, for `leto -verify`. read-folder.ts makes the checks. */
+
+import {
+  beforeLog,
+  type Configuration,
+  decodeConfiguration,
+  type HardState,
+  type LogBase,
+  type LogIndex,
+} from '../../../core/raft/index.js';
+import type { Identity } from '../identity.js';
+import type { SnapshotMeta } from '../leveldb/meta-record.js';
+import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
+import { type StateVisitor, visitStored } from './visit-state.js';
+
+/** What a sound data folder holds. */
+interface DataFolderReport {
+  readonly identity: Identity;
+  readonly hardState: HardState;
+  readonly snapshot: SnapshotMeta;
+  readonly base: LogBase;
+  readonly lastIndex: LogIndex;
+  /** The number of records since the log was created. */
+  readonly writes: number;
+  /** The number of runs of the log. */
+  readonly runCount: number;
+  /** The latest configuration in the log, or that of the snapshot. */
+  readonly configuration: Configuration;
+}
+
+/**
+ * Checks the data in `folder`, and changes no byte of it. `visitor` may check what the snapshot and the entries
+ * mean.
+ * @throws {LetoError} as `readFolder` does
+ */
+export function verifyFolder(folder: string, visitor?: StateVisitor): Promise<DataFolderReport> {
+  return readFolder(folder, async (stored) => {
+    if (visitor) await visitStored(stored, visitor);
+    const { identity, meta, log } = stored;
+    const { snapshot, base } = meta;
+    return {
+      identity,
+      hardState: log.hardState,
+      snapshot,
+      base,
+      lastIndex: log.runs.lastIndex ?? base.index,
+      writes: log.end.number,
+      runCount: log.runs.count,
+      configuration: latestConfiguration(stored),
+    };
+  });
+}
+
+/** A server uses the latest configuration in its log, whether it is committed or not (4.1). */
+function latestConfiguration({ segments, log, meta }: StoredFolder): Configuration {
+  const { index: snapshotIndex, configuration } = meta.snapshot.lastIncluded;
+  const runs = [...log.runs.runsFrom(beforeLog)].reverse();
+  for (const entries of entriesOfRuns(segments, runs)) {
+    const last = entries.findLast(
+      ({ kind, index }) => kind === 'configuration' && index > snapshotIndex,
+    );
+    if (last) return decodeConfiguration(last.data);
+  }
+  return configuration;
+}

@@ -1,0 +1,99 @@
+/**
+ * Reads the replicated state from the data folder of a node that is down, for a backup or a check: the snapshot,
+ * and the log after it. What they mean is up to the visitor.
+ */
+
+import { type ByteString, LetoError } from '../../../core/base/index.js';
+import { beforeLog, type Entry, type LogIndex, type Term } from '../../../core/raft/index.js';
+import { toByteString } from '../../codec/index.js';
+import { chunkKey } from '../leveldb/database.js';
+import { readChunkFile } from '../snapshots/chunk-files.js';
+import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
+
+export interface StateVisitor {
+  /** Takes the next chunk of the snapshot. */
+  takeChunk(data: ByteString, isLast: boolean): void;
+  /** Takes the next entry after the snapshot. */
+  takeEntry(entry: Entry): void;
+}
+
+/** The end of the log. */
+interface LogEnd {
+  readonly index: LogIndex;
+  readonly term: Term;
+}
+
+/**
+ * Passes all chunks and then all entries to the visitor, and changes no byte of the folder. The last
+ * entries may not be committed, since no single node knows that. With `beforeIndex`, that entry and all later
+ * ones are left out.
+ * @throws {LetoError} as `readFolder` does, and LETO_BAD_OPTION when the folder lacks the state before that index
+ */
+export function visitState(
+  folder: string,
+  visitor: StateVisitor,
+  beforeIndex?: number,
+): Promise<LogEnd> {
+  return readFolder(folder, (stored) => {
+    if (beforeIndex !== undefined) checkBeforeIndex(folder, stored, beforeIndex);
+    return visitStored(stored, visitor, beforeIndex);
+  });
+}
+
+function checkBeforeIndex(folder: string, { meta, log }: StoredFolder, beforeIndex: number): void {
+  const snapshotIndex = meta.snapshot.lastIncluded.index;
+  const lastIndex = log.runs.lastIndex ?? snapshotIndex;
+  // A backup holds at least the first entry.
+  const indexMin = Math.max(snapshotIndex, 1) + 1;
+  if (beforeIndex >= indexMin && beforeIndex <= lastIndex + 1) return;
+  const reason =
+    beforeIndex > lastIndex
+      ? `its log ends at index ${lastIndex}`
+      : beforeIndex <= snapshotIndex
+        ? `its snapshot covers all entries up to index ${snapshotIndex}`
+        : 'that is its first entry';
+  const advice = lastIndex === 0 ? '' : `an index from ${indexMin} to ${lastIndex + 1}, or `;
+  throw new LetoError(
+    'LETO_BAD_OPTION',
+    `${folder} has no state before index ${beforeIndex}: ${reason}; choose ${advice}another node`,
+  );
+}
+
+/** Visits a folder that is being read already. */
+export async function visitStored(
+  stored: StoredFolder,
+  visitor: StateVisitor,
+  beforeIndex = Number.POSITIVE_INFINITY,
+): Promise<LogEnd> {
+  await visitSnapshot(stored, visitor);
+  return visitLog(stored, visitor, beforeIndex);
+}
+
+async function visitSnapshot({ meta, records, location }: StoredFolder, visitor: StateVisitor) {
+  const { slot, chunkCount } = meta.snapshot;
+  let number = 0;
+  const visit = (chunk: Uint8Array) => {
+    number += 1;
+    visitor.takeChunk(toByteString(chunk), number === chunkCount);
+  };
+  for (const [key, chunk] of records)
+    if (Buffer.compare(key, chunkKey({ slot, number })) === 0) visit(chunk);
+  for await (const { bytes } of readChunkFile(location, slot, chunkCount - number)) visit(bytes);
+}
+
+function visitLog(
+  { meta, log, segments }: StoredFolder,
+  visitor: StateVisitor,
+  beforeIndex: number,
+): LogEnd {
+  let { index, term }: LogEnd = meta.snapshot.lastIncluded;
+  for (const entries of entriesOfRuns(segments, log.runs.runsFrom(beforeLog))) {
+    for (const entry of entries) {
+      if (entry.index <= index) continue;
+      if (entry.index >= beforeIndex) return { index, term };
+      visitor.takeEntry(entry);
+      ({ index, term } = entry);
+    }
+  }
+  return { index, term };
+}

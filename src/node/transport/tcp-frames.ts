@@ -1,0 +1,72 @@
+/**
+ * Frames on a TCP connection: a payload after its length and checksum. What the payload means is
+ * up to tcp-hello.ts, tcp-answers.ts and wire.ts.
+ */
+
+import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/base/index.js';
+
+/** A header is the length and the CRC-32C of the payload, four bytes each, little-endian. */
+const headerBytes = 8;
+
+/**
+ * The largest payload. It has room for two messages, one of them with the largest entry, of which
+ * up to 2 MiB are the lengths of the arguments of its command.
+ */
+export const frameBytesMax = commandBytesMax + 4 * 1024 * 1024;
+
+/** Returns a payload after its header, so that one write sends both. */
+export function encodeFrame(payload: ByteString | Uint8Array): Buffer {
+  const frame = Buffer.allocUnsafe(headerBytes + payload.length);
+  if (typeof payload === 'string') frame.write(payload, headerBytes, 'latin1');
+  else frame.set(payload, headerBytes);
+  frame.writeUInt32LE(payload.length, 0);
+  frame.writeUInt32LE(crc32c(frame, headerBytes), 4);
+  return frame;
+}
+
+/** Assembles frames from the chunks that a socket receives. */
+export class FrameDecoder {
+  #chunks: Buffer[] = [];
+  #bytes = 0;
+  #neededBytes = headerBytes;
+
+  /** `payloadBytesMax` may be changed at any time, and is small until the peer is admitted. */
+  constructor(public payloadBytesMax: number) {}
+
+  /**
+   * Yields the payloads that are complete now. After one, the caller may raise `payloadBytesMax`
+   * for those that follow. Each is valid until the next call.
+   * @throws {LetoError} LETO_DATA_DAMAGED for a frame that is too long or fails its checksum
+   */
+  *decode(chunk: Buffer): Generator<Buffer> {
+    this.#chunks.push(chunk);
+    this.#bytes += chunk.length;
+    if (this.#bytes < this.#neededBytes) return;
+    const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#bytes);
+    let at = 0;
+    for (; ; at += this.#neededBytes) {
+      this.#neededBytes = this.#needed(bytes, at);
+      if (at + this.#neededBytes > bytes.length) break;
+      yield checkedPayload(bytes, at, at + this.#neededBytes);
+    }
+    this.#bytes = bytes.length - at;
+    this.#chunks = this.#bytes === 0 ? [] : [bytes.subarray(at)];
+  }
+
+  #needed(bytes: Buffer, at: number): number {
+    if (at + headerBytes > bytes.length) return headerBytes;
+    const payloadBytes = bytes.readUInt32LE(at);
+    if (payloadBytes > this.payloadBytesMax) throw damagedFrame('is too long');
+    return headerBytes + payloadBytes;
+  }
+}
+
+function checkedPayload(bytes: Buffer, from: number, to: number): Buffer {
+  const payload = bytes.subarray(from + headerBytes, to);
+  if (crc32c(payload) !== bytes.readUInt32LE(from + 4)) throw damagedFrame('fails its checksum');
+  return payload;
+}
+
+function damagedFrame(what: string): LetoError {
+  return new LetoError('LETO_DATA_DAMAGED', `a frame from a peer ${what}`);
+}

@@ -1,0 +1,140 @@
+/**
+ * The hello, which is the first frame on a TCP connection and comes from the dialling node. It
+ * names the version, the cluster and both nodes. The proofs that follow are in tcp-proof.ts.
+ *
+ * For rolling upgrades, a node speaks the protocol of the previous release too. Its hello opens with that older
+ * version, and what newer versions add comes at the end, which an older node does not read. A peer is accepted when
+ * both nodes have a version in common.
+ */
+
+import { LetoError } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import { type NodeId, nodeId } from '../../core/raft/index.js';
+import { ByteReader, ByteWriter, damaged } from '../codec/index.js';
+import { Refusal } from './tcp-answers.js';
+import { nonceBytes } from './tcp-proof.js';
+
+/**
+ * The addresses of a node: `raft` for its peers, `resp` and `http` for clients that its peers
+ * redirect to it. An address is null when the node serves no such port.
+ */
+export interface AdvertisedAddresses {
+  readonly raft: Address;
+  readonly resp: Address | null;
+  readonly http: Address | null;
+}
+
+/** The claim of a node about its history, which the first start of a member relies on. */
+export interface HistoryClaim {
+  /** True while the node has neither a term nor a log. */
+  readonly isBlank: boolean;
+  /** True while the node waits to hear whether the receiver of the hello is blank. */
+  readonly isAwaitingClaim: boolean;
+}
+
+/** The content of a hello, without the nonce. */
+export interface Hello extends HistoryClaim {
+  readonly clusterId: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The addresses of the sender; null when a supervisor distributes them. */
+  readonly advertisedAddresses: AdvertisedAddresses | null;
+  /** The latest rule set of the state machine that the sender supports. */
+  readonly ruleSetMax: number;
+}
+
+/** A hello as it was received. */
+export interface ReceivedHello extends Hello {
+  /** True when the hello has a nonce: the dialling node has a secret, and proofs must follow. */
+  readonly wantsProof: boolean;
+}
+
+const magic = 'leto-raft';
+/** The versions of the protocol that this node speaks: see docs/reference/formats.md. */
+const versionMin = 6;
+const versionMax = 7;
+const portMax = 65_535;
+export const helloBytesMax = 1024;
+/** Hosts are passed on to clients in RESP lines and HTTP headers, so they must not break those. */
+const hostPattern = /^[A-Za-z0-9._:-]+$/;
+
+/** Encodes a hello. The nonce must be fresh for each connection, and null without a secret. */
+export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<ArrayBuffer> {
+  const { clusterId, from, to, advertisedAddresses, isBlank, isAwaitingClaim } = hello;
+  const writer = new ByteWriter();
+  writer.bytes(magic);
+  writer.varint(versionMin);
+  for (const text of [clusterId, from, to]) writer.bytes(text);
+  writer.bytes(nonce?.toString('latin1') ?? '');
+  const { raft = null, resp = null, http = null } = advertisedAddresses ?? {};
+  for (const address of [raft, resp, http]) writeAddress(writer, address);
+  for (const flag of [isBlank, isAwaitingClaim]) writer.varint(Number(flag));
+  writer.varint(versionMax);
+  writer.varint(hello.ruleSetMax);
+  return writer.take();
+}
+
+/** Port 0 stands for no address. */
+function writeAddress(writer: ByteWriter, address: Address | null): void {
+  writer.varint(address?.port ?? 0);
+  if (address) writer.bytes(address.host);
+}
+
+/**
+ * Decodes and checks the hello that node `self` of cluster `clusterId` has received.
+ * @throws {Refusal} for a Raft node that may be told why it is refused
+ * @throws {LetoError} LETO_DATA_FOREIGN or LETO_DATA_DAMAGED for anything else
+ */
+export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId): ReceivedHello {
+  const reader = new ByteReader(frame);
+  if (reader.bytes() !== magic) {
+    throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
+  }
+  const peerVersion = reader.varint();
+  // A hello that opens with a version before 6 has no range: its sender speaks that version alone.
+  if (peerVersion < versionMin || peerVersion > versionMax) {
+    const spoken = `${versionMin} to ${versionMax}`;
+    throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
+  }
+  const hello = {
+    clusterId: reader.bytes(),
+    from: nodeId(reader.bytes()),
+    to: nodeId(reader.bytes()),
+    wantsProof: readNonce(reader),
+    advertisedAddresses: readAdvertisedAddresses(reader),
+    isBlank: reader.varint() === 1,
+    isAwaitingClaim: reader.varint() === 1,
+    ruleSetMax: readRuleSetMax(reader),
+  };
+  if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
+  if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
+  return hello;
+}
+
+/** A hello of version 6 ends before it, and such a node supports only the first rule set. */
+function readRuleSetMax(reader: ByteReader): number {
+  if (reader.isAtEnd) return 1;
+  // The sender's latest version. Nothing depends on it: the one message that version 7 adds came with rule set 2.
+  reader.varint();
+  return reader.varint();
+}
+
+function readNonce(reader: ByteReader): boolean {
+  const { length } = reader.bytes();
+  if (length === 0 || length === nonceBytes) return length > 0;
+  throw damaged('the nonce in a hello has the wrong length');
+}
+
+function readAdvertisedAddresses(reader: ByteReader): AdvertisedAddresses | null {
+  const raft = readAddress(reader);
+  const [resp, http] = [readAddress(reader), readAddress(reader)];
+  return raft && { raft, resp, http };
+}
+
+function readAddress(reader: ByteReader): Address | null {
+  const port = reader.varint();
+  if (port === 0) return null;
+  const address = { host: reader.bytes(), port };
+  if (hostPattern.test(address.host) && port <= portMax) return address;
+  throw damaged('an address in a hello is invalid');
+}

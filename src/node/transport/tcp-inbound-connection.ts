@@ -1,0 +1,142 @@
+/**
+ * The accepting end of one TCP connection, from the handshake to the last message. The dialling
+ * end is tcp-outbound-connection.ts.
+ */
+
+import type { Socket } from 'node:net';
+import { LetoError } from '../../core/base/index.js';
+import type { NodeId } from '../../core/raft/index.js';
+import { ByteReader } from '../codec/index.js';
+import type { PeerMessage } from './peer-message.js';
+import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.js';
+import { encodeFrame, FrameDecoder, frameBytesMax } from './tcp-frames.js';
+import { decodeHello, helloBytesMax, type ReceivedHello } from './tcp-hello.js';
+import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
+import type { Protection } from './tls.js';
+import { readMessages } from './wire.js';
+
+/** The time between pulses, without which the peer would not notice that a connection is dead. */
+const pulseIntervalMs = 1000;
+
+/** The node that accepts the connection. */
+interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
+  readonly id: NodeId;
+  readonly clusterId: string;
+  /** Returns the rule set by which the node applies its log. */
+  currentRuleSet(): number;
+}
+
+interface InboundHandlers {
+  /** Called when the peer has sent a valid hello and, with a secret, proved that it knows it. */
+  onAdmitted(hello: ReceivedHello): void;
+  onMessage(message: PeerMessage): void;
+}
+
+/**
+ * Handles one connection. The peer sends its hello first. With a secret, this end answers with a
+ * nonce, the peer sends its proof, and this end sends its own proof last, so that an unknown peer
+ * gets no proof to try secrets on. After that, the peer sends messages.
+ */
+export class TcpInboundConnection {
+  readonly #socket: Socket;
+  readonly #local: LocalIdentity;
+  readonly #handlers: InboundHandlers;
+  readonly #decoder = new FrameDecoder(helloBytesMax);
+  readonly #onData = (chunk: Buffer) => this.#decode(chunk);
+  /** The messages of the chunk that is being decoded. */
+  #messages: PeerMessage[] = [];
+  #handleFrame: (frame: Buffer) => void = (frame) => this.#handleHello(frame);
+
+  constructor(socket: Socket, local: LocalIdentity, handlers: InboundHandlers) {
+    this.#socket = socket;
+    this.#local = local;
+    this.#handlers = handlers;
+    socket.on('error', () => {});
+    socket.on('data', this.#onData);
+  }
+
+  #decode(chunk: Buffer): void {
+    try {
+      for (const frame of this.#decoder.decode(chunk)) this.#handleFrame(frame);
+    } catch (error) {
+      if (error instanceof Refusal) this.#refuse(error);
+      else if (error instanceof LetoError && isPeerFault(error)) this.#socket.destroy();
+      else throw error;
+    }
+    const messages = this.#messages;
+    this.#messages = [];
+    // They are handled outside the `try`, since an error of this node is no fault of the peer.
+    for (const message of messages) this.#handlers.onMessage(message);
+  }
+
+  #handleHello(frame: Buffer): void {
+    const { clusterId, id, secret, secretAlias } = this.#local;
+    const hello = decodeHello(frame, clusterId, id);
+    this.#checkRuleSet(hello);
+    if (secret === null) {
+      if (hello.wantsProof) throw new Refusal('secretUnexpected', 'a node that requires a secret');
+      this.#admit(hello, null);
+      return;
+    }
+    if (!hello.wantsProof) throw new Refusal('secretMissing', 'a node without the secret');
+    const transcript = { hello: Uint8Array.from(frame), nonce: makeNonce() };
+    this.#sendAnswer({ type: 'nonce', bytes: transcript.nonce });
+    const secrets = secretAlias ? [secret, secretAlias] : [secret];
+    this.#handleFrame = (proof) => this.#handleProof(proof, secrets, hello, transcript);
+  }
+
+  #handleProof(
+    proof: Buffer,
+    secrets: string[],
+    hello: ReceivedHello,
+    transcript: Transcript,
+  ): void {
+    const secret = secrets.find((own) => isSameDigest(proof, makeProof(own, 'caller', transcript)));
+    if (secret === undefined) throw new Refusal('secretMismatch', 'a node with another secret');
+    this.#sendAnswer({ type: 'proof', bytes: makeProof(secret, 'called', transcript) });
+    this.#admit(hello, new FrameSeal(secret, transcript));
+  }
+
+  #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
+    this.#decoder.payloadBytesMax = frameBytesMax;
+    this.#handleFrame = (frame) => {
+      // New rules may have started since the hello, while the peer was no member.
+      this.#checkRuleSet(hello);
+      const reader = new ByteReader(seal?.open(frame) ?? frame);
+      for (const message of readMessages(reader, hello.from, this.#local.id))
+        this.#messages.push(message);
+    };
+    this.#sendAnswer({ type: 'pulse' });
+    const pulse = setInterval(() => this.#pulse(), pulseIntervalMs);
+    this.#socket.once('close', () => clearInterval(pulse));
+    this.#handlers.onAdmitted(hello);
+  }
+
+  /** A node without the current rules could store the log, and so become a voter, but would stop when it applies it. */
+  #checkRuleSet({ ruleSetMax }: ReceivedHello): void {
+    const ruleSet = this.#local.currentRuleSet();
+    if (ruleSetMax < ruleSet) throw new Refusal('version', `a node without rule set ${ruleSet}`);
+  }
+
+  /** Pulses must not pile up for a peer that does not read. */
+  #pulse(): void {
+    if (this.#socket.writable && this.#socket.writableLength === 0)
+      this.#sendAnswer({ type: 'pulse' });
+  }
+
+  #sendAnswer(answer: HelloAnswer): void {
+    this.#socket.write(encodeFrame(encodeHelloAnswer(answer)));
+  }
+
+  /** Sends the reason and reads no more. If the peer stays, `PendingHandshakes` ends the socket. */
+  #refuse({ reason }: Refusal): void {
+    this.#socket.off('data', this.#onData);
+    this.#socket.resume();
+    this.#sendAnswer({ type: 'refusal', reason });
+    this.#socket.end();
+  }
+}
+
+function isPeerFault({ code }: LetoError): boolean {
+  return code === 'LETO_DATA_DAMAGED' || code === 'LETO_DATA_FOREIGN';
+}

@@ -1,0 +1,200 @@
+/**
+ * The transport between nodes in separate processes. A node dials each peer to send, and receives
+ * on the connections that peers make to its Raft port. For nodes in one process see
+ * port-transport.ts.
+ */
+
+import { once } from 'node:events';
+import type { Server, Socket } from 'node:net';
+import type { Address } from '../../core/control/index.js';
+import type { NodeId } from '../../core/raft/index.js';
+import { ByteWriter } from '../codec/index.js';
+import { withLeanReads } from './lean-reads.js';
+import { listen } from './listen.js';
+import type { PeerMessage } from './peer-message.js';
+import type { AdvertisedAddresses, Hello, HistoryClaim, ReceivedHello } from './tcp-hello.js';
+import { TcpInboundConnection } from './tcp-inbound-connection.js';
+import { TcpLink } from './tcp-link.js';
+import { PendingHandshakes } from './tcp-pending-handshakes.js';
+import { createServer, type Protection, renewCertificates } from './tls.js';
+import type { Transport, TransportHandlers } from './transport.js';
+import { encodeFrames } from './wire.js';
+
+export interface TcpTransportOptions {
+  readonly id: NodeId;
+  readonly clusterId: string;
+  readonly host: string;
+  /** The port, or 0 for any free port. */
+  readonly port: number;
+  /** The command-line option for the port, which an error suggests to change. */
+  readonly flag: string;
+  /** The addresses that the node tells its peers; null when a supervisor distributes them. */
+  readonly advertisedAddresses: AdvertisedAddresses | null;
+  readonly protection: Protection;
+  /** Called for each hello, that is, each time the node dials `peer`. */
+  historyClaim(peer: NodeId): HistoryClaim;
+  /** The latest rule set that this node supports, which it announces. */
+  readonly ruleSetMax: number;
+  /** Returns the rule set by which it applies its log. A peer that does not support it is refused. */
+  currentRuleSet(): number;
+}
+
+export interface TcpHandlers extends TransportHandlers {
+  /** Called when a peer that advertises its addresses has connected to this node. */
+  onPeerConnected?(
+    peer: NodeId,
+    addresses: AdvertisedAddresses,
+    claim: HistoryClaim,
+    ruleSetMax: number,
+  ): void;
+  /** Called when the connection of such a peer to this node has ended. */
+  onPeerDisconnected?(peer: NodeId): void;
+  /** Called with the sentence "cannot connect to <peer>: <reason>". */
+  onPeerUnreachable?(reason: string): void;
+}
+
+/** TCP probes a connection that is silent for this long, and closes it 10 s later. */
+const keepAliveDelayMs = 5000;
+
+/** Sends to peers on links of its own, and receives on connections that peers have made. */
+export class TcpTransport implements Transport {
+  readonly #options: TcpTransportOptions;
+  readonly #handlers: TcpHandlers;
+  readonly #server: Server;
+  readonly #links = new Map<NodeId, TcpLink>();
+  readonly #pendingHandshakes = new PendingHandshakes();
+  /** The connections that admitted peers have made, by peer. */
+  readonly #inboundSockets = new Map<NodeId, Socket>();
+  readonly #writer = new ByteWriter();
+  #port = 0;
+
+  private constructor(options: TcpTransportOptions, handlers: TcpHandlers) {
+    this.#options = options;
+    this.#handlers = handlers;
+    const socketOptions = {
+      noDelay: true,
+      keepAlive: true,
+      keepAliveInitialDelay: keepAliveDelayMs,
+    };
+    const { tls } = options.protection;
+    this.#server = createServer(tls, socketOptions, (accepted) => {
+      const socket = withLeanReads(accepted);
+      if (!tls) this.#pendingHandshakes.add(socket);
+      this.#accept(socket);
+    });
+    // This event comes before the TLS handshake, which is limited too.
+    if (tls) this.#server.on('connection', (socket) => this.#pendingHandshakes.add(socket));
+  }
+
+  /** Starts to listen. @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION */
+  static async listen(options: TcpTransportOptions, handlers: TcpHandlers): Promise<TcpTransport> {
+    const transport = new TcpTransport(options, handlers);
+    transport.#port = await listen(transport.#server, options);
+    return transport;
+  }
+
+  get port(): number {
+    return this.#port;
+  }
+
+  /**
+   * Links a peer, or dials it again when its address may have changed. The peer is looked for at
+   * each address in turn.
+   */
+  link(peer: NodeId, ...addresses: readonly [Address, ...Address[]]): void {
+    const existing = this.#links.get(peer);
+    if (existing) {
+      existing.redirect(addresses);
+      return;
+    }
+    const link = new TcpLink(this.#helloTo(peer), addresses, this.#options.protection, {
+      onLost: () => this.#handlers.onPeerLost(peer),
+      onUnreachable: (reason) =>
+        this.#handlers.onPeerUnreachable?.(`cannot connect to ${peer}: ${reason}`),
+    });
+    this.#links.set(peer, link);
+  }
+
+  /** Must be called when the certificates in `protection` have changed. */
+  renewCertificates(): void {
+    renewCertificates(this.#server, this.#options.protection.tls);
+  }
+
+  /** True while messages to the peer can be sent. */
+  isLinked(peer: NodeId): boolean {
+    return this.#links.get(peer)?.isOpen ?? false;
+  }
+
+  /** Replaces the connection to a peer, which sends the peer a new hello. */
+  reconnect(peer: NodeId, address: Address): void {
+    this.#links.get(peer)?.close();
+    this.#links.delete(peer);
+    this.link(peer, address);
+  }
+
+  #helloTo(to: NodeId): Hello {
+    const { clusterId, id: from, advertisedAddresses, ruleSetMax } = this.#options;
+    const claim = () => this.#options.historyClaim(to);
+    return {
+      ...{ clusterId, from, to, advertisedAddresses, ruleSetMax },
+      get isBlank() {
+        return claim().isBlank;
+      },
+      get isAwaitingClaim() {
+        return claim().isAwaitingClaim;
+      },
+    };
+  }
+
+  /** Keeps the connection to a peer that has left the cluster, but does not dial it again. */
+  stopRedialing(peer: NodeId): void {
+    this.#links.get(peer)?.stopRedialing();
+  }
+
+  send(messages: readonly PeerMessage[]): void {
+    for (const [peer, link] of this.#links)
+      if (link.hasRoom) link.send(encodeFrames(this.#writer, messages, peer));
+  }
+
+  async close(): Promise<void> {
+    for (const link of this.#links.values()) link.close();
+    for (const socket of this.#inboundSockets.values()) socket.destroy();
+    this.#pendingHandshakes.destroyAll();
+    const closed = once(this.#server, 'close');
+    this.#server.close();
+    await closed;
+  }
+
+  #accept(socket: Socket): void {
+    const { id, clusterId, protection, currentRuleSet } = this.#options;
+    const { secret, secretAlias = null } = protection;
+    new TcpInboundConnection(
+      socket,
+      { id, clusterId, secret, secretAlias, currentRuleSet },
+      {
+        onAdmitted: (hello) => this.#admit(socket, hello),
+        onMessage: (message) => this.#handlers.onMessage(message),
+      },
+    );
+  }
+
+  /** Replaces the last connection of the peer, which must be dead even if it seems open here. */
+  #admit(socket: Socket, hello: ReceivedHello): void {
+    const { from, advertisedAddresses, isBlank, isAwaitingClaim, ruleSetMax } = hello;
+    this.#pendingHandshakes.release(socket);
+    this.#inboundSockets.get(from)?.destroy();
+    this.#inboundSockets.set(from, socket);
+    socket.once('close', () => {
+      if (this.#inboundSockets.get(from) !== socket) return;
+      this.#inboundSockets.delete(from);
+      if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
+    });
+    if (advertisedAddresses)
+      this.#handlers.onPeerConnected?.(
+        from,
+        advertisedAddresses,
+        { isBlank, isAwaitingClaim },
+        ruleSetMax,
+      );
+  }
+}

@@ -1,0 +1,313 @@
+/**
+ * The binary form of messages between nodes. A frame is a sequence of messages, each a type byte
+ * and its fields. It names neither sender nor receiver: the link knows both, so a node cannot
+ * forge them.
+ */
+
+import { assert, type ByteString } from '../../core/base/index.js';
+import type { LogIndex, NodeId, Rejection, Term } from '../../core/raft/index.js';
+import {
+  type ByteReader,
+  type ByteWriter,
+  damaged,
+  readConfiguration,
+  readEntryRun,
+  writeConfiguration,
+  writeEntryRun,
+} from '../codec/index.js';
+import type { PeerMessage } from './peer-message.js';
+
+type Type = PeerMessage['type'];
+type OfType<T extends Type> = Extract<PeerMessage, { type: T }>;
+
+/**
+ * Writes and reads what follows the type and the term. The frequent messages name every field in `read`, since V8
+ * makes such an object many times faster than one with a spread.
+ */
+interface Codec<T extends Type> {
+  write(writer: ByteWriter, message: OfType<T>): void;
+  read(reader: ByteReader, envelope: Pick<OfType<T>, 'type' | 'from' | 'to' | 'term'>): OfType<T>;
+}
+
+/** A codec for a message whose type is known only at run time. */
+interface AnyCodec {
+  write(writer: ByteWriter, message: never): void;
+  read(reader: ByteReader, envelope: never): PeerMessage;
+}
+
+/** The numbers of the message types on the wire. A number must never be reused for another type. */
+const typeNumbers: { readonly [T in Type]: number } = {
+  PreVote: 1,
+  PreVoteReply: 2,
+  RequestVote: 3,
+  RequestVoteReply: 4,
+  AppendEntries: 5,
+  AppendEntriesReply: 6,
+  ReadIndex: 7,
+  ReadIndexReply: 8,
+  InstallSnapshot: 9,
+  InstallSnapshotReply: 10,
+  TimeoutNow: 11,
+  Publish: 12,
+  LongTurn: 13,
+  Digests: 14,
+};
+
+const typesByNumber = new Map(
+  Object.entries(typeNumbers).map(([type, number]) => [number, type as Type]),
+);
+
+const codecs: { readonly [T in Type]: Codec<T> } = {
+  PreVote: {
+    write: writeLastEntry,
+    read: (reader, envelope) => ({ ...envelope, ...readLastEntry(reader) }),
+  },
+  PreVoteReply: {
+    write: (writer, { voteGranted }) => writeFlag(writer, voteGranted),
+    read: (reader, envelope) => ({ ...envelope, voteGranted: readFlag(reader) }),
+  },
+  RequestVote: {
+    write(writer, message) {
+      writeLastEntry(writer, message);
+      writeFlag(writer, message.isTransfer);
+    },
+    read: (reader, envelope) => ({
+      ...envelope,
+      ...readLastEntry(reader),
+      isTransfer: readFlag(reader),
+    }),
+  },
+  RequestVoteReply: {
+    write: (writer, { voteGranted }) => writeFlag(writer, voteGranted),
+    read: (reader, envelope) => ({ ...envelope, voteGranted: readFlag(reader) }),
+  },
+  AppendEntries: {
+    write(writer, message) {
+      writer.varint(message.prevLogIndex);
+      writer.varint(message.prevLogTerm);
+      writer.varint(message.leaderCommit);
+      writer.varint(message.matchIndexMin);
+      writer.varint(message.logTimeMs);
+      writer.varint(message.round);
+      writeEntryRun(writer, message.entries);
+    },
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
+      prevLogIndex: readIndex(reader),
+      prevLogTerm: readTerm(reader),
+      leaderCommit: readIndex(reader),
+      matchIndexMin: readIndex(reader),
+      logTimeMs: reader.varint(),
+      round: reader.varint(),
+      entries: readEntryRun(reader),
+    }),
+  },
+  AppendEntriesReply: {
+    write(writer, { round, matchIndex, rejection }) {
+      writer.varint(round);
+      writer.varint(matchIndex);
+      writeRejection(writer, rejection);
+    },
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
+      round: reader.varint(),
+      matchIndex: readIndex(reader),
+      rejection: readRejection(reader),
+    }),
+  },
+  ReadIndex: {
+    write(writer, { readId, proof }) {
+      writer.varint(readId);
+      writeFlag(writer, proof === 'lease');
+    },
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
+      readId: reader.varint(),
+      proof: readFlag(reader) ? 'lease' : 'round',
+    }),
+  },
+  ReadIndexReply: {
+    write(writer, { readId, index }) {
+      writer.varint(readId);
+      writeFlag(writer, index !== null);
+      if (index !== null) writer.varint(index);
+    },
+    read: (reader, { type, from, to, term }) => ({
+      type,
+      from,
+      to,
+      term,
+      readId: reader.varint(),
+      index: readFlag(reader) ? readIndex(reader) : null,
+    }),
+  },
+  InstallSnapshot: {
+    write(writer, { snapshot, chunk }) {
+      writer.varint(snapshot.index);
+      writer.varint(snapshot.term);
+      writeConfiguration(writer, snapshot.configuration);
+      writer.varint(chunk.number);
+      writer.uint32(chunk.checksum);
+      writeFlag(writer, chunk.isLast);
+      writer.bytes(chunk.data);
+    },
+    read: (reader, envelope) => ({
+      ...envelope,
+      snapshot: {
+        index: readIndex(reader),
+        term: readTerm(reader),
+        configuration: readConfiguration(reader),
+      },
+      chunk: {
+        number: reader.varint(),
+        checksum: reader.uint32(),
+        isLast: readFlag(reader),
+        data: reader.bytes(),
+      },
+    }),
+  },
+  InstallSnapshotReply: {
+    write(writer, { snapshotIndex, nextChunk }) {
+      writer.varint(snapshotIndex);
+      writer.varint(nextChunk);
+    },
+    read: (reader, envelope) => ({
+      ...envelope,
+      snapshotIndex: readIndex(reader),
+      nextChunk: reader.varint(),
+    }),
+  },
+  TimeoutNow: { write() {}, read: (_, envelope) => envelope },
+  LongTurn: {
+    write(writer, { forMs }) {
+      writer.varint(forMs);
+    },
+    read: (reader, envelope) => ({ ...envelope, forMs: reader.varint() }),
+  },
+  Publish: {
+    write(writer, { isSharded, channel, text }) {
+      writeFlag(writer, isSharded);
+      writer.bytes(channel);
+      writer.bytes(text);
+    },
+    read: (reader, envelope) => ({
+      ...envelope,
+      isSharded: readFlag(reader),
+      channel: reader.bytes(),
+      text: reader.bytes(),
+    }),
+  },
+  Digests: {
+    write(writer, { digests }) {
+      writer.varint(digests.size);
+      for (const [index, digest] of digests) {
+        writer.varint(index);
+        writer.uint32(digest);
+      }
+    },
+    read(reader, envelope) {
+      const digests = new Map<LogIndex, number>();
+      for (let left = reader.varint(); left > 0; left -= 1)
+        digests.set(readIndex(reader), reader.uint32());
+      return { ...envelope, digests };
+    },
+  },
+};
+
+/** Appends a message to the frame that `writer` holds. */
+export function writeMessage(writer: ByteWriter, message: PeerMessage): void {
+  writer.uint8(typeNumbers[message.type]);
+  writer.varint(message.term);
+  const codec: AnyCodec = codecs[message.type];
+  codec.write(writer, message as never);
+}
+
+/** @throws {LetoError} LETO_DATA_DAMAGED when the bytes are not a message */
+function readMessage(reader: ByteReader, from: NodeId, to: NodeId): PeerMessage {
+  const type = typesByNumber.get(reader.uint8());
+  if (type === undefined) throw damaged('a message has an unknown type');
+  const term = readTerm(reader);
+  const codec: AnyCodec = codecs[type];
+  return codec.read(reader, { type, from, to, term } as never);
+}
+
+/** Reads all messages of a frame. @throws {LetoError} LETO_DATA_DAMAGED */
+export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): PeerMessage[] {
+  const messages: PeerMessage[] = [];
+  while (!reader.isAtEnd) messages.push(readMessage(reader, from, to));
+  return messages;
+}
+
+/** A frame that reaches this size is complete. V8 would map pages of its own for a string of 128 KiB. */
+const frameBytesTarget = 16 * 1024;
+
+/** Encodes the messages that are for one peer, in their order. Small ones share a frame. */
+export function encodeFrames(
+  writer: ByteWriter,
+  messages: readonly PeerMessage[],
+  peer: NodeId,
+): ByteString[] {
+  assert(writer.length === 0, 'the writer holds an unfinished frame');
+  const frames: ByteString[] = [];
+  for (const message of messages) {
+    if (message.to === peer) writeMessage(writer, message);
+    if (writer.length >= frameBytesTarget) frames.push(writer.takeString());
+  }
+  if (writer.length > 0) frames.push(writer.takeString());
+  return frames;
+}
+
+type LastEntry = Pick<OfType<'PreVote'>, 'lastLogIndex' | 'lastLogTerm'>;
+
+function writeLastEntry(writer: ByteWriter, { lastLogIndex, lastLogTerm }: LastEntry): void {
+  writer.varint(lastLogIndex);
+  writer.varint(lastLogTerm);
+}
+
+function readLastEntry(reader: ByteReader): LastEntry {
+  return { lastLogIndex: readIndex(reader), lastLogTerm: readTerm(reader) };
+}
+
+function writeFlag(writer: ByteWriter, flag: boolean): void {
+  writer.uint8(flag ? 1 : 0);
+}
+
+function readFlag(reader: ByteReader): boolean {
+  const byte = reader.uint8();
+  if (byte > 1) throw damaged('a flag is neither 0 nor 1');
+  return byte === 1;
+}
+
+function readIndex(reader: ByteReader): LogIndex {
+  return reader.varint() as LogIndex;
+}
+
+function readTerm(reader: ByteReader): Term {
+  return reader.varint() as Term;
+}
+
+function writeRejection(writer: ByteWriter, rejection: Rejection | null): void {
+  writer.uint8(rejection === null ? 0 : rejection.conflictTerm === null ? 1 : 2);
+  if (rejection === null) return;
+  writer.varint(rejection.prevLogIndex);
+  writer.varint(rejection.conflictIndex);
+  if (rejection.conflictTerm !== null) writer.varint(rejection.conflictTerm);
+}
+
+function readRejection(reader: ByteReader): Rejection | null {
+  const form = reader.uint8();
+  if (form > 2) throw damaged('a rejection has an unknown form');
+  if (form === 0) return null;
+  const prevLogIndex = readIndex(reader);
+  const conflictIndex = readIndex(reader);
+  return { prevLogIndex, conflictIndex, conflictTerm: form === 2 ? readTerm(reader) : null };
+}

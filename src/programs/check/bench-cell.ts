@@ -1,0 +1,195 @@
+/**
+ * Measures one kind of load (a cell of `bench`) at one server: throughput, and the latency of whole
+ * pipelines. The server is the leader of a cluster, or any Redis server to compare with.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { type ByteString, LetoError, percentile } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import { ClientConnection, type RespReply } from '../../node/client/index.js';
+import { isTransient } from './requests.js';
+
+/** Finds the server to load; it is called again after a pipeline has failed. */
+export type FindServer = () => Promise<Address>;
+
+/** One kind of load: each client sends one pipeline at a time. */
+export interface BenchCell {
+  readonly op: 'set' | 'get';
+  readonly clients: number;
+  /** The number of commands in a pipeline. */
+  readonly pipeline: number;
+  readonly valueBytes: number;
+}
+
+export interface CellResult extends BenchCell {
+  readonly opsPerSecond: number;
+  /** The latency of a pipeline from its sending to its last reply; null when none succeeded. */
+  readonly p50Ms: number | null;
+  readonly p99Ms: number | null;
+  /** Pipelines that failed, even in part, as when the leader changes. They are not measured. */
+  readonly refused: number;
+}
+
+const loads = [
+  { clients: 1, pipeline: 1 },
+  { clients: 50, pipeline: 1 },
+  { clients: 50, pipeline: 16 },
+  { clients: 200, pipeline: 64 },
+] as const;
+
+/** All kinds of load. For each size the SET cells come before the GET cells. */
+export const benchCells: readonly BenchCell[] = [64, 1024].flatMap((valueBytes) =>
+  (['set', 'get'] as const).flatMap((op) => loads.map((load) => ({ op, ...load, valueBytes }))),
+);
+
+const keyCount = 10_000;
+const keysPerFill = 500;
+/** How many writes of a GET cell's keys may fail, as in an election, before the server counts as unfit. */
+const fillRefusalsMax = 100;
+const replyTimeoutMs = 10_000;
+const randomBytesPerDraw = 64 * 1024;
+
+/**
+ * Loads a server for `seconds` seconds. A GET cell writes its keys first.
+ * @throws {LetoError} LETO_NODE_STATE when a command is refused permanently, or as `findServer`
+ */
+export async function runCell(
+  findServer: FindServer,
+  cell: BenchCell,
+  seconds: number,
+  signal: AbortSignal,
+): Promise<CellResult> {
+  if (cell.op === 'get') await fill(findServer, cell);
+  const load = new CellLoad(findServer, cell, signal);
+  const beganMs = performance.now();
+  const deadlineMs = beganMs + 1000 * seconds;
+  await Promise.all(Array.from({ length: cell.clients }, () => load.runClient(deadlineMs)));
+  const elapsedSeconds = (performance.now() - beganMs) / 1000;
+  const { latenciesMs, refused } = load;
+  return {
+    ...cell,
+    opsPerSecond: Math.round((latenciesMs.length * cell.pipeline) / elapsedSeconds),
+    p50Ms: rounded(percentile(latenciesMs, 0.5)),
+    p99Ms: rounded(percentile(latenciesMs, 0.99)),
+    refused,
+  };
+}
+
+/** Gives another value each time, because a repeated one flatters a server that compresses. */
+class RandomValues {
+  #unused: ByteString = '';
+
+  next(length: number): ByteString {
+    if (this.#unused.length < length) {
+      this.#unused = randomBytes(Math.max(length, randomBytesPerDraw)).toString('latin1');
+    }
+    const value = this.#unused.slice(0, length);
+    this.#unused = this.#unused.slice(length);
+    return value;
+  }
+}
+
+class CellLoad {
+  readonly latenciesMs: number[] = [];
+  refused = 0;
+  readonly #findServer: FindServer;
+  readonly #cell: BenchCell;
+  readonly #signal: AbortSignal;
+  readonly #values = new RandomValues();
+  #server: Promise<Address>;
+  #lastKey = 0;
+
+  constructor(findServer: FindServer, cell: BenchCell, signal: AbortSignal) {
+    this.#findServer = findServer;
+    this.#cell = cell;
+    this.#signal = signal;
+    this.#server = findServer();
+  }
+
+  async runClient(deadlineMs: number): Promise<void> {
+    while (!this.#isOver(deadlineMs)) {
+      this.#signal.throwIfAborted();
+      const server = this.#server;
+      const connection = await ClientConnection.open(await server, replyTimeoutMs);
+      await this.#load(connection, deadlineMs);
+      connection.close();
+      // The first client to see that the leader changed looks for the new one, for all clients.
+      if (this.#server === server) this.#server = this.#findServer();
+    }
+  }
+
+  /** Sends pipelines until the time is over or one of them fails. */
+  async #load(connection: ClientConnection, deadlineMs: number): Promise<void> {
+    while (!this.#isOver(deadlineMs) && !this.#signal.aborted) {
+      const beganMs = performance.now();
+      if (!(await runPipeline(connection, this.#nextCommands()))) {
+        this.refused += 1;
+        return;
+      }
+      this.latenciesMs.push(performance.now() - beganMs);
+    }
+  }
+
+  /** True once the time is over, but not before one pipeline was tried, on the slowest machine. */
+  #isOver(deadlineMs: number): boolean {
+    return performance.now() >= deadlineMs && this.latenciesMs.length + this.refused > 0;
+  }
+
+  #nextCommands(): ByteString[][] {
+    const { op, pipeline, valueBytes } = this.#cell;
+    return Array.from({ length: pipeline }, () => {
+      this.#lastKey = (this.#lastKey + 1) % keyCount;
+      const key = keyOf(this.#lastKey);
+      return op === 'get' ? ['GET', key] : ['SET', key, this.#values.next(valueBytes)];
+    });
+  }
+}
+
+/**
+ * Writes all keys. After an election it goes on at the next leader.
+ * @throws {LetoError} LETO_NODE_STATE when the server takes no writes
+ */
+async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
+  const values = new RandomValues();
+  let refusals = 0;
+  for (let first = 0; first < keyCount; ) {
+    const pairs = Array.from({ length: keysPerFill }, (_, at) => [
+      keyOf(first + at),
+      values.next(cell.valueBytes),
+    ]).flat();
+    const connection = await ClientConnection.open(await findServer(), replyTimeoutMs);
+    const isWritten = await runPipeline(connection, [['MSET', ...pairs]]);
+    connection.close();
+    if (isWritten) first += keysPerFill;
+    else refusals += 1;
+    if (refusals > fillRefusalsMax) throw permanentRefusalError('the server takes no writes');
+  }
+}
+
+/**
+ * Resolves with true when every command succeeded.
+ * @throws {LetoError} LETO_NODE_STATE for a permanent refusal
+ */
+async function runPipeline(connection: ClientConnection, commands: readonly ByteString[][]) {
+  let replies: readonly RespReply[];
+  try {
+    replies = await connection.askAll(commands);
+  } catch {
+    return false;
+  }
+  const refusal = replies.find((reply) => reply.type === 'error');
+  if (refusal && !isTransient(refusal.text)) throw permanentRefusalError(refusal.text);
+  return refusal === undefined;
+}
+
+function permanentRefusalError(text: string): LetoError {
+  return new LetoError('LETO_NODE_STATE', `a command was refused: ${text}`);
+}
+
+function keyOf(number: number): ByteString {
+  return `bench:${number}`;
+}
+
+function rounded(milliseconds: number | null): number | null {
+  return milliseconds && Number(milliseconds.toFixed(3));
+}

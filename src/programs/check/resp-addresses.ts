@@ -1,0 +1,25 @@
+/** The addresses at which nodes serve Redis clients, kept up to date while members change. */
+
+import { type Address, isSupported } from '../../core/control/index.js';
+import type { ClusterUnderTest } from './cluster-under-test.js';
+
+/**
+ * The addresses of all members that have ever run, dead or alive. Nobody promises that a replica of Redis is up to
+ * date, so there it is only the address of the latest master, as a client of Sentinel knows it.
+ */
+export class RespAddresses {
+  #all: readonly Address[] = [];
+
+  get all(): readonly Address[] {
+    return this.#all;
+  }
+
+  async refresh(cluster: ClusterUnderTest): Promise<void> {
+    const { nodes, leader } = await cluster.status();
+    const used = isSupported(cluster, 'raft') ? nodes : nodes.filter(({ id }) => id === leader);
+    if (used.length === 0) return;
+    this.#all = used.flatMap(({ respPort }) =>
+      respPort === null ? [] : [{ host: '127.0.0.1', port: respPort }],
+    );
+  }
+}

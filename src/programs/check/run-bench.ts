@@ -1,0 +1,109 @@
+/** Runs `bench`: every cell of bench-cell.ts in rounds, and then the failovers of bench-failover.ts. */
+
+import { assertPresent, percentile } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import {
+  type BenchCell,
+  benchCells,
+  type CellResult,
+  type FindServer,
+  runCell,
+} from './bench-cell.js';
+import { measureFailover } from './bench-failover.js';
+import type { ClusterUnderTest } from './cluster-under-test.js';
+import type { StressProgress } from './stress-progress.js';
+import { leaderAddressOf, untilReady } from './until-ready.js';
+
+interface BenchOptions {
+  readonly secondsPerCell: number;
+  /** How often each cell is measured. The round with the median throughput counts. */
+  readonly rounds: number;
+  /** Another server that gets the same load, in turn with the cluster. Null for none. */
+  readonly against: Address | null;
+}
+
+export interface BenchRun {
+  readonly throughput: readonly CellResult[];
+  /** The figures of the other server for the same cells; null without one. */
+  readonly against: readonly CellResult[] | null;
+  readonly failover: { readonly kills: number; readonly p50Ms: number; readonly maxMs: number };
+}
+
+const kills = 10;
+
+/**
+ * Loads that are not measured, so that the first cells do not pay for code that V8 has yet to compile. One client
+ * takes other paths than many do, and needs some thousand commands until they are fast.
+ */
+const warmUpCells = benchCells.filter(
+  ({ clients, pipeline, valueBytes }) =>
+    valueBytes === 64 && (clients === 1 || (clients === 50 && pipeline === 16)),
+);
+const warmUpRounds = 4;
+
+/**
+ * Measures a cluster that has no other load. Rejects with the signal's reason when that aborts.
+ * @throws {LetoError} when the cluster does not recover, or a server refuses a command for good
+ */
+export async function runBench(
+  cluster: ClusterUnderTest,
+  options: BenchOptions,
+  signal: AbortSignal,
+  observe: (progress: StressProgress) => void,
+): Promise<BenchRun> {
+  const { against } = options;
+  const servers: FindServer[] = [async () => leaderAddressOf(await untilReady(cluster, signal))];
+  if (against) servers.push(async () => against);
+  for (const [at, cell] of warmUpCells.entries()) {
+    observe({ step: 'warming up', done: at, total: warmUpCells.length });
+    await compareServers(servers, cell, { ...options, rounds: warmUpRounds }, signal);
+  }
+  const results: CellResult[][] = servers.map(() => []);
+  for (const [at, cell] of benchCells.entries()) {
+    observe({ step: 'measuring SET and GET', done: at, total: benchCells.length });
+    const medians = await compareServers(servers, cell, options, signal);
+    for (const [server, median] of medians.entries()) results[server]?.push(median);
+  }
+  const failover = await measureFailovers(cluster, signal, observe);
+  return { throughput: results[0] ?? [], against: results[1] ?? null, failover };
+}
+
+/**
+ * Measures one cell at each server in turn, round after round, so that a machine whose speed changes
+ * is fair to all. Returns the median round of each server.
+ */
+async function compareServers(
+  servers: readonly FindServer[],
+  cell: BenchCell,
+  { secondsPerCell, rounds }: BenchOptions,
+  signal: AbortSignal,
+): Promise<CellResult[]> {
+  const results: CellResult[][] = servers.map(() => []);
+  for (let round = 0; round < rounds; round += 1) {
+    for (const [at, findServer] of servers.entries()) {
+      results[at]?.push(await runCell(findServer, cell, secondsPerCell, signal));
+    }
+  }
+  return results.map(medianOf);
+}
+
+/** Returns the round with the median throughput. Its `refused` counts the pipelines of all rounds. */
+function medianOf(rounds: readonly CellResult[]): CellResult {
+  const sorted = rounds.toSorted((a, b) => a.opsPerSecond - b.opsPerSecond);
+  const median = assertPresent(sorted[Math.floor(rounds.length / 2)], 'a cell has no round');
+  return { ...median, refused: rounds.reduce((sum, { refused }) => sum + refused, 0) };
+}
+
+async function measureFailovers(
+  cluster: ClusterUnderTest,
+  signal: AbortSignal,
+  observe: (progress: StressProgress) => void,
+): Promise<BenchRun['failover']> {
+  const failoversMs: number[] = [];
+  while (failoversMs.length < kills) {
+    observe({ step: 'killing leaders', done: failoversMs.length, total: kills });
+    failoversMs.push(await measureFailover(cluster, signal));
+  }
+  const p50Ms = Math.round(percentile(failoversMs, 0.5) ?? 0);
+  return { kills, p50Ms, maxMs: Math.round(Math.max(...failoversMs)) };
+}

@@ -1,0 +1,143 @@
+/** The operations that the clients of a check run draw. */
+
+import type { ByteString, Prng } from '../../core/base/index.js';
+import type { OperationKind } from '../../core/linearizability/index.js';
+import { nameLargeValue } from './large-values.js';
+import type { PlannedOperation } from './requests.js';
+
+/** Some values are cut into several entries of the log, which hold up to 256 KiB of a command. */
+const largeValueChance = 0.01;
+const largeValueBytesMin = 300_000;
+const largeValueBytesMax = 1_200_000;
+
+/** Longer than the time by which a key may expire early, shorter than most faults. */
+const ttlMsMin = 700;
+const ttlMsMax = 2000;
+
+/** The operations on a kind of key, with their shares in a thousand. */
+interface KeyKind {
+  readonly letter: string;
+  /** A key is replaced after this many operations: short histories are judged faster. */
+  readonly operationsMax: number;
+  readonly shares: readonly (readonly [kind: OperationKind, share: number])[];
+}
+
+/** The keys of this kind have a lifetime, unless `set` writes them. */
+const lockLetter = 'l';
+
+const keyKinds: readonly KeyKind[] = [
+  {
+    letter: 'r',
+    operationsMax: 400,
+    shares: [
+      ['get', 500],
+      ['set', 350],
+      ['cas', 70],
+      ['del', 80],
+    ],
+  },
+  {
+    letter: 'c',
+    operationsMax: 400,
+    shares: [
+      ['get', 420],
+      ['incr', 530],
+      ['del', 50],
+    ],
+  },
+  {
+    letter: 'a',
+    operationsMax: 400,
+    shares: [
+      ['get', 420],
+      ['append', 530],
+      ['del', 50],
+    ],
+  },
+  {
+    letter: lockLetter,
+    // Few of them write, and a lock must live long enough to expire several times.
+    operationsMax: 4000,
+    shares: [
+      ['get', 600],
+      ['cas', 396],
+      ['set', 2],
+      ['del', 2],
+    ],
+  },
+];
+
+/** One of the keys in use. A full key name consists of the slot's name and its generation. */
+interface KeySlot {
+  readonly kind: KeyKind;
+  readonly name: string;
+  generation: number;
+  operations: number;
+}
+
+/**
+ * Draws operations on registers r0, r1, ... (set, cas, del), counters c0, c1, ... (incr, del),
+ * texts a0, a1, ... (append, del) and locks l0, l1, ... that expire (cas, rarely set or del), with
+ * reads of all of them. No value is written twice.
+ */
+export class Workload {
+  /** Every key that was used so far. */
+  readonly keys: ByteString[] = [];
+  readonly #slots: readonly KeySlot[];
+  #lastValue = 0;
+
+  /** The prefix of the key names must differ from those of earlier runs on the same cluster. */
+  constructor(keyCount: number, prefix: string) {
+    this.#slots = Array.from({ length: keyCount }, (_, at) => {
+      const kind = keyKinds[at % keyKinds.length] as KeyKind;
+      const name = `${prefix}${kind.letter}${Math.floor(at / keyKinds.length)}`;
+      this.keys.push(keyOf(name, 0));
+      return { kind, name, generation: 0, operations: 0 };
+    });
+  }
+
+  /** Draws the next operation. */
+  draw(prng: Prng): PlannedOperation {
+    const slot = prng.pick(this.#slots);
+    const op = drawKind(prng, slot.kind);
+    const value = this.#newValue(op);
+    const isLarge = op === 'set' && slot.kind.letter === 'r' && prng.chance(largeValueChance);
+    const plan = { op, key: this.#nextKey(slot), expected: null };
+    if (isLarge) return { ...plan, value: nameLargeValue(`${value}`, drawSize(prng)) };
+    if (op !== 'cas' || slot.kind.letter !== lockLetter) return { ...plan, value };
+    return { ...plan, value, ttlMs: prng.between(ttlMsMin, ttlMsMax) };
+  }
+
+  #nextKey(slot: KeySlot): ByteString {
+    if (slot.operations === slot.kind.operationsMax) {
+      slot.generation += 1;
+      slot.operations = 0;
+      this.keys.push(keyOf(slot.name, slot.generation));
+    }
+    slot.operations += 1;
+    return keyOf(slot.name, slot.generation);
+  }
+
+  #newValue(op: OperationKind): ByteString | null {
+    if (op !== 'set' && op !== 'cas' && op !== 'append') return null;
+    this.#lastValue += 1;
+    return op === 'append' ? `[${this.#lastValue}]` : `v${this.#lastValue}`;
+  }
+}
+
+function keyOf(name: string, generation: number): ByteString {
+  return `${name}.${generation}`;
+}
+
+function drawSize(prng: Prng): number {
+  return prng.between(largeValueBytesMin, largeValueBytesMax);
+}
+
+function drawKind(prng: Prng, { shares }: KeyKind): OperationKind {
+  let drawn = prng.below(1000);
+  for (const [kind, share] of shares) {
+    if (drawn < share) return kind;
+    drawn -= share;
+  }
+  return 'get';
+}

@@ -1,0 +1,44 @@
+/** The verb `lab break`: it serves the page with the challenges, or writes it to a file. */
+
+import type { Command } from 'commander';
+import { badOption, joinNames, shortened } from '../../../../core/base/index.js';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.js';
+import { serveDocument } from '../show/serve-document.js';
+import { writePage } from '../show/write-page.js';
+import { globalOptionsOf } from '../verbs/verb.js';
+
+export function defineLabBreak(verb: Command): void {
+  addDocumentOptions(verb)
+    .description(
+      'serves six challenges that each remove a rule of Raft\n\nIn your browser, you deliver, drop, kill and restart until a guarantee breaks. The page needs no cluster.',
+    )
+    .argument(
+      '[challenge]',
+      'the name or number of the one to start with; without it, the page lists all',
+    )
+    .action(async (wanted: string | undefined, flags: DocumentFlags, command: Command) => {
+      const { port, open = false, out, force = false, baseUrl = null } = flags;
+      if (wanted !== undefined && out !== undefined) {
+        throw badOption('the file of --out has all challenges; omit the name of one');
+      }
+      const fragment = wanted === undefined ? '' : `#challenge=${await challengeName(wanted)}`;
+      // Loaded on demand: most verbs need no page.
+      const { challengesDocument } = await import('../../../../lab/page/index.js');
+      const document = challengesDocument(baseUrl);
+      const options = globalOptionsOf(command);
+      if (out !== undefined)
+        await writePage(document.html, { out: preparedFile(out), force }, options);
+      else await serveDocument({ document, fragment, port }, { json: options.json, open });
+    });
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION */
+async function challengeName(wanted: string): Promise<string> {
+  const { challenges } = await import('../../../../lab/harness/index.js');
+  const names = challenges.map(({ name }) => name);
+  const found = names.find((name, at) => wanted === name || wanted === `${at + 1}`);
+  if (found) return found;
+  throw badOption(
+    `there is no challenge "${shortened(wanted)}"; the challenges are ${joinNames(names)}`,
+  );
+}

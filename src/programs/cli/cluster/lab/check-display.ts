@@ -1,0 +1,89 @@
+/** What `lab check` shows to a person: progress on stderr, and results on stdout. */
+
+import { resolve } from 'node:path';
+import { unreachable, withVisibleControls } from '../../../../core/base/index.js';
+import type { GradingNews, LabGrade, LabProgress } from '../../../../lab/grader/index.js';
+import { labStages, stageDescriptions } from '../../../../lab/harness/index.js';
+import { print } from '../../shell/output.js';
+import { ProgressBar } from '../measure/progress-bar.js';
+import { wrapped } from '../wrapped.js';
+
+const stageWidth = Math.max(...labStages.map(({ length }) => length));
+const columnsMin = 40;
+const columnsMax = 120;
+
+export class CheckDisplay {
+  readonly #bar = new ProgressBar(process.stderr);
+  readonly #isJson: boolean;
+
+  /** With JSON, stdout is left to it. */
+  constructor(isJson: boolean) {
+    this.#isJson = isJson;
+  }
+
+  begin(command: readonly string[], seed: number): void {
+    this.#say(`Checking ${withVisibleControls(command.join(' '))}, with seed ${seed}.`);
+    this.#showStep('waiting for the program to answer Init');
+  }
+
+  showProgress({ stage, done, total }: LabProgress): void {
+    if (process.stderr.isTTY || !this.#isJson)
+      this.#bar.show({ step: stage.padEnd(stageWidth), done, total });
+  }
+
+  endProgress(): void {
+    this.#bar.end();
+  }
+
+  tell(news: GradingNews): void {
+    switch (news.type) {
+      case 'replayed':
+        this.#say(
+          `The failure in ${news.file} ${news.isFixed ? 'no longer happens' : 'still happens'}.`,
+        );
+        return;
+      case 'shrinking':
+        this.#showStep(`${news.stage}: found a failure, making it short`);
+        return;
+      case 'passed':
+        this.#say(`${news.stage.padEnd(stageWidth)}  passed: ${stageDescriptions[news.stage]}`);
+        return;
+      default:
+        unreachable(news);
+    }
+  }
+
+  showGrade({ stages, failure, file }: LabGrade): void {
+    const failed = stages.find(({ status }) => status === 'failed');
+    if (!failed || !failure) {
+      const next = labStages[Math.max(...stages.map(({ stage }) => labStages.indexOf(stage))) + 1];
+      if (stages.length === labStages.length) print('All stages passed.');
+      else if (next) print(`Next: --stage ${next}`);
+      return;
+    }
+    print(`${failed.stage.padEnd(stageWidth)}  FAILED\n`);
+    print(failure.lines.flatMap(fitted).join('\n'));
+    if (file) print(`\nTo watch it, open this file in a browser:\n  ${resolve(file)}`);
+  }
+
+  #showStep(step: string): void {
+    if (process.stderr.isTTY) this.#bar.show({ step, done: 0, total: 0 });
+  }
+
+  #say(line: string): void {
+    if (this.#isJson) return;
+    this.#bar.end();
+    print(line);
+  }
+}
+
+/** Wraps a sentence below its own first word. A node's stderr stays as it was written, and so does all text in a pipe. */
+function fitted(line: string): string[] {
+  const { isTTY, columns } = process.stdout;
+  if (!isTTY || /^ +n\d \| /.test(line)) return [line];
+  const head = /^[ >]*(\d+\. )?/.exec(line)?.[0] ?? '';
+  const width = Math.min(Math.max(columns, columnsMin), columnsMax);
+  const indent = ' '.repeat(head.length || 2);
+  const [first = '', ...rest] = wrapped(line.slice(head.length), indent, width);
+  return [head + first.slice(indent.length), ...rest];
+}

@@ -1,0 +1,77 @@
+/** The verb `lab check`: it grades a student's node. The work is done in src/lab/grader. */
+
+import { type Command, Option } from 'commander';
+import { badOption } from '../../../../core/base/index.js';
+import { defaultLabSeed, gradeProgram, labSeedMax } from '../../../../lab/grader/index.js';
+import { type LabStage, labStages } from '../../../../lab/harness/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { onOutputLost, printError, printJson } from '../../shell/output.js';
+import { exitAtSignals } from '../../shell/process-shutdown.js';
+import { readWhole } from '../option-values.js';
+import { globalOptionsOf } from '../verbs/verb.js';
+import { CheckDisplay } from './check-display.js';
+
+const failuresFolder = 'lab-failures';
+
+interface LabCheckFlags {
+  readonly stage?: LabStage;
+  readonly seed: number;
+  readonly save: boolean;
+}
+
+export function defineLabCheck(verb: Command, argv: readonly string[]): void {
+  verb
+    .description(
+      `grades your own Raft node\n\nThe stages run in order, up to the first that fails. A failure is shrunk to a few steps, and saved in ./${failuresFolder} as a page that plays it. The next check replays it first. The exit code is 0 if all stages pass, and 1 if one fails.`,
+    )
+    .usage('[options] -- <command...>')
+    .argument('[command...]', 'the program of a node, with its arguments')
+    .addOption(new Option('--stage <name>', 'grade only this stage').choices(labStages))
+    .option('--seed <number>', 'seed of the trials', readWhole(0, labSeedMax), defaultLabSeed)
+    .option('--no-save', `neither read nor write ./${failuresFolder}`)
+    .action((command: string[], flags: LabCheckFlags) => {
+      checkCommand(command, argv);
+      return labCheck(command, flags, globalOptionsOf(verb).json);
+    });
+}
+
+/** Without `--`, the flags of the student's program would be taken for ours. */
+function checkCommand(command: readonly string[], argv: readonly string[]): void {
+  const example = 'leto-cluster lab check --stage election -- node raft.mjs';
+  const start = argv.indexOf('--') + 1;
+  const [first = ''] = command;
+  if (first === '') throw badOption(`name the program of your node after --, as in: ${example}`);
+  if (start > 0 && argv.length - start === command.length) return;
+  if (labStages.some((stage) => stage === first))
+    throw badOption(`a stage needs --stage, as in: ${example}`);
+  throw badOption(
+    start > 0
+      ? `${first} stands before --; put the whole command of your node after it, as in: ${example}`
+      : `put -- before the program of your node, as in: leto-cluster lab check -- ${command.join(' ')}; in PowerShell, which may remove it, type '--'`,
+  );
+}
+
+async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean): Promise<void> {
+  exitAtSignals();
+  // A check that is cut short has not passed.
+  process.exitCode = exitCodes.failed;
+  onOutputLost(() => process.exit());
+  const { stage, seed, save } = flags;
+  const stages = stage ? [stage] : labStages;
+  const display = new CheckDisplay(isJson);
+  display.begin(command, seed);
+  const grade = await gradeProgram(
+    {
+      command,
+      stages,
+      seed,
+      failuresDir: save ? failuresFolder : undefined,
+      onProgress: (progress) => display.showProgress(progress),
+    },
+    (news) => display.tell(news),
+  ).finally(() => display.endProgress());
+  if (grade.passed) process.exitCode = exitCodes.done;
+  if (isJson) printJson(grade);
+  else display.showGrade(grade);
+  for (const warning of grade.warnings) printError(warning);
+}

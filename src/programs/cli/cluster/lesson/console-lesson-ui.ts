@@ -1,0 +1,91 @@
+/**
+ * The user interface of a lesson on the console: it shows and records the events of the lesson, and
+ * reads Enter, the number of a choice, or a letter such as `h`. The texts are in lesson-text.ts.
+ */
+
+import { createInterface, type Interface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { LetoError } from '../../../../core/base/index.js';
+import {
+  type LessonEvent,
+  LessonJournal,
+  LessonPace,
+  type LessonRequest,
+  type LessonUi,
+  type TimedLessonEvent,
+} from '../../../../screens/lesson/index.js';
+import { readLessons } from './lesson-files.js';
+
+/** What a student may type. */
+const requests: Readonly<Record<string, LessonRequest>> = {
+  '': 'go',
+  h: 'hint',
+  b: 'back',
+  o: 'repeat',
+};
+
+const usage =
+  'Commands go to another terminal. Here Enter has the step done, a number chooses an answer, h gives a hint, b goes a step back, and o begins this one once more.';
+
+const noSuchChoice = 'Type one of the numbers before the choices.';
+const nothingToChoose = 'There is nothing to choose now.';
+
+export class ConsoleLessonUi implements LessonUi {
+  readonly pausesAfterSteps: boolean;
+  readonly #journal = new LessonJournal(readLessons());
+  readonly #show: (event: TimedLessonEvent) => void;
+  readonly #pace: LessonPace | null;
+  /** Null when no input is read, since the program sets the pace. */
+  readonly #lines: Interface | null;
+  #request: LessonRequest | null = null;
+  #hasEnded = false;
+
+  /** Takes requests from `input`, or from `pace` with `--auto`. */
+  constructor(input: Readable | LessonPace, show: (event: TimedLessonEvent) => void) {
+    this.#show = show;
+    this.#pace = input instanceof LessonPace ? input : null;
+    this.pausesAfterSteps = this.#pace?.isOver() === false;
+    this.#lines = input instanceof LessonPace ? null : createInterface({ input, terminal: false });
+    this.#lines?.on('line', (line) => this.#take(line.trim().toLowerCase()));
+    this.#lines?.once('close', () => {
+      this.#hasEnded = true;
+    });
+  }
+
+  get events(): readonly TimedLessonEvent[] {
+    return this.#journal.events;
+  }
+
+  emit(event: LessonEvent): void {
+    this.#pace?.follow(event);
+    for (const added of this.#journal.add(event)) this.#show(added);
+  }
+
+  /** @throws {LetoError} LETO_BAD_OPTION when the input has ended, since nobody can press Enter */
+  takeRequest(): LessonRequest | null {
+    if (this.#pace) return this.#pace.isOver() ? 'go' : null;
+    const request = this.#request;
+    this.#request = null;
+    if (request === null && this.#hasEnded) throw inputEndedError();
+    if (request === 'go') this.#journal.predictions.commit();
+    return request;
+  }
+
+  close(): void {
+    this.#lines?.close();
+  }
+
+  #take(line: string): void {
+    const { predictions } = this.#journal;
+    if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
+    else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });
+    // The line has its Enter already, so a choice plays the step.
+    else if (predictions.choose(Number(line) - 1)) this.#request = 'go';
+    else this.emit({ type: 'hint', text: predictions.isOpen ? noSuchChoice : nothingToChoose });
+  }
+}
+
+function inputEndedError(): LetoError {
+  const message = 'the input has ended, so Enter cannot be pressed; add --auto to run all steps';
+  return new LetoError('LETO_BAD_OPTION', message);
+}

@@ -1,0 +1,131 @@
+/**
+ * Shows a lesson below the panels of its cluster, and takes its keys. console-lesson-ui.ts is the user
+ * interface without panels.
+ */
+
+import type { ClusterView } from '../../../../core/control/index.js';
+import { actionOf, keyOf } from '../../../../core/control/index.js';
+import {
+  type CardChoice,
+  LessonBoard,
+  type LessonCard,
+  type LessonPace,
+  proseBlocks,
+  proseSpans,
+} from '../../../../screens/lesson/index.js';
+import type { Guide, GuideParagraph, GuideText } from '../../../../screens/tui/index.js';
+import { readLessons } from './lesson-files.js';
+
+export class LessonGuide extends LessonBoard implements Guide {
+  readonly #isAuto: boolean;
+  #page = 0;
+  /** Which card the page belongs to. */
+  #place = '';
+  /** The text of the latest card: a view that is drawn again must get the same object. */
+  #text: GuideText | null = null;
+
+  /** `pace` is null when a student sets the pace. */
+  constructor(view: () => ClusterView, pace: LessonPace | null) {
+    const goKey = pace ? keyOf('stopTime', 'cluster') : keyOf('go', 'lesson');
+    super({ view, pace, goKey, course: readLessons() });
+    this.#isAuto = pace !== null;
+    this.subscribe(() => this.#follow());
+  }
+
+  current(): GuideText | null {
+    return this.#text;
+  }
+
+  press(key: string): boolean {
+    const isPresenter = this.#isAuto && actionOf(key, 'cluster', 'terminal') === 'stopTime';
+    const action = isPresenter ? 'go' : actionOf(key, 'lesson', 'terminal');
+    // Leaving is quitting, which the screen does.
+    if (action === null || action === 'leave' || action === 'notes') return false;
+    if (action === 'predict') return this.predict(Number(key) - 1);
+    if (action === 'more') this.#turnPage();
+    else this.ask(action);
+    return true;
+  }
+
+  #follow(): void {
+    const { card } = this;
+    const place = `${card?.step} ${card?.phase}`;
+    if (place !== this.#place) this.#page = 0;
+    this.#place = place;
+    this.#text = card && toGuideText(card, this.#page);
+  }
+
+  #turnPage(): void {
+    this.#page += 1;
+    this.changed();
+  }
+}
+
+function toGuideText(card: LessonCard, page: number): GuideText {
+  const { title, step, phase, choices, verdict } = card;
+  const text = proseBlocks(card.text).map(({ marker, text }) => ({
+    prefix: marker === null ? '' : ` ${marker} `,
+    spans: toSpans(text),
+  }));
+  const question =
+    card.question === '' ? [] : [{ prefix: '? ', spans: toSpans(card.question, 'strong') }];
+  const asked = [...question, ...choices.flatMap((one, at) => choiceParagraph(one, at, card))];
+  const evidence = card.evidence.map(
+    (text): GuideParagraph => ({ prefix: '= ', spans: [{ text, tone: 'quiet' }] }),
+  );
+  const judged = verdict === null ? [] : [{ spans: toSpans(verdict, 'strong') }];
+  const parts =
+    phase === 'answered'
+      ? { paragraphs: [...asked, ...text], pinned: [], evidence }
+      : phase === 'ended'
+        ? { paragraphs: [...judged, ...text], pinned: progressOf(card), evidence }
+        : { paragraphs: text, pinned: [...asked, ...progressOf(card)], evidence };
+  const choose = card.isOpen ? [`1-${choices.length} choose`] : [];
+  return {
+    heading: step === '' ? title : `${title}  ${step}`,
+    ...parts,
+    page,
+    hiddenOrder: card.hiddenOrder,
+    keys: [...choose, ...card.actions.map(({ key, text }) => `${key} ${text}`)],
+  };
+}
+
+function progressOf({ phase, commands, news }: LessonCard): GuideParagraph[] {
+  if (phase === 'playing')
+    return [{ spans: [{ text: 'Time runs: watch the cluster …', tone: 'strong' }] }];
+  return [
+    ...commands.map((text): GuideParagraph => ({ prefix: '  ', spans: [{ text, tone: 'quiet' }] })),
+    ...news.map(
+      ({ text, isAlert }): GuideParagraph => ({
+        spans: [isAlert ? { text, tone: 'alert' } : { text }],
+      }),
+    ),
+  ];
+}
+
+/** Once the step is played, only the student's choice and the right one keep their rows. */
+function choiceParagraph(
+  { text, isChosen, isRight }: CardChoice,
+  at: number,
+  { phase }: LessonCard,
+): GuideParagraph[] {
+  if (phase === 'answered' && !isChosen && isRight === false) return [];
+  const mark = isRight === null ? (isChosen ? '▶' : ' ') : isRight ? '✓' : '✗';
+  const notes = [isChosen ? 'your choice' : [], isRight ? 'right' : []].flat().join(', ');
+  const tone = isRight === false ? 'alert' : 'strong';
+  return [
+    {
+      prefix: `${mark} ${at + 1}) `,
+      spans: [...toSpans(text), ...(notes === '' ? [] : [{ text: ` (${notes})`, tone } as const])],
+    },
+  ];
+}
+
+/** Code keeps its backticks, which show where it ends on a terminal without colours too. */
+function toSpans(line: string, tone?: 'strong'): GuideParagraph['spans'] {
+  return proseSpans(line).map(({ text, style }) => {
+    const shown = style === 'code' ? `\`${text}\`` : text;
+    const isStrong = tone !== undefined || style === 'strong' || style === 'emphasis';
+    return isStrong ? { text: shown, tone: 'strong' } : { text: shown };
+  });
+}

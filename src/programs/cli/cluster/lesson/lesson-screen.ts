@@ -1,0 +1,32 @@
+/** Shows the cluster of a lesson in the terminal UI, with the lesson below it. */
+
+import type { LessonBoard } from '../../../../screens/lesson/index.js';
+import type { Guide } from '../../../../screens/tui/index.js';
+import { screenOptions } from '../show/screen-options.js';
+import type { LessonStage } from './lesson-stage.js';
+
+/** Resolves when the student leaves, or `signal` aborts. */
+export async function showLesson(
+  stage: LessonStage,
+  guide: Guide & Pick<LessonBoard, 'events'>,
+  colour: boolean,
+  signal: AbortSignal,
+): Promise<void> {
+  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  const { runTui } = await import('../../../../screens/tui/index.js');
+  await runTui({
+    source: {
+      view: () => stage.cluster.view(),
+      subscribe: (listener) => stage.onChange(listener),
+      nowMs: () => stage.cluster.nowMs(),
+    },
+    dispatch: (intent) => stage.cluster.dispatch(intent),
+    ask: (question) => stage.cluster.ask(question),
+    sendCommand: (line) => stage.sendCommand(line),
+    quitMode: 'stop',
+    ...screenOptions({ mouse: true }, { color: colour }),
+    guide,
+    currentStep: () => guide.events.findLast((event) => event.type === 'step'),
+    signal,
+  });
+}

@@ -1,0 +1,200 @@
+/** Carries out `lesson`. The lessons and the checks of their steps are in src/screens/lesson. */
+
+import { existsSync } from 'node:fs';
+import { createInterface } from 'node:readline/promises';
+import { setTimeout as pause } from 'node:timers/promises';
+import { LetoError } from '../../../../core/base/index.js';
+import {
+  type Lesson,
+  type LessonOutcome,
+  LessonPace,
+  type LessonUi,
+  renderLessonReport,
+  runLesson,
+  type TimedLessonEvent,
+} from '../../../../screens/lesson/index.js';
+import { pluralize } from '../../../../screens/picture/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { print, printError, printJson } from '../../shell/output.js';
+import { OutputFile } from '../../shell/output-file.js';
+import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { type WebFlags, wantsPage } from '../show/web-page.js';
+import { ConsoleLessonUi } from './console-lesson-ui.js';
+import { toLessonCluster } from './lesson-cluster.js';
+import { findLesson, readLessons } from './lesson-files.js';
+import { LessonGuide } from './lesson-guide.js';
+import { teachOnPage } from './lesson-page.js';
+import { showLesson } from './lesson-screen.js';
+import { LessonStage } from './lesson-stage.js';
+import { lessonNarrator, lessonTable } from './lesson-text.js';
+
+/** The options of `lesson` as they come from the command line. */
+export interface LessonFlags extends WebFlags {
+  /** The name of the cluster that the lesson starts. */
+  readonly name: string;
+  readonly json: boolean;
+  readonly color: boolean;
+  readonly auto: boolean;
+  /** In milliseconds. */
+  readonly pace?: number;
+  readonly plain: boolean;
+  /** The RESP port of n1. */
+  readonly port?: number;
+  readonly report?: string;
+}
+
+/** How long a step may take to complete after the program has run its command. */
+const stepTimeoutMs = 120_000;
+/** With `--auto` on the screen: time to read a step aloud. */
+const screenPaceMs = 20_000;
+/** How often to look whether the end has been read. */
+const endIntervalMs = 100;
+const nodesDefault = 3;
+
+const exitCodeByOutcome: Readonly<Record<LessonOutcome['type'], number>> = {
+  done: exitCodes.done,
+  failed: exitCodes.failed,
+  stopped: exitCodes.failed,
+  timedOut: exitCodes.timedOut,
+};
+
+export function listLessons(json: boolean): void {
+  const lessons = readLessons();
+  const shown = lessons.map(({ name, title, teaches, section, track, settings, steps }) => ({
+    ...{ name, title, teaches, section, nodes: settings.nodes ?? nodesDefault },
+    steps: steps.length,
+    track,
+  }));
+  if (json) printJson(shown);
+  else print(lessonTable(lessons));
+}
+
+/** Starts a cluster, gives a lesson on it and stops it; returns the exit code. */
+export async function giveLesson(name: string, flags: LessonFlags): Promise<number> {
+  const lesson = findLesson(name);
+  const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
+  const isOnPage = wantsPage(flags);
+  const isOnScreen = hasTerminal && !flags.plain && !flags.json && !isOnPage;
+  await confirmOverwriting(flags);
+  const shutdown = new ProcessShutdown();
+  const stageOptions = {
+    name: flags.name,
+    port: flags.port,
+    usesFixedPorts: hasTerminal,
+    isWatched: isOnScreen,
+  };
+  const stage = new LessonStage(stageOptions, shutdown);
+  let report: OutputFile | null = null;
+  try {
+    if (flags.report !== undefined) report = await OutputFile.open(flags.report, '--report');
+    if (isOnScreen || (isOnPage && !flags.json))
+      print(`starting ${pluralize(lesson.settings.nodes ?? nodesDefault, 'node')} ...`);
+    await stage.renew(lesson.settings);
+    const teaching = { lesson, stage, shutdown, flags, report };
+    const teachIt = isOnPage ? teachInBrowser : isOnScreen ? teachOnScreen : teachInText;
+    const outcome = await teachIt(teaching);
+    if (outcome.type !== 'done') printError(outcome.why);
+    else if (!flags.json) printNext(lesson);
+    return exitCodeByOutcome[outcome.type];
+  } finally {
+    await report?.close();
+    await stage.end();
+    shutdown.dispose();
+  }
+}
+
+/** Says how to go on after a lesson of this package. */
+function printNext({ name }: Lesson): void {
+  const names = readLessons().map((lesson) => lesson.name);
+  const next = names.includes(name) ? names[names.indexOf(name) + 1] : undefined;
+  if (next !== undefined) print(`next: leto-cluster lesson ${next}`);
+}
+
+/**
+ * Asks before a report replaces a file. Without a terminal there is nobody to ask.
+ * @throws {LetoError} LETO_BAD_OPTION when the file is to stay
+ */
+async function confirmOverwriting({ report, json }: LessonFlags): Promise<void> {
+  if (report === undefined || json || !process.stdin.isTTY || !existsSync(report)) return;
+  const lines = createInterface({ input: process.stdin, output: process.stdout });
+  const answer = await lines.question(`${report} exists. Replace it? [y/N] `);
+  lines.close();
+  if (/^y/i.test(answer.trim())) return;
+  throw new LetoError('LETO_BAD_OPTION', `${report} stays as it is; choose another --report`);
+}
+
+interface Teaching {
+  readonly lesson: Lesson;
+  readonly stage: LessonStage;
+  readonly shutdown: ProcessShutdown;
+  readonly flags: LessonFlags;
+  readonly report: OutputFile | null;
+}
+
+async function teachInText(teaching: Teaching): Promise<LessonOutcome> {
+  const { json, auto, pace = 0 } = teaching.flags;
+  const input = auto ? new LessonPace(pace) : process.stdin;
+  const ui = new ConsoleLessonUi(input, eventPrinter(json, auto));
+  try {
+    return await teach(teaching, ui, teaching.shutdown.signal);
+  } finally {
+    ui.close();
+  }
+}
+
+function eventPrinter(json: boolean, isAuto: boolean): (event: TimedLessonEvent) => void {
+  const textOf = lessonNarrator(isAuto);
+  return (event) => {
+    const text = json ? '' : textOf(event);
+    if (json) printJson(event);
+    else if (text !== '') print(text);
+  };
+}
+
+/** Prints what happens on the page, so that the terminal keeps it. */
+async function teachInBrowser({ report, ...teaching }: Teaching): Promise<LessonOutcome> {
+  const { auto, pace = screenPaceMs, json } = teaching.flags;
+  const events: TimedLessonEvent[] = [];
+  const printEvent = eventPrinter(json, true);
+  const onEvent = (event: TimedLessonEvent) => {
+    events.push(event);
+    printEvent(event);
+  };
+  try {
+    return await teachOnPage({ ...teaching, pace: auto ? new LessonPace(pace) : null, onEvent });
+  } finally {
+    await report?.write(renderLessonReport(events));
+  }
+}
+
+/** Shows the cluster with the lesson below it until the student has read the end, or leaves. */
+async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
+  const { stage, shutdown, flags } = teaching;
+  const { auto, pace = screenPaceMs, color } = flags;
+  const guide = new LessonGuide(() => stage.cluster.view(), auto ? new LessonPace(pace) : null);
+  const finished = new AbortController();
+  const outcome = teach(teaching, guide, shutdown.signal)
+    .then(async (result) => {
+      const isOver = () => result.type === 'stopped' || guide.takeRequest() === 'go';
+      while (!shutdown.signal.aborted && !isOver()) await pause(endIntervalMs);
+      return result;
+    })
+    .finally(() => finished.abort());
+  outcome.catch(() => {});
+  await showLesson(stage, guide, color, AbortSignal.any([shutdown.signal, finished.signal]));
+  if (!finished.signal.aborted) shutdown.request();
+  return outcome;
+}
+
+async function teach(
+  { lesson, stage, flags, report }: Teaching,
+  ui: LessonUi & { readonly events: readonly TimedLessonEvent[] },
+  signal: AbortSignal,
+): Promise<LessonOutcome> {
+  try {
+    const options = { isAuto: flags.auto, stepTimeoutMs, signal };
+    return await runLesson(lesson, toLessonCluster(stage, signal), ui, options);
+  } finally {
+    await report?.write(renderLessonReport(ui.events));
+  }
+}

@@ -1,0 +1,41 @@
+/** Runs the program `leto-cluster`, and turns an error into a line on stderr and an exit code. */
+
+import { CommanderError } from 'commander';
+import { LetoError } from '../../../core/base/index.js';
+import { defaultClusterName } from '../../../core/control/index.js';
+import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
+import { ignoreLostErrors, onOutputLost, printError, reportError } from '../shell/output.js';
+import { checkNpmStart } from './npm-start.js';
+import { adviceOnOtherClusters } from './other-clusters.js';
+import { buildProgram } from './program.js';
+import { notifyParentOfFailure } from './up/up.js';
+
+/** Runs `leto-cluster` with `process.argv`; sets the exit code and leaves the end to Node. */
+export async function main(argv: readonly string[]): Promise<void> {
+  ignoreLostErrors();
+  onOutputLost((loss) => process.exit(loss === 'diskFull' ? exitCodes.failed : exitCodes.done));
+  try {
+    process.exitCode = exitCodes.done;
+    const program = buildProgram(argv);
+    const warning = checkNpmStart(program, argv.slice(2), { ...process.env });
+    if (warning !== null) printError(warning);
+    await program.parseAsync(argv);
+  } catch (error) {
+    if (error instanceof CommanderError) {
+      process.exitCode = error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
+      return;
+    }
+    notifyParentOfFailure(error);
+    reportError(await withOtherClusters(error, argv.slice(2)));
+    process.exitCode = exitCodeOf(error);
+  } finally {
+    if (process.connected) process.disconnect();
+  }
+}
+
+async function withOtherClusters(error: unknown, words: readonly string[]): Promise<unknown> {
+  if (!(error instanceof LetoError) || error.code !== 'LETO_NO_SUCH_CLUSTER') return error;
+  const advice = await adviceOnOtherClusters(words);
+  if (advice === null) return error;
+  return new LetoError(error.code, `no cluster named ${defaultClusterName} is running; ${advice}`);
+}

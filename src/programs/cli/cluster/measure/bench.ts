@@ -1,0 +1,79 @@
+/** Carries out `bench`. What is measured, and how, is in src/programs/check. */
+
+import { cpus } from 'node:os';
+import type { Address } from '../../../../core/control/index.js';
+import { runBench, untilFirstWrite } from '../../../check/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { print, printError, printJson } from '../../shell/output.js';
+import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { startLocalCluster } from '../start-local-cluster.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+import { type BenchReport, benchText } from './bench-report.js';
+import { ProgressBar } from './progress-bar.js';
+import { SavedFigures } from './saved-figures.js';
+import { toClusterUnderTest } from './to-cluster-under-test.js';
+
+/** The options of `bench` as they come from the command line. */
+export interface BenchFlags {
+  readonly seconds: number;
+  readonly rounds: number;
+  readonly nodes: number;
+  readonly transport: 'message-port' | 'tcp';
+  readonly against?: Address;
+  readonly save?: string;
+}
+
+/** Starts a cluster, measures it and stops it; returns the exit code. */
+export async function bench(flags: BenchFlags, { json }: GlobalOptions): Promise<number> {
+  const saved = flags.save === undefined ? null : await SavedFigures.open(flags.save);
+  const shutdown = new ProcessShutdown();
+  try {
+    const report = await measure(flags, shutdown);
+    await saved?.append(report);
+    if (json) printJson(report);
+    else print(benchText(report, saved?.latest ?? null));
+    return exitCodes.done;
+  } catch (error) {
+    if (!shutdown.signal.aborted) throw error;
+    printError('stopped before all measurements were done');
+    return exitCodes.failed;
+  } finally {
+    await saved?.close();
+    await shutdown.stop();
+    shutdown.dispose();
+  }
+}
+
+async function measure(
+  { seconds: secondsPerCell, rounds, nodes, transport, against }: BenchFlags,
+  shutdown: ProcessShutdown,
+): Promise<BenchReport> {
+  const cluster = await startLocalCluster({ name: 'bench', port: 0, nodes, transport });
+  shutdown.setTarget(cluster);
+  const checked = toClusterUnderTest(cluster);
+  await untilFirstWrite(checked, shutdown.signal);
+  // performance.now() counts from the start of the process.
+  const firstWriteMs = Math.round(performance.now());
+  const idleBytes = process.memoryUsage.rss();
+  const bar = new ProgressBar(process.stderr);
+  const observe = bar.show.bind(bar);
+  try {
+    const options = { secondsPerCell, rounds, against: against ?? null };
+    const run = await runBench(checked, options, shutdown.signal, observe);
+    const memory = { idleBytes, loadedBytes: process.memoryUsage.rss() };
+    const at = new Date().toISOString();
+    const settings = { at, machine: machine(), nodes, transport, secondsPerCell, rounds };
+    return { ...settings, ...run, memory, firstWriteMs };
+  } finally {
+    bar.end();
+  }
+}
+
+function machine(): BenchReport['machine'] {
+  const [first, ...others] = cpus();
+  return {
+    cores: 1 + others.length,
+    cpu: first?.model.trim() ?? 'unknown',
+    node: process.version,
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * The file of `bench --save`: one report in JSON a line, the latest last, so that a run can be
+ * compared with the one before. What a report holds is in bench-report.ts.
+ */
+
+import { type FileHandle, open, rm } from 'node:fs/promises';
+import {
+  checkFormatVersion,
+  LetoError,
+  type TextEncoding,
+  textFormOf,
+} from '../../../../core/base/index.js';
+import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.js';
+import type { BenchReport } from './bench-report.js';
+
+/** A later version names itself in each line. A line of version 1 is just what `bench --json` prints. */
+const formatVersion = 1;
+
+/** A report has a few kilobytes. */
+export const figuresBytesMax = 64 * 1024 ** 2;
+const kind = { label: '--save', bytesMax: figuresBytesMax, code: 'LETO_FILE_UNREADABLE' } as const;
+
+export class SavedFigures {
+  readonly #file: string;
+  readonly #handle: FileHandle;
+  /** New lines must match the file, which PowerShell may have written in UTF-16. */
+  readonly #encoding: TextEncoding;
+  #lacksLineEnd: boolean;
+  /** The latest report that the file held when it was opened. Null when it was new. */
+  readonly latest: BenchReport | null;
+
+  private constructor(file: string, handle: FileHandle) {
+    const { bytes } = readUserFile(file, kind);
+    const text = textOfFile(bytes, file, kind);
+    this.#file = file;
+    this.#handle = handle;
+    this.#encoding = textFormOf(bytes).encoding;
+    this.#lacksLineEnd = text !== '' && !text.endsWith('\n');
+    this.latest = readLatest(file, text);
+  }
+
+  /**
+   * Opens the file, or creates it, before minutes of work depend on it.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_FILE_UNREADABLE (it holds something else),
+   * LETO_DATA_FOREIGN (a newer build wrote it)
+   */
+  static async open(file: string): Promise<SavedFigures> {
+    const handle = await open(file, 'a+').catch((error: NodeJS.ErrnoException) => {
+      const message = `can't write the figures to ${file} (${error.code}); choose another --save`;
+      throw new LetoError('LETO_DATA_UNWRITABLE', message);
+    });
+    try {
+      return new SavedFigures(file, handle);
+    } catch (error) {
+      await handle.close();
+      throw error;
+    }
+  }
+
+  async append(report: BenchReport): Promise<void> {
+    const line = `${this.#lacksLineEnd ? '\n' : ''}${JSON.stringify(report)}\n`;
+    await this.#handle.write(encodeAs(line, this.#encoding));
+    this.#lacksLineEnd = false;
+  }
+
+  /** Closes the file. One that is still empty is removed: no run has been saved in it. */
+  async close(): Promise<void> {
+    const stats = await this.#handle.stat();
+    await this.#handle.close();
+    if (stats.isFile() && stats.size === 0) await rm(this.#file);
+  }
+}
+
+function readLatest(file: string, text: string): BenchReport | null {
+  const line = text.trimEnd().split('\n').at(-1);
+  if (!line) return null;
+  const { formatVersion: version, ...report } = fieldsOf(line);
+  checkFormatVersion(
+    file,
+    version,
+    formatVersion,
+    'upgrade leto-cluster, or choose another --save',
+  );
+  if (Array.isArray(report.throughput)) return report as BenchReport;
+  const message = `${file} holds something else than the figures of bench; choose another --save`;
+  throw new LetoError('LETO_FILE_UNREADABLE', message);
+}
+
+function fieldsOf(line: string): Partial<BenchReport & { formatVersion: number }> {
+  try {
+    return { ...JSON.parse(line) };
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Turns the kinds of values in src/core/control into parsers of options. They throw commander's
+ * InvalidArgumentError, which becomes a usage error that names the option.
+ */
+
+import { InvalidArgumentError, type Option } from 'commander';
+import {
+  type Address,
+  anyNumber,
+  durationInMs,
+  durationInSeconds,
+  durationRange,
+  parseAddress,
+  ratio,
+  refusalOf,
+  size,
+  type ValueKind,
+  wholeDuration,
+} from '../../../core/control/index.js';
+
+type Parser<T> = (text: string) => T;
+
+const parsersWithUnits = new WeakSet<object>();
+
+/** True when the value of an option may have a unit. */
+export function takesUnit({ parseArg }: Option): boolean {
+  return parseArg !== undefined && parsersWithUnits.has(parseArg);
+}
+
+function withUnit<T>(parser: Parser<T>): Parser<T> {
+  parsersWithUnits.add(parser);
+  return parser;
+}
+
+function parserOf<T>(kind: ValueKind<T>): Parser<T> {
+  return (text) => {
+    const value = kind.read(text);
+    if (value !== null) return value;
+    throw new InvalidArgumentError(refusalOf(kind, text));
+  };
+}
+
+export const readNumber = parserOf(anyNumber);
+export const readRatio = withUnit(parserOf(ratio));
+export const readMs = withUnit(parserOf(durationInMs));
+export const readRange = withUnit(parserOf(durationRange));
+/** Parses a time such as `1m30s`, and returns whole milliseconds. */
+export const readTime = withUnit(parserOf(wholeDuration));
+
+/** A size, and how it was written, which shows whether it had a unit. */
+export interface TypedSize {
+  readonly bytes: number;
+  readonly text: string;
+}
+
+export const readSize = withUnit((text): TypedSize => ({ bytes: parserOf(size)(text), text }));
+
+export function readWhole(min: number, max: number): Parser<number> {
+  return (text) => {
+    const value = readNumber(text);
+    if (Number.isInteger(value) && value >= min && value <= max) return value;
+    throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
+  };
+}
+
+/** Parses a port; 0 stands for any free one. */
+export const readPort = readWhole(0, 65_535);
+
+export function readSeconds(min: number, max: number, { isWhole = false } = {}): Parser<number> {
+  return withUnit((text) => {
+    const value = parserOf(durationInSeconds)(text);
+    if (value >= min && value <= max && (!isWhole || Number.isInteger(value))) return value;
+    const number = isWhole ? 'a whole number' : 'a number';
+    throw new InvalidArgumentError(`It must be ${number} from ${min} to ${max}, in seconds.`);
+  });
+}
+
+/** Parses `host:port`, or `:port` on 127.0.0.1. */
+export function readAddress(text: string): Address {
+  const address = parseAddress(text);
+  if (address) return address;
+  throw new InvalidArgumentError('It must be host:port, as in 127.0.0.1:6379.');
+}

@@ -1,0 +1,19 @@
+/** Expands `~` in every option and argument of a verb that names a file or a folder. */
+
+import type { Command } from 'commander';
+import { userPath } from '../../../node/platform/index.js';
+import { printError } from '../shell/output.js';
+
+/** What the help calls a value that may be a path. */
+const pathNames = ['file', 'folder', 'dir', 'page', 'lesson'];
+
+export function readPath(text: string): string {
+  return userPath(text, { warn: printError });
+}
+
+export function expandPaths({ options, registeredArguments }: Command): void {
+  for (const option of options)
+    if (pathNames.some((name) => option.flags.endsWith(`<${name}>`))) option.argParser(readPath);
+  for (const argument of registeredArguments)
+    if (pathNames.includes(argument.name())) argument.argParser(readPath);
+}

@@ -1,0 +1,139 @@
+/** Builds the commander program of `leto-cluster` from the table of verbs in src/core/control. */
+
+import type { Command, Help } from 'commander';
+import {
+  parseVerbWords,
+  type ShellVerbName,
+  unknownVerbError,
+  type Verb,
+  verbGroups,
+  verbs,
+} from '../../../core/control/index.js';
+import { version } from '../own-files.js';
+import { printError } from '../shell/output.js';
+import { defineLab } from './lab/lab-command.js';
+import { defineLesson } from './lesson/lesson-verb.js';
+import { defineBench } from './measure/bench-verb.js';
+import { defineCheck } from './measure/check-verb.js';
+import { defineStress } from './measure/stress-verb.js';
+import { expandPaths } from './path-options.js';
+import { defineAttach } from './show/attach.js';
+import { defineReplay } from './show/replay-verb.js';
+import { defineReport } from './show/report-verb.js';
+import { defineWorld } from './show/world-verb.js';
+import { TolerantCommand } from './tolerant-command.js';
+import { defineUp } from './up/up-verb.js';
+import { defineBackup, defineRestore } from './verbs/backup-verbs.js';
+import {
+  defineDestroy,
+  defineDown,
+  defineEvents,
+  definePs,
+  defineStatus,
+} from './verbs/cluster-verbs.js';
+import { carryOut, describeFields } from './verbs/intent-verbs.js';
+import { defineLog, defineLogs } from './verbs/log-verbs.js';
+import { defineSend } from './verbs/send-verb.js';
+import { defineExport, defineImport } from './verbs/transfer-verbs.js';
+import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
+import { defineWhy } from './verbs/why-verb.js';
+
+/** Each adds the arguments, options and action of a verb that runs only in a shell. */
+const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[]) => void> = {
+  up: defineUp,
+  down: defineDown,
+  destroy: defineDestroy,
+  ps: definePs,
+  send: defineSend,
+  backup: defineBackup,
+  restore: defineRestore,
+  export: defineExport,
+  import: defineImport,
+  status: defineStatus,
+  attach: defineAttach,
+  events: defineEvents,
+  log: defineLog,
+  logs: defineLogs,
+  why: defineWhy,
+  replay: defineReplay,
+  report: defineReport,
+  lesson: defineLesson,
+  world: defineWorld,
+  lab: defineLab,
+  check: defineCheck,
+  stress: defineStress,
+  bench: defineBench,
+};
+
+/** The examples with which `leto-cluster --help` opens. */
+const firstSteps = [
+  ['up', 'start three nodes and watch them'],
+  ['kill leader', 'in another terminal: force an election'],
+  ['lesson election', 'follow a guided lesson'],
+] as const;
+
+/** Returns the program for `process.argv`. `act` gets the intent of a verb that has one. */
+export function buildProgram(argv: readonly string[], act = carryOut): Command {
+  const program = addGlobalOptions(new TolerantCommand('leto-cluster'))
+    .usage('[options] <verb>')
+    .description('A real, durable Raft cluster on one host that you can watch and break.')
+    .version(version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'print this help')
+    .exitOverride()
+    .configureOutput({ outputError: (text) => printError(text.replace(/^error: /, '')) });
+  for (const verb of verbs) {
+    const command = addVerb(program, verb);
+    if (verb.type === 'shell') shellVerbs[verb.name](command, argv);
+    else {
+      describeFields(command, verb).action(() =>
+        act(parseVerbWords(argv.slice(2)), globalOptionsOf(command)),
+      );
+    }
+    expandPaths(command);
+    addGlobalOptions(command);
+  }
+  // Set last, because a verb inherits the help settings that its parent has when it is added.
+  return program
+    .configureHelp({ formatHelp: overview })
+    .on('command:*', ([word = '']: string[]) => {
+      throw unknownVerbError(word);
+    });
+}
+
+function addVerb(program: Command, { name, summary, details, examples }: Verb): Command {
+  const lines = examples.map((example) => `  leto-cluster ${example}`);
+  return program
+    .command(name)
+    .description(details === undefined ? summary : `${summary}\n\n${details}`)
+    .addHelpText('after', `\nExamples:\n${lines.join('\n')}`);
+}
+
+/** The text of `leto-cluster --help`. */
+function overview(program: Command, help: Help): string {
+  type Item = readonly [term: string, text: string];
+  const widthOf = (terms: readonly string[]) => Math.max(...terms.map(({ length }) => length));
+  const list = (heading: string, items: readonly Item[], width = widthOf(items.map(([t]) => t))) =>
+    [heading, ...items.map(([term, text]) => help.formatItem(term, width, text, help))].join('\n');
+  const groups = Object.entries(verbGroups).map(([group, purpose]) =>
+    list(
+      `${group.charAt(0).toUpperCase()}${group.slice(1)}: ${purpose}`,
+      verbs.filter((verb) => verb.group === group).map(({ name, summary }) => [name, summary]),
+      widthOf(verbs.map(({ name }) => name)),
+    ),
+  );
+  const sections = [
+    `Usage: ${help.commandUsage(program)}`,
+    program.description(),
+    list(
+      'Examples:',
+      firstSteps.map(([line, purpose]) => [`leto-cluster ${line}`, purpose]),
+    ),
+    ...groups,
+    list(
+      'Options:',
+      help.visibleOptions(program).map(({ flags, description }) => [flags, description]),
+    ),
+    'Run `leto-cluster <verb> --help` for the options and examples of a verb.',
+  ];
+  return `${sections.join('\n\n')}\n`;
+}

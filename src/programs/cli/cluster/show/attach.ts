@@ -1,0 +1,163 @@
+/**
+ * The verb `attach`: the terminal UI on a cluster that runs in another process, or in `leto` processes. That of
+ * a cluster in this process is started by up.ts.
+ */
+
+import { type Command, InvalidArgumentError } from 'commander';
+import { LetoError } from '../../../../core/base/index.js';
+import {
+  type Address,
+  type ClientAccess,
+  commandLineFor,
+  parseAddress,
+  type TlsSettings,
+} from '../../../../core/control/index.js';
+import { isClusterRunning, LocalCluster } from '../../../../engines/cluster/index.js';
+import type { WebSource } from '../../../../screens/web/index.js';
+import { print } from '../../shell/output.js';
+import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { type AccessFlags, addAccessOptions, readAccess } from '../verbs/node-access.js';
+import { sendCommandToNode } from '../verbs/send-command-to-node.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
+import { addScreenOptions, type ScreenFlags, screenOptions } from './screen-options.js';
+import {
+  addWebOptions,
+  announcePage,
+  showPageLine,
+  startPage,
+  type WebFlags,
+  wantsPage,
+  webSourceOf,
+} from './web-page.js';
+
+interface AttachFlags extends ScreenFlags, WebFlags, AccessFlags {
+  readonly join?: Address;
+  readonly watch?: boolean;
+}
+
+export function defineAttach(verb: Command): void {
+  verb
+    .option('--watch', 'read-only: no key changes the cluster')
+    .option(
+      '--join <host:port>',
+      'show a cluster of leto processes: the -listen address of any member',
+      readMemberAddress,
+    );
+  addWebOptions(addScreenOptions(addAccessOptions(verb))).action(
+    (flags: AttachFlags, command: Command) => attach(flags, globalOptionsOf(command)),
+  );
+}
+
+function readMemberAddress(text: string): Address {
+  const address = parseAddress(text);
+  if (address) return address;
+  throw new InvalidArgumentError('It must be host:port, or :port on this machine.');
+}
+
+/**
+ * Shows a running cluster until the user leaves or the cluster ends. The cluster keeps running when the user leaves.
+ * @throws {LetoError} LETO_BAD_OPTION without a terminal, LETO_NO_SUCH_CLUSTER; LETO_CLUSTER_GONE
+ * when the cluster closed the connection; LETO_NODE_STATE when the member of --join does not let us in
+ */
+async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void> {
+  const { name, json } = globals;
+  const hasTerminal = !json && process.stdin.isTTY && process.stdout.isTTY;
+  if (!wantsPage(flags) && !hasTerminal) throw noTerminalError(name, flags);
+  if (flags.join) return attachToProcesses(flags.join, flags, globals);
+  const { password, certificates } = await readAccess(flags);
+  await withCluster(name, async (client) => {
+    const view = await client.watch();
+    const source: WebSource = {
+      view: () => view.view(),
+      nowMs: () => view.nowMs(),
+      watch: (listener) => view.subscribe((changes) => changes.forEach(listener)),
+      dispatch: (intent) => client.dispatch(intent),
+      ask: (question) => client.ask(question),
+      sendCommand: (line) => sendCommandToNode(view, line, clientAccessOf(password, certificates)),
+    };
+    const disconnected = new AbortController();
+    const closed = client.untilClosed().then(() => disconnected.abort());
+    if (wantsPage(flags)) return servePage(source, flags, globals, closed);
+    await showTui(source, flags, globals, disconnected.signal);
+    if (disconnected.signal.aborted) await reportDisconnect(name, closed);
+    else print(`left ${name}, which keeps running; stop it with: ${commandLineFor(name, 'down')}`);
+  });
+}
+
+/** Such a cluster never ends as far as we can tell: its nodes only become unreachable. */
+async function attachToProcesses(
+  address: Address,
+  flags: AttachFlags,
+  globals: GlobalOptions,
+): Promise<void> {
+  const [access, { attachToMembers }] = await Promise.all([
+    readAccess(flags),
+    import('../../../../engines/remote/index.js'),
+  ]);
+  const { engine, password } = await attachToMembers(address, access);
+  const cluster = LocalCluster.on(engine);
+  const source = webSourceOf(cluster, clientAccessOf(password, access.certificates));
+  try {
+    if (wantsPage(flags)) await servePage(source, flags, globals, new Promise(() => {}));
+    else await showTui(source, flags, globals, new AbortController().signal);
+  } finally {
+    await cluster.close();
+  }
+}
+
+function clientAccessOf(password: string | null, tls: TlsSettings | null): ClientAccess {
+  return { ...(password !== null && { password }), ...(tls && { tls }) };
+}
+
+async function showTui(
+  { view, nowMs, watch, dispatch, ask, sendCommand }: WebSource,
+  flags: AttachFlags,
+  globals: GlobalOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  const { runTui } = await import('../../../../screens/tui/index.js');
+  await runTui({
+    source: { view, nowMs, subscribe: (listener) => watch(listener, listener) },
+    ...{ dispatch, ask, sendCommand, signal },
+    quitMode: 'detach',
+    isWatcher: flags.watch ?? false,
+    ...screenOptions(flags, globals),
+  });
+}
+
+/** Serves the page in place of the terminal UI, until a signal arrives or the cluster has `ended`. */
+async function servePage(
+  source: WebSource,
+  flags: AttachFlags,
+  globals: GlobalOptions,
+  ended: Promise<void>,
+): Promise<void> {
+  const page = await startPage(flags, source);
+  const shutdown = new ProcessShutdown();
+  try {
+    for (const line of await announcePage(page, flags)) showPageLine(line, globals);
+    await Promise.race([shutdown.untilRequested(), ended]);
+  } finally {
+    shutdown.dispose();
+    await page?.close();
+  }
+}
+
+/** Reports why the connection closed: the cluster ended, or this terminal read too slowly. */
+async function reportDisconnect(name: string, closed: Promise<void>): Promise<void> {
+  await closed;
+  if (!(await isClusterRunning(name))) {
+    print(`cluster ${name} has ended`);
+    return;
+  }
+  const message = `cluster ${name} keeps running, but dropped this terminal for reading too slowly; attach again`;
+  throw new LetoError('LETO_CLUSTER_GONE', message);
+}
+
+function noTerminalError(name: string, { join }: AttachFlags): LetoError {
+  const [status, events] = [commandLineFor(name, 'status'), commandLineFor(name, 'events -f')];
+  const others = join ? '--web' : `\`${status}\` or \`${events}\``;
+  const message = `attach needs a terminal; without one use ${others}`;
+  return new LetoError('LETO_BAD_OPTION', message);
+}

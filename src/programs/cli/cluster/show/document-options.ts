@@ -1,0 +1,60 @@
+/** The options of a page that needs no cluster behind it, and so can be served or written to a file. */
+
+import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { LetoError } from '../../../../core/base/index.js';
+import { checkPathNames, codeOrMessageOf, isDevice } from '../../../../node/platform/index.js';
+import { readPort } from '../option-values.js';
+import { openOption } from './open-page.js';
+import type { PageFlags } from './write-page.js';
+
+export interface DocumentFlags extends Partial<PageFlags> {
+  readonly port: number;
+  readonly open?: boolean;
+  readonly baseUrl?: string;
+}
+
+export function addDocumentOptions(verb: Command): Command {
+  return verb
+    .option('-p, --port <port>', 'the port of the page; 0 takes any free one', readPort, 0)
+    .addOption(openOption().conflicts('out'))
+    .option('--out <page>', 'write the page to this file instead of serving it')
+    .option('--force', 'replace the file if it exists')
+    .option('--base-url <url>', 'where the page is published: copied links point there', readUrl);
+}
+
+function readUrl(text: string): string {
+  const url = /^https?:\/\//i.test(text) && URL.canParse(text) ? new URL(text) : null;
+  if (!url) {
+    throw new InvalidArgumentError(
+      'It must be an http or https address, as in https://example.org/raft/.',
+    );
+  }
+  // Commander's own error would repeat the value.
+  if (url.username !== '' || url.password !== '') {
+    const message = '--base-url has a user name or a password, which everybody could read; omit it';
+    throw new LetoError('LETO_BAD_OPTION', message);
+  }
+  url.hash = '';
+  return url.href;
+}
+
+/**
+ * Returns the file that `--out` stands for, which is index.html for a folder, and creates the folders above it.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE
+ */
+export function preparedFile(out: string): string {
+  if (out === '-' || isDevice(out)) return out;
+  const endsAsFolder = out.endsWith('/') || out.endsWith(sep);
+  const isFolder = endsAsFolder || (existsSync(out) && statSync(out).isDirectory());
+  const file = isFolder ? join(out, 'index.html') : out;
+  try {
+    checkPathNames(file);
+    if (!existsSync(dirname(file))) mkdirSync(dirname(file), { recursive: true });
+  } catch (error) {
+    const message = `can't create the folder of ${file} (${codeOrMessageOf(error)}); choose another --out`;
+    throw new LetoError('LETO_DATA_UNWRITABLE', message);
+  }
+  return file;
+}

@@ -1,0 +1,56 @@
+/** Opens the file of a recording. What is in it is read by src/engines/recording. */
+
+import { closeSync, readSync } from 'node:fs';
+import { decodeAs, textFormOf, textHeadBytes } from '../../../../core/base/index.js';
+import {
+  type LineSource,
+  linesOfText,
+  Recording,
+  recordingInMemoryBytesMax,
+} from '../../../../engines/recording/index.js';
+import {
+  fileError,
+  openUserFile,
+  readToEnd,
+  textOfFile,
+  unreadableError,
+} from '../../../../node/platform/index.js';
+import { readLines } from './line-reader.js';
+
+const kind = {
+  label: 'the recording',
+  bytesMax: recordingInMemoryBytesMax,
+  code: 'LETO_FILE_UNREADABLE',
+} as const;
+
+/**
+ * Opens and indexes a recording; `close` it afterwards. Reads up to the current end of the file.
+ * @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED
+ */
+export function openRecording(path: string): Recording {
+  const { descriptor, stats } = openUserFile(path, kind);
+  try {
+    const source = stats.isFile()
+      ? linesOfFile(path, descriptor, stats.size)
+      : linesOfText(path, textOfFile(readToEnd(descriptor, path, kind), path, kind));
+    return new Recording({ ...source, close: () => closeSync(descriptor) });
+  } catch (error) {
+    closeSync(descriptor);
+    throw error instanceof Error && 'errno' in error ? unreadableError(path, kind, error) : error;
+  }
+}
+
+/** A regular file is streamed, so it may have any size. A pipe can be read only once, and is kept in memory. */
+function linesOfFile(path: string, descriptor: number, end: number): Omit<LineSource, 'close'> {
+  const buffer = Buffer.alloc(textHeadBytes);
+  const head = buffer.subarray(0, readSync(descriptor, buffer, 0, buffer.length, 0));
+  const { encoding, problem } = textFormOf(head);
+  if (problem !== null) throw fileError(path, kind, problem);
+  const start = decodeAs(head, encoding);
+  const lineEnd = start.includes('\r') && !start.includes('\n') ? '\r' : '\n';
+  return {
+    name: path,
+    end,
+    lines: (from, to) => readLines({ descriptor, encoding, lineEnd }, from, to),
+  };
+}

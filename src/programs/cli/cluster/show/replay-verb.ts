@@ -1,0 +1,125 @@
+/** The verb `replay`. How a recording is read and played is in src/engines/recording. */
+
+import type { Command } from 'commander';
+import { LetoError } from '../../../../core/base/index.js';
+import {
+  type AnswerTo,
+  biographyInView,
+  type Question,
+  toStatus,
+} from '../../../../core/control/index.js';
+import { Player, type Recording } from '../../../../engines/recording/index.js';
+import { printJson } from '../../shell/output.js';
+import { readPort, readTime } from '../option-values.js';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
+import { openOption } from './open-page.js';
+import { openRecording } from './open-recording.js';
+import { reportOf } from './report-of.js';
+import {
+  addScreenOptions,
+  type ScreenFlags,
+  type ScreenOptions,
+  screenOptions,
+} from './screen-options.js';
+import { serveDocument } from './serve-document.js';
+
+interface ReplayFlags extends ScreenFlags {
+  readonly at?: number;
+  /** True for any free port. */
+  readonly web?: number | true;
+  readonly open?: boolean;
+}
+
+export function defineReplay(verb: Command): void {
+  addScreenOptions(verb)
+    .argument('<file>', 'a recording')
+    .option(
+      '--at <time>',
+      'where to start, as in 34s, 1m30s, 1:30 or 500 (ms); with --json: print what ' +
+        '`status --json` showed at that time',
+      readTime,
+    )
+    .option(
+      '--web [port]',
+      'play it in the browser instead, on this port or any free one',
+      readPort,
+    )
+    .addOption(openOption())
+    .action((file: string, flags: ReplayFlags, command: Command) =>
+      replay(file, flags, globalOptionsOf(command)),
+    );
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION without a terminal; the errors of `openRecording` */
+async function replay(file: string, flags: ReplayFlags, globals: GlobalOptions): Promise<void> {
+  const { at, web, open = false } = flags;
+  if (web !== undefined || open) {
+    const port = typeof web === 'number' ? web : 0;
+    const served = { document: await reportOf(file), fragment: '#play', port };
+    await serveDocument(served, { ...globals, open });
+    return;
+  }
+  const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
+  if (!globals.json && !hasTerminal) throw noTerminalError();
+  const recording = openRecording(file);
+  try {
+    if (at !== undefined && at > recording.durationMs) throw beyondEndError(recording);
+    if (!globals.json) await replayInTui(recording, at ?? 0, screenOptions(flags, globals));
+    else if (at === undefined) printEvents(recording);
+    else printStatus(recording, at);
+  } finally {
+    recording.close();
+  }
+}
+
+/** Prints the events as `events --json` printed them. */
+function printEvents(recording: Recording): void {
+  for (const { events } of recording.moments()) for (const { event } of events) printJson(event);
+}
+
+function printStatus(recording: Recording, t: number): void {
+  printJson(toStatus(recording.viewAt(t), recording.clockMsAt(t)));
+}
+
+function beyondEndError({ path, durationMs }: Recording): LetoError {
+  const message = `--at is beyond the end of ${path}, which is ${durationMs / 1000} s long; give an earlier time`;
+  return new LetoError('LETO_BAD_OPTION', message);
+}
+
+function noTerminalError(): LetoError {
+  return new LetoError(
+    'LETO_BAD_OPTION',
+    'replay needs a terminal; without one use --json, or `leto-cluster report <file> --out f.html`',
+  );
+}
+
+/** Plays the recording until the user leaves. */
+async function replayInTui(recording: Recording, t: number, screen: ScreenOptions): Promise<void> {
+  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  const { runTui } = await import('../../../../screens/tui/index.js');
+  const player = new Player(recording, t);
+  player.start();
+  try {
+    await runTui({
+      source: player,
+      playback: player,
+      dispatch: refuse,
+      ask: (question) => answerFrom(player, question),
+      sendCommand: refuse,
+      quitMode: 'detach',
+      ...screen,
+    });
+  } finally {
+    player.stop();
+  }
+}
+
+/** A recording can tell what happened to entries. No node is there to answer anything else. */
+async function answerFrom<Q extends Question>(player: Player, question: Q): Promise<AnswerTo<Q>> {
+  if (question.type !== 'why') return refuse();
+  return biographyInView(player.view(), question.index) as AnswerTo<Q>;
+}
+
+async function refuse(): Promise<never> {
+  throw new LetoError('LETO_NODE_STATE', 'this is a recording: nothing in it can be changed');
+}

@@ -1,0 +1,17 @@
+/** Makes the report of a recording, which plays the recording too unless that is very long. */
+
+import { reportPage, summarize } from '../../../../screens/report/index.js';
+import type { PageDocument } from '../../../../screens/web/index.js';
+import { openRecording } from './open-recording.js';
+
+/** @throws {LetoError} the errors of `openRecording` */
+export async function reportOf(file: string): Promise<PageDocument> {
+  const recording = openRecording(file);
+  try {
+    // Loaded on demand: most verbs need no page.
+    const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.js');
+    return liveReport(reportPage(summarize(recording)), recording.text(recordingBytesMax));
+  } finally {
+    recording.close();
+  }
+}

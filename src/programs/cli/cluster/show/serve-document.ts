@@ -1,0 +1,33 @@
+/** Serves a page that needs no cluster behind it, until a signal arrives. */
+
+import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+import { pageLine } from './open-page.js';
+import { showPageLine } from './web-page.js';
+
+type DocumentServerOptions = Parameters<
+  typeof import('../../../../screens/web/index.js')['DocumentServer']['start']
+>[0];
+
+interface ServingFlags extends Pick<GlobalOptions, 'json'> {
+  /** Whether the page is also opened in a browser. */
+  readonly open?: boolean;
+}
+
+/** @throws {LetoError} LETO_PORT_TAKEN */
+export async function serveDocument(
+  options: DocumentServerOptions,
+  { json, open = false }: ServingFlags,
+): Promise<void> {
+  // Loaded on demand: most verbs need no page.
+  const { DocumentServer } = await import('../../../../screens/web/index.js');
+  const server = await DocumentServer.start(options);
+  const shutdown = new ProcessShutdown();
+  try {
+    showPageLine(await pageLine(server.address, open), { json });
+    await shutdown.untilRequested();
+  } finally {
+    shutdown.dispose();
+    await server.close();
+  }
+}

@@ -1,0 +1,108 @@
+/** Gathers the lessons of the verb `world`: a teacher's own, and those of this package. */
+
+import { readdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { badOption, LetoError } from '../../../../core/base/index.js';
+import {
+  codeOrMessageOf,
+  readTextFile,
+  typedFileBytesMax,
+} from '../../../../node/platform/index.js';
+import { needsRedis } from '../../../../screens/lesson/index.js';
+import { printError } from '../../shell/output.js';
+import { findLesson, readWorldLessonTexts } from '../lesson/lesson-files.js';
+
+/** Every visitor of the page loads and parses all of them. */
+export const ownLessonsMax = 200;
+
+interface OwnLesson {
+  readonly file: string;
+  readonly name: string;
+  readonly text: string;
+}
+
+/**
+ * Returns the texts of all lessons by their names. `paths` are files and folders. Their lessons come first, except
+ * that one with the name of a lesson of this package takes its place. Every file's mistakes are printed.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_FILE_UNREADABLE
+ */
+export function worldLessons(paths: readonly string[]): Readonly<Record<string, string>> {
+  const named = paths.flatMap(filesAt).map((file) => [resolve(file), file] as const);
+  const files = [...new Map(named).values()];
+  if (files.length > ownLessonsMax) {
+    throw badOption(`--lesson names ${files.length} files; a page takes up to ${ownLessonsMax}`);
+  }
+  const own = readAll(files);
+  checkNames(own);
+  const builtIn = readWorldLessonTexts();
+  const isNew = ({ name }: OwnLesson) => !Object.hasOwn(builtIn, name);
+  const replacing = own.filter((lesson) => !isNew(lesson));
+  for (const { file, name } of replacing) {
+    printError(`${file} replaces the built-in lesson ${name}; rename the file to keep both`);
+  }
+  return { ...textsOf(own.filter(isNew)), ...builtIn, ...textsOf(replacing) };
+}
+
+function filesAt(path: string): readonly string[] {
+  let names: readonly string[];
+  try {
+    if (!statSync(path).isDirectory()) return [path];
+    names = readdirSync(path);
+  } catch (error) {
+    const message = `can't read ${path} (${codeOrMessageOf(error)}); give --lesson a lesson's file, or a folder of them`;
+    throw new LetoError('LETO_FILE_UNREADABLE', message);
+  }
+  const files = names.filter((name) => /^(?!\.|readme\.).*\.md$/i.test(name));
+  if (files.length === 0) throw badOption(`${path} has no lesson; name each file *.md`);
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  return files.sort(compare).map((name) => join(path, name));
+}
+
+function readAll(files: readonly string[]): readonly OwnLesson[] {
+  const errors: LetoError[] = [];
+  const lessons = files.flatMap((file) => {
+    try {
+      return [readOwnLesson(file)];
+    } catch (error) {
+      if (!(error instanceof LetoError)) throw error;
+      errors.push(error);
+      return [];
+    }
+  });
+  const last = errors.pop();
+  for (const { message } of errors) printError(message);
+  if (last) throw last;
+  return lessons;
+}
+
+function readOwnLesson(file: string): OwnLesson {
+  const label = 'the lesson';
+  const code = 'LETO_FILE_UNREADABLE';
+  const text = readTextFile(file, { label, bytesMax: typedFileBytesMax, code });
+  // Without a dot or a slash it would be the name of a lesson of this package.
+  const lesson = findLesson(file.includes('.') ? file : resolve(file));
+  if (needsRedis(lesson)) {
+    throw badOption(
+      `${file} needs a real Redis, which a page does not have; give it with leto-cluster lesson`,
+    );
+  }
+  // The name stands in links, where spaces and punctuation would not survive a mail.
+  const words = lesson.name
+    .normalize()
+    .toLowerCase()
+    .match(/[\p{L}\p{M}\p{N}]+/gu);
+  if (!words) throw badOption(`the name of ${file} needs a letter or a digit; rename the file`);
+  return { file, name: words.join('-'), text };
+}
+
+function checkNames(lessons: readonly OwnLesson[]): void {
+  for (const { file, name } of lessons) {
+    const first = lessons.find((other) => other.name === name)?.file;
+    if (first === file) continue;
+    throw badOption(`${first} and ${file} would both be the lesson ${name}; rename one of them`);
+  }
+}
+
+function textsOf(lessons: readonly OwnLesson[]): Record<string, string> {
+  return Object.fromEntries(lessons.map(({ name, text }) => [name, text]));
+}

@@ -1,0 +1,75 @@
+/** The verb `world`: a simulated cluster inside the page, which needs no node behind it. */
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Command } from 'commander';
+import { print } from '../../shell/output.js';
+import { globalOptionsOf } from '../verbs/verb.js';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from './document-options.js';
+import { serveDocument } from './serve-document.js';
+import { worldLessons } from './world-lessons.js';
+import { checkReplaceable, savePage, writePage } from './write-page.js';
+
+interface WorldFlags extends DocumentFlags {
+  readonly lesson?: readonly string[];
+}
+
+/** Where the server has the challenges, relative to the page. */
+const challengesQuery = '?break-a-rule';
+
+export function defineWorld(verb: Command): void {
+  addDocumentOptions(verb)
+    .option('--lesson <path>', 'add your own lesson, or a folder of them; can be repeated', added)
+    .action(showWorld);
+}
+
+/** The address of a page may name its file, or its folder with or without a slash. */
+function urlBeside(page: string, file: string): string {
+  const url = new URL(page);
+  if (!/(\/|\.html?)$/i.test(url.pathname)) url.pathname += '/';
+  return new URL(file, url).href;
+}
+
+async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
+  const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
+  // Loaded on demand: most verbs need no page.
+  const { pageDocument } = await import('../../../../screens/web/index.js');
+  const { challengesDocument, challengesFile, isChallengesDocument } = await import(
+    '../../../../lab/page/index.js'
+  );
+  const lessons = worldLessons(lesson);
+  const challenges = challengesDocument(baseUrl && urlBeside(baseUrl, challengesFile));
+  const options = globalOptionsOf(command);
+  if (out === undefined) {
+    const document = pageDocument(lessons, baseUrl, challengesQuery);
+    const served = {
+      document,
+      linked: { [challengesQuery]: challenges },
+      fragment: '#world',
+      port,
+    };
+    return serveDocument(served, { json: options.json, open });
+  }
+  const file = preparedFile(out);
+  // Only a site gets a second file. A page of another name may be passed on alone.
+  if (basename(file) !== 'index.html') {
+    return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
+  }
+  const beside = join(dirname(file), challengesFile);
+  checkReplaceable({ out: beside, force: force || isChallengesDocument(textOf(beside)) });
+  await writePage(
+    pageDocument(lessons, baseUrl, challengesFile).html,
+    { out: file, force },
+    options,
+  );
+  await savePage(challenges.html, beside);
+  if (!options.json) print(`wrote ${beside}`);
+}
+
+function textOf(file: string): string {
+  return existsSync(file) && statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
+}
+
+function added(path: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, path];
+}

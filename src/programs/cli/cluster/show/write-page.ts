@@ -1,0 +1,50 @@
+/** Writes an HTML page where the user wants it. */
+
+import { existsSync } from 'node:fs';
+import { LetoError } from '../../../../core/base/index.js';
+import { codeOrMessageOf, isDevice, writeWhole } from '../../../../node/platform/index.js';
+import { print, printJson } from '../../shell/output.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+
+export interface PageFlags {
+  /** A file, or `-` for standard output. */
+  readonly out: string;
+  /** Replaces a file that exists. */
+  readonly force?: boolean;
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export async function writePage(
+  page: string,
+  flags: PageFlags,
+  { json }: GlobalOptions,
+): Promise<void> {
+  const { out } = flags;
+  if (out === '-') {
+    process.stdout.write(page);
+    return;
+  }
+  checkReplaceable(flags);
+  await savePage(page, out);
+  if (json) printJson({ out });
+  else print(`wrote ${out}`);
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export function checkReplaceable({ out, force }: PageFlags): void {
+  if (force || !existsSync(out) || isDevice(out)) return;
+  const message = `${out} exists already; choose another --out, or replace it with --force`;
+  throw new LetoError('LETO_DATA_UNWRITABLE', message);
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export async function savePage(page: string, out: string): Promise<void> {
+  await writeWhole(out, page).catch((error) => {
+    throw unwritableError(out, error);
+  });
+}
+
+function unwritableError(out: string, error: unknown): LetoError {
+  const message = `can't write ${out} (${codeOrMessageOf(error)}); choose a file in a folder that you may write to`;
+  return new LetoError('LETO_DATA_UNWRITABLE', message);
+}

@@ -1,0 +1,136 @@
+/**
+ * Keeps a cluster in this process until it is told to stop, for `up` and `lab up`: with its control socket, its page,
+ * and the terminal UI or a line per event.
+ */
+
+import type { Command } from 'commander';
+import type { ClientAccess } from '../../../../core/control/index.js';
+import { ControlServer, logPath, type ServedCluster } from '../../../../engines/cluster/index.js';
+import type { WebServer } from '../../../../screens/web/index.js';
+import { onOutputLost, print, printError, printJson } from '../../shell/output.js';
+import { type Closable, ProcessShutdown } from '../../shell/process-shutdown.js';
+import {
+  addScreenOptions,
+  type ScreenFlags,
+  type ScreenOptions,
+  screenOptions,
+} from '../show/screen-options.js';
+import {
+  addWebOptions,
+  announcePage,
+  showPageLine,
+  startPage,
+  type WebFlags,
+  webSourceOf,
+} from '../show/web-page.js';
+import { eventLine } from '../verbs/cluster-verbs.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+import { BackgroundLog } from './background-log.js';
+
+type HostedCluster = ServedCluster & Closable;
+
+export interface HostFlags extends ScreenFlags, WebFlags {
+  readonly headless?: boolean;
+}
+
+export function addDisplayOptions(command: Command): Command {
+  return addWebOptions(addScreenOptions(command.optionsGroup('Display:'))).option(
+    '--headless',
+    'print one line per event instead of showing the terminal UI',
+  );
+}
+
+interface Hosting<Cluster> {
+  /** Called once the name is claimed. It may call `whileLoading` when this thread has nothing to do. */
+  start(whileLoading: () => void, shutdown: AbortSignal): Promise<Cluster>;
+  /** Runs beside the display. A rejection stops the cluster. `pageLines` say where browsers find it. */
+  announce(cluster: Cluster, pageLines: readonly string[]): Promise<void>;
+  readonly access: ClientAccess;
+}
+
+export async function hostCluster<Cluster extends HostedCluster>(
+  { start, announce, access }: Hosting<Cluster>,
+  flags: HostFlags,
+  globals: GlobalOptions,
+): Promise<void> {
+  const shutdown = new ProcessShutdown();
+  // A full disk below the log must not end the cluster.
+  onOutputLost((loss) => loss === 'readerGone' && shutdown.request());
+  const control = await ControlServer.claim(globals.name, () => shutdown.request());
+  let cluster: Cluster | null = null;
+  let page: WebServer | null = null;
+  try {
+    const isTui = showsTui(flags, globals);
+    cluster = await start(isTui ? preloadTui : () => {}, shutdown.signal);
+    shutdown.setTarget(cluster);
+    await control.serve(cluster);
+    page = await startPage(flags, webSourceOf(cluster, access));
+    const pageLines = await announcePage(page, flags);
+    if (!isTui) {
+      printPageLines(pageLines, globals);
+      showEvents(cluster, globals);
+    }
+    const announced = announce(cluster, pageLines);
+    const screen = { ...screenOptions(flags, globals), greeting: pageLines[0] };
+    if (isTui) await showTui(cluster, access, screen, shutdown);
+    await Promise.race([shutdown.untilRequested(), announced]);
+    await shutdown.untilRequested();
+  } finally {
+    await page?.close();
+    await shutdown.stop();
+    await control.release(cluster !== null && !cluster.isTemporary);
+    shutdown.dispose();
+  }
+}
+
+export function showsTui({ headless }: HostFlags, { json }: GlobalOptions): boolean {
+  const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
+  return hasTerminal && !json && headless !== true;
+}
+
+/** In the background its parent prints them, since they hold a secret that no log may have. */
+function printPageLines(lines: readonly string[], globals: GlobalOptions): void {
+  if (!process.connected) for (const line of lines) showPageLine(line, globals);
+}
+
+function showEvents(cluster: HostedCluster, { name, json }: GlobalOptions): void {
+  const log = process.connected ? new BackgroundLog(logPath(name)) : null;
+  const show = (event: Parameters<typeof eventLine>[0]) => {
+    if (json) printJson(event);
+    else print(eventLine(event));
+    log?.lineWritten();
+  };
+  cluster.view().events.forEach(show);
+  cluster.onEvent(show);
+}
+
+/** ink takes as long to load as the nodes take to start, so both happen together. `showTui` reports a failure. */
+function preloadTui(): void {
+  import('../../../../screens/tui/index.js').catch(() => {});
+}
+
+async function showTui(
+  cluster: HostedCluster,
+  access: ClientAccess,
+  screen: ScreenOptions & { readonly greeting: string | undefined },
+  shutdown: ProcessShutdown,
+): Promise<void> {
+  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  const { runTui } = await import('../../../../screens/tui/index.js');
+  await runTui({
+    ...webSourceOf(cluster, access),
+    source: {
+      view: () => cluster.view(),
+      subscribe: (listener) => cluster.watch(() => listener()),
+      nowMs: () => cluster.nowMs(),
+    },
+    quitMode: cluster.isTemporary ? 'delete' : 'stop',
+    ...screen,
+    signal: shutdown.signal,
+  });
+  print(`stopping ${cluster.view().cluster} ...`);
+  cluster.onEvent((event) => {
+    if (event.event === 'warned' && event.node === null) printError(event.text);
+  });
+  await shutdown.stop();
+}

@@ -1,0 +1,76 @@
+/** The file by which `up` tells scripts that its cluster is ready. It exists only as long as that. */
+
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { LetoError } from '../../../../core/base/index.js';
+import type { Status } from '../../../../core/control/index.js';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  deleteFileSync,
+  isDevice,
+  renamePath,
+  renamePathSync,
+  writeToDevice,
+} from '../../../../node/platform/index.js';
+
+export class ReadyFile {
+  readonly #path: string;
+  readonly #isDevice: boolean;
+
+  /**
+   * Puts aside a file that exists, since scripts would take it for that of this cluster.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE
+   */
+  constructor(path: string) {
+    this.#path = path;
+    this.#isDevice = isDevice(path);
+    if (this.#isDevice) return;
+    try {
+      checkPathNames(path);
+      const found = statSync(path, { throwIfNoEntry: false });
+      if (found?.isDirectory()) throw new Error('it is a folder');
+      writeFileSync(this.#newPath, '');
+      if (found) renamePathSync(path, this.#oldPath);
+    } catch (error) {
+      throw this.#unwritable(error);
+    }
+  }
+
+  /**
+   * Writes the file atomically, since scripts wait for it to appear.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE
+   */
+  async write(status: Status): Promise<void> {
+    const text = `${JSON.stringify(status)}\n`;
+    try {
+      if (this.#isDevice) return await writeToDevice(this.#path, text);
+      await writeFile(this.#newPath, text);
+      await renamePath(this.#newPath, this.#path);
+    } catch (error) {
+      throw this.#unwritable(error);
+    }
+  }
+
+  /** Deletes the file. If the cluster has never started, the earlier file comes back. */
+  end(hasStarted: boolean): void {
+    if (this.#isDevice) return;
+    deleteFileSync(this.#newPath);
+    deleteFileSync(this.#path);
+    if (hasStarted) deleteFileSync(this.#oldPath);
+    else if (existsSync(this.#oldPath)) renamePathSync(this.#oldPath, this.#path);
+  }
+
+  #unwritable(error: unknown): LetoError {
+    const message = `can't write to ${this.#path} (${codeOrMessageOf(error)}); choose another --ready-file`;
+    return new LetoError('LETO_DATA_UNWRITABLE', message);
+  }
+
+  get #newPath(): string {
+    return `${this.#path}.new`;
+  }
+
+  get #oldPath(): string {
+    return `${this.#path}.old`;
+  }
+}

@@ -1,0 +1,77 @@
+/** The parent of `up -d`: starts the cluster in a background process. That process runs up.ts. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { planCluster, type Status } from '../../../../core/control/index.js';
+import {
+  isClusterRunning,
+  logPath,
+  makeClusterHome,
+  openLog,
+  processOptions,
+} from '../../../../engines/cluster/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { print, printError, printJson } from '../../shell/output.js';
+import { showPageLine } from '../show/web-page.js';
+import { statusTable } from '../verbs/status-table.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+import type { BackgroundMessage } from './up.js';
+import { readClusterOptions, type UpFlags } from './up-options.js';
+
+/** This environment variable marks the process that runs in the background. */
+const backgroundVariable = 'LETO_CLUSTER_IN_BACKGROUND';
+
+export function isInBackground(): boolean {
+  return process.env[backgroundVariable] === '1' && process.connected === true;
+}
+
+/**
+ * Starts the same `up` in a child process and waits until the cluster is ready or has failed.
+ * Returns the exit code: 4 when it runs, but a node could not start.
+ */
+export async function upDetached(
+  argv: readonly string[],
+  flags: UpFlags,
+  { name, json }: GlobalOptions,
+): Promise<number> {
+  const { options, warnings } = readClusterOptions(flags, name);
+  planCluster(options);
+  for (const warning of warnings) printError(warning);
+  // Where the socket cannot be used, this says why before a folder and a log are made for nothing.
+  await isClusterRunning(name);
+  await makeClusterHome(name);
+  const log = openLog(name);
+  const { execArgv, env } = processOptions();
+  const child = spawn(process.execPath, [...execArgv, ...argv.slice(1)], {
+    detached: true,
+    windowsHide: true,
+    stdio: ['ignore', log, log, 'ipc'],
+    env: { ...env, [backgroundVariable]: '1' },
+  });
+  const exited = once(child, 'exit').then((): BackgroundMessage => {
+    return {
+      type: 'failed',
+      message: `the cluster ended before it was ready; see ${logPath(name)}`,
+      exitCode: 1,
+    };
+  });
+  const told = once(child, 'message').then(([message]) => message as BackgroundMessage);
+  const outcome = await Promise.race([told, exited]);
+  if (outcome.type === 'failed') {
+    await exited;
+    printError(outcome.message);
+    return outcome.exitCode;
+  }
+  child.disconnect();
+  child.unref();
+  show(outcome.status, json);
+  for (const line of outcome.pageLines) showPageLine(line, { json });
+  if (outcome.failure === null) return exitCodes.done;
+  printError(outcome.failure);
+  return exitCodes.timedOut;
+}
+
+function show(status: Status, json: boolean): void {
+  if (json) printJson(status);
+  else print(statusTable(status));
+}

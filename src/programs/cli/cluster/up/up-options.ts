@@ -1,0 +1,257 @@
+/** The options of `up`. Ranges and combinations are checked in src/core/control, by planCluster. */
+
+import { type Command, Option } from 'commander';
+import {
+  type ClusterOptions,
+  clusterDefaults as defaults,
+  type EngineName,
+  engineNames,
+  type FollowerMode,
+  followerModes,
+  nodesMax,
+  raftPortOffset,
+  sizeWarning,
+} from '../../../../core/control/index.js';
+import { readPassword } from '../../shell/secret-files.js';
+import { readTls } from '../../shell/tls-files.js';
+import {
+  readMs,
+  readNumber,
+  readRange,
+  readRatio,
+  readSeconds,
+  readSize,
+  type TypedSize,
+} from '../option-values.js';
+import { addDisplayOptions, type HostFlags } from './host-cluster.js';
+
+const waitSecondsMax = 86_400;
+
+/** The options of `up` as they come from the command line. */
+export interface UpFlags extends HostFlags {
+  readonly engine?: EngineName;
+  readonly nodes?: number;
+  readonly port?: number;
+  readonly raftPort?: number;
+  readonly httpPort?: number;
+  readonly transport?: 'message-port' | 'tcp';
+  readonly dataDir?: string;
+  readonly follower?: FollowerMode;
+  readonly masterName?: string;
+  readonly reads?: 'linearizable' | 'lease' | 'local';
+  readonly electionTimeout?: readonly [number, number];
+  readonly heartbeat?: number;
+  readonly failover?: 'timeout' | 'fast';
+  readonly preVote: boolean;
+  readonly checkQuorum: boolean;
+  readonly maxMemory?: TypedSize;
+  readonly speed?: number;
+  readonly passwordFile?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsCa?: string;
+  readonly hideValues?: boolean;
+  readonly waitTimeout: number;
+  readonly readyFile?: string;
+  readonly record?: string;
+  readonly detach?: boolean;
+}
+
+/**
+ * The help states the defaults, but commander does not fill them in: planCluster does, and it needs to
+ * know which options were given.
+ */
+export function addUpOptions(command: Command): Command {
+  addClusterOptions(command);
+  addRaftOptions(command);
+  addAccessOptions(command);
+  addDisplayOptions(command)
+    .option('--hide-values', 'show commands without their values, also in recordings')
+    .option('--record <file>', 'record the run to a new file, for `replay` and `report`');
+  return command
+    .optionsGroup('Scripts:')
+    .option('-d, --detach', 'run in the background, and return when the cluster is ready')
+    .option(
+      '--wait-timeout <seconds>',
+      'how long to wait until the cluster is ready',
+      readSeconds(0, waitSecondsMax),
+      30,
+    )
+    .option('--ready-file <file>', 'write what `status --json` prints to this file when ready')
+    .optionsGroup('Options:');
+}
+
+function choice(flags: string, help: string, choices: readonly string[], fallback: string): Option {
+  return new Option(flags, `${help} (default: ${fallback})`).choices(choices);
+}
+
+const ports = 'n2 gets the next port, and 0 takes free ports';
+
+export function portOption(): Option {
+  const help = `RESP port of n1; ${ports} (default: ${defaults.port})`;
+  return new Option('-p, --port <port>', help).argParser(readNumber);
+}
+
+export function engineOption(): Option {
+  const help = 'with sentinel, run a real Redis master, replicas and Sentinels';
+  return choice('--engine <name>', help, engineNames, defaults.engine);
+}
+
+export function speedOption(): Option {
+  const help = `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`;
+  return new Option('--speed <factor>', help).argParser(readRatio);
+}
+
+function addClusterOptions(command: Command): void {
+  command
+    .optionsGroup('Cluster:')
+    .option(
+      '-n, --nodes <count>',
+      `1 to ${nodesMax} nodes; an existing data folder keeps its number (default: ${defaults.nodes})`,
+      readNumber,
+    )
+    .option(
+      '--data-dir <folder>',
+      'folder for the data, kept when the cluster stops (default: a temporary folder)',
+    )
+    .addOption(portOption())
+    .option('--http-port <port>', `HTTP port of n1; ${ports} (default: off)`, readNumber)
+    .addOption(
+      choice(
+        '--transport <kind>',
+        'transport between nodes',
+        ['message-port', 'tcp'],
+        defaults.transport,
+      ),
+    )
+    .option(
+      '--raft-port <port>',
+      `with tcp: Raft port of n1; ${ports} (default: port + ${raftPortOffset})`,
+      readNumber,
+    )
+    .option(
+      '--max-memory <size>',
+      `limit for keys and values, as in 512mb or 1.5gb (default: ${defaults.maxMemoryBytes / 1024 ** 2}mb)`,
+      readSize,
+    )
+    .addOption(speedOption())
+    .addOption(engineOption());
+}
+
+function addRaftOptions(command: Command): void {
+  command
+    .optionsGroup('Raft:')
+    .option(
+      '--election-timeout <min-max>',
+      `range of the random timeout, in ms (default: ${defaults.electionTimeoutMs.join('-')})`,
+      readRange,
+    )
+    .option(
+      '--heartbeat <ms>',
+      `heartbeat interval, at most half of the shortest election timeout (default: ${defaults.heartbeatMs})`,
+      readMs,
+    )
+    .addOption(
+      choice(
+        '--failover <mode>',
+        'with fast, a closed connection to the leader counts as an election timeout',
+        ['timeout', 'fast'],
+        defaults.failover,
+      ),
+    )
+    .option('--no-pre-vote', 'campaign without asking first, to show what PreVote prevents')
+    .option('--no-check-quorum', 'lead without a majority, to show what CheckQuorum prevents');
+}
+
+function addAccessOptions(command: Command): void {
+  command
+    .optionsGroup('Clients:')
+    .addOption(
+      choice(
+        '--follower <mode>',
+        'how a follower answers a write',
+        followerModes,
+        defaults.follower,
+      ),
+    )
+    .addOption(
+      choice(
+        '--reads <mode>',
+        'consistency of reads',
+        ['linearizable', 'lease', 'local'],
+        defaults.reads,
+      ),
+    )
+    .option(
+      '--master-name <name>',
+      "name of the master for Sentinel clients, besides mymaster and the cluster's name",
+    )
+    .option('--password-file <file>', 'file whose first line is the password for clients')
+    .option('--tls-cert <file>', 'certificate of the nodes; turns on TLS on all ports')
+    .option('--tls-key <file>', 'private key of the nodes')
+    .option('--tls-ca <file>', 'certificate of the CA that signs the certificates of clients');
+}
+
+/** The flag behind each option of `startCluster` that does not come from a file. */
+export const flagsByOption = {
+  engine: 'engine',
+  nodes: 'nodes',
+  port: 'port',
+  raftPort: 'raftPort',
+  httpPort: 'httpPort',
+  transport: 'transport',
+  dataDir: 'dataDir',
+  follower: 'follower',
+  masterName: 'masterName',
+  reads: 'reads',
+  electionTimeoutMs: 'electionTimeout',
+  heartbeatMs: 'heartbeat',
+  failover: 'failover',
+  preVote: 'preVote',
+  checkQuorum: 'checkQuorum',
+  maxMemoryBytes: 'maxMemory',
+  speed: 'speed',
+  hideValues: 'hideValues',
+  record: 'record',
+} as const satisfies Record<
+  Exclude<
+    keyof ClusterOptions,
+    'name' | 'password' | 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'tls'
+  >,
+  keyof UpFlags
+>;
+
+interface ReadOptions {
+  readonly options: ClusterOptions;
+  /** What the user should know of the values, and of the files that were read. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Returns the options of the library for the given flags; flags that were not given are absent.
+ * @throws {LetoError} LETO_BAD_OPTION when the password file or a file of TLS is not valid, or when the files of
+ * TLS do not belong together
+ */
+export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
+  const { tlsCert: cert, tlsKey: key, tlsCa: ca } = flags;
+  const tls = readTls({ cert, key, ca }, '--', Date.now());
+  const { passwordFile, maxMemory } = flags;
+  const password =
+    passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
+  const unchanged = Object.entries(flagsByOption).map(([option, flag]) => [option, flags[flag]]);
+  const options = {
+    name,
+    ...Object.fromEntries(unchanged),
+    maxMemoryBytes: maxMemory?.bytes,
+    password: password?.value,
+    passwordAlias: password?.alias ?? undefined,
+    tls: tls?.tls,
+  };
+  const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  const aboutSize = maxMemory && sizeWarning('--max-memory', maxMemory.text);
+  const warnings = [
+    ...(aboutSize ? [aboutSize] : []),
+    ...[tls, password].flatMap((read) => read?.warnings ?? []),
+  ];
+  return { options: Object.fromEntries(given), warnings };
+}

@@ -1,0 +1,133 @@
+/**
+ * Carries out `up`: one cluster in this process, in the foreground or as the child of up-
+ * detached.ts.
+ */
+
+import { LetoError, toErrorData } from '../../../../core/base/index.js';
+import {
+  type ClusterOptions,
+  commandLineFor,
+  failedNodes,
+  isReadyBesideFailed,
+  leaderOf,
+  planCluster,
+  type Status,
+} from '../../../../core/control/index.js';
+import type { LocalCluster } from '../../../../engines/cluster/index.js';
+import { pluralize } from '../../../../screens/picture/index.js';
+import { exitCodeOf } from '../../shell/exit-codes.js';
+import { print, printError } from '../../shell/output.js';
+import { startLocalCluster } from '../start-local-cluster.js';
+import type { GlobalOptions } from '../verbs/verb.js';
+import { hostCluster, showsTui } from './host-cluster.js';
+import { ReadyFile } from './ready-file.js';
+import { readClusterOptions, type UpFlags } from './up-options.js';
+
+/** A message from a cluster in the background to the process that started it. */
+export type BackgroundMessage =
+  /** `failure` says which nodes could not start. Null when all run. */
+  | {
+      readonly type: 'ready';
+      readonly status: Status;
+      readonly failure: string | null;
+      readonly pageLines: readonly string[];
+    }
+  | { readonly type: 'failed'; readonly message: string; readonly exitCode: number };
+
+/** Runs a cluster until it is told to stop. The caller reports errors to the parent, if any. */
+export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> {
+  const { options, warnings } = readClusterOptions(flags, globals.name);
+  planCluster(options);
+  for (const warning of warnings) printError(warning);
+  const ready: { file: ReadyFile | null; hasStarted: boolean } = { file: null, hasStarted: false };
+  const start = async (whileLoading: () => void) => {
+    if (flags.readyFile !== undefined) ready.file = new ReadyFile(flags.readyFile);
+    if (showsTui(flags, globals)) print(startingText(options));
+    const cluster = await startLocalCluster(options, whileLoading);
+    ready.hasStarted = true;
+    return cluster;
+  };
+  const announce = (cluster: LocalCluster, pageLines: readonly string[]) =>
+    announceReady(
+      cluster,
+      { ...flags, readyFile: ready.file, pageLines },
+      !showsTui(flags, globals),
+    );
+  try {
+    await hostCluster({ start, announce, access: options }, flags, globals);
+  } finally {
+    ready.file?.end(ready.hasStarted);
+  }
+}
+
+/** Data has its own number of nodes, which is not known before it is read. */
+function startingText(options: ClusterOptions): string {
+  const { ids, dataDir } = planCluster(options);
+  return `starting ${dataDir === null ? pluralize(ids.length, 'node') : `with ${dataDir}`} ...`;
+}
+
+/** The flags that matter once the cluster runs. */
+interface RunningFlags extends Omit<UpFlags, 'readyFile'> {
+  readonly readyFile: ReadyFile | null;
+  /** Where browsers find the cluster. Empty without a page. */
+  readonly pageLines: readonly string[];
+}
+
+/**
+ * Writes the ready-file and tells the parent. A node that cannot start does not keep the others from
+ * running. A timeout is an error only in the background.
+ */
+async function announceReady(cluster: LocalCluster, flags: RunningFlags, printsWarning: boolean) {
+  const waitMs = flags.waitTimeout * 1000;
+  try {
+    await cluster.waitUntil(isReadyBesideFailed, waitMs, 'the cluster to be ready');
+  } catch (thrown) {
+    const error = withAdvice(thrown, flags);
+    const isAlone = failedNodes(cluster.view()).length === 0;
+    if (process.connected && isAlone) throw error;
+    const { code, message } = toErrorData(error);
+    if (printsWarning && isAlone && code === 'LETO_TIMED_OUT') printError(message);
+    if (isAlone) return;
+  }
+  const status = cluster.status();
+  const failure = describeFailedNodes(cluster);
+  if (printsWarning && failure !== null) printError(failure);
+  await flags.readyFile?.write(status);
+  notifyParent({ type: 'ready', status, failure, pageLines: flags.pageLines });
+}
+
+/** Adds to a timeout what would have helped. Returns any other error as it is. */
+function withAdvice(error: unknown, { speed }: Pick<UpFlags, 'speed'>): unknown {
+  const { code, message } = toErrorData(error);
+  if (code !== 'LETO_TIMED_OUT') return error;
+  const advice = speed === 0 ? 'start it with a higher --speed' : 'allow more --wait-timeout';
+  return new LetoError(code, `${message}; ${advice}`);
+}
+
+/** Says which nodes could not start and what repairs them. Null when all run. */
+function describeFailedNodes(cluster: LocalCluster): string | null {
+  const failed = failedNodes(cluster.view());
+  if (failed.length === 0) return null;
+  if (leaderOf(cluster.view()) === null)
+    return failed.map(({ id, error }) => `${id} is dead: ${error}`).join('. ');
+  const commandFor = (verbLine: string) => commandLineFor(cluster.name, verbLine);
+  const repairs = failed.map(
+    ({ id, error, dataDir }) =>
+      `${id} is dead, and the other nodes continue: ${error}. ` +
+      `To replace it, run ${commandFor(`remove ${id}`)}, delete ${dataDir}, and run ${commandFor('add')}`,
+  );
+  return repairs.join('. ');
+}
+
+/** Sends to the parent process; does nothing in the foreground, where there is no channel. */
+function notifyParent(message: BackgroundMessage): void {
+  process.send?.(message);
+}
+
+export function notifyParentOfFailure(error: unknown): void {
+  notifyParent({
+    type: 'failed',
+    message: toErrorData(error).message,
+    exitCode: exitCodeOf(error),
+  });
+}

@@ -1,0 +1,167 @@
+/** The verbs that concern a whole cluster: `status`, `events`, `ps`, `down` and `destroy`. */
+
+import type { Command } from 'commander';
+import { LetoError } from '../../../../core/base/index.js';
+import { type ClusterEvent, defaultClusterName } from '../../../../core/control/index.js';
+import {
+  checkHomeVersion,
+  deleteClusterData,
+  forgetCluster,
+  knownClusterNames,
+  readHomeRecord,
+  stoppedDataDirOf,
+} from '../../../../engines/cluster/index.js';
+import { exitCodeOf } from '../../shell/exit-codes.js';
+import { print, printError, printJson, reportError } from '../../shell/output.js';
+import { adviceOnOtherClusters } from '../other-clusters.js';
+import { alignColumns, statusTable } from './status-table.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+
+export function defineStatus(verb: Command): void {
+  verb.action(() => showStatus(globalOptionsOf(verb)));
+}
+
+export function defineEvents(verb: Command): void {
+  verb
+    .option('-f, --follow', 'keep printing new events')
+    .action(({ follow = false }: { follow?: boolean }) =>
+      showEvents(follow, globalOptionsOf(verb)),
+    );
+}
+
+export function definePs(verb: Command): void {
+  verb.action(() => listClusters(globalOptionsOf(verb)));
+}
+
+export function defineDown(verb: Command): void {
+  verb
+    .option('--all', 'stop all of your clusters')
+    .action(({ all = false }: { all?: boolean }) => down(all, globalOptionsOf(verb)));
+}
+
+export function defineDestroy(verb: Command): void {
+  verb.action(() => destroy(globalOptionsOf(verb)));
+}
+
+async function showStatus({ name, json }: GlobalOptions): Promise<void> {
+  const status = await withCluster(name, (client) => client.status());
+  if (json) printJson(status);
+  else print(statusTable(status));
+}
+
+/** With `follow`, prints until the cluster ends or the reader of stdout has gone. */
+async function showEvents(follow: boolean, { name, json }: GlobalOptions): Promise<void> {
+  const show = (event: ClusterEvent) => (json ? printJson(event) : print(eventLine(event)));
+  await withCluster(name, async (client) => {
+    const early: ClusterEvent[] = [];
+    let onEvent = (event: ClusterEvent) => {
+      early.push(event);
+    };
+    const kept = await client.events((event) => onEvent(event));
+    if (!follow) {
+      kept.forEach(show);
+      return;
+    }
+    [...kept, ...early].forEach(show);
+    onEvent = show;
+    await client.untilClosed();
+  });
+}
+
+/** Returns a line with the local time; `--json` has the date and the time zone too. */
+export function eventLine(event: ClusterEvent): string {
+  const time = new Date(event.at).toTimeString().slice(0, 8);
+  return `${time} ${event.text}`;
+}
+
+interface ClusterLine {
+  readonly name: string;
+  readonly state: 'running' | 'stopped' | 'unreachable';
+  readonly nodes: number | null;
+  readonly leader: string | null;
+  readonly port: number | null;
+  readonly dataDir: string | null;
+}
+
+async function listClusters({ json }: GlobalOptions): Promise<void> {
+  const names = (await knownClusterNames()).sort();
+  const lines = (await Promise.all(names.map(clusterLine))).filter((line) => line !== null);
+  if (json) {
+    printJson(lines);
+    return;
+  }
+  const cells = lines.map((line) => Object.values(line).map((value) => String(value ?? '-')));
+  const titles = ['NAME', 'STATE', 'NODES', 'LEADER', 'PORT', 'DATA'];
+  print(alignColumns([titles, ...cells]).join('\n'));
+}
+
+/** Returns null when the cluster was killed, and the name has no data that stays. */
+async function clusterLine(name: string): Promise<ClusterLine | null> {
+  const record = await readHomeRecord(name);
+  try {
+    const { nodes, leader = null } = (await withCluster(name, (client) => client.overview())) ?? {};
+    const port = nodes?.[0]?.respPort ?? null;
+    const dataDir = record?.dataDir ?? null;
+    return { name, state: 'running', nodes: nodes?.length ?? null, leader, port, dataDir };
+  } catch (error) {
+    if (!(error instanceof LetoError)) throw error;
+    const unknown = { nodes: null, leader: null, port: null };
+    if (error.code === 'LETO_CLUSTER_UNREACHABLE') {
+      printError(error.message);
+      return { name, state: 'unreachable', ...unknown, dataDir: record?.dataDir ?? null };
+    }
+    const dataDir = stoppedDataDirOf(record);
+    return dataDir === null ? null : { name, state: 'stopped', ...unknown, dataDir };
+  }
+}
+
+async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> {
+  const names = all ? await knownClusterNames() : [name];
+  const stopped: string[] = [];
+  let hasFailed = false;
+  // One cluster that cannot be stopped must not keep the others running.
+  const reportOrThrow = (error: unknown) => {
+    if (!all) throw error;
+    reportError(error);
+    process.exitCode = exitCodeOf(error);
+    hasFailed = true;
+    return false;
+  };
+  for (const each of names) if (await stop(each).catch(reportOrThrow)) stopped.push(each);
+  if (json) printJson({ stopped });
+  else if (stopped.length > 0) print(`stopped ${stopped.join(', ')}`);
+  else if (!hasFailed) {
+    const advice = name === defaultClusterName ? await adviceOnOtherClusters(['down']) : null;
+    print(advice === null ? 'nothing was running' : `${name} was not running; ${advice}`);
+  }
+}
+
+/** Returns false when no cluster of that name was running. */
+async function stop(name: string): Promise<boolean> {
+  try {
+    await withCluster(name, (client) => client.down());
+    return true;
+  } catch (error) {
+    if (error instanceof LetoError && error.code === 'LETO_NO_SUCH_CLUSTER') return false;
+    throw error;
+  }
+}
+
+async function destroy({ name, json }: GlobalOptions): Promise<void> {
+  const before = await readHomeRecord(name);
+  const wasRunning = await stop(name);
+  // A record that names no data is damaged, unless it is newer.
+  if (!before) await checkHomeVersion(name);
+  else await deleteUnlessUsed(before.dataDir);
+  // A temporary cluster gives its name back to the stopped one that had it before.
+  const isStoppedKept = before?.isTemporary === true && stoppedDataDirOf(before) !== null;
+  if (!isStoppedKept) await forgetCluster(name);
+  if (json) printJson({ destroyed: before !== null || wasRunning });
+  else print(before ? `destroyed ${name} and its data in ${before.dataDir}` : 'nothing to destroy');
+}
+
+/** A cluster of another name may have been started with the same data. @throws {LetoError} LETO_DATA_LOCKED */
+async function deleteUnlessUsed(dataDir: string): Promise<void> {
+  const { whileUnused } = await import('../../../../node/runtime/index.js');
+  await deleteClusterData(dataDir, whileUnused);
+}

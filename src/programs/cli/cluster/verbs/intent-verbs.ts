@@ -1,0 +1,55 @@
+/**
+ * The verbs that become intents, in the shell. Commander finds the verb, reads the shared options and
+ * prints the help. The verb's own words go to the parser in src/core/control, which the `:` line uses too.
+ */
+
+import { resolve } from 'node:path';
+import { Argument, type Command, Help } from 'commander';
+import {
+  type Intent,
+  type IntentVerb,
+  isOption,
+  mayLeaveNodesOpen,
+  verbLineOf,
+} from '../../../../core/control/index.js';
+import { print, printJson } from '../../shell/output.js';
+import { readPath } from '../path-options.js';
+import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.js';
+
+/** Shows the fields of a verb in its help, without having commander parse them. */
+export function describeFields(command: Command, verb: IntentVerb): Command {
+  const fields = Object.values(verb.fields);
+  const args = fields.filter((field) => !isOption(field));
+  return command
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .usage(['[options]', ...args.map(({ syntax }) => syntax)].join(' '))
+    .configureHelp({
+      visibleArguments: () => args.map((field) => new Argument(field.syntax, helpOf(field))),
+      visibleOptions: () => [
+        ...fields.filter(isOption).map(optionOf),
+        ...new Help().visibleOptions(command),
+      ],
+    });
+}
+
+/**
+ * Carries out an intent on a running cluster. Prints a line when it is done, which names the affected
+ * nodes when the user did not.
+ */
+export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Promise<void> {
+  const intent = withAbsolutePath(typed);
+  const affected = await withCluster(name, (client) => client.dispatch(intent));
+  const isOpen = mayLeaveNodesOpen(intent);
+  const { type: verb, ...details } = intent;
+  const isNamed = 'target' in intent && affected.length === 1 && affected[0] === intent.target;
+  const names = !isOpen || affected.length === 0 || isNamed ? '' : ` (${affected.join(', ')})`;
+  if (json) printJson({ ok: true, verb, ...details, ...(isOpen ? { nodes: affected } : {}) });
+  else print(`${verbLineOf(intent)}: done${names}`);
+}
+
+/** The cluster's process may have another working folder than this one. */
+function withAbsolutePath(intent: Intent): Intent {
+  if (intent.type !== 'record' || intent.file === undefined) return intent;
+  return { ...intent, file: resolve(readPath(intent.file)) };
+}

@@ -1,0 +1,139 @@
+/** What `export` and `import` do: opens both sides, runs the transfer, and reports how it ended. */
+
+import { badOption, LetoError } from '../../../../core/base/index.js';
+import { FrozenState } from '../../../../node/runtime/index.js';
+import {
+  DataTransfer,
+  ExportReader,
+  ExportWriter,
+  RedisServer,
+  readUrlOrFile,
+  type ServerAccess,
+  ServerSource,
+  ServerTarget,
+  type TransferResult,
+  type TransferSource,
+  type TransferTarget,
+} from '../../../export/index.js';
+import { version } from '../../own-files.js';
+import { backupMember } from '../../shell/backup-member.js';
+import { print, printError, printJson } from '../../shell/output.js';
+import { exitAtSignals } from '../../shell/process-shutdown.js';
+import { ProgressBar } from '../measure/progress-bar.js';
+import { readPath } from '../path-options.js';
+import { clusterAccess, type TransferFlags, urlAccess } from './transfer-access.js';
+import type { GlobalOptions } from './verb.js';
+
+type Direction = 'export' | 'import';
+
+/** @throws {LetoError} LETO_TRANSFER_FAILED, LETO_BAD_OPTION, and the errors of files and of finding a cluster */
+export async function moveData(
+  direction: Direction,
+  text: string,
+  flags: TransferFlags,
+  { name, json }: GlobalOptions,
+): Promise<void> {
+  const url = readUrlOrFile(text);
+  const place = url ? urlAccess(url, flags) : readPath(text);
+  const move = new Move(await clusterAccess(name, flags), flags);
+  exitAtSignals(() => move.reportInterruption());
+  const result = await move.run(direction, place).finally(() => move.close());
+  const label = typeof place === 'string' ? place : place.label;
+  for (const warning of result.warnings) printError(warning);
+  if (json) printJson(result);
+  else if (direction === 'export') print(`exported ${contentText(result)} to ${label}`);
+  else print(`imported ${contentText(result)} from ${label}`);
+}
+
+class Move {
+  readonly #access: ServerAccess;
+  readonly #flags: TransferFlags;
+  readonly #opened: { close(): unknown }[] = [];
+  readonly #bar = process.stderr.isTTY ? new ProgressBar(process.stderr) : null;
+  #target: TransferTarget | null = null;
+
+  constructor(access: ServerAccess, flags: TransferFlags) {
+    this.#access = access;
+    this.#flags = flags;
+  }
+
+  /** `place` is a server, or the path of a file. */
+  async run(direction: Direction, place: ServerAccess | string): Promise<TransferResult> {
+    const cluster = this.#keep(await RedisServer.open(this.#access));
+    const other = typeof place === 'string' ? place : this.#keep(await RedisServer.open(place));
+    if (typeof other !== 'string' && (await other.sharesDataWith(cluster)))
+      throw badOption(`${other.label} belongs to the cluster itself; name another server`);
+    const [source, target] =
+      direction === 'export'
+        ? await this.#openExport(cluster, other)
+        : await this.#openImport(cluster, other);
+    this.#target = target;
+    return new DataTransfer(source, target, {
+      skipsUnsupported: this.#flags.skipUnsupported ?? false,
+      onProgress: (progress) => this.#bar?.show(progress),
+    }).run();
+  }
+
+  reportInterruption(): void {
+    this.#bar?.end();
+    printError(`interrupted; ${this.#target?.describeRemains() ?? 'nothing was written'}`);
+  }
+
+  async close(): Promise<void> {
+    this.#bar?.end();
+    for (const each of this.#opened) await each.close();
+  }
+
+  async #openExport(cluster: RedisServer, other: RedisServer | string) {
+    if (!cluster.isNode)
+      throw badOption('export needs the snapshots of Raft, which this cluster does not have');
+    const replaces = this.#flags.force ?? false;
+    const target =
+      typeof other === 'string'
+        ? this.#keep(await ExportWriter.create(other, { replaces, writtenBy: version }))
+        : await ServerTarget.open(other, replaces);
+    return [await this.#freeze(cluster), target] as const;
+  }
+
+  async #openImport(cluster: RedisServer, other: RedisServer | string) {
+    this.#bar?.show({ step: 'checking', done: 0, total: 0 });
+    const source =
+      typeof other === 'string'
+        ? this.#keep(await ExportReader.open(other))
+        : ServerSource.live(other);
+    await cluster.reconnect();
+    return [source, await ServerTarget.open(cluster, this.#flags.force ?? false)] as const;
+  }
+
+  /** Fetches one moment of the cluster as a backup does. Whatever happens to the cluster afterwards does not matter. */
+  async #freeze(cluster: RedisServer): Promise<TransferSource> {
+    this.#bar?.show({ step: 'fetching a snapshot', done: 0, total: 0 });
+    const logStartMs = Number((await cluster.info()).get('raft_log_start_ms')) || null;
+    const state = new FrozenState("the cluster's snapshot");
+    const { takenAt } = await backupMember(this.#access, state, version).catch((error) => {
+      if (!(error instanceof LetoError)) throw error;
+      throw new LetoError(
+        error.code,
+        error.message.replace('no backup was taken', 'nothing was exported'),
+      );
+    });
+    state.setDate(logStartMs, Date.parse(takenAt) + cluster.clockAheadMs);
+    return ServerSource.frozen(state, cluster.clockAheadMs);
+  }
+
+  #keep<T extends { close(): unknown }>(opened: T): T {
+    this.#opened.push(opened);
+    return opened;
+  }
+}
+
+function contentText({ keys, expired, databases, libraries }: TransferResult): string {
+  const counted = (count: number, one: string, many = `${one}s`) =>
+    `${count} ${count === 1 ? one : many}`;
+  return [
+    counted(keys, 'key'),
+    expired > 0 ? ` (${expired} expired by now)` : '',
+    databases > 1 ? ` in ${databases} databases` : '',
+    libraries > 0 ? ` and ${counted(libraries, 'function library', 'function libraries')}` : '',
+  ].join('');
+}

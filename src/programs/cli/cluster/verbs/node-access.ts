@@ -1,0 +1,82 @@
+/** How a verb reaches the RESP port of a node: the options for a password and TLS, and the node's address. */
+
+import type { Command } from 'commander';
+import { badOption, LetoError } from '../../../../core/base/index.js';
+import {
+  type Address,
+  type Capability,
+  type ClusterView,
+  isSupported,
+  resolveNodeOrLeader,
+  unsupportedText,
+} from '../../../../core/control/index.js';
+import { printError } from '../../shell/output.js';
+import { readPassword } from '../../shell/secret-files.js';
+import { readTls } from '../../shell/tls-files.js';
+import { withCluster } from './verb.js';
+
+export interface AccessFlags {
+  readonly passwordFile?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsCa?: string;
+}
+
+export function addAccessOptions(verb: Command): Command {
+  return verb
+    .option('--password-file <file>', 'file whose first line is the password for clients')
+    .option('--tls-cert <file>', 'certificate of this client, when the cluster uses TLS')
+    .option('--tls-key <file>', 'its private key')
+    .option('--tls-ca <file>', 'certificate of the CA');
+}
+
+/**
+ * Reads the files of the options. `tls` is for a connection, and `certificates` the same as the cluster's options have it.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags) {
+  const password =
+    passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
+  for (const warning of password?.warnings ?? []) printError(warning);
+  const certificates =
+    readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now())?.tls ?? null;
+  const tls =
+    certificates &&
+    (await import('../../../../node/runtime/index.js')).toTlsDialOptions(certificates);
+  return {
+    password: password?.value ?? null,
+    passwordAlias: password?.alias ?? null,
+    tls,
+    certificates,
+  };
+}
+
+/**
+ * Returns what a client needs to reach a node, which may be `leader`.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
+ */
+export async function findNodeAccess(
+  cluster: string,
+  node: string,
+  flags: AccessFlags,
+  need?: { readonly verb: string; readonly capability: Capability },
+) {
+  const { password, passwordAlias, tls } = await readAccess(flags);
+  const address = await withCluster(cluster, async (client) => {
+    const view = (await client.watch()).view();
+    if (need && !isSupported(view, need.capability))
+      throw badOption(unsupportedText(need.verb, view));
+    return addressOf(view, node, tls !== null);
+  });
+  return { ...address, password, passwordAlias, tls };
+}
+
+function addressOf(view: ClusterView, name: string, usesTls: boolean): Address & { node: string } {
+  const id = resolveNodeOrLeader(view, name);
+  const node = view.nodes.find((each) => each.id === id);
+  if (node?.tls && !usesTls)
+    throw badOption(`${id} speaks TLS; give --tls-cert, --tls-key and --tls-ca`);
+  if (node?.state === 'running' && node.respPort !== null)
+    return { node: id, host: node.host, port: node.respPort };
+  throw new LetoError('LETO_NODE_STATE', `${id} is not running; name a running node`);
+}

@@ -1,0 +1,91 @@
+/** The verb `send`, a Redis client for machines that have none. */
+
+import type { Command } from 'commander';
+import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
+import { clientLineText, readSendLine } from '../../../../core/control/index.js';
+import { ClientConnection, logIn, type RespReply } from '../../../../node/client/index.js';
+import { isFailure, lastReplyText, replyLines } from '../../../../screens/picture/index.js';
+import { exitCodes } from '../../shell/exit-codes.js';
+import { print, printJson } from '../../shell/output.js';
+import { readWhole } from '../option-values.js';
+import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+
+interface SendFlags extends AccessFlags {
+  readonly repeat: number;
+}
+
+const repeatsMax = 1_000_000;
+/** How much of a line and of its reply a lesson is told. */
+const toldCharsMax = 4096;
+/** A write may wait for as long as a presenter keeps the majority away. */
+const replyTimeoutMs = 24 * 3_600_000;
+
+export function defineSend(verb: Command, argv: readonly string[]): void {
+  verb
+    // Words of Redis can begin with a dash, as `-inf` does.
+    .allowUnknownOption()
+    .argument('<node>', 'a node, or `leader`')
+    .argument('<command...>', 'the words of one command, or one argument with a line of commands')
+    .option('--repeat <count>', 'how often to send the commands', readWhole(1, repeatsMax), 1);
+  addAccessOptions(verb).action(
+    (node: string, words: string[], flags: SendFlags, command: Command) => {
+      checkOptionWords([node, ...words], argv);
+      return send(node, words, flags, globalOptionsOf(command));
+    },
+  );
+}
+
+/** A mistyped option must not become part of a value. @throws {LetoError} LETO_BAD_OPTION */
+function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
+  const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+  // After a word such as `-inf`, commander leaves `--` among the words.
+  const isLateEnd = words.includes('--') && argv.indexOf('--') === argv.lastIndexOf('--');
+  const unknown = isLateEnd
+    ? '--'
+    : words.find((word) => /^--\w/.test(word) && beforeEnd.includes(word));
+  if (unknown === undefined) return;
+  throw badOption(`unknown option '${unknown}'; to send it, put -- before the command`);
+}
+
+async function send(
+  node: string,
+  given: readonly string[],
+  flags: SendFlags,
+  { name, json }: GlobalOptions,
+): Promise<void> {
+  const round = given.length === 1 ? readSendLine(given.join()) : [given.map(toUtf8)];
+  const endpoint = await findNodeAccess(name, node, flags);
+  const unanswered = (error: unknown) => {
+    throw new LetoError('LETO_NODE_STATE', `${node} does not answer: ${thrownMessage(error)}`);
+  };
+  const connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
+  try {
+    const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
+    if (login && isFailure(login)) return show(login, json);
+    const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
+    await tellLesson(name, command, null);
+    let replies: readonly RespReply[] = [];
+    for (let sent = 0; sent < flags.repeat; sent += 1) {
+      replies = await connection.askAll(round).catch(unanswered);
+      for (const reply of replies) show(reply, json);
+    }
+    await tellLesson(name, command, lastReplyText(replies));
+  } finally {
+    connection.close();
+  }
+}
+
+/** A lesson that has stopped time lets it run for a command, and may wait for the reply. */
+async function tellLesson(name: string, command: string, reply: string | null): Promise<void> {
+  const cut = (text: string) => text.slice(0, toldCharsMax);
+  const line = { command: cut(command), reply: reply && cut(reply) };
+  await withCluster(name, (client) => client.reportSent(line)).catch(() => {});
+}
+
+function show(reply: RespReply, json: boolean): void {
+  const lines = replyLines(reply);
+  if (json) printJson({ lines, isError: isFailure(reply) });
+  else print(lines.join('\n'));
+  if (isFailure(reply)) process.exitCode = exitCodes.failed;
+}

@@ -1,0 +1,75 @@
+/** How `export` and `import` reach their two sides: the cluster, and the server of a URL. */
+
+import { isIP } from 'node:net';
+import { type ConnectionOptions, createSecureContext } from 'node:tls';
+import { badOption } from '../../../../core/base/index.js';
+import { formatAddress, parseAddress } from '../../../../core/control/index.js';
+import type { RedisUrl, ServerAccess } from '../../../export/index.js';
+import { printError } from '../../shell/output.js';
+import { readPassword } from '../../shell/secret-files.js';
+import { readPem } from '../../shell/tls-files.js';
+import { type AccessFlags, findNodeAccess, readAccess } from './node-access.js';
+
+export interface TransferFlags extends AccessFlags {
+  readonly force?: boolean;
+  readonly skipUnsupported?: boolean;
+  readonly join?: string;
+  readonly redisPasswordFile?: string;
+  readonly redisTlsCa?: string;
+  readonly redisTlsCert?: string;
+  readonly redisTlsKey?: string;
+}
+
+/** @throws {LetoError} as `findNodeAccess` does */
+export async function clusterAccess(name: string, flags: TransferFlags): Promise<ServerAccess> {
+  const advice = {
+    password: "--password-file is the cluster's password, and --redis-password-file the URL's",
+    tls: 'if the cluster uses TLS, --tls-cert, --tls-key and --tls-ca',
+  };
+  const common = { label: 'the cluster', user: null, advice };
+  if (flags.join === undefined)
+    return { ...(await findNodeAccess(name, 'leader', flags)), ...common };
+  const address = parseAddress(flags.join);
+  if (!address) throw badOption('--join takes the host:port at which a member serves clients');
+  return { ...address, ...(await readAccess(flags)), ...common };
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION */
+export function urlAccess(url: RedisUrl, flags: TransferFlags): ServerAccess {
+  const file = flags.redisPasswordFile;
+  const password = file === undefined ? null : readPassword(file, '--redis-password-file');
+  for (const warning of password?.warnings ?? []) printError(warning);
+  return {
+    host: url.host,
+    port: url.port,
+    user: url.user,
+    label: `${url.usesTls ? 'rediss' : 'redis'}://${formatAddress(url)}`,
+    password: password?.value ?? (process.env.REDISCLI_AUTH || null),
+    passwordAlias: password?.alias ?? null,
+    tls: tlsOf(url, flags),
+    advice: {
+      password: 'its password comes from --redis-password-file or REDISCLI_AUTH',
+      tls: url.usesTls
+        ? '--redis-tls-ca, --redis-tls-cert and --redis-tls-key; without TLS, write redis://'
+        : 'write rediss:// if it uses TLS',
+    },
+  };
+}
+
+/** Unlike that of a node, the certificate of a Redis must name its host. */
+function tlsOf({ host, usesTls }: RedisUrl, flags: TransferFlags): ConnectionOptions | null {
+  const files = { ca: flags.redisTlsCa, cert: flags.redisTlsCert, key: flags.redisTlsKey };
+  const given = Object.entries(files).flatMap(([name, file]) =>
+    file === undefined ? [] : [[name, readPem(file, `--redis-tls-${name}`).text] as const],
+  );
+  if (!usesTls && given.length > 0) throw badOption('the options --redis-tls-* need rediss://');
+  if (!usesTls) return null;
+  if ((files.cert === undefined) !== (files.key === undefined))
+    throw badOption('--redis-tls-cert and --redis-tls-key need each other');
+  try {
+    const secureContext = createSecureContext(Object.fromEntries(given));
+    return isIP(host) ? { secureContext } : { secureContext, servername: host };
+  } catch {
+    throw badOption('--redis-tls-cert and --redis-tls-key must be a pair, in unencrypted PEM form');
+  }
+}

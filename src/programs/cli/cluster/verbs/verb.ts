@@ -1,0 +1,58 @@
+/** What all verbs share: the global options, and the connection to a running cluster. */
+
+import { type Command, Option } from 'commander';
+import {
+  checkName,
+  defaultClusterName,
+  sharedOptions,
+  type VerbField,
+} from '../../../../core/control/index.js';
+import { ControlClient } from '../../../../engines/cluster/index.js';
+
+/** Options that every verb takes, before it or after it. */
+export interface GlobalOptions {
+  readonly name: string;
+  readonly json: boolean;
+  readonly color: boolean;
+}
+
+export function addGlobalOptions(command: Command): Command {
+  for (const field of Object.values(sharedOptions)) command.addOption(optionOf(field));
+  return command;
+}
+
+export function optionOf(field: VerbField): Option {
+  return new Option(field.syntax, helpOf(field));
+}
+
+export function helpOf({ form, help, fallback }: VerbField): string {
+  if (form === 'flag' || fallback === undefined) return help;
+  return `${help} (default: ${JSON.stringify(fallback)})`;
+}
+
+export function globalOptionsOf(command: Command): GlobalOptions {
+  const { name, json, color } = command.optsWithGlobals<Partial<GlobalOptions>>();
+  const forbidsColor = (process.env.NO_COLOR ?? '') !== '';
+  return {
+    name: name ?? defaultClusterName,
+    json: json ?? false,
+    color: (color ?? true) && !forbidsColor,
+  };
+}
+
+/**
+ * Connects to a running cluster, and closes the connection when `ask` has settled.
+ * @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE; LETO_BAD_OPTION when the name is not valid
+ */
+export async function withCluster<T>(
+  name: string,
+  ask: (client: ControlClient) => Promise<T>,
+): Promise<T> {
+  checkName(name);
+  const client = await ControlClient.connect(name);
+  try {
+    return await ask(client);
+  } finally {
+    client.close();
+  }
+}

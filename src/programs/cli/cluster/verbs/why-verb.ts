@@ -1,0 +1,82 @@
+/** The verb `why`, which prints the biography of an entry. The story is told by src/core/control. */
+
+import type { Command } from 'commander';
+import {
+  type Biography,
+  checkSupported,
+  type EntryBiography,
+} from '../../../../core/control/index.js';
+import { print, printJson } from '../../shell/output.js';
+import { readWhole } from '../option-values.js';
+import { wrapped } from '../wrapped.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+
+interface WhyFlags {
+  readonly node?: string;
+}
+
+export function defineWhy(verb: Command): void {
+  verb
+    .argument('[index]', 'the index of the entry', readWhole(1, Number.MAX_SAFE_INTEGER))
+    .option('--node <node>', 'show only what this node knows; `leader` works too')
+    .action((index: number | undefined, flags: WhyFlags, command: Command) =>
+      index === undefined
+        ? showDropped(globalOptionsOf(command))
+        : why(index, flags, globalOptionsOf(command)),
+    );
+}
+
+/** Tells the story of a single dropped entry at once, and lists several. */
+async function showDropped({ name, json }: GlobalOptions): Promise<void> {
+  const view = await withCluster(name, async (client) => (await client.watch()).view());
+  checkSupported(view, 'why');
+  const { dropped } = view;
+  const lost = dropped.flatMap(({ entries }) => entries.filter(({ fate }) => isGone(fate)));
+  const [first, ...others] = lost;
+  if (json) printJson(dropped);
+  else if (!first) print('no entry was dropped; why <index> shows the history of any entry');
+  else if (others.length === 0) print(entryLines(first).join('\n'));
+  else
+    print([...lost.map(({ title }) => title), 'why <index> shows the history of one'].join('\n'));
+}
+
+function isGone(fate: EntryBiography['fate']): boolean {
+  return fate === 'dropped' || fate === 'lost';
+}
+
+async function why(
+  index: number,
+  { node = null }: { readonly node?: string | null },
+  { name, json }: GlobalOptions,
+): Promise<void> {
+  const biography = await withCluster(name, (client) => client.ask({ type: 'why', index, node }));
+  if (json) printJson(biography);
+  else print(biographyLines(biography).join('\n'));
+}
+
+function biographyLines({ entries, note }: Biography): string[] {
+  const notes = note === null ? [] : wrapped(note, '');
+  return [...entries.flatMap(entryLines), ...notes];
+}
+
+function entryLines({ title, steps, because }: EntryBiography): string[] {
+  const times = steps.map(({ at }) => (at === null ? '' : timeText(at)));
+  return [
+    title,
+    ...wrapped(because, '  '),
+    ...steps.flatMap(({ text }, at) => {
+      const [first = '', ...others] = wrapped(text, ' '.repeat(timeColumns + 4));
+      return [
+        `  ${(times[at] ?? '').padEnd(timeColumns)}${first.slice(timeColumns + 2)}`,
+        ...others,
+      ];
+    }),
+  ];
+}
+
+const timeColumns = '00:00:00.000'.length;
+
+/** Formats an ISO time as HH:MM:SS.mmm in the local time zone. */
+function timeText(at: string): string {
+  return new Date(at).toTimeString().slice(0, 8) + at.slice(19, 23);
+}

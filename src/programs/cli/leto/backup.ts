@@ -1,0 +1,43 @@
+/** What `leto -backup` does, and the beginning of `leto -restore`. */
+
+import { randomUUID } from 'node:crypto';
+import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.js';
+import { version } from '../own-files.js';
+import { backupMember } from '../shell/backup-member.js';
+import { backupText, restoredText } from '../shell/backup-text.js';
+import { print } from '../shell/output.js';
+import { restoreFile } from '../shell/restore-file.js';
+import { withRespPort } from './join.js';
+import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
+import { restoredClusterId } from './static-members.js';
+
+/** @throws {LetoError} as `writeBackup`, `backupMember` and `backupFolder` do */
+export async function backUp(plan: BackupPlan): Promise<void> {
+  const { file, folder, beforeIndex } = plan;
+  const member = plan.member && (await withRespPort(plan.member));
+  const source = { takenAt: new Date().toISOString(), writtenBy: version };
+  const { header, bytes } = await writeBackup(file, { replaces: false }, (writer) =>
+    member
+      ? backupMember(
+          { ...member, tls: member.tls && toTlsDialOptions(member.tls) },
+          writer,
+          version,
+        )
+      : backupFolder(folder, writer, source, beforeIndex),
+  );
+  print(backupText(file, header, bytes));
+}
+
+/**
+ * Creates the data of a node of a new cluster: that of its only member, or of one of --cluster. The
+ * clusterId is new too, so that no node of the old cluster takes it for its own. Returns a report.
+ * @throws {LetoError} as `restoreBackup` does
+ */
+export async function restore(plan: LetoPlan, file: string): Promise<string> {
+  const { folder, id: nodeId, cluster } = plan;
+  const content = await restoreFile(file, ({ takenAt }) => {
+    const clusterId = cluster ? restoredClusterId(cluster, takenAt) : randomUUID();
+    return [{ folder, nodeId, clusterId, ...initialMembers(plan) }];
+  });
+  return restoredText(file, folder, content);
+}

@@ -1,0 +1,105 @@
+/**
+ * The file of -config: a flag and its value on each line. The flags are in flags.ts, and the forms of a line in
+ * config-syntax.ts. The line `version 1` may name the version of the format, which is 1 without it.
+ *
+ * @example
+ * # the first node
+ * id id1
+ * raftdir = "~/leto data"  # moved from /tmp
+ * v
+ */
+
+import { closest } from 'fastest-levenshtein';
+import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.js';
+import {
+  type PathCare,
+  readUserFile,
+  textOfFile,
+  typedFileBytesMax,
+} from '../../../node/platform/index.js';
+import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.js';
+import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.js';
+import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.js';
+
+const configKind = {
+  label: '-config',
+  bytesMax: typedFileBytesMax,
+  code: 'LETO_BAD_OPTION',
+} as const;
+/** Twice the longest path of Linux. It also bounds the work that one line causes. */
+export const configLineCharsMax = 8192;
+
+const configVersion = 1;
+const versionForm = /^[1-9]\d*$/;
+
+const switchWords = new Map([
+  ...['true', 'yes', 'on'].map((word) => [word, 'true'] as const),
+  ...['false', 'no', 'off'].map((word) => [word, 'false'] as const),
+]);
+
+/**
+ * Adds the settings of the file that -config names, and expands `~` in all paths. Command-line flags override the file.
+ * `care.isInUse` says whether a data directory is in use.
+ * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a
+ * newer build
+ */
+export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValues {
+  const given = withUserPaths(typed, care);
+  const file = given.get('config');
+  if (file === undefined) return given;
+  const { bytes } = readUserFile(file, configKind);
+  const lines = settingLines(file, textOfFile(bytes, file, configKind));
+  for (const { name, value } of lines) {
+    if (name === 'version' && versionForm.test(value))
+      checkFormatVersion(file, Number(value), configVersion);
+  }
+  const literals = literalValues(bytes.toString('utf8'));
+  const settings = new Map<string, string>();
+  const add = (line: SettingLine, careHere: PathCare) => {
+    const { name } = line;
+    if (name === 'config') throw badOption('a file of settings cannot name another one');
+    if (name === 'init') throw badOption('init is for the command line, so that it runs only once');
+    if (settings.has(name)) throw badOption(`${name} is set twice`);
+    if (name === 'version') checkVersion(line.value);
+    else if (!isPathFlag(name)) settings.set(name, settingOf(line));
+    else settings.set(name, given.get(name) ?? pathOfSetting(line, literals.get(name), careHere));
+  };
+  for (const { place, ...line } of lines) {
+    try {
+      add(line, { ...care, warn: (warning) => care.warn?.(`${place}: ${warning}`) });
+    } catch (error) {
+      throw error instanceof LetoError ? badOption(`${place}: ${error.message}`) : error;
+    }
+  }
+  return new Map([...settings, ...given]);
+}
+
+function settingLines(file: string, text: string): (SettingLine & { readonly place: string })[] {
+  return text.split('\n').flatMap((written, at) => {
+    const place = `${file}:${at + 1}`;
+    if (written.length > configLineCharsMax && !written.startsWith('#'))
+      throw badOption(`${place}: the line is longer than ${configLineCharsMax} characters`);
+    const line = parseSettingLine(written);
+    return line ? [{ ...line, name: knownName(line.name), place }] : [];
+  });
+}
+
+/** Letter case, `-` and `_` do not matter: `PasswordFile` is `password-file`. */
+function knownName(written: string): string {
+  const letters = (name: string) => name.toLowerCase().replace(/[-_]/g, '');
+  return [...flagNames, 'version'].find((name) => letters(name) === letters(written)) ?? written;
+}
+
+function checkVersion(text: string): void {
+  if (!versionForm.test(text))
+    throw badOption(`version is "${text}"; write: version ${configVersion}`);
+}
+
+function settingOf({ name, value, mistake }: SettingLine): string {
+  if (mistake !== null) throw badOption(mistake);
+  const isSwitch = flags.some((flag: Flag) => flag.name === name && !flag.argument);
+  const parsed = parseSetting(name, (isSwitch && switchWords.get(value.toLowerCase())) || value);
+  if (parsed !== null) return parsed;
+  const nearest = closest(name.toLowerCase(), flagNames);
+  throw badOption(`there is no setting ${name}; the nearest is ${nearest}`);
+}

@@ -1,0 +1,79 @@
+/** Decides which file or folder a flag of `leto` means, on the command line or in a settings file. */
+
+import { sep } from 'node:path';
+import { badOption } from '../../../core/base/index.js';
+import {
+  choosePath,
+  expandHome,
+  keepIfInUse,
+  type PathCare,
+  userPath,
+} from '../../../node/platform/index.js';
+import type { SettingLine } from './config-syntax.js';
+import { type Flag, type FlagValues, flagNames, flags } from './flags.js';
+
+export function isPathFlag(name: string): boolean {
+  return ['file', 'folder'].includes(argumentOf(name));
+}
+
+/**
+ * Expands `~` in the flags of the command line.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
+  const expanded = (name: string, value: string) =>
+    isPathFlag(name) ? userPath(value, careFor(name, care)) : value;
+  return new Map([...given].map(([name, value]) => [name, expanded(name, value)]));
+}
+
+/**
+ * Returns the path that a line of a settings file means. `literal` is how a release read the line, if it could. Whatever
+ * the line says, a node never leaves data that is there, and never creates a folder from a slip of syntax.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function pathOfSetting(
+  line: SettingLine,
+  literal: string | undefined,
+  given: PathCare,
+): string {
+  const { name, value } = line;
+  const care = careFor(name, given);
+  const mistake = line.mistake ?? slipIn(line);
+  if (mistake !== null) {
+    const kept = literal ? keepIfInUse(literal, mistake, care) : null;
+    if (kept === null) throw badOption(mistake);
+    return kept;
+  }
+  const path = userPath(value, care);
+  if (sep !== '\\' && path.includes('\\'))
+    care.warn?.(`"${path}" has a backslash, which does not separate folders on this system`);
+  return !literal || literal === value ? path : choosePath(literal, path, care);
+}
+
+/** Finds what would be legal in a path, but was hardly meant as part of one. */
+function slipIn({ name, value, quotes }: SettingLine): string | null {
+  if (value === '') return `${name} needs a path; put one that begins with # in quotes`;
+  if (quotes === 'single') return null;
+  const advice = 'write the full path, or put the value in single quotes if it is meant literally';
+  const [variable] =
+    /^~[a-z_]\w*(?=\/|$)|\$[a-z_{(]\w*[})]?|%[a-z_]\w*%/i.exec(expandHome(value)) ?? [];
+  if (variable !== undefined) return `${variable} is not expanded; ${advice}`;
+  if (quotes === 'double') return null;
+  const words = value.split(/\s+/).slice(1);
+  const flag = words.find((word) =>
+    flagNames.some((known) => known === /^--?([^=]+)/.exec(word)?.[1]),
+  );
+  if (flag !== undefined) return `${flag} needs a separate line`;
+  return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
+}
+
+/** `isInUse` looks for the data of a node, so it does not apply to files. */
+function careFor(name: string, care: PathCare): PathCare {
+  const { isInUse: _, ...forFiles } = care;
+  return argumentOf(name) === 'folder' ? care : forFiles;
+}
+
+function argumentOf(name: string): string {
+  const flag: Flag | undefined = flags.find((known) => known.name === name);
+  return flag?.argument ?? '';
+}

@@ -1,0 +1,277 @@
+/**
+ * The flags of `leto`, parsed as Go's flag package does: `-name value`, `-name=value`, `-name`
+ * alone for a switch, and two dashes in place of one. As in raftd, a word that is no flag is the data
+ * directory. What the values mean is decided in plan.ts.
+ */
+
+import { LetoError } from '../../../core/base/index.js';
+import { checkDashes } from '../../../core/control/index.js';
+
+/** One flag of the command line. */
+export interface Flag {
+  readonly name: string;
+  /** The name of the value in the usage; undefined for a switch. */
+  readonly argument?: string;
+  readonly defaultValue?: string;
+  readonly help: string;
+}
+
+/**
+ * The default of -p, and how far above it the other two ports lie. A hundred nodes with consecutive ports
+ * do not collide, and the ports stay clear of those that the system gives to outgoing connections.
+ */
+export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as const;
+
+/** The key that is set when the data directory was given as an argument. No flag has this name. */
+export const folderArgument = '<folder>';
+
+/** All flags, in the order of the usage. */
+export const flags = [
+  {
+    name: 'advertise',
+    argument: 'host:port',
+    help: 'address at which peers reach this node (default: the -raftbind address)',
+  },
+  {
+    name: 'backup',
+    argument: 'file',
+    help:
+      'write a backup to this file and exit; back up the running member at -join or, without -join, ' +
+      'the data in -raftdir, whose node must be stopped',
+  },
+  {
+    name: 'before-index',
+    argument: 'index',
+    help: 'when backing up -raftdir, leave out the log entry at this index and all later ones',
+  },
+  {
+    name: 'cluster',
+    argument: 'id,host:port;...',
+    help: 'ids and Raft addresses of all nodes of a static cluster; give every node the same list',
+  },
+  {
+    name: 'cluster-id',
+    argument: 'id',
+    help:
+      'run only in the cluster that -init gave this id, and never create one; a node that has lost its ' +
+      'data or was removed joins again through -join',
+  },
+  {
+    name: 'config',
+    argument: 'file',
+    help: 'settings file with one flag per line, as in "listen :5379"; command-line flags override it',
+  },
+  { name: 'debug', help: 'also log votes, snapshots and connections' },
+  {
+    name: 'follower',
+    argument: 'mode',
+    defaultValue: 'error',
+    help: 'how a follower answers commands that need the leader: error, readonly, moved or proxy',
+  },
+  {
+    name: 'h',
+    argument: 'host',
+    help: 'host of the three ports of -p (default: localhost); without -p or a folder, print the help',
+  },
+  { name: 'http', argument: 'host:port', help: 'HTTP listen address (default: no HTTP)' },
+  {
+    name: 'id',
+    argument: 'string',
+    help: 'node id; with -p, the id in the data or node-<port> unless set',
+  },
+  {
+    name: 'init',
+    help:
+      'create a cluster in -raftdir unless it holds data, print the id of the cluster, and exit; with ' +
+      '-restore, create it from that backup',
+  },
+  {
+    name: 'insecure',
+    help: 'let other machines reach -listen, -http and -raftbind without a password, secret or TLS',
+  },
+  {
+    name: 'join',
+    argument: 'host:port',
+    help:
+      'join a cluster through the member with this Redis or HTTP address; a node that already has data ' +
+      'asks that member for the addresses of the others',
+  },
+  {
+    name: 'listen',
+    argument: 'host:port',
+    defaultValue: ':5379',
+    help: 'listen address for Redis clients; with -cluster, a free port unless set',
+  },
+  {
+    name: 'master-name',
+    argument: 'name',
+    help: 'name of the master for Sentinel clients, besides mymaster and leto; give every node the same',
+  },
+  { name: 'node', argument: 'id', help: 'id of this node in the -cluster list' },
+  {
+    name: 'p',
+    argument: 'port',
+    help:
+      `HTTP port, as in raftd; unless set, -listen is this port + ${raftdPorts.listenOffset} and -raftbind ` +
+      `this port + ${raftdPorts.raftOffset}`,
+  },
+  {
+    name: 'password-file',
+    argument: 'file',
+    help: 'file whose first line is the password for clients',
+  },
+  {
+    name: 'raftbind',
+    argument: 'host:port',
+    defaultValue: ':15379',
+    help: 'listen address for peers; with -cluster, the address in that list unless set',
+  },
+  {
+    name: 'raftdir',
+    argument: 'folder',
+    defaultValue: './',
+    help: 'data directory, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p and no -id',
+  },
+  {
+    name: 'restore',
+    argument: 'file',
+    help:
+      'start a new cluster from this backup; -raftdir must hold no data; with -verify, exit after ' +
+      'restoring',
+  },
+  {
+    name: 'secret-file',
+    argument: 'file',
+    help: 'file with the secret that peers must prove they know',
+  },
+  {
+    name: 'tls-ca',
+    argument: 'file',
+    help: 'certificate of the CA that signs the certificates of all nodes and clients',
+  },
+  {
+    name: 'tls-cert',
+    argument: 'file',
+    help: 'certificate of this node; turns on TLS on all ports',
+  },
+  { name: 'tls-key', argument: 'file', help: 'private key of this node' },
+  { name: 'trace', help: 'also log the name and key of each command' },
+  { name: 'v', help: 'log elections and membership changes' },
+  { name: 'verify', help: 'check the data in -raftdir, print a summary, and exit' },
+] as const satisfies readonly Flag[];
+
+export type FlagName = (typeof flags)[number]['name'];
+
+/** The given flags by name. A switch that is on has the value `true`, one that is off is empty. */
+export type FlagValues = ReadonlyMap<string, string> & {
+  get(name: FlagName): string | undefined;
+};
+
+const switchValues: Readonly<Record<string, string>> = {
+  true: 'true',
+  1: 'true',
+  false: '',
+  0: '',
+};
+
+/**
+ * Parses the arguments after the program's name; returns null when `-h` asks for the usage.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function parseFlags(args: readonly string[]): FlagValues | null {
+  const values = new Map<string, string>();
+  const folders: string[] = [];
+  const rest = [...args];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const { name, given } = splitFlag(word);
+    if (name === null) {
+      folders.push(word);
+      continue;
+    }
+    if (asksForHelp(name, given ?? rest[0])) return null;
+    const flag: Flag | undefined = flags.find((known) => known.name === name);
+    if (!flag) throw flagError(`flag provided but not defined: -${name}`);
+    values.set(
+      name,
+      flag.argument ? argumentOf(flag, given ?? rest.shift()) : switchOf(flag, given),
+    );
+  }
+  if (values.has('h') && !values.has('p') && folders.length === 0) return null;
+  return withFolder(values, folders);
+}
+
+/** Splits `-name=value`. The name is null for a word that does not begin with a dash of any kind. */
+function splitFlag(word: string): { readonly name: string | null; readonly given?: string } {
+  checkDashes(word, dashedNames);
+  if (/^\P{Pd}/u.test(word)) return { name: null };
+  const [, name, given] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+  if (name === undefined) throw flagError(`"${word}" is not a flag`);
+  return given === undefined ? { name } : { name, given };
+}
+
+/** In raftd, `-h` is followed by a host. */
+function asksForHelp(name: string, next = '-'): boolean {
+  return name === 'help' || (name === 'h' && next.startsWith('-'));
+}
+
+/** A stray word, as in `leto status`, `-v true` or a forgotten -join, must not become a new cluster's folder. */
+function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
+  const [folder, another] = words;
+  if (folder === undefined) return values;
+  const isExpected = values.has('p') && another === undefined;
+  const strayForm = isExpected ? /^(true|false|.*:\d+)$/i : /^([a-z]+|\d+|.*:\d+)$/i;
+  const stray = words.find((word) => strayForm.test(word));
+  if (stray !== undefined)
+    throw flagError(`"${stray}" is not a flag; for a data directory, write ./${stray}`);
+  const other = another ?? values.get('raftdir');
+  if (other !== undefined) throw flagError(`"${folder}" and "${other}" are two data directories`);
+  return new Map([...values, ['raftdir', folder], [folderArgument, folder]]);
+}
+
+/**
+ * Returns the value of a flag that a file sets by its name. Null when there is no such flag.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function parseSetting(name: string, text: string): string | null {
+  const flag: Flag | undefined = flags.find((known) => known.name === name);
+  if (!flag) return null;
+  if (!flag.argument) return switchOf(flag, text === '' ? undefined : text);
+  return argumentOf(flag, text === '' ? undefined : text);
+}
+
+export const flagNames: readonly FlagName[] = flags.map(({ name }) => name);
+const dashedNames = [...flagNames, 'help'].map((name) => `-${name}`);
+
+/** Returns the default value of a flag; empty when it has none. */
+export function defaultValueOf(name: FlagName): string {
+  const flag: Flag | undefined = flags.find((known) => known.name === name);
+  return flag?.defaultValue ?? '';
+}
+
+function argumentOf({ name }: Flag, value: string | undefined): string {
+  if (value === undefined) throw flagError(`flag needs an argument: -${name}`);
+  return value;
+}
+
+function switchOf({ name }: Flag, given = 'true'): string {
+  const value = switchValues[given];
+  if (value === undefined) throw flagError(`invalid boolean value "${given}" for -${name}`);
+  return value;
+}
+
+function flagError(message: string): LetoError {
+  return new LetoError('LETO_BAD_OPTION', `${message}; leto -h lists the flags`);
+}
+
+export function usage(): string {
+  const lines = flags.map((flag: Flag) => {
+    const initial = flag.defaultValue === undefined ? '' : ` (default "${flag.defaultValue}")`;
+    const argument = flag.argument ? ` ${flag.argument}` : '';
+    return `  -${flag.name}${argument}\n    \t${flag.help}${initial}`;
+  });
+  return [
+    'Usage of leto:',
+    ...lines,
+    'As in raftd: leto -p 4002 -join localhost:4001 ~/node.2',
+  ].join('\n');
+}

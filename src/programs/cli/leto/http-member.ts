@@ -1,0 +1,93 @@
+/**
+ * Asks the HTTP port of a member where it serves Redis clients, because users of raftd pass that port to
+ * -join. The join itself stays on the Redis port, with its checks. This request has the same password and TLS.
+ */
+
+import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
+import { request as requestWithTls } from 'node:https';
+import { badOption, LetoError } from '../../../core/base/index.js';
+import {
+  type Address,
+  formatAddress,
+  parseAddress,
+  type TlsSettings,
+} from '../../../core/control/index.js';
+import type { Passwords } from '../../../node/client/index.js';
+import { toTlsDialOptions } from '../../../node/runtime/index.js';
+
+/** The address at which a member serves Redis or HTTP clients, and the means to get in. */
+export interface MemberEndpoint extends Address, Passwords {
+  readonly tls: TlsSettings | null;
+}
+
+/** The status of a node has a few hundred bytes for each peer. */
+const statusBytesMax = 1024 * 1024;
+const answerMsMax = 5000;
+
+/**
+ * Returns the member with its Redis port. The host stays, so no answer can send the password elsewhere.
+ * @throws {LetoError} LETO_NODE_STATE for a wrong password, LETO_BAD_OPTION when the server is not a node
+ * @throws the error of the connection, or of a server that may answer later
+ */
+export async function askForRespPort(
+  member: MemberEndpoint,
+  signal: AbortSignal,
+): Promise<MemberEndpoint> {
+  const address = formatAddress(member);
+  const { status, body } = await getStatus(member, signal);
+  if (status === 401 && member.passwordAlias) {
+    const other = { ...member, password: member.passwordAlias, passwordAlias: null };
+    return { ...member, port: (await askForRespPort(other, signal)).port };
+  }
+  if (status === 401) {
+    const message = `${address} refused the password, or needs one; give its client password with -password-file`;
+    throw new LetoError('LETO_NODE_STATE', message);
+  }
+  if (status === 429 || status >= 500) throw new Error(`it answered with HTTP status ${status}`);
+  const resp = status === 200 ? parseAddress(`:${respPortIn(body)}`) : null;
+  if (resp) return { ...member, port: resp.port };
+  throw badOption(
+    `${address} is an HTTP server, but not a leto node (GET /status: ${status}); give -join the -p, ` +
+      '-http or -listen address of a member',
+  );
+}
+
+async function getStatus({ host, port, password, tls }: MemberEndpoint, signal: AbortSignal) {
+  const options = {
+    host,
+    port,
+    path: '/status',
+    // A node accepts this name, whichever name reaches it.
+    headers: { host: 'localhost' },
+    agent: false,
+    signal,
+    ...(password !== null && { auth: `:${password}` }),
+  };
+  const asked = tls ? requestWithTls({ ...options, ...toTlsDialOptions(tls) }) : request(options);
+  const silence = new Error(`no reply within ${answerMsMax / 1000} s`);
+  const timer = setTimeout(() => asked.destroy(silence), answerMsMax);
+  try {
+    const [answer] = (await once(asked.on('error', () => {}).end(), 'response')) as [
+      IncomingMessage,
+    ];
+    let body = '';
+    for await (const chunk of answer.setEncoding('latin1')) {
+      body += chunk;
+      if (body.length > statusBytesMax) break;
+    }
+    return { status: answer.statusCode ?? 0, body };
+  } finally {
+    clearTimeout(timer);
+    asked.destroy();
+  }
+}
+
+function respPortIn(body: string): number | null {
+  try {
+    const { respPort } = JSON.parse(body);
+    return typeof respPort === 'number' ? respPort : null;
+  } catch {
+    return null;
+  }
+}

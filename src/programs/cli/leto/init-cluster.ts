@@ -1,0 +1,54 @@
+/**
+ * What `leto -init` does. It makes the creation of a cluster a step of its own, so that the nodes can all
+ * run with -cluster-id and -join, with which none of them ever creates one.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { assertPresent, LetoError } from '../../../core/base/index.js';
+import { formatAddress } from '../../../core/control/index.js';
+import { DiskHandle } from '../../../engines/cluster/index.js';
+import { clusterIdIn } from '../../../node/runtime/index.js';
+import { diskWorker } from '../own-files.js';
+import { restore } from './backup.js';
+import { askForCluster } from './join.js';
+import { checkOwnData } from './named-cluster.js';
+import { initialMembers, type LetoPlan } from './plan.js';
+
+/**
+ * Creates the data of a cluster's only member, unless the folder holds data, and returns the cluster's id.
+ * @throws {LetoError} LETO_NODE_STATE when the node's settings lead to an existing cluster; LETO_DATA_...
+ */
+export async function initCluster(plan: LetoPlan, backupFile: string | undefined): Promise<string> {
+  const own = await clusterIdIn(plan.folder);
+  if (own !== null && backupFile === undefined) {
+    checkOwnData(plan, own);
+    return own;
+  }
+  await checkThereIsNoCluster(plan);
+  const alone = { ...plan, join: null };
+  await (backupFile === undefined ? createData(alone) : restore(alone, backupFile));
+  return assertPresent(await clusterIdIn(plan.folder), 'the new data names no cluster');
+}
+
+async function checkThereIsNoCluster({ clusterId, join, protection }: LetoPlan): Promise<void> {
+  if (clusterId) throw secondClusterError(`this node belongs to the cluster ${clusterId}`);
+  if (!join) return;
+  const limits = { retryMsMax: 0, signal: new AbortController().signal };
+  const running = await askForCluster({ ...join, ...protection }, limits).catch((error) => {
+    if (error instanceof LetoError && error.code === 'LETO_TIMED_OUT') return null;
+    throw error;
+  });
+  if (running) throw secondClusterError(`the cluster ${running} runs at ${formatAddress(join)}`);
+}
+
+async function createData(plan: LetoPlan): Promise<void> {
+  const identity = { folder: plan.folder, nodeId: plan.id, clusterId: randomUUID() };
+  const disk = new DiskHandle(diskWorker, { ...identity, isNew: true, ...initialMembers(plan) });
+  await disk.opened;
+  await disk.close();
+}
+
+function secondClusterError(reason: string): LetoError {
+  const message = `-init would create a second cluster: ${reason}; start the node without -init, and it joins`;
+  return new LetoError('LETO_NODE_STATE', message);
+}

@@ -1,0 +1,351 @@
+/**
+ * Asks a member of a cluster, as a Redis client, for what a node must know, and to let it join.
+ * What a refusal means for the process is decided in leto-node.ts.
+ */
+
+import { setTimeout } from 'node:timers/promises';
+import { badOption, LetoError } from '../../../core/base/index.js';
+import {
+  type Address,
+  formatAddress,
+  type NodeId,
+  nodeId,
+  parseAddress,
+} from '../../../core/control/index.js';
+import {
+  ClientConnection,
+  ConnectionClosed,
+  logIn,
+  type RespReply,
+} from '../../../node/client/index.js';
+import { isRaftPort, toTlsDialOptions } from '../../../node/runtime/index.js';
+import { askForRespPort, type MemberEndpoint } from './http-member.js';
+
+/** How long to wait for an answer before the member is asked again. */
+const answerMsMax = 5000;
+const backoffMsMin = 50;
+const backoffMsMax = 2000;
+
+export type { MemberEndpoint };
+
+/** How long to keep asking, and a signal to give up earlier. */
+export interface RetryLimits {
+  readonly retryMsMax: number;
+  readonly signal: AbortSignal;
+  /** Called with the reason of each failed attempt that another one follows. */
+  readonly onRetry?: (reason: string) => void;
+}
+
+/** The outcome of asking once: a result, or the reason to ask again. */
+export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
+
+const statusCommand = ['raft', 'status'];
+/** A read: the answer shows that the node has applied all that was committed before (6.4). */
+const catchUpCommand = ['exists', 'leto'];
+
+/**
+ * Asks a member for the id of its cluster, until it knows.
+ * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the member refuses for good; LETO_BAD_OPTION
+ * when the address is not one for clients
+ */
+export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Promise<string> {
+  const { signal } = limits;
+  return retryUntilDeadline(member, limits, async () => {
+    const asking = ask(member, [statusCommand], answerMsMax, signal);
+    const status = toFields(await asking.catch((error) => explainHangUp(member, error, signal)));
+    const [clusterId] = textsIn(status.get('clusterId'));
+    if (clusterId) return { result: clusterId };
+    if (textsIn(status.get('voters')).length === 0)
+      return { retryReason: 'it is not in a cluster yet' };
+    throw joinRefusedError(member, 'its nodes are managed by a supervisor; use `leto-cluster add`');
+  });
+}
+
+/** A Raft port hangs up on a Redis client without a word. Throws `error` again for any other port. */
+async function explainHangUp(
+  member: MemberEndpoint,
+  error: unknown,
+  signal: AbortSignal,
+): Promise<never> {
+  const isSilent = error instanceof ConnectionClosed && error.foreignStart === null;
+  if (!isSilent || signal.aborted || !(await isRaftPort(member, member.tls))) throw error;
+  throw badOption(
+    `${formatAddress(member)} is the Raft port of a node, which is only for its peers; give -join the ` +
+      '-p, -http or -listen address of that node',
+  );
+}
+
+/**
+ * Returns the member with its Redis port, for a caller that connects by itself and reports what fails then.
+ * @throws {LetoError} as `askForRespPort` does
+ */
+export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoint> {
+  const { signal } = new AbortController();
+  const anonymous = { ...member, password: null };
+  const failure = await askRespPort(anonymous, [['ping']], answerMsMax, signal).catch(
+    (error) => error,
+  );
+  if (!isFromHttpPort(failure)) return member;
+  return askForRespPort(member, signal).catch((error) => {
+    if (error instanceof LetoError) throw error;
+    return member;
+  });
+}
+
+/** What a member knows of its cluster. The members are those of its log, committed or not. */
+export interface MemberStatus {
+  readonly clusterId: string | null;
+  readonly voters: readonly string[];
+  /** The voters and the learners. */
+  readonly members: readonly string[];
+  readonly addresses: ReadonlyMap<string, string>;
+  readonly term: number;
+  readonly lastLogIndex: number;
+  readonly commitIndex: number;
+}
+
+/**
+ * Asks a member once for its status. The member must have caught up first: if it did not know the
+ * latest members, one of them that has lost its data would be taken for a new node.
+ * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
+ * @throws the error of the connection
+ */
+export async function askForStatus(
+  member: MemberEndpoint,
+  signal: AbortSignal,
+): Promise<JoinAttempt<MemberStatus>> {
+  const asking = ask(member, [catchUpCommand, statusCommand], answerMsMax, signal);
+  const reply = await asking.catch((error) => explainHangUp(member, error, signal));
+  if (reply.type === 'error') return { retryReason: reply.text };
+  const status = toFields(reply);
+  const voters = textsIn(status.get('voters'));
+  const addresses = [...toFields(status.get('addresses'))];
+  return {
+    result: {
+      clusterId: textsIn(status.get('clusterId'))[0] ?? null,
+      voters,
+      members: [...voters, ...textsIn(status.get('learners'))],
+      addresses: new Map(addresses.map(([id, address]) => [id, textsIn(address).join()])),
+      term: numberIn(status.get('term')),
+      lastLogIndex: numberIn(status.get('lastLogIndex')),
+      commitIndex: numberIn(status.get('commitIndex')),
+    },
+  };
+}
+
+/**
+ * Sends JOIN or LEAVE once to a member, which passes it on to the leader.
+ * @throws as `askForStatus` does
+ */
+export async function askForChange(
+  member: MemberEndpoint,
+  command: readonly string[],
+  msMax: number,
+  signal: AbortSignal,
+): Promise<JoinAttempt<void>> {
+  const reply = await ask(member, [command], msMax, signal);
+  return reply.type === 'simple' ? { result: undefined } : { retryReason: textOf(reply) };
+}
+
+/**
+ * Asks a member once for the Raft addresses of all members; the one of the member itself is where
+ * it runs now. Returns null when it belongs to another cluster, or to none yet.
+ * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
+ * @throws the error of the connection
+ */
+export async function askForAddresses(
+  member: MemberEndpoint,
+  clusterId: string,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<NodeId, Address> | null> {
+  const status = toFields(await ask(member, [statusCommand], answerMsMax, signal));
+  if (textsIn(status.get('clusterId'))[0] !== clusterId) return null;
+  const texts = [
+    ...textsIn(status.get('addresses')),
+    ...textsIn(status.get('id')),
+    ...textsIn(status.get('raftAddress')),
+  ];
+  const addresses = new Map<NodeId, Address>();
+  for (let at = 0; at + 1 < texts.length; at += 2) {
+    const address = parseAddress(texts[at + 1] ?? '');
+    if (address) addresses.set(nodeId(texts[at] ?? ''), address);
+  }
+  return addresses;
+}
+
+/**
+ * Sends JOIN to a member, which passes it on to the leader, until the node is a voter.
+ * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the join is refused for good
+ */
+export function askToJoin(
+  member: MemberEndpoint,
+  { id, raft }: { readonly id: NodeId; readonly raft: Address },
+  limits: RetryLimits,
+): Promise<void> {
+  const { signal } = limits;
+  // The answer comes when the node has caught up, which may take all of the time that is left.
+  return retryUntilDeadline(member, limits, (leftMs) =>
+    askForChange(member, ['join', formatAddress(raft), id], leftMs, signal),
+  );
+}
+
+/**
+ * Repeats `attempt` until it has a result. A failed connection is a reason to ask again.
+ * @throws {LetoError} LETO_TIMED_OUT, or what `attempt` throws
+ */
+export async function retryUntilDeadline<T>(
+  member: MemberEndpoint,
+  { retryMsMax, signal, onRetry }: RetryLimits,
+  attempt: (leftMs: number) => Promise<JoinAttempt<T>>,
+): Promise<T> {
+  const deadlineMs = performance.now() + retryMsMax;
+  for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
+    const leftMs = Math.max(1, deadlineMs - performance.now());
+    const outcome = await attempt(leftMs).catch((error) => toAttempt(member, error));
+    signal.throwIfAborted();
+    if ('result' in outcome) return outcome.result;
+    const hasTime = performance.now() + backoffMs < deadlineMs;
+    if (hasTime) onRetry?.(outcome.retryReason);
+    if (hasTime) await setTimeout(backoffMs, null, { signal });
+    // After a late wake-up too little may be left for an answer, and the last reason says more.
+    if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
+      throw joinTimeoutError(member, outcome.retryReason);
+  }
+}
+
+/** Any error that is not a LetoError comes from a failed connection. */
+function toAttempt(member: MemberEndpoint, error: unknown): { readonly retryReason: string } {
+  if (error instanceof LetoError) throw error;
+  return { retryReason: failureText(member, error as NodeJS.ErrnoException) };
+}
+
+const unknownHost = 'its host name is unknown';
+const failureCauses: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'nothing listens there',
+  ENOTFOUND: unknownHost,
+  EAI_AGAIN: unknownHost,
+  ERR_SSL_WRONG_VERSION_NUMBER: 'it does not use TLS, and this node does',
+};
+
+function failureText({ tls }: MemberEndpoint, error: NodeJS.ErrnoException): string {
+  if (error instanceof ConnectionClosed) {
+    const what =
+      error.foreignStart === null ? 'closed the connection' : 'speaks neither Redis nor HTTP';
+    return `it ${what}; ${tls ? 'check that both nodes have the same -tls-ca' : 'if it uses TLS, give -tls-cert, -tls-key and -tls-ca'}`;
+  }
+  const { code = '', message } = error;
+  const isHandshakeCut = tls !== null && code === 'ECONNRESET';
+  const cause = isHandshakeCut ? 'it hung up; check that it uses TLS too' : failureCauses[code];
+  // A host with several addresses, such as localhost, fails with a code and an empty message.
+  return cause === undefined ? message.trim() || code : `${cause} (${code})`;
+}
+
+function isFromHttpPort(error: unknown): boolean {
+  return error instanceof ConnectionClosed && error.foreignStart?.startsWith('HTTP/') === true;
+}
+
+/**
+ * Asks at either port of a member. Redis comes first, because an HTTP port answers it with a plain 400, while a
+ * Redis port logs HTTP as an attack.
+ */
+async function ask(
+  member: MemberEndpoint,
+  commands: readonly (readonly string[])[],
+  msMax: number,
+  signal: AbortSignal,
+): Promise<RespReply> {
+  try {
+    return await askRespPort(member, commands, msMax, signal);
+  } catch (error) {
+    if (!isFromHttpPort(error)) throw error;
+  }
+  const resp = await askForRespPort(member, signal);
+  return askRespPort(resp, commands, msMax, signal).catch((error) => {
+    if (error instanceof LetoError) throw error;
+    throw new Error(`its Redis port is ${resp.port}, but ${failureText(resp, error)}`);
+  });
+}
+
+/**
+ * Sends the commands in order; returns the last reply, or the first that is an error.
+ * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
+ */
+async function askRespPort(
+  member: MemberEndpoint,
+  commands: readonly (readonly string[])[],
+  msMax: number,
+  signal: AbortSignal,
+): Promise<RespReply> {
+  signal.throwIfAborted();
+  // A connection never removes its listener from a signal, so each gets a signal of its own.
+  const connectionAbort = new AbortController();
+  const hangUp = () => connectionAbort.abort();
+  signal.addEventListener('abort', hangUp);
+  try {
+    const tls = member.tls && toTlsDialOptions(member.tls);
+    const connection = await ClientConnection.open(
+      { ...member, tls },
+      msMax,
+      connectionAbort.signal,
+    );
+    const login = await logIn(member, (words) => connection.ask(words));
+    let reply = checkFinal(member, login ?? { type: 'null' });
+    for (const command of commands) {
+      if (reply.type === 'error') break;
+      reply = checkFinal(member, await connection.ask(command));
+    }
+    return reply;
+  } finally {
+    signal.removeEventListener('abort', hangUp);
+    hangUp();
+  }
+}
+
+/**
+ * Returns the reply unless it is final: `ERR`, NOAUTH and WRONGPASS will not change with another
+ * attempt, while other error words describe a passing state.
+ * @throws {LetoError} LETO_NODE_STATE
+ */
+function checkFinal(member: Address, reply: RespReply): RespReply {
+  if (reply.type !== 'error') return reply;
+  const [word = ''] = reply.text.split(' ', 1);
+  if (['NOAUTH', 'WRONGPASS'].includes(word)) {
+    throw joinRefusedError(member, `${reply.text} Give its client password with -password-file`);
+  }
+  if (word === 'ERR') throw joinRefusedError(member, reply.text);
+  return reply;
+}
+
+function textOf(reply: RespReply): string {
+  return 'text' in reply ? reply.text : `unexpected reply of type ${reply.type}`;
+}
+
+/** Reads a map as RESP2 has it: an array of names and values in turn. */
+function toFields(reply: RespReply | undefined): Map<string, RespReply> {
+  const items = reply?.type === 'array' ? reply.items : [];
+  const fields = new Map<string, RespReply>();
+  for (let at = 0; at + 1 < items.length; at += 2) {
+    const [name] = textsIn(items[at]);
+    if (name !== undefined) fields.set(name, items[at + 1] as RespReply);
+  }
+  return fields;
+}
+
+function textsIn(reply: RespReply | undefined): string[] {
+  if (reply?.type === 'bulk') return [reply.bytes];
+  return reply?.type === 'array' ? reply.items.flatMap(textsIn) : [];
+}
+
+function numberIn(reply: RespReply | undefined): number {
+  return reply?.type === 'integer' ? Number(reply.value) : Number.NaN;
+}
+
+function joinRefusedError(member: Address, reason: string): LetoError {
+  const message = `${formatAddress(member)} refused the join: ${reason}`;
+  return new LetoError('LETO_NODE_STATE', message);
+}
+
+function joinTimeoutError(member: Address, reason: string): LetoError {
+  const message = `timed out asking ${formatAddress(member)} to let this node join: ${reason}; check that it runs and knows a leader, then start this node again`;
+  return new LetoError('LETO_TIMED_OUT', message);
+}

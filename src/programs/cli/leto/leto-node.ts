@@ -1,0 +1,358 @@
+/**
+ * Runs one node as the process `leto`: starts its disk thread, joins or creates the cluster, and
+ * hands leadership over at the end. The protocol of joining is in join.ts, what the flags mean in
+ * plan.ts.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
+import { MessageChannel } from 'node:worker_threads';
+import { LetoError } from '../../../core/base/index.js';
+import {
+  type Address,
+  ClusterClock,
+  type FromNode,
+  formatAddress,
+  type NodePorts,
+  type NodeReport,
+} from '../../../core/control/index.js';
+import { checkDescriptors, DiskHandle } from '../../../engines/cluster/index.js';
+import {
+  clusterIdIn,
+  deleteUnusedData,
+  loadHttp,
+  loadLevelDb,
+  type Node,
+  realNowMs,
+  startNode,
+  untilAllAreBlank,
+  untilConversionIsSafe,
+} from '../../../node/runtime/index.js';
+import { diskWorker } from '../own-files.js';
+import type { Closable } from '../shell/process-shutdown.js';
+import { setV8Flags } from '../shell/v8-flags.js';
+import { keepFindingMembers } from './find-members.js';
+import {
+  askForCluster,
+  askForStatus,
+  askToJoin,
+  type MemberEndpoint,
+  type RetryLimits,
+  retryUntilDeadline,
+} from './join.js';
+import type { LetoLog } from './log.js';
+import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
+import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
+import type { LetoProtection } from './protection.js';
+import { isClusterOf, type StaticCluster } from './static-members.js';
+
+/** How long a node asks to join before it gives up. */
+export const joinMsMax = 60_000;
+/** How long a leader tries to hand over leadership before it stops. */
+const handOverMsMax = 3000;
+/** How many different reasons for a failed attempt to join are logged. */
+const joinReasonsMax = 10;
+
+export class LetoNode implements Closable {
+  #plan: LetoPlan;
+  readonly #log: LetoLog;
+  readonly #signal: AbortSignal;
+  readonly #forced = new AbortController();
+  /** Aborted when the node begins to close. */
+  readonly #closing = new AbortController();
+  readonly #joinDeadlineMs = performance.now() + joinMsMax;
+  readonly #joinReasons = new Set<string>();
+  #disk: DiskHandle | null = null;
+  #node: Node | null = null;
+  #ports: NodePorts | null = null;
+  #report: NodeReport | null = null;
+  /** True when the cluster has refused to let this node join. After a time-out it may still do so. */
+  #isRefused = false;
+  #started: Promise<void> = Promise.resolve();
+  #closed: Promise<void> | null = null;
+  #fail: (error: unknown) => void = () => {};
+  /** Never resolves; rejects with the error that crashed the node. */
+  readonly failed: Promise<never>;
+
+  /** `signal` aborts what `start` waits for; the caller must still call `close` then. */
+  constructor(plan: LetoPlan, log: LetoLog, signal: AbortSignal) {
+    this.#plan = plan;
+    this.#log = log;
+    this.#signal = signal;
+    this.failed = new Promise((_, reject) => {
+      this.#fail = reject;
+    });
+    this.failed.catch(() => {});
+  }
+
+  /**
+   * Resolves when the node serves clients and, with -join, is a voter.
+   * @throws {LetoError} LETO_DATA_..., LETO_PORT_TAKEN, LETO_BAD_OPTION, LETO_TIMED_OUT, or
+   * LETO_NODE_STATE
+   */
+  start(): Promise<void> {
+    this.#started = this.#begin();
+    return this.#started;
+  }
+
+  /** Uses another password and other certificates from now on; the secret stays, and so does TLS. */
+  protect({ password, passwordAlias, tls }: LetoProtection): void {
+    const { protection } = this.#plan;
+    const next = {
+      ...protection,
+      password,
+      passwordAlias,
+      tls: protection.tls && (tls ?? protection.tls),
+    };
+    this.#plan = { ...this.#plan, protection: next };
+    this.#node?.protect(next);
+  }
+
+  /** Rejects `failed` with the error and closes the node by force. */
+  crash(error: unknown): void {
+    this.#fail(error);
+    void this.close({ force: true });
+  }
+
+  /** Stops the node. A leader hands over leadership first, unless `force` is set. */
+  async close({ force }: { readonly force: boolean }): Promise<void> {
+    this.#closing.abort();
+    if (force) this.#forced.abort();
+    this.#closed ??= this.#end();
+    await this.#closed;
+  }
+
+  async #begin(): Promise<void> {
+    checkDescriptors(1, 'tcp');
+    const clusterId = await this.#findClusterId();
+    await untilConversionIsSafe(toLetoNodeSettings(this.#plan, clusterId), {
+      signal: this.#signal,
+      notice: (text) => this.#log.notice(text),
+    });
+    this.#signal.throwIfAborted();
+    const node = await this.#serve(clusterId);
+    void this.#keepFindingMembers(node, clusterId);
+    await this.#join();
+  }
+
+  async #end(): Promise<void> {
+    await this.#started.catch(() => {});
+    if (this.#node) await this.#handOver(this.#node);
+    await this.#node?.stop();
+    await this.#disk?.close();
+    // Empty data would bind the next start to this id and cluster, which may have been the mistake.
+    if (this.#isRefused && this.#node?.isBlank) await deleteUnusedData(this.#plan.folder);
+  }
+
+  /** Gives up after a while: the others elect a leader even when the successor does not answer. */
+  async #handOver(node: Node): Promise<void> {
+    const { signal } = this.#forced;
+    if (signal.aborted) return;
+    const timedOut = setTimeout(handOverMsMax, null, { signal }).catch(() => {});
+    await Promise.race([Promise.all([node.handOver(), node.shortenLog()]), timedOut]);
+    this.#forced.abort();
+  }
+
+  /** Returns the cluster id of the data; without data, that of the cluster to join or to create. */
+  async #findClusterId(): Promise<string> {
+    const { folder, id, cluster } = this.#plan;
+    const join = this.#joinMember;
+    const own = await clusterIdIn(folder);
+    if (this.#plan.clusterId) return this.#enterNamedCluster(this.#plan.clusterId, own);
+    if (own !== null) {
+      if (cluster && !isClusterOf(cluster, own)) throw otherClusterDataError(folder, '--cluster');
+      if (join) await this.#checkCluster(own, join);
+      return own;
+    }
+    // Without LevelDB, the wait for other members would be in vain.
+    if (join || cluster) await loadLevelDb(folder);
+    if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
+    this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
+    const clusterId = await askForCluster(join, this.#retryLimits);
+    if (cluster && !isClusterOf(cluster, clusterId)) throw otherClusterError(join);
+    const askOnce = () => askForStatus(join, this.#signal);
+    const { members } = await retryUntilDeadline(join, this.#retryLimits, askOnce);
+    if (members.includes(id)) throw alreadyMemberError(this.#plan);
+    return clusterId;
+  }
+
+  /** `own` is the cluster of the node's data. */
+  async #enterNamedCluster(clusterId: string, own: string | null): Promise<string> {
+    checkOwnData(this.#plan, own);
+    if (own !== null) return own;
+    await loadLevelDb(this.#plan.folder);
+    await this.#namedCluster?.untilNoMember();
+    return clusterId;
+  }
+
+  /** Null unless the node has both -cluster-id and -join. */
+  get #namedCluster(): NamedCluster | null {
+    const join = this.#joinMember;
+    if (!join || !this.#plan.clusterId) return null;
+    return new NamedCluster(this.#plan, join, this.#signal, (text) => this.#log.notice(text));
+  }
+
+  /** Accepts a member that does not answer: a node that has data starts without its help. */
+  async #checkCluster(own: string, join: MemberEndpoint): Promise<void> {
+    const signal = this.#signal;
+    const joined = await askForCluster(join, { retryMsMax: 0, signal }).catch(() => null);
+    if (joined === null || joined === own) return;
+    throw otherClusterDataError(this.#plan.folder, formatAddress(join));
+  }
+
+  /** Waits for all other members, since a static cluster is created by all of them together. */
+  async #waitForMembers({ clusterId, members }: StaticCluster): Promise<string> {
+    const { id, folder } = this.#plan;
+    const others = [...members].filter(([member]) => member !== id);
+    if (others.length === 0) return clusterId;
+    const places = others.map(([other, address]) => `${other} at ${formatAddress(address)}`);
+    this.#log.notice(
+      `${id} has no data in ${folder} yet: it waits until the other members run with the same ` +
+        `--cluster (${places.join(', ')})`,
+    );
+    await untilAllAreBlank(toLetoNodeSettings(this.#plan, clusterId), members, {
+      signal: this.#signal,
+      onPeerUnreachable: (reason) => this.#log.notice(`${id} ${reason}`),
+    });
+    return clusterId;
+  }
+
+  #keepFindingMembers(node: Node, clusterId: string): Promise<void> {
+    return keepFindingMembers({
+      clusterId,
+      signal: this.#closing.signal,
+      hasLeader: () => this.#report !== null && this.#report.leader !== null,
+      endpoints: () => this.#knownEndpoints(node),
+      onFound: (addresses) => node.lookForMembers(addresses),
+    });
+  }
+
+  /** Where other members serve clients, as far as this node was told. */
+  #knownEndpoints({ clientAddresses }: Node): MemberEndpoint[] {
+    const { id, protection } = this.#plan;
+    const others = [...clientAddresses].filter(([member]) => member !== id);
+    const told = others.map(([, address]) => ({ ...address, ...protection }));
+    return this.#joinMember ? [this.#joinMember, ...told] : told;
+  }
+
+  async #serve(clusterId: string): Promise<Node> {
+    const { folder, id, cluster } = this.#plan;
+    const hadData = (await clusterIdIn(folder)) !== null;
+    const options = { folder, clusterId, nodeId: id, isNew: true, ...initialMembers(this.#plan) };
+    const disk = new DiskHandle(diskWorker, options);
+    this.#disk = disk;
+    await disk.opened;
+    setV8Flags();
+    try {
+      this.#node = await this.#startNode(disk, clusterId);
+    } catch (error) {
+      await disk.close();
+      // The other members of a static cluster have begun, and expect this one with its data.
+      if (!hadData && !cluster) await deleteUnusedData(folder);
+      throw error;
+    }
+    this.#log.notice(`${id} is running: ${this.#addressesText()}, data in ${folder}`);
+    return this.#node;
+  }
+
+  async #startNode(disk: DiskHandle, clusterId: string): Promise<Node> {
+    const { port1, port2 } = new MessageChannel();
+    disk.attach(port1);
+    const settings = toLetoNodeSettings(this.#plan, clusterId);
+    return startNode(settings, port2, {
+      post: (message) => this.#handleNodeMessage(message),
+      onDiskFailed: (error) => this.crash(error),
+      observer: this.#log,
+      clock: ClusterClock.create(1, realNowMs),
+      http: await loadHttp(settings),
+    });
+  }
+
+  #addressesText(): string {
+    const { listen, http, advertised } = this.#plan;
+    const { respPort } = this.#ports ?? { respPort: listen.port };
+    return [
+      `clients at ${formatAddress({ ...listen, port: respPort })}`,
+      ...(http ? [`HTTP at ${formatAddress(http)}`] : []),
+      `peers at ${formatAddress(advertised.raft)}`,
+    ].join(', ');
+  }
+
+  async #join(): Promise<void> {
+    const { id, advertised } = this.#plan;
+    const join = this.#joinMember;
+    const named = this.#namedCluster;
+    if (named) return named.untilVoter(() => this.#report);
+    const { voters = [], learners = [] } = this.#report ?? {};
+    if (voters.length > 0 && !learners.includes(id)) return;
+    if (join) {
+      this.#log.notice(`${id} asks ${formatAddress(join)} to join its cluster`);
+      try {
+        await askToJoin(join, { id, raft: advertised.raft }, this.#retryLimits);
+      } catch (error) {
+        this.#isRefused = error instanceof LetoError && error.code === 'LETO_NODE_STATE';
+        throw error;
+      }
+      this.#log.notice(`${id} has joined the cluster`);
+    } else {
+      this.#log.notice(`${id} is not in a cluster yet: start it again with -join`);
+    }
+  }
+
+  /** The member to join through. All members of a cluster share the password and TLS files. */
+  get #joinMember(): MemberEndpoint | null {
+    const { join, protection } = this.#plan;
+    return join && { ...join, ...protection };
+  }
+
+  get #retryLimits(): RetryLimits {
+    return {
+      retryMsMax: this.#joinDeadlineMs - performance.now(),
+      signal: this.#signal,
+      onRetry: (reason) => this.#noticeRetry(reason),
+    };
+  }
+
+  #noticeRetry(reason: string): void {
+    const { id, join } = this.#plan;
+    if (!join || this.#joinReasons.has(reason) || this.#joinReasons.size >= joinReasonsMax) return;
+    this.#joinReasons.add(reason);
+    const seconds = Math.ceil((this.#joinDeadlineMs - performance.now()) / 1000);
+    this.#log.notice(
+      `${id} cannot join through ${formatAddress(join)} yet, and keeps trying for ${seconds} s: ${reason}`,
+    );
+  }
+
+  #handleNodeMessage(message: FromNode): void {
+    if (message.type === 'running') this.#ports = message;
+    if (message.type === 'report') this.#noticeRemoval(message.report);
+    if (message.type !== 'events') return;
+    for (const event of message.events) this.#log.event(event);
+  }
+
+  /** Logs that the node has left the cluster. It keeps running, so that it can be inspected. */
+  #noticeRemoval(report: NodeReport): void {
+    const { id } = this.#plan;
+    const isIn = ({ voters, learners }: NodeReport) => [...voters, ...learners].includes(id);
+    const wasIn = this.#report === null || isIn(this.#report);
+    if (wasIn && !isIn(report) && report.voters.length > 0) {
+      this.#log.notice(
+        `${id} has left the cluster: it keeps running but receives no new entries; ` +
+          `send JOIN ${formatAddress(this.#plan.advertised.raft)} ${id} to a member to bring it back`,
+      );
+    }
+    this.#report = report;
+  }
+}
+
+function otherClusterDataError(folder: string, flag: string): LetoError {
+  const message =
+    `${folder} holds data of another cluster than ${flag}; choose another -raftdir, or ` +
+    'start with the flags that it was created with';
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+function otherClusterError(join: Address): LetoError {
+  const message = `${formatAddress(join)} belongs to another cluster than --cluster; correct one of them`;
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}

@@ -1,0 +1,109 @@
+/** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
+
+import { endingSignals, reloadSignal } from '../../../node/platform/index.js';
+import { describeData, holdsNodeData } from '../../../node/runtime/index.js';
+import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
+import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.js';
+import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
+import { backUp, restore } from './backup.js';
+import { withConfigFile } from './config-file.js';
+import { type FlagValues, parseFlags, usage } from './flags.js';
+import { initCluster } from './init-cluster.js';
+import { LetoNode } from './leto-node.js';
+import { humanLine, LetoLog } from './log.js';
+import {
+  checkBeforeIndex,
+  checkInit,
+  checkRestore,
+  type LetoPlan,
+  planBackup,
+  planLeto,
+  planVerify,
+  readStoredId,
+} from './plan.js';
+import { readAgain } from './read-again.js';
+
+const privateMask = 0o077;
+
+/** Runs `leto` with `process.argv`; sets the exit code and leaves the end to Node. */
+export async function leto(argv: readonly string[]): Promise<void> {
+  // LevelDB creates its files readable for everybody.
+  process.umask(privateMask);
+  // Neither ends a node: it goes on without the reader of its output and of its log.
+  ignoreLostErrors();
+  onOutputLost((loss) => {
+    if (loss === 'diskFull') process.exitCode = exitCodes.failed;
+  }, 'leto');
+  try {
+    const run = await chooseAction(argv.slice(2));
+    await run();
+  } catch (error) {
+    reportError(error, 'leto');
+    process.exitCode = exitCodeOf(error);
+  }
+}
+
+/**
+ * Returns what the flags ask for: the usage, a check or a backup of the data, a new cluster, or a running
+ * node, which may begin with a backup.
+ */
+async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
+  const given = parseFlags(args);
+  if (!given) return async () => print(usage());
+  const warnings: string[] = [];
+  const flags = withConfigFile(given, {
+    warn: (text) => warnings.push(text),
+    isInUse: holdsNodeData,
+  });
+  checkBeforeIndex(flags);
+  checkInit(flags);
+  const backupFile = flags.get('backup');
+  const restoreFile = flags.get('restore');
+  const isCheck = Boolean(flags.get('verify'));
+  const isInit = Boolean(flags.get('init'));
+  if (backupFile !== undefined || isCheck || isInit) {
+    exitAtSignals();
+    for (const warning of warnings) printError(warning, 'leto');
+  }
+  if (backupFile !== undefined) return () => backUp(planBackup(flags, backupFile));
+  const storedId = await readStoredId(flags);
+  if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
+  const plan = planLeto(flags, storedId);
+  if (isInit) return async () => print(await initCluster(plan, restoreFile));
+  if (restoreFile === undefined) return () => runNode(plan, given, warnings);
+  checkRestore(plan);
+  return async () => {
+    print(await restore(plan, restoreFile));
+    await (isCheck ? verify(plan) : runNode(plan, given, warnings));
+  };
+}
+
+async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<void> {
+  print((await describeData(id, folder)).join('\n'));
+}
+
+/** `given` are the flags of the command line, without those of a file, and `warnings` come from reading both. */
+async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): Promise<void> {
+  const { stderr } = process;
+  const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
+  const log = new LetoLog(plan.id, plan.level, write);
+  const shutdown = new ProcessShutdown(endingSignals.filter((signal) => signal !== reloadSignal));
+  const node = new LetoNode(plan, log, shutdown.signal);
+  process.on('uncaughtException', (error) => node.crash(error));
+  shutdown.setTarget(node);
+  if (reloadSignal) process.on(reloadSignal, () => readAgain(given, plan, node, log));
+  for (const warning of [...warnings, ...plan.warnings]) log.warn(`WARNING: ${warning}`);
+  try {
+    await Promise.race([node.start(), node.failed]);
+    await Promise.race([shutdown.untilRequested(), node.failed]);
+    log.notice(`${plan.id} is stopping`);
+  } catch (error) {
+    // A node that is told to stop while it still waits for others ends its start with an error.
+    if (shutdown.signal.aborted) return;
+    reportError(error, 'leto');
+    process.exitCode = exitCodeOf(error);
+  } finally {
+    await shutdown.stop();
+    shutdown.dispose();
+  }
+}

@@ -1,0 +1,149 @@
+/**
+ * How a node with -cluster-id enters its cluster. An empty folder cannot tell a first start from a lost disk,
+ * and the peers that could tell may be down. So such a node never creates a cluster: it waits for the one that
+ * the id names, however long that takes. init-cluster.ts creates it.
+ */
+
+import { LetoError } from '../../../core/base/index.js';
+import { formatAddress, type NodeReport } from '../../../core/control/index.js';
+import { isRaftPort } from '../../../node/runtime/index.js';
+import {
+  askForChange,
+  askForStatus,
+  type JoinAttempt,
+  type MemberEndpoint,
+  type MemberStatus,
+  retryUntilDeadline,
+} from './join.js';
+import type { LetoPlan } from './plan.js';
+
+/** How long to wait for the answer to JOIN or LEAVE before it is sent again. */
+const changeMsMax = 60_000;
+/** How many different reasons for waiting are logged. */
+const reasonsMax = 10;
+
+/**
+ * Checks that a node with -cluster-id can run. `own` is the cluster of its data, and null without data.
+ * @throws {LetoError} LETO_DATA_FOREIGN; LETO_NODE_STATE when it has neither data nor -join
+ */
+export function checkOwnData({ clusterId, folder, join }: LetoPlan, own: string | null): void {
+  if (!clusterId || own === clusterId) return;
+  if (own !== null) {
+    const message =
+      `${folder} holds data of the cluster ${own}, but -cluster-id is ${clusterId}; correct the id, or ` +
+      'move that data away so that this node joins with an empty folder';
+    throw new LetoError('LETO_DATA_FOREIGN', message);
+  }
+  if (join) return;
+  const message = `${folder} holds no data, and a node with -cluster-id creates no cluster; give -join, or the -raftdir that holds the data`;
+  throw new LetoError('LETO_NODE_STATE', message);
+}
+
+/** A voter that has lost its data could vote twice in one term (3.8). */
+export function alreadyMemberError({ id, folder }: LetoPlan): LetoError {
+  const message =
+    `${id} is already a member of that cluster, but its data is not in ${folder}; give the ` +
+    `-raftdir that holds it, choose another -id, or send LEAVE ${id} to a member first`;
+  return new LetoError('LETO_NODE_STATE', message);
+}
+
+function stillRunningError({ id, folder, advertised }: LetoPlan): LetoError {
+  const message =
+    `${id} has no data in ${folder}, but a node already runs at its address ${formatAddress(advertised.raft)}; ` +
+    'stop that node first, and check -raftdir';
+  return new LetoError('LETO_NODE_STATE', message);
+}
+
+export class NamedCluster {
+  readonly #plan: LetoPlan;
+  readonly #member: MemberEndpoint;
+  readonly #signal: AbortSignal;
+  readonly #notice: (text: string) => void;
+
+  constructor(
+    plan: LetoPlan,
+    member: MemberEndpoint,
+    signal: AbortSignal,
+    notice: (text: string) => void,
+  ) {
+    this.#plan = plan;
+    this.#member = member;
+    this.#signal = signal;
+    this.#notice = notice;
+  }
+
+  /**
+   * Resolves when a node without data may start: a committed configuration lacks it. If it is a member,
+   * it has lost its data and is removed first, which takes a majority without it.
+   * @throws {LetoError} LETO_NODE_STATE when a member at another address has its id, or that member still runs
+   */
+  untilNoMember(): Promise<void> {
+    const { id, folder } = this.#plan;
+    this.#notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(this.#member)}`);
+    let firstAbsence: MemberStatus | null = null;
+    return this.#retry(async () => {
+      const asked = await this.#askForStatus();
+      if (!('result' in asked)) return asked;
+      const status = asked.result;
+      if (status.members.includes(id)) {
+        firstAbsence = null;
+        return this.#leave(status);
+      }
+      // A removal that is only in the log can still be overwritten, but not within its term.
+      if (firstAbsence?.term !== status.term) firstAbsence = status;
+      if (status.commitIndex >= firstAbsence.lastLogIndex) return { result: undefined };
+      return { retryReason: 'its latest entries are not committed yet' };
+    });
+  }
+
+  /**
+   * Resolves when the running node is a voter. Its own data may say so wrongly, because it may have been
+   * removed while it was down.
+   */
+  untilVoter(report: () => NodeReport | null): Promise<void> {
+    const { id, advertised } = this.#plan;
+    return this.#retry(async () => {
+      const own = report();
+      if (own?.leader && own.voters.includes(id)) return { result: undefined };
+      const asked = await this.#askForStatus();
+      if (!('result' in asked)) return asked;
+      if (asked.result.voters.includes(id)) return { result: undefined };
+      const joined = await this.#change('join', formatAddress(advertised.raft), id);
+      if ('result' in joined) this.#notice(`${id} has joined the cluster`);
+      return joined;
+    });
+  }
+
+  async #leave({ addresses }: MemberStatus): Promise<JoinAttempt<never>> {
+    const { id, advertised } = this.#plan;
+    // Settings that were copied to another machine must not push out the node that they came from.
+    if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
+    // Nor must a second start with another -raftdir. It would find its ports taken only after the removal.
+    if (await isRaftPort(advertised.raft, this.#member.tls)) throw stillRunningError(this.#plan);
+    const left = await this.#change('leave', id);
+    if (!('result' in left)) return left;
+    return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
+  }
+
+  /** The address may be that of a load balancer, with a node of another cluster behind it. */
+  async #askForStatus(): Promise<JoinAttempt<MemberStatus>> {
+    const asked = await askForStatus(this.#member, this.#signal);
+    if (!('result' in asked) || asked.result.clusterId === this.#plan.clusterId) return asked;
+    return { retryReason: 'it belongs to another cluster than -cluster-id' };
+  }
+
+  #change(...command: string[]): Promise<JoinAttempt<void>> {
+    return askForChange(this.#member, command, changeMsMax, this.#signal);
+  }
+
+  #retry(attempt: () => Promise<JoinAttempt<void>>): Promise<void> {
+    const reasons = new Set<string>();
+    const onRetry = (reason: string) => {
+      if (reasons.has(reason) || reasons.size >= reasonsMax) return;
+      reasons.add(reason);
+      this.#notice(`${this.#plan.id} keeps asking ${formatAddress(this.#member)}: ${reason}`);
+    };
+    const limits = { retryMsMax: Number.POSITIVE_INFINITY, signal: this.#signal, onRetry };
+    return retryUntilDeadline(this.#member, limits, attempt);
+  }
+}

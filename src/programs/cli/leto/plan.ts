@@ -1,0 +1,351 @@
+/** Turns the flags of `leto` into the settings of a node. The flags' syntax is in flags.ts. */
+
+import { randomInt } from 'node:crypto';
+import { resolve } from 'node:path';
+import { LetoError } from '../../../core/base/index.js';
+import {
+  type Address,
+  checkMasterName,
+  type FollowerMode,
+  followerModes,
+  formatAddress,
+  isValidName,
+  isWildcard,
+  matchName,
+  type NodeId,
+  type NodeSettings,
+  nodeId,
+  parseAddress,
+  planCluster,
+} from '../../../core/control/index.js';
+import { userPath } from '../../../node/platform/index.js';
+import { nodeIdIn } from '../../../node/runtime/index.js';
+import { printError } from '../shell/output.js';
+import { defaultValueOf, type FlagName, type FlagValues } from './flags.js';
+import type { MemberEndpoint } from './join.js';
+import { type LogLevel, logLevels } from './log.js';
+import {
+  exposureWarnings,
+  type LetoProtection,
+  type ListenEndpoint,
+  readProtection,
+} from './protection.js';
+import { isRaftdStyle, withRaftdFlags } from './raftd-flags.js';
+import { parseStaticCluster, type StaticCluster } from './static-members.js';
+
+/** The settings of a node, read from the flags and checked. */
+export interface LetoPlan {
+  readonly id: NodeId;
+  readonly folder: string;
+  /** Port 0 means any free port. */
+  readonly listen: Address;
+  /** Null when the node serves no HTTP. */
+  readonly http: Address | null;
+  readonly raftBind: Address;
+  /** Present when the ports follow from -p, so that errors name that flag. */
+  readonly usesPortFlag?: true;
+  /** The addresses at which peers and clients reach the node. */
+  readonly advertised: NonNullable<NodeSettings['advertised']>;
+  /** Null unless the node is a member of a static cluster. */
+  readonly cluster: StaticCluster | null;
+  /** The only cluster in which the node may run; absent when any will do. */
+  readonly clusterId?: string;
+  /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
+  readonly join: Address | null;
+  readonly protection: LetoProtection;
+  readonly follower: FollowerMode;
+  /** Present when -master-name is given. */
+  readonly masterName?: string;
+  readonly level: LogLevel;
+  /** Sentences that are logged before the node starts. */
+  readonly warnings: readonly string[];
+}
+
+const seedMax = 2 ** 48 - 1;
+
+/**
+ * Returns the id in the node's data when the flags leave the id to it, as raftd's do; otherwise null.
+ * @throws {LetoError} LETO_BAD_OPTION, or as `nodeIdIn` does
+ */
+export async function readStoredId(flags: FlagValues): Promise<string | null> {
+  if (!isRaftdStyle(flags) || flags.has('id') || flags.has('node')) return null;
+  return nodeIdIn(folderOf(withRaftdFlags(flags, null), null, () => {}));
+}
+
+/**
+ * Derives all settings of a node. `storedId` comes from `readStoredId`.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function planLeto(given: FlagValues, storedId: string | null = null): LetoPlan {
+  const flags = withRaftdFlags(given, storedId);
+  const cluster = staticClusterOf(flags);
+  const id = cluster ? memberOf(flags, cluster) : idOf(flags);
+  const own = cluster?.members.get(id);
+  const raftBind = own && !flags.has('raftbind') ? own : addressOf(flags, 'raftbind');
+  const raft = own ?? (flags.has('advertise') ? addressOf(flags, 'advertise') : raftBind);
+  if (isWildcard(raft)) throw noUsableAddressError(cluster);
+  const listen = cluster && !flags.has('listen') ? anyPort : addressOf(flags, 'listen');
+  const http = flags.has('http') ? addressOf(flags, 'http') : null;
+  const knownHost = (address: Address) => (isWildcard(address) ? raft.host : address.host);
+  const { protection, warnings } = readProtection(flags);
+  const endpoints = [
+    clientEndpoint('listen', listen, protection),
+    ...(http ? [clientEndpoint('http', http, protection)] : []),
+    peerEndpoint(raftBind, protection),
+  ];
+  const isInsecure = Boolean(flags.get('insecure'));
+  const notes = [...warnings, ...endpoints.flatMap((each) => exposureWarnings(each, isInsecure))];
+  return {
+    id,
+    folder: folderOf(flags, id, (text) => notes.push(text)),
+    listen,
+    http,
+    raftBind,
+    ...(isRaftdStyle(given) && { usesPortFlag: true }),
+    advertised: { raft, respHost: knownHost(listen), httpHost: knownHost(http ?? listen) },
+    cluster,
+    ...clusterIdOf(flags),
+    join: flags.has('join') ? joinAddressOf(flags, protection) : null,
+    protection,
+    follower: followerOf(flags),
+    ...masterNameOf(flags),
+    level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
+    warnings: notes,
+  };
+}
+
+/**
+ * Returns the node whose data `-verify` checks, and its folder; ignores all other flags.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function planVerify(
+  given: FlagValues,
+  storedId: string | null,
+): Pick<LetoPlan, 'id' | 'folder'> {
+  const flags = withRaftdFlags(given, storedId);
+  const id = nodeId(flags.get('node') ?? idOf(flags));
+  return { id, folder: folderOf(flags, id) };
+}
+
+/** A backup to take: of a running member, or of the data in a folder. */
+export interface BackupPlan {
+  readonly file: string;
+  readonly member: MemberEndpoint | null;
+  readonly folder: string;
+  /** The first entry of the folder's log that is left out. */
+  readonly beforeIndex?: number;
+}
+
+/**
+ * Returns what `-backup` writes where; ignores the flags of a running node.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function planBackup(flags: FlagValues, file: string): BackupPlan {
+  const folder = folderOf(withRaftdFlags(flags, null), null);
+  if (!flags.has('join')) return { file, member: null, folder, ...beforeIndexOf(flags) };
+  const { protection } = readProtection(flags);
+  return { file, member: { ...joinAddressOf(flags, protection), ...protection }, folder };
+}
+
+function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
+  const text = flags.get('before-index');
+  if (text === undefined) return {};
+  if (/^[1-9]\d{0,14}$/.test(text)) return { beforeIndex: Number(text) };
+  throw badFlag('before-index', `is "${text}"; give the index of a log entry, such as 1042`);
+}
+
+/**
+ * Refuses -before-index wherever it would have no effect: an operator would take the entry for skipped.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkBeforeIndex(flags: FlagValues): void {
+  if (flags.has('before-index') && (!flags.has('backup') || flags.has('join')))
+    throw badFlag(
+      'before-index',
+      'needs -backup and the -raftdir of a node that is down, without -join',
+    );
+}
+
+/**
+ * Checks that a node with these settings may begin a new cluster from a backup.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkRestore({ join, clusterId }: LetoPlan): void {
+  const other = join ? '-join' : clusterId && '-cluster-id';
+  if (other) throw badFlag('restore', `begins a new cluster, so it does not go with ${other}`);
+}
+
+/**
+ * Refuses -init beside a flag that asks for something else.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkInit(flags: FlagValues): void {
+  const other = ['backup', 'verify', 'cluster'].find((name) => flags.get(name));
+  if (flags.get('init') && other) throw badFlag('init', `does not go with -${other}`);
+}
+
+function clusterIdOf(flags: FlagValues): Pick<LetoPlan, 'clusterId'> {
+  const clusterId = flags.get('cluster-id');
+  if (clusterId === undefined) return {};
+  if (flags.has('cluster'))
+    throw badFlag('cluster-id', 'does not go with --cluster, whose list identifies the cluster');
+  if (!/^[\w-]{1,64}$/.test(clusterId))
+    throw badFlag('cluster-id', 'must be the id that leto -init prints');
+  return { clusterId };
+}
+
+function folderOf(
+  flags: FlagValues,
+  id: NodeId | null,
+  warn = (text: string): unknown => printError(text, 'leto'),
+): string {
+  const initial = id !== null && flags.has('node') ? `node-${id}` : defaultValueOf('raftdir');
+  return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
+}
+
+/** The scheme of a URL never turns TLS off: the node's own flags decide, and the member says its protocol. */
+function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
+  const text = flags.get('join') ?? '';
+  if (text.includes('@'))
+    throw badFlag('join', 'takes no user or password; give the password with -password-file');
+  const [, secure, place = text] = /^(?:http|redis)(s?):\/\/(.*?)\/?$/i.exec(text) ?? [];
+  if (secure && !tls)
+    throw badFlag('join', `is "${text}", which needs TLS; give -tls-cert, -tls-key and -tls-ca`);
+  const address = parseAddress(place);
+  if (address) return address;
+  throw badFlag('join', `is "${text}"; it must be host:port, as in localhost:4001, or such a URL`);
+}
+
+/** The users of a static cluster use HTTP, so no fixed port is taken for Redis clients. */
+const anyPort: Address = { host: '127.0.0.1', port: 0 };
+
+/** The error texts are goraft's, which writes its flags with two dashes. */
+function staticClusterOf(flags: FlagValues): StaticCluster | null {
+  if (!flags.has('cluster') && !flags.has('node')) return null;
+  if (!flags.has('node')) throw missing('--node $index');
+  if (!flags.has('http') && !flags.has('listen')) throw missing('--http $address');
+  const text = flags.get('cluster');
+  if (text) return parseStaticCluster(text);
+  throw missing('--cluster $node1Id,$node1Address;...;$nodeNId,$nodeNAddress');
+}
+
+function memberOf(flags: FlagValues, { members }: StaticCluster): NodeId {
+  const id = nodeId(matchName(flags.get('node') ?? '', [...members.keys()]));
+  if (flags.has('id')) throw badFlag('id', 'and --node mean the same; give only one of them');
+  if (flags.has('advertise'))
+    throw badFlag('advertise', 'does not go with --cluster, which has the address; leave it out');
+  if (members.has(id)) return id;
+  const known = [...members.keys()].join(', ');
+  throw new LetoError('LETO_BAD_OPTION', `--node ${id} is not in --cluster, which has ${known}`);
+}
+
+function missing(parameter: string): LetoError {
+  return new LetoError('LETO_BAD_OPTION', `Missing required parameter: ${parameter}`);
+}
+
+function noUsableAddressError(cluster: StaticCluster | null): LetoError {
+  if (cluster) throw badFlag('cluster', 'must give an address at which peers reach this node');
+  throw badFlag(
+    'advertise',
+    'is needed when -raftbind is a wildcard: peers must know where to reach this node',
+  );
+}
+
+function idOf(flags: FlagValues): NodeId {
+  const id = flags.get('id') ?? '';
+  if (isValidName(id)) return nodeId(id);
+  throw badFlag(
+    'id',
+    'is needed: 1 to 64 letters, digits, - and _, as in -id id1, unless you give -p',
+  );
+}
+
+function followerOf(flags: FlagValues): FollowerMode {
+  const text = flags.get('follower') ?? defaultValueOf('follower');
+  const mode = followerModes.find((known) => known === text);
+  if (mode) return mode;
+  throw badFlag('follower', `is "${text}"; it must be one of ${followerModes.join(', ')}`);
+}
+
+function masterNameOf(flags: FlagValues): Pick<LetoPlan, 'masterName'> {
+  const name = flags.get('master-name');
+  return name === undefined ? {} : { masterName: checkMasterName(name) };
+}
+
+function addressOf(flags: FlagValues, name: FlagName): Address {
+  const text = flags.get(name) ?? defaultValueOf(name);
+  const address = parseAddress(text);
+  if (address) return address;
+  throw badFlag(name, `is "${text}"; it must be host:port, or :port on this machine`);
+}
+
+function clientEndpoint(
+  flag: FlagName,
+  address: Address,
+  protection: LetoProtection,
+): ListenEndpoint {
+  return {
+    flag,
+    address,
+    risk: 'anyone there can read and write all keys',
+    isProtected: protection.password !== null || protection.tls !== null,
+    missingProtection: 'no password and no encryption',
+    remedy: '-password-file or -tls-cert',
+  };
+}
+
+function peerEndpoint(address: Address, { secret, tls }: LetoProtection): ListenEndpoint {
+  return {
+    flag: 'raftbind',
+    address,
+    risk: 'anyone there can take over the cluster',
+    isProtected: secret !== null || tls !== null,
+    missingProtection: 'no secret and no encryption',
+    remedy: '-secret-file or -tls-cert',
+  };
+}
+
+function badFlag(name: FlagName, message: string): LetoError {
+  return new LetoError('LETO_BAD_OPTION', `-${name} ${message}`);
+}
+
+/** Returns the first configuration; a node that joins gets its configuration from the leader. */
+export function initialMembers({ id, join, cluster, advertised }: LetoPlan) {
+  if (join) return { voters: [] };
+  const members = cluster?.members ?? new Map([[id, advertised.raft]]);
+  const addresses = Object.fromEntries(
+    [...members].map(([member, address]) => [member, formatAddress(address)]),
+  );
+  return { voters: [...members.keys()], addresses };
+}
+
+/** Returns the settings in the form that src/node/runtime takes. */
+export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSettings {
+  const { id, folder, listen, http, raftBind, cluster, advertised, protection, follower } = plan;
+  const orPort = plan.usesPortFlag ? ' or -p' : '';
+  return {
+    ...planCluster({ follower }),
+    masterName: plan.masterName ?? null,
+    id,
+    cluster: 'leto',
+    clusterId,
+    host: listen.host,
+    respPort: listen.port,
+    transport: 'tcp',
+    raftHost: raftBind.host,
+    raftPort: raftBind.port,
+    httpHost: http?.host ?? listen.host,
+    httpPort: http?.port ?? null,
+    portFlags: {
+      resp: `-listen${orPort}`,
+      raft: cluster ? '--cluster' : `-raftbind${orPort}`,
+      http: plan.usesPortFlag ? '-p' : '-http',
+    },
+    advertised,
+    // Members of a static cluster start at any time, and none of them is the first.
+    campaignsFirst: cluster === null,
+    ...protection,
+    dataDir: folder,
+    prngSeed: randomInt(seedMax),
+  };
+}

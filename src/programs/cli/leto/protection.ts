@@ -1,0 +1,79 @@
+/**
+ * Reads what protects the ports of a node, and refuses to open an unprotected port to other
+ * machines. The files of TLS are checked in ../shell/tls-files.ts.
+ */
+
+import { LetoError } from '../../../core/base/index.js';
+import {
+  type Address,
+  formatAddress,
+  isLoopback,
+  type TlsSettings,
+} from '../../../core/control/index.js';
+import { readPassword, readSecret } from '../shell/secret-files.js';
+import { readTls } from '../shell/tls-files.js';
+import type { FlagName, FlagValues } from './flags.js';
+
+/** The contents of the files that protect the ports; null when not given. */
+export interface LetoProtection {
+  readonly password: string | null;
+  readonly passwordAlias: string | null;
+  readonly secret: string | null;
+  readonly secretAlias: string | null;
+  readonly tls: TlsSettings | null;
+}
+
+interface ReadProtection {
+  readonly protection: LetoProtection;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Reads the files of -password-file, -secret-file and -tls-*.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function readProtection(flags: FlagValues): ReadProtection {
+  const passwordFile = flags.get('password-file');
+  const secretFile = flags.get('secret-file');
+  const files = { cert: flags.get('tls-cert'), key: flags.get('tls-key'), ca: flags.get('tls-ca') };
+  const encryption = readTls(files, '-', Date.now());
+  const password = passwordFile === undefined ? null : readPassword(passwordFile, '-password-file');
+  const secret = secretFile === undefined ? null : readSecret(secretFile, '-secret-file');
+  const protection = {
+    password: password?.value ?? null,
+    passwordAlias: password?.alias ?? null,
+    secret: secret?.value ?? null,
+    secretAlias: secret?.alias ?? null,
+    tls: encryption?.tls ?? null,
+  };
+  const warnings = [encryption, password, secret].flatMap((read) => read?.warnings ?? []);
+  if (encryption !== null && secret === null) warnings.push(unnamedWarning);
+  return { protection, warnings };
+}
+
+const unnamedWarning =
+  'any certificate of the -tls-ca counts as a node, because its names are not checked; use a CA of ' +
+  'this cluster alone, or give -secret-file as well';
+
+/** A port that the node listens on, and how it is protected. */
+export interface ListenEndpoint {
+  readonly flag: FlagName;
+  readonly address: Address;
+  readonly risk: string;
+  readonly isProtected: boolean;
+  readonly missingProtection: string;
+  readonly remedy: string;
+}
+
+/**
+ * Returns warnings for a port that is reachable and unprotected on purpose (-insecure).
+ * @throws {LetoError} LETO_BAD_OPTION when it is reachable and unprotected without -insecure
+ */
+export function exposureWarnings(endpoint: ListenEndpoint, isInsecure: boolean): string[] {
+  const { flag, address, risk, isProtected, missingProtection, remedy } = endpoint;
+  if (isLoopback(address) || isProtected) return [];
+  const text = `-${flag} ${formatAddress(address)} can be reached from other machines, and ${risk}`;
+  if (isInsecure) return [`${text}: there is ${missingProtection}`];
+  const message = `${text}; choose a loopback address, give ${remedy}, or add -insecure`;
+  throw new LetoError('LETO_BAD_OPTION', message);
+}

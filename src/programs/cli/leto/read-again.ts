@@ -1,0 +1,51 @@
+/** What a running `leto` does on SIGHUP: it reads its certificates, password and log level again. */
+
+import { toErrorData } from '../../../core/base/index.js';
+import { holdsNodeData } from '../../../node/runtime/index.js';
+import { withConfigFile } from './config-file.js';
+import type { FlagValues } from './flags.js';
+import type { LetoNode } from './leto-node.js';
+import type { LetoLog } from './log.js';
+import { type LetoPlan, planLeto } from './plan.js';
+
+/**
+ * Reads the settings again and applies what may change while the node runs. When one of them is wrong,
+ * all stay as they were, and the log says why.
+ * @param given The flags of the command line.
+ * @param started The plan with which the node was started.
+ */
+export function readAgain(
+  given: FlagValues,
+  started: LetoPlan,
+  node: LetoNode,
+  log: LetoLog,
+): void {
+  const { id } = started;
+  try {
+    const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
+    const plan = planLeto(withConfigFile(given, { warn, isInUse: holdsNodeData }), id);
+    const { protection, level, warnings } = plan;
+    for (const warning of warnings) warn(warning);
+    log.setLevel(level);
+    node.protect(protection);
+    log.notice(`${id} has read its certificates, password and log level again`);
+    const fixed = fixedChanges(started, plan);
+    if (fixed.length > 0) log.warn(`${id} must be restarted to change ${fixed.join(', ')}`);
+  } catch (error) {
+    log.warn(`${id} keeps its settings: ${toErrorData(error).message}`);
+  }
+}
+
+/** Names what differs from the start, but cannot change while the node runs. */
+function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
+  const texts = (of: LetoPlan): (readonly [name: string, text: string | null])[] => [
+    ['its id', of.id],
+    ['its folder', of.folder],
+    ['its cluster', of.clusterId ?? null],
+    ['its addresses', JSON.stringify([of.listen, of.http, of.raftBind, of.advertised])],
+    ['its secret', of.protection.secret],
+    ['whether it uses TLS', `${of.protection.tls !== null}`],
+  ];
+  const before = texts(started);
+  return texts(plan).flatMap(([name, text], at) => (text === before[at]?.[1] ? [] : [name]));
+}

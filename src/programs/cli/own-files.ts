@@ -1,0 +1,18 @@
+/** The files of this package that the programs read at run time. */
+
+import { readFileSync } from 'node:fs';
+import { packageFile } from '../../node/platform/index.js';
+
+/** The code of a disk thread. */
+export const diskWorker = packageFile('dist/app/storage/disk-worker.js');
+
+/** The lessons that come with the program. */
+export const lessonsFolder = packageFile('lessons/');
+
+/** What `lab init` writes. */
+export const startersFolder = packageFile('starters/');
+
+const manifest: { version: string } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));
+
+/** The version of this package. */
+export const { version } = manifest;

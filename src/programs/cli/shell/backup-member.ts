@@ -1,0 +1,137 @@
+/**
+ * Takes a backup of a running member, as one of its Redis clients: the member writes a snapshot to its
+ * disk as it often does, and gives it away chunk by chunk. Its clients are served meanwhile.
+ */
+
+import type { ConnectionOptions } from 'node:tls';
+import { type ByteString, LetoError } from '../../../core/base/index.js';
+import { type Address, formatAddress } from '../../../core/control/index.js';
+import {
+  ClientConnection,
+  logIn,
+  type Passwords,
+  type RespReply,
+} from '../../../node/client/index.js';
+import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js';
+
+/** How long a reply may take. A member answers SNAPSHOT within a minute. */
+const replyMsMax = 75_000;
+/** How often SNAPSHOT is repeated, since a large snapshot may take longer than a minute. */
+const snapshotAttemptsMax = 10;
+/** How often a backup starts over, because the member was sent a newer snapshot by its leader. */
+const readAttemptsMax = 5;
+
+/** Takes the chunks of a snapshot: a file, or the memory of an export. */
+type ChunkTaker = Pick<BackupWriter, 'begin' | 'add'>;
+
+/** Where a member serves Redis clients, and the means to get in. */
+interface BackupSource extends Address, Passwords {
+  readonly tls: ConnectionOptions | null;
+}
+
+/**
+ * Writes the state of a member, with all writes that the cluster has confirmed before this call.
+ * @throws {LetoError} LETO_NODE_STATE when the member does not answer, refuses or knows no leader;
+ * LETO_DATA_UNWRITABLE
+ */
+export async function backupMember(
+  source: BackupSource,
+  writer: ChunkTaker,
+  writtenBy: string,
+): Promise<BackupHeader> {
+  const place = formatAddress(source);
+  const connection = await ClientConnection.open(source, replyMsMax).catch((error: Error) => {
+    throw backupRefused(place, error.message);
+  });
+  try {
+    const member = new Member(place, connection);
+    await member.logIn(source);
+    const takenAt = new Date().toISOString();
+    await member.catchUp();
+    await member.takeSnapshot();
+    for (let attempt = 1; attempt <= readAttemptsMax; attempt += 1) {
+      const header = { ...(await member.latestSnapshot()), takenAt, writtenBy };
+      await writer.begin(header);
+      if (await member.copySnapshot(header.index, writer)) return header;
+    }
+    throw backupRefused(place, 'its leader keeps sending it newer snapshots; try another member');
+  } finally {
+    connection.close();
+  }
+}
+
+class Member {
+  readonly #place: string;
+  readonly #connection: ClientConnection;
+
+  constructor(place: string, connection: ClientConnection) {
+    this.#place = place;
+    this.#connection = connection;
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE, also for an error reply */
+  async ask(...words: ByteString[]): Promise<RespReply> {
+    const reply = await this.#askOnce(words);
+    if (reply.type === 'error') throw backupRefused(this.#place, reply.text);
+    return reply;
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE */
+  async logIn(passwords: Passwords): Promise<void> {
+    const reply = await logIn(passwords, (words) => this.#askOnce(words));
+    if (reply?.type === 'error') throw backupRefused(this.#place, reply.text);
+  }
+
+  async #askOnce(words: readonly ByteString[]): Promise<RespReply> {
+    return this.#connection.ask(words).catch((error: Error) => {
+      throw backupRefused(this.#place, error.message);
+    });
+  }
+
+  /** A linearizable read: then the member has applied all that was confirmed before (6.4). */
+  async catchUp(): Promise<void> {
+    await this.ask('raft', 'reads', 'linearizable');
+    await this.ask('exists', 'leto');
+  }
+
+  async takeSnapshot(): Promise<void> {
+    for (let attempt = 1; ; attempt += 1) {
+      const reply = await this.#askOnce(['snapshot']);
+      if (reply.type !== 'error' || reply.text.startsWith('nothing new')) return;
+      const isUnderWay = reply.text.startsWith('UNCERTAIN') && attempt < snapshotAttemptsMax;
+      if (!isUnderWay) throw backupRefused(this.#place, reply.text);
+    }
+  }
+
+  async latestSnapshot(): Promise<Pick<BackupHeader, 'index' | 'term'>> {
+    const reply = await this.ask('raft', 'status');
+    const items = reply.type === 'array' ? reply.items : [];
+    const numberAfter = (name: string) => {
+      const at = items.findIndex((item) => item.type === 'bulk' && item.bytes === name);
+      const value = items[at + 1];
+      return at >= 0 && value?.type === 'integer' ? Number(value.value) : 0;
+    };
+    const [index, term] = [numberAfter('snapshotIndex'), numberAfter('snapshotTerm')];
+    if (index > 0) return { index, term } as Pick<BackupHeader, 'index' | 'term'>;
+    throw backupRefused(this.#place, 'it has no data yet');
+  }
+
+  /** Returns false when another snapshot came into force meanwhile. */
+  async copySnapshot(index: number, writer: ChunkTaker): Promise<boolean> {
+    for (let number = 0; ; number += 1) {
+      const reply = await this.ask('raft', 'chunk', `${index}`, `${number}`);
+      const [data, checksum, last] = reply.type === 'array' ? reply.items : [];
+      if (data?.type !== 'bulk' || checksum?.type !== 'integer' || last?.type !== 'integer')
+        return false;
+      const isLast = Number(last.value) === 1;
+      await writer.add({ data: data.bytes, checksum: Number(checksum.value), isLast });
+      if (isLast) return true;
+    }
+  }
+}
+
+function backupRefused(place: string, reason: string): LetoError {
+  const hint = /^(NOAUTH|WRONGPASS)/.test(reason) ? ' Give its client password.' : '';
+  const message = `no backup was taken from ${place}: ${reason}${hint}`;
+  return new LetoError('LETO_NODE_STATE', message);
+}

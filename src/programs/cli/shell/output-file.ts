@@ -1,0 +1,64 @@
+/**
+ * A file that a command writes at its end, after minutes of work. So it is opened at the beginning,
+ * where an unwritable path costs nothing.
+ */
+
+import { existsSync } from 'node:fs';
+import { appendFile } from 'node:fs/promises';
+import { LetoError } from '../../../core/base/index.js';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  deleteFile,
+  isDevice,
+  writeWhole,
+} from '../../../node/platform/index.js';
+
+export class OutputFile {
+  readonly #path: string;
+  readonly #flag: string;
+  #isUnused: boolean;
+
+  private constructor(path: string, flag: string, isNew: boolean) {
+    this.#path = path;
+    this.#flag = flag;
+    this.#isUnused = isNew;
+  }
+
+  /**
+   * Opens the file that the user gave with `flag`, and keeps what it holds until `write`.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE
+   */
+  static async open(path: string, flag: string): Promise<OutputFile> {
+    // Opening a pipe twice would end its reader.
+    if (isDevice(path)) return new OutputFile(path, flag, false);
+    const file = new OutputFile(path, flag, !existsSync(path));
+    await file.#orExplain(touch(path));
+    return file;
+  }
+
+  /** @throws {LetoError} LETO_DATA_UNWRITABLE, when the disk is full for example */
+  async write(text: string): Promise<void> {
+    await this.#orExplain(writeWhole(this.#path, text));
+    this.#isUnused = false;
+  }
+
+  /** Deletes the file if it is new and nothing was written. */
+  async close(): Promise<void> {
+    if (this.#isUnused) await deleteFile(this.#path);
+  }
+
+  async #orExplain(written: Promise<void>): Promise<void> {
+    try {
+      await written;
+    } catch (error) {
+      const message = `can't write to ${this.#path} (${codeOrMessageOf(error)}); choose another ${this.#flag}`;
+      throw new LetoError('LETO_DATA_UNWRITABLE', message);
+    }
+  }
+}
+
+async function touch(path: string): Promise<void> {
+  checkPathNames(path);
+  await appendFile(path, '');
+}

@@ -1,0 +1,17 @@
+/** Restores a backup for both programs, and says what to do with a file that is meant for `import`. */
+
+import { LetoError } from '../../../core/base/index.js';
+import type { restoreBackup } from '../../../node/runtime/index.js';
+
+/** @throws {LetoError} as `restoreBackup` does */
+export const restoreFile: typeof restoreBackup = async (file, nodesOf) => {
+  const node = await import('../../../node/runtime/index.js');
+  try {
+    return await node.restoreBackup(file, nodesOf);
+  } catch (error) {
+    if (!(error instanceof LetoError) || !error.message.includes('is not a backup')) throw error;
+    const what = await (await import('../../export/index.js')).describeDataFile(file);
+    if (what === null || what.startsWith('a backup')) throw error;
+    throw new LetoError(error.code, `${file} is not a backup, but ${what}`);
+  }
+};

@@ -1,0 +1,119 @@
+/**
+ * Reads and checks the files of -tls-cert, -tls-key and -tls-ca, for both programs. How they are used in a connection
+ * is decided in src/node/runtime and src/node/transport.
+ */
+
+import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { LetoError } from '../../../core/base/index.js';
+import type { TlsSettings } from '../../../core/control/index.js';
+import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.js';
+
+/** A bundle of all public CAs has about 200 KiB. */
+export const pemBytesMax = 4 * 1024 ** 2;
+
+/** The paths of the PEM files; undefined where an option was not given. */
+type TlsFiles = { readonly [name in keyof TlsSettings]: string | undefined };
+
+interface ReadTls {
+  readonly tls: TlsSettings;
+  readonly warnings: readonly string[];
+}
+
+/** Returns the names of the options, with as many dashes as the program writes. */
+function optionsWith(dashes: '-' | '--') {
+  return { cert: `${dashes}tls-cert`, key: `${dashes}tls-key`, ca: `${dashes}tls-ca` };
+}
+
+/**
+ * Reads the three files and checks that they belong together, so that a mistake is reported here
+ * and not by a failing handshake. Returns null when none is given.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function readTls(
+  { cert, key, ca }: TlsFiles,
+  dashes: '-' | '--',
+  nowMs: number,
+): ReadTls | null {
+  if (cert === undefined && key === undefined && ca === undefined) return null;
+  const options = optionsWith(dashes);
+  if (cert === undefined || key === undefined || ca === undefined) {
+    throw tlsFileError(`TLS needs all of ${options.cert}, ${options.key} and ${options.ca}`);
+  }
+  return readAll({ cert, key, ca }, options, nowMs);
+}
+
+function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadTls {
+  const cert = readPem(files.cert, options.cert).text;
+  const { text: key, isReadableByOthers } = readPem(files.key, options.key);
+  const ca = readPem(files.ca, options.ca).text;
+  const certLabel = `${options.cert} ${files.cert}`;
+  const keyLabel = `${options.key} ${files.key}`;
+  const caLabel = `${options.ca} ${files.ca}`;
+  const [own, ...chain] = certificatesIn(cert, certLabel) as [
+    X509Certificate,
+    ...X509Certificate[],
+  ];
+  const authorities = certificatesIn(ca, caLabel);
+  if (!own.checkPrivateKey(keyIn(key, keyLabel))) {
+    throw tlsFileError(`${keyLabel} is not the key of ${certLabel}`);
+  }
+  checkValidity(own, certLabel, nowMs);
+  const issuer = [...chain, ...authorities].find((candidate) => hasIssued(candidate, own));
+  if (!issuer) throw tlsFileError(`${certLabel} is not signed by ${caLabel}`);
+  checkValidity(issuer, `the CA of ${certLabel}`, nowMs);
+  const readableKeyWarning = `${keyLabel} can be read by other users of this machine; run chmod 600`;
+  return { tls: { cert, key, ca }, warnings: isReadableByOthers ? [readableKeyWarning] : [] };
+}
+
+/** OpenSSL rejects PEM that was indented when it was copied from a page or a manifest. */
+export function readPem(
+  file: string,
+  label: string,
+): { text: string; isReadableByOthers: boolean } {
+  const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
+  const { bytes, stats } = readUserFile(file, kind);
+  if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)
+    throw tlsFileError(
+      `${label} ${file} is binary (DER or PKCS #12); convert it to PEM form with openssl`,
+    );
+  const lines = textOfFile(bytes, file, kind).split('\n');
+  const text = lines.map((line) => line.trim()).join('\n');
+  return { text, isReadableByOthers: isOpenToOthers(stats) };
+}
+
+function certificatesIn(text: string, label: string): X509Certificate[] {
+  const blocks = text.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? [];
+  if (blocks.length === 0) throw tlsFileError(`${label} holds no certificate in PEM form`);
+  try {
+    return blocks.map((block) => new X509Certificate(block));
+  } catch {
+    throw tlsFileError(`${label} holds a certificate that can't be read`);
+  }
+}
+
+/** Hides OpenSSL's reason, which might show parts of the key. */
+function keyIn(text: string, label: string): KeyObject {
+  try {
+    return createPrivateKey(text);
+  } catch {
+    throw tlsFileError(`${label} holds no unencrypted private key in PEM form`);
+  }
+}
+
+function checkValidity(
+  { validFrom, validTo }: X509Certificate,
+  label: string,
+  nowMs: number,
+): void {
+  if (nowMs > Date.parse(validTo)) throw tlsFileError(`${label} expired on ${validTo}`);
+  if (nowMs < Date.parse(validFrom))
+    throw tlsFileError(`${label} is not valid before ${validFrom}`);
+}
+
+function hasIssued(authority: X509Certificate, certificate: X509Certificate): boolean {
+  return certificate.checkIssued(authority) && certificate.verify(authority.publicKey);
+}
+
+function tlsFileError(message: string): LetoError {
+  return new LetoError('LETO_BAD_OPTION', message);
+}

@@ -1,0 +1,122 @@
+/** Reads an exported file. All of it is checked when it is opened, so a bad file changes no target. */
+
+import { type FileHandle, open, stat } from 'node:fs/promises';
+import { checkFormatVersion, crc32cOfString, LetoError } from '../../core/base/index.js';
+import { codeOrMessageOf } from '../../node/platform/index.js';
+import { encodeRequest, RequestDecoder, requestLimits } from '../../node/resp/index.js';
+import {
+  type ExportTotals,
+  exportFormatName,
+  exportFormatVersion,
+  exportTrailer,
+  headerFields,
+  isExportCommand,
+} from './export-format.js';
+import { describeDataFile } from './file-kinds.js';
+import { type CommandWords, pieceBytesMax, type TransferSource } from './steps.js';
+
+const headerBytesMax = 4096;
+
+export class ExportReader implements TransferSource {
+  readonly label: string;
+  readonly isLive = false;
+  readonly clockAheadMs = null;
+  readonly warnings = [];
+  readonly #file: FileHandle;
+  #keys = 0;
+
+  private constructor(path: string, file: FileHandle) {
+    this.label = path;
+    this.#file = file;
+  }
+
+  /** @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN or LETO_DATA_DAMAGED */
+  static async open(path: string): Promise<ExportReader> {
+    // Opening a pipe would wait for its writer.
+    if (!(await orUnreadable(path, stat(path))).isFile()) {
+      const message = `${path} is not a regular file; an import checks all of a file before it writes, so save it first`;
+      throw new LetoError('LETO_FILE_UNREADABLE', message);
+    }
+    const reader = new ExportReader(path, await orUnreadable(path, open(path, 'r')));
+    try {
+      await reader.#checkHeader();
+      for await (const commands of reader.read())
+        reader.#keys += commands.filter(([name]) => name === 'DEL').length;
+      return reader;
+    } catch (error) {
+      await reader.close();
+      throw error;
+    }
+  }
+
+  async countKeys(): Promise<number> {
+    return this.#keys;
+  }
+
+  async *read(): AsyncGenerator<readonly CommandWords[]> {
+    const decoder = new RequestDecoder(requestLimits);
+    const read = { keys: 0, bytes: 0, checksum: 0, hasEnded: false };
+    let position = 0;
+    for (;;) {
+      const chunk = await this.#readAt(position, pieceBytesMax);
+      if (chunk.length === 0) break;
+      position += chunk.length;
+      const { requests, error } = decoder.decode(chunk);
+      for (const command of requests) this.#check(command, read);
+      if (error !== null) throw this.#damaged(`no command begins at byte ${read.bytes}`);
+      yield requests.filter(isExportCommand);
+    }
+    if (!read.hasEnded) throw this.#damaged('its end is missing');
+    if (position !== read.bytes) throw this.#damaged('it has bytes that belong to no command');
+  }
+
+  close(): Promise<void> {
+    return this.#file.close();
+  }
+
+  /** Adds a command to what was read. Apart from data, only the header and the right trailer may come. */
+  #check(command: CommandWords, read: ExportTotals & { hasEnded: boolean }): void {
+    if (read.hasEnded) throw this.#damaged('bytes follow its end');
+    const text = encodeRequest(command);
+    if (read.bytes > 0 && !isExportCommand(command)) {
+      read.hasEnded = text === encodeRequest(exportTrailer(read));
+      if (!read.hasEnded) throw this.#damaged('it was changed after it was written');
+    }
+    if (command[0] === 'DEL') read.keys += 1;
+    read.bytes += text.length;
+    read.checksum = crc32cOfString(text, read.checksum);
+  }
+
+  async #checkHeader(): Promise<void> {
+    const start = await this.#readAt(0, headerBytesMax);
+    const [first = []] = new RequestDecoder(requestLimits).decode(start).requests;
+    const { format, formatVersion } = headerFields(first);
+    if (format === exportFormatName)
+      return checkFormatVersion(this.label, formatVersion, exportFormatVersion);
+    const text = start.toString('latin1');
+    if (text.includes(`{"format":"${exportFormatName}"`))
+      throw this.#damaged('its start is broken');
+    const what =
+      (await describeDataFile(this.label)) ??
+      'not an export; give a file that leto-cluster export wrote';
+    throw new LetoError('LETO_DATA_FOREIGN', `${this.label} is ${what}`);
+  }
+
+  async #readAt(position: number, length: number): Promise<Buffer> {
+    const read = this.#file.read(Buffer.allocUnsafe(length), 0, length, position);
+    const { buffer, bytesRead } = await orUnreadable(this.label, read);
+    return buffer.subarray(0, bytesRead);
+  }
+
+  #damaged(what: string): LetoError {
+    const message = `${this.label} is damaged: ${what}; use another copy, or export again`;
+    return new LetoError('LETO_DATA_DAMAGED', message);
+  }
+}
+
+function orUnreadable<T>(path: string, read: Promise<T>): Promise<T> {
+  return read.catch((error) => {
+    const message = `can't read ${path} (${codeOrMessageOf(error)}); check the name`;
+    throw new LetoError('LETO_FILE_UNREADABLE', message);
+  });
+}

@@ -1,0 +1,129 @@
+/** Writes an export under a temporary name, and gives it its own name once it is on the disk and has been read back. */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import { type FileHandle, link, open } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { crc32c, LetoError } from '../../core/base/index.js';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  deleteAtExit,
+  deleteFile,
+  isDevice,
+  keepAtExit,
+  renamePath,
+  syncFolder,
+} from '../../node/platform/index.js';
+import { encodeRequest } from '../../node/resp/index.js';
+import { exportHeader, exportTrailer } from './export-format.js';
+import { ExportReader } from './export-reader.js';
+import type { CommandWords, TransferTarget } from './steps.js';
+
+interface ExportOptions {
+  readonly replaces: boolean;
+  readonly writtenBy: string;
+}
+
+export class ExportWriter implements TransferTarget {
+  readonly label: string;
+  readonly rehearse = null;
+  readonly warnings = [];
+  readonly #temporaryPath: string;
+  readonly #file: FileHandle;
+  readonly #options: ExportOptions;
+  readonly #totals = { keys: 0, bytes: 0, checksum: 0 };
+
+  private constructor(path: string, temporary: string, file: FileHandle, options: ExportOptions) {
+    this.label = path;
+    this.#temporaryPath = temporary;
+    this.#file = file;
+    this.#options = options;
+  }
+
+  /** @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file exists */
+  static async create(path: string, options: ExportOptions): Promise<ExportWriter> {
+    if (isDevice(path))
+      throw unwritable(`${path} is a device or a pipe, but an export is read back; choose a file`);
+    if (existsSync(path) && statSync(path).isDirectory())
+      throw unwritable(`${path} is a folder; name a file in it`);
+    if (!options.replaces && existsSync(path)) throw existsAlready(path);
+    const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
+    const file = await explained(path, () => {
+      checkPathNames(path);
+      return open(temporaryPath, 'wx', 0o600);
+    });
+    deleteAtExit(temporaryPath);
+    return new ExportWriter(path, temporaryPath, file, options);
+  }
+
+  adapt(command: CommandWords): CommandWords {
+    return command;
+  }
+
+  begin(): Promise<void> {
+    return this.write([exportHeader(this.#options.writtenBy)]);
+  }
+
+  async write(commands: readonly CommandWords[]): Promise<void> {
+    const bytes = Buffer.from(commands.map(encodeRequest).join(''), 'latin1');
+    const totals = this.#totals;
+    totals.keys += commands.filter(([name]) => name === 'DEL').length;
+    totals.bytes += bytes.length;
+    totals.checksum = crc32c(bytes, 0, bytes.length, totals.checksum);
+    await explained(this.label, () => this.#file.appendFile(bytes));
+  }
+
+  async finish(): Promise<number> {
+    await this.write([exportTrailer(this.#totals)]);
+    await explained(this.label, () => this.#file.sync());
+    await this.#file.close();
+    await (await ExportReader.open(this.#temporaryPath)).close();
+    await this.#publish();
+    await syncFolder(dirname(resolve(this.label)));
+    return 0;
+  }
+
+  describeRemains(): string {
+    return `${this.label} was not written`;
+  }
+
+  /** Deletes what is unfinished. */
+  async close(): Promise<void> {
+    await this.#file.close().catch(() => {});
+    await deleteFile(this.#temporaryPath);
+    keepAtExit(this.#temporaryPath);
+  }
+
+  /** A link fails when another program has made the file meanwhile. Some file systems have no links. */
+  async #publish(): Promise<void> {
+    const path = this.label;
+    if (!this.#options.replaces) {
+      const isLinked = await link(this.#temporaryPath, path).then(
+        () => true,
+        () => false,
+      );
+      if (isLinked) return;
+      if (existsSync(path)) throw existsAlready(path);
+    }
+    await explained(path, () => renamePath(this.#temporaryPath, path));
+  }
+}
+
+async function explained<T>(path: string, write: () => Promise<T>): Promise<T> {
+  try {
+    return await write();
+  } catch (error) {
+    throw unwritable(
+      `can't write ${path} (${codeOrMessageOf(error)}); choose a file in a folder with free space that you may write to`,
+    );
+  }
+}
+
+function existsAlready(path: string): LetoError {
+  return unwritable(`${path} exists already; choose another name, or replace it with --force`);
+}
+
+function unwritable(message: string): LetoError {
+  return new LetoError('LETO_DATA_UNWRITABLE', message);
+}

@@ -1,0 +1,196 @@
+/** Turns the keys of the selected database into commands. Small keys share their round trips. */
+
+import type { ByteString } from '../../core/base/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { askAboutKey, checkKeyReply, KeyChanged } from './key-replies.js';
+import { readStream } from './read-stream.js';
+import { dateOfTime, replyItems, replyNumber, replyText } from './replies.js';
+import { knowsCommand, type Responder } from './responder.js';
+import {
+  type CommandWords,
+  pieceBytesMax,
+  pieceElementsMax,
+  quotedName,
+  type TransferStep,
+  transferError,
+} from './steps.js';
+import { type FoundKey, type PieceForm, valueForms, writingCommands } from './value-forms.js';
+
+type Steps = AsyncGenerator<readonly TransferStep[]>;
+
+interface SizedKey extends FoundKey {
+  /** An estimate of its first piece. */
+  readonly pieceBytes: number;
+}
+
+/** The first piece of a value and its expiry date, which were asked for together with those of other keys. */
+interface Head {
+  readonly reply: RespReply | undefined;
+  readonly expiry: ByteString | null;
+}
+
+/** How often a key is read that changes its type, or loses a group, each time. */
+const keyAttemptsMax = 5;
+/** For a server that does not tell the size of a key. */
+const elementBytesDefault = 256;
+/** The date that ends a key which has vanished while it was read. */
+const longAgo = '1';
+
+export class KeyReader {
+  /** The number of keys that did not hold what their server had announced. */
+  changedCount = 0;
+  readonly #source: Responder;
+  readonly #hasExpiryDates: boolean;
+  readonly #hasFieldTtls: boolean;
+
+  private constructor(source: Responder, hasExpiryDates: boolean, hasFieldTtls: boolean) {
+    this.#source = source;
+    this.#hasExpiryDates = hasExpiryDates;
+    this.#hasFieldTtls = hasFieldTtls;
+  }
+
+  static async of(source: Responder): Promise<KeyReader> {
+    const hasExpiryDates = await knowsCommand(source, 'PEXPIRETIME');
+    return new KeyReader(source, hasExpiryDates, await knowsCommand(source, 'HPTTL'));
+  }
+
+  async *read(keys: readonly ByteString[], attempt = 1): Steps {
+    const again: ByteString[] = [];
+    for (const batch of inBatches(await this.#measure(keys))) {
+      const heads = await this.#readHeads(batch);
+      for (const [at, found] of batch.entries()) {
+        try {
+          yield* this.#readKey(found, heads[at] as Head);
+        } catch (error) {
+          if (!(error instanceof KeyChanged)) throw error;
+          this.changedCount += 1;
+          yield [['PEXPIREAT', found.key, longAgo]];
+          again.push(found.key);
+        }
+      }
+    }
+    if (again[0] === undefined) return;
+    if (attempt < keyAttemptsMax) return yield* this.read(again, attempt + 1);
+    const name = quotedName(again[0]);
+    throw transferError(`${name} changes whenever it is read; stop the clients that write it`);
+  }
+
+  /** Leaves out the keys that are gone. */
+  async #measure(keys: readonly ByteString[]): Promise<SizedKey[]> {
+    const source = this.#source;
+    const types = await source.askAll(keys.map((key) => ['TYPE', key]));
+    const typed = keys
+      .map((key, at) => ({ key, type: replyText(checkKeyReply(source, ['TYPE'], types[at])) }))
+      .filter(({ type }) => type !== 'none');
+    const questions = typed.map(({ key, type }) => {
+      const name = type === 'stream' ? 'XLEN' : (valueForms.get(type)?.lengthCommand ?? 'EXISTS');
+      return type === 'string'
+        ? [[name, key]]
+        : [
+            [name, key],
+            ['MEMORY', 'USAGE', key],
+          ];
+    });
+    const replies = await source.askAll(questions.flat());
+    let at = 0;
+    return typed.map(({ key, type }, index) => {
+      const [length, usage] = (questions[index] ?? []).map(() => replies[at++]);
+      // Whatever has refused the length also refuses the value, and is dealt with then.
+      const count = length?.type === 'integer' ? Number(length.value) : 0;
+      const bytes = usage?.type === 'integer' ? Number(usage.value) : count * elementBytesDefault;
+      const elementBytes = type === 'string' ? 1 : Math.max(1, bytes / Math.max(1, count));
+      const fitting = Math.ceil(pieceBytesMax / elementBytes);
+      const step = type === 'string' ? fitting : Math.min(fitting, pieceElementsMax);
+      return { key, type, length: count, step, pieceBytes: Math.min(count, step) * elementBytes };
+    });
+  }
+
+  async #readHeads(batch: readonly FoundKey[]): Promise<Head[]> {
+    const requests = batch.map(
+      (found) => valueForms.get(found.type)?.request(found, '0') ?? ['EXISTS', found.key],
+    );
+    const keys = batch.map(({ key }) => key);
+    const replies = await this.#source.askAll([...requests, ...this.#expiryRequests(keys)]);
+    const expiries = this.#expiriesIn(replies.slice(batch.length));
+    return expiries.map((expiry, at) => ({ reply: replies[at], expiry }));
+  }
+
+  #expiryRequests(keys: readonly ByteString[]): CommandWords[] {
+    const name = this.#hasExpiryDates ? 'PEXPIRETIME' : 'PTTL';
+    return [['TIME'], ...keys.map((key) => [name, key])];
+  }
+
+  /** Returns dates by the clock of the source, and null for keys that do not expire. */
+  #expiriesIn([time, ...replies]: readonly RespReply[]): (ByteString | null)[] {
+    const startMs = BigInt(this.#hasExpiryDates ? 0 : dateOfTime(time));
+    const [, request = []] = this.#expiryRequests(['']);
+    return replies.map((reply) => {
+      const ms = BigInt(replyText(checkKeyReply(this.#source, request, reply)));
+      if (ms === -1n) return null;
+      return ms < 0n ? longAgo : `${startMs + ms}`;
+    });
+  }
+
+  async *#readKey(found: FoundKey, head: Head): Steps {
+    const { key, type } = found;
+    const form = valueForms.get(type);
+    if (!form && type !== 'stream') return yield [{ what: `keys of type ${type}`, name: key }];
+    yield [['DEL', key]];
+    let isHeadAll = false;
+    if (form) isHeadAll = yield* this.#readValue(found, form, head.reply);
+    else yield* readStream(this.#source, found);
+    const [expiry] = isHeadAll
+      ? [head.expiry]
+      : this.#expiriesIn(await this.#source.askAll(this.#expiryRequests([key])));
+    if (expiry) yield [['PEXPIREAT', key, expiry]];
+  }
+
+  /** Returns true when the first piece was the only one. */
+  async *#readValue(
+    found: FoundKey,
+    form: PieceForm,
+    first: RespReply | undefined,
+  ): AsyncGenerator<readonly TransferStep[], boolean> {
+    const { key, type } = found;
+    let reply = checkKeyReply(this.#source, form.request(found, '0'), first);
+    let [cursor, count, isOmitted] = ['0', 0, false];
+    for (;;) {
+      const { words, next } = form.piece(found, cursor, reply);
+      count += type === 'string' ? (words[0]?.length ?? 0) : words.length / form.wordsPerElement;
+      if (type === 'hash' && !isOmitted && (await this.#haveTtls(key, words))) {
+        isOmitted = true;
+        yield [{ what: 'TTLs of hash fields', name: key }];
+      }
+      const isStart = type === 'string' && cursor === '0';
+      yield isStart ? [['SET', key, ...words]] : writingCommands(form, key, words);
+      if (next === null) break;
+      cursor = next;
+      reply = await askAboutKey(this.#source, form.request(found, cursor));
+    }
+    if (count === 0 && type !== 'string') throw new KeyChanged();
+    if (count !== found.length) this.changedCount += 1;
+    return cursor === '0';
+  }
+
+  async #haveTtls(key: ByteString, words: readonly ByteString[]): Promise<boolean> {
+    if (!this.#hasFieldTtls || words.length === 0) return false;
+    const fields = words.filter((_, at) => at % 2 === 0);
+    const request = ['HPTTL', key, 'FIELDS', `${fields.length}`, ...fields];
+    return replyItems(await askAboutKey(this.#source, request)).some(
+      (ttl) => replyNumber(ttl) >= 0,
+    );
+  }
+}
+
+function* inBatches(keys: readonly SizedKey[]): Generator<SizedKey[]> {
+  let batch: SizedKey[] = [];
+  let bytes = 0;
+  for (const key of keys) {
+    batch.push(key);
+    bytes += key.pieceBytes;
+    if (bytes < pieceBytesMax) continue;
+    yield batch;
+    [batch, bytes] = [[], 0];
+  }
+  if (batch.length > 0) yield batch;
+}

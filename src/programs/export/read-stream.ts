@@ -1,0 +1,185 @@
+/**
+ * Turns a stream into commands: its groups and consumers, its entries with what is pending, and last its counters.
+ * What only Redis 7 knows is in commands of its own, so that an older server can take the rest.
+ */
+
+import type { ByteString } from '../../core/base/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { askAboutKey, checkKeyReply } from './key-replies.js';
+import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.js';
+import type { Responder } from './responder.js';
+import { type CommandWords, pieceElementsMax, type TransferStep } from './steps.js';
+import type { FoundKey } from './value-forms.js';
+
+type Fields = ReadonlyMap<string, RespReply>;
+
+/** The command that restores an entry, or its being pending in a group. */
+interface Restoring {
+  readonly id: bigint;
+  readonly command: CommandWords;
+}
+
+const serialBits = 64n;
+const highestId = (1n << (2n * serialBits)) - 1n;
+
+function idOfText(text: ByteString): bigint {
+  const [ms = '', serial = ''] = text.split('-');
+  return (BigInt(ms) << serialBits) + BigInt(serial);
+}
+
+function textOfId(id: bigint): ByteString {
+  return `${id >> serialBits}-${BigInt.asUintN(Number(serialBits), id)}`;
+}
+
+/** Reads a range of IDs page by page. */
+class Pages {
+  readonly #count: number;
+  readonly #lastId: bigint;
+  readonly #read: (range: CommandWords) => Promise<Restoring[]>;
+  /** In reverse order. */
+  #page: Restoring[] = [];
+  #from = 0n;
+
+  constructor(count: number, lastId: bigint, read: (range: CommandWords) => Promise<Restoring[]>) {
+    this.#count = count;
+    this.#lastId = lastId;
+    this.#read = read;
+  }
+
+  /** The next ID, after `fill`. Above all IDs at the end. */
+  get nextId(): bigint {
+    return this.#page.at(-1)?.id ?? highestId + 1n;
+  }
+
+  get needsFill(): boolean {
+    return this.#page.length === 0 && this.#from <= this.#lastId;
+  }
+
+  async fill(): Promise<void> {
+    const page = await this.#read([textOfId(this.#from), textOfId(this.#lastId), `${this.#count}`]);
+    const last = page.length < this.#count ? undefined : page.at(-1);
+    this.#from = (last?.id ?? this.#lastId) + 1n;
+    this.#page = page.reverse();
+  }
+
+  take(id: bigint): CommandWords | undefined {
+    return this.nextId === id ? this.#page.pop()?.command : undefined;
+  }
+}
+
+/** Yields nothing that was added after the call, so a busy stream ends too. */
+export async function* readStream(
+  source: Responder,
+  found: FoundKey,
+): AsyncGenerator<TransferStep[]> {
+  const { key } = found;
+  const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
+  const groups = replyItems(await askAboutKey(source, ['XINFO', 'GROUPS', key])).map(replyFields);
+  const lastIdText = replyText(stream.get('last-generated-id'));
+  const lastId = idOfText(lastIdText);
+  // Only a group can create a stream without adding an entry.
+  yield [
+    ['XGROUP', 'CREATE', key, 'leto', '0', 'MKSTREAM'],
+    ['XGROUP', 'DESTROY', key, 'leto'],
+  ];
+  if (stream.has('iids-tracked') && replyNumber(stream.get('iids-tracked')) > 0)
+    yield [{ what: 'the IDs by which XADD IDMP finds duplicates', name: key }];
+  for (const group of groups) yield await groupCommands(source, key, group);
+  const seen = { hasReleased: false };
+  const pending = groups
+    .filter((group) => replyNumber(group.get('pending')) > 0)
+    .map((group) => pendingPages(source, key, replyText(group.get('name')), lastId, seen));
+  yield* mergeEntries(key, entryPages(source, found, lastId), pending);
+  if (seen.hasReleased) yield [{ what: 'the marks of entries that XNACK has released', name: key }];
+  const setId = ['XSETID', key, lastIdText];
+  const counter = (name: string) => replyText(stream.get(name));
+  yield [setId];
+  if (!stream.has('entries-added')) return;
+  const deletedId = counter('max-deleted-entry-id');
+  // Redis lets XSETID lower the last ID below that of a deleted entry, but not name both.
+  const deleted = idOfText(deletedId) <= lastId ? ['MAXDELETEDID', deletedId] : [];
+  yield [[...setId, 'ENTRIESADDED', counter('entries-added'), ...deleted]];
+  // These come last, because Redis 8 lowers ENTRIESREAD to the number of entries added so far.
+  yield groups.filter((group) => group.has('entries-read')).map((group) => readCount(key, group));
+}
+
+function readCount(key: ByteString, group: Fields): CommandWords {
+  const field = (name: string) => replyText(group.get(name));
+  const place = [key, field('name'), field('last-delivered-id')];
+  return ['XGROUP', 'SETID', ...place, 'ENTRIESREAD', field('entries-read')];
+}
+
+async function groupCommands(source: Responder, key: ByteString, group: Fields) {
+  const name = replyText(group.get('name'));
+  const place = [key, name, replyText(group.get('last-delivered-id'))];
+  const consumers = replyItems(await askAboutKey(source, ['XINFO', 'CONSUMERS', key, name]));
+  return [
+    ['XGROUP', 'CREATE', ...place],
+    ...consumers
+      .map((consumer) => replyText(replyFields(consumer).get('name')))
+      .map((consumer) => ['XGROUP', 'CREATECONSUMER', key, name, consumer]),
+  ];
+}
+
+function entryPages(source: Responder, { key, step }: FoundKey, lastId: bigint): Pages {
+  return new Pages(step, lastId, async ([from = '', to = '', count = '']) => {
+    const reply = await askAboutKey(source, ['XRANGE', key, from, to, 'COUNT', count]);
+    return replyItems(reply).map((entry) => {
+      const [id, fields] = replyItems(entry);
+      const command = ['XADD', key, replyText(id), ...replyItems(fields).map(replyText)];
+      return { id: idOfText(replyText(id)), command };
+    });
+  });
+}
+
+function pendingPages(
+  source: Responder,
+  key: ByteString,
+  group: ByteString,
+  lastId: bigint,
+  seen: { hasReleased: boolean },
+) {
+  return new Pages(pieceElementsMax, lastId, async (range) => {
+    const request = ['XPENDING', key, group, ...range];
+    const [time, reply] = await source.askAll([['TIME'], request]);
+    const nowMs = dateOfTime(time);
+    return replyItems(checkKeyReply(source, request, reply)).map((pending) => {
+      const [id = '', consumer = '', idleMs, deliveries = ''] = replyItems(pending).map(replyText);
+      seen.hasReleased ||= idleMs === '-1' && consumer === '';
+      const state = ['TIME', `${nowMs - Number(idleMs)}`, 'RETRYCOUNT', deliveries];
+      const command = ['XCLAIM', key, group, consumer, '0', id, ...state, 'FORCE', 'JUSTID'];
+      return { id: idOfText(id), command };
+    });
+  });
+}
+
+/** Yields the entries in the order of their IDs, each followed by its claims. */
+async function* mergeEntries(
+  key: ByteString,
+  entries: Pages,
+  pending: readonly Pages[],
+): AsyncGenerator<CommandWords[]> {
+  const all = [entries, ...pending];
+  const firstId = await entries.fill().then(() => entries.nextId);
+  let commands: CommandWords[] = [];
+  for (;;) {
+    const empty = all.filter((pages) => pages.needsFill);
+    if (empty.length > 0 || commands.length >= pieceElementsMax) {
+      yield commands;
+      commands = [];
+    }
+    for (const pages of empty) await pages.fill();
+    const id = all.map(({ nextId }) => nextId).reduce((low, next) => (next < low ? next : low));
+    if (id > highestId) return yield commands;
+    const entry = entries.take(id);
+    const claims = pending.map((pages) => pages.take(id)).filter((claim) => claim !== undefined);
+    commands.push(...(entry ? [entry, ...claims] : aroundDeleted(key, id, claims, id < firstId)));
+  }
+}
+
+/** XCLAIM needs the entry. So one that is deleted but still pending is added for a moment. */
+function aroundDeleted(key: ByteString, id: bigint, claims: CommandWords[], isBeforeAll: boolean) {
+  // Unlike XDEL, trimming leaves the highest deleted ID alone, which XSETID cannot reset to 0-0.
+  const removal = isBeforeAll ? ['XTRIM', key, 'MAXLEN', '0'] : ['XDEL', key, textOfId(id)];
+  return [['XADD', key, textOfId(id), 'deleted', ''], ...claims, removal];
+}

@@ -1,0 +1,180 @@
+/** A connection to a Redis, a Valkey or a node of a cluster, and what kind of server it is. */
+
+import type { ConnectionOptions } from 'node:tls';
+import { badOption, printable, thrownMessage, toUtf8 } from '../../core/base/index.js';
+import type { Address } from '../../core/control/index.js';
+import {
+  ClientConnection,
+  ConnectionClosed,
+  logIn,
+  type Passwords,
+  type RespReply,
+} from '../../node/client/index.js';
+import { dateOfTime, errorTextOf, infoFields, replyFields, replyText } from './replies.js';
+import { askOrFail, knowsCommand, type Responder } from './responder.js';
+import { type CommandWords, transferError } from './steps.js';
+
+export interface ServerAccess extends Address, Passwords {
+  readonly label: string;
+  readonly user: string | null;
+  readonly tls: ConnectionOptions | null;
+  /** The options to name when the password or TLS is wrong. */
+  readonly advice: { readonly password: string; readonly tls: string };
+}
+
+const connectMsMax = 15_000;
+const silenceMsMax = 120_000;
+const clockReadings = 5;
+const shownReasonBytesMax = 200;
+
+export class RedisServer implements Responder {
+  readonly label: string;
+  /** True for a node of a leto cluster. */
+  isNode = false;
+  /** How far its clock is ahead of this machine's. */
+  clockAheadMs = 0;
+  readonly #access: ServerAccess;
+  #connection: ClientConnection | null = null;
+
+  private constructor(access: ServerAccess) {
+    this.label = access.label;
+    this.#access = access;
+  }
+
+  /** @throws {LetoError} LETO_TRANSFER_FAILED; LETO_BAD_OPTION for a Sentinel or a Redis Cluster */
+  static async open(access: ServerAccess): Promise<RedisServer> {
+    const server = new RedisServer(access);
+    try {
+      await server.reconnect();
+      if (!server.isNode) await server.#checkMode();
+      await server.#readClock();
+      return server;
+    } catch (error) {
+      server.close();
+      throw error;
+    }
+  }
+
+  /** For use after a long pause, in which either side may have closed the connection. It selects database 0. */
+  async reconnect(): Promise<void> {
+    this.close();
+    const deadline = new AbortController();
+    const timer = setTimeout(() => deadline.abort(), connectMsMax);
+    try {
+      this.#connection = await ClientConnection.open(this.#access, silenceMsMax, deadline.signal);
+      await this.#logIn(this.#connection);
+    } catch (thrown) {
+      // A server without TLS waits in silence for the rest of a handshake.
+      const silence = this.#access.tls ? 'no answer to the TLS handshake' : 'no answer';
+      const error = deadline.signal.aborted ? new Error(silence) : thrown;
+      const reason = printable(thrownMessage(error).trim(), shownReasonBytesMax);
+      throw transferError(`can't connect to ${this.label}: ${reason}; ${this.#adviceFor(error)}`);
+    } finally {
+      clearTimeout(timer);
+    }
+    this.isNode = await knowsCommand(this, 'RAFT');
+    // Any member will do then, and so will a leader that steps down.
+    if (this.isNode) await askOrFail(this, ['RAFT', 'FOLLOWER', 'proxy']);
+  }
+
+  async askAll(commands: readonly CommandWords[]): Promise<readonly RespReply[]> {
+    if (commands.length === 0) return [];
+    const lost = () => transferError(`the connection to ${this.label} was lost`);
+    if (!this.#connection?.isOpen) throw lost();
+    return this.#connection.askAll(commands).catch(() => {
+      throw lost();
+    });
+  }
+
+  /** The fields of INFO. There are none when the user may not ask. */
+  async info(): Promise<ReadonlyMap<string, string>> {
+    // A node answers a read only once it knows its leader and the date of its log, which INFO then shows.
+    const replies = await this.askAll([['DBSIZE'], ['INFO']]);
+    return infoFields(replies[1]);
+  }
+
+  /** The mode and the role, from HELLO, which every user may send, or else from INFO. */
+  async describe(): Promise<{ readonly mode: string; readonly isReplica: boolean }> {
+    const [hello] = await this.askAll([['HELLO', '2']]);
+    if (hello?.type !== 'array') {
+      const info = await this.info();
+      return { mode: info.get('redis_mode') ?? '', isReplica: info.get('role') === 'slave' };
+    }
+    const fields = replyFields(hello);
+    const [mode = '', role] = ['mode', 'role'].map((name) =>
+      fields.has(name) ? replyText(fields.get(name)) : '',
+    );
+    return { mode, isReplica: role === 'replica' };
+  }
+
+  /** True for the same server, a master and its replica, or two nodes of one cluster. */
+  async sharesDataWith(other: RedisServer): Promise<boolean> {
+    const [own, others] = [await this.info(), await other.info()];
+    const id = own.get('master_replid');
+    if (id !== undefined && others.has('master_replid')) return id === others.get('master_replid');
+    if (!this.isNode || !other.isNode)
+      return this.#access.host === other.#access.host && this.#access.port === other.#access.port;
+    const leaderOf = async (node: RedisServer) =>
+      JSON.stringify(await askOrFail(node, ['RAFT', 'LEADER']));
+    return (await leaderOf(this)) === (await leaderOf(other));
+  }
+
+  close(): void {
+    this.#connection?.close();
+  }
+
+  async #logIn(connection: ClientConnection): Promise<void> {
+    const { user, password } = this.#access;
+    const name = user === null ? [] : [toUtf8(user)];
+    // A user with `nopass` accepts any password.
+    const passwords = { ...this.#access, password: password ?? (user === null ? null : '') };
+    const reply = await logIn(passwords, ([auth = '', ...words]) =>
+      connection.ask([auth, ...name, ...words]),
+    );
+    const error = errorTextOf(reply ?? (await connection.ask(['PING'])));
+    if (error === null || error.startsWith('NOPERM')) return;
+    // The reply to AUTH is not shown, because a server that does not know the command repeats its arguments.
+    if (reply === null) throw new Error(error.startsWith('NOAUTH') ? 'it needs a password' : error);
+    if (/without any password|no password is set/.test(error))
+      throw new Error('it has no password, but one was given');
+    throw new Error(/^DENIED|max number/.test(error) ? error : 'the user or the password is wrong');
+  }
+
+  #adviceFor(error: unknown): string {
+    const { advice } = this.#access;
+    const message = thrownMessage(error);
+    if (error instanceof ConnectionClosed && error.foreignStart?.startsWith('HTTP'))
+      return 'it speaks HTTP, so name the port for Redis clients';
+    if (error instanceof ConnectionClosed || /certificate|SSL|TLS|ECONNRESET/i.test(message))
+      return `check the port, and ${advice.tls}`;
+    return /password/.test(message) ? advice.password : 'check its address, and that it runs';
+  }
+
+  async #checkMode(): Promise<void> {
+    const { mode } = await this.describe();
+    if (mode === 'sentinel') {
+      throw badOption(
+        `${this.label} is a Sentinel, which holds no data; name the master, whose address SENTINEL GET-MASTER-ADDR-BY-NAME returns`,
+      );
+    }
+    if (mode === 'cluster') {
+      throw badOption(
+        `${this.label} is a node of a Redis Cluster, which holds only a part of the keys; name a server without cluster mode`,
+      );
+    }
+  }
+
+  /** The quickest round trip gives the best reading. */
+  async #readClock(): Promise<void> {
+    let tripMsMin = Number.POSITIVE_INFINITY;
+    for (let reading = 0; reading < clockReadings; reading += 1) {
+      const sentMs = Date.now();
+      const dateMs = dateOfTime((await this.askAll([['TIME']]))[0]);
+      const tripMs = Date.now() - sentMs;
+      if (tripMs >= tripMsMin) continue;
+      tripMsMin = tripMs;
+      const isWithinTrip = dateMs >= sentMs && dateMs <= sentMs + tripMs;
+      this.clockAheadMs = isWithinTrip ? 0 : Math.round(dateMs - sentMs - tripMs / 2);
+    }
+  }
+}

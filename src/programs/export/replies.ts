@@ -1,0 +1,61 @@
+/** Takes RESP2 replies apart. */
+
+import type { ByteString } from '../../core/base/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { transferError } from './steps.js';
+
+type Given = RespReply | undefined;
+
+export function errorTextOf(reply: Given): string | null {
+  return reply?.type === 'error' ? reply.text : null;
+}
+
+/** Integers keep all their digits. */
+export function replyText(reply: Given): ByteString {
+  if (reply?.type === 'bulk') return reply.bytes;
+  if (reply?.type === 'simple') return reply.text;
+  if (reply?.type === 'integer') return `${reply.value}`;
+  throw unexpected(reply);
+}
+
+export function replyNumber(reply: Given): number {
+  return Number(replyText(reply));
+}
+
+export function replyItems(reply: Given): readonly RespReply[] {
+  if (reply?.type === 'array') return reply.items;
+  if (reply?.type === 'map') return reply.pairs.flat();
+  throw unexpected(reply);
+}
+
+/** Reads a list of names and values. Fields that are null are left out. */
+export function replyFields(reply: Given): ReadonlyMap<string, RespReply> {
+  const fields = new Map<string, RespReply>();
+  const items = replyItems(reply);
+  for (let at = 0; at < items.length; at += 2) {
+    const value = items[at + 1];
+    if (value && value.type !== 'null') fields.set(replyText(items[at]), value);
+  }
+  return fields;
+}
+
+/** Reads the reply to INFO. It has no fields when the user may not ask. */
+export function infoFields(reply: Given): ReadonlyMap<string, string> {
+  const text = reply?.type === 'bulk' ? reply.bytes : '';
+  return new Map(
+    [...text.matchAll(/^(\w+):(.*)$/gm)].map(([, name = '', value = '']) => [name, value]),
+  );
+}
+
+/** Reads the reply to TIME, in ms since 1970. This machine's date stands in when the user may not ask. */
+export function dateOfTime(reply: Given): number {
+  if (reply?.type !== 'array') return Date.now();
+  const [seconds, microseconds] = reply.items;
+  return replyNumber(seconds) * 1000 + Math.floor(replyNumber(microseconds) / 1000);
+}
+
+function unexpected(reply: Given): Error {
+  return transferError(
+    `a server gave a reply that Redis would not give (${reply?.type ?? 'none'})`,
+  );
+}

@@ -1,0 +1,172 @@
+/** Writes commands to a server or a cluster, checks every reply, and counts its keys at the end. */
+
+import { badOption } from '../../core/base/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { claimDateAt } from './export-format.js';
+import { KeyTally } from './key-tally.js';
+import type { RedisServer } from './redis-server.js';
+import { replyItems, replyNumber } from './replies.js';
+import { keysByDatabase, refusalBy } from './responder.js';
+import {
+  type CommandWords,
+  quotedName,
+  type TransferSource,
+  type TransferStep,
+  type TransferTarget,
+  transferError,
+} from './steps.js';
+import { TargetFit } from './target-fit.js';
+
+/** Clocks that differ by less count as equal, so that dates arrive unchanged. */
+const sameClockMsMax = 100;
+const dateMsMax = 2n ** 63n - 1n;
+
+export class ServerTarget implements TransferTarget {
+  readonly label: string;
+  readonly #server: RedisServer;
+  readonly #fit: TargetFit;
+  readonly #mayHoldData: boolean;
+  readonly #tallies = new Map<number, KeyTally>();
+  #source: Pick<TransferSource, 'isLive' | 'clockAheadMs'> = { isLive: false, clockAheadMs: null };
+  #infoBefore: ReadonlyMap<string, string> = new Map();
+  #tally = new KeyTally(0);
+  #confirmedKeys = 0;
+  #hasWritten = false;
+  #youngerClaims = 0;
+
+  private constructor(server: RedisServer, fit: TargetFit, mayHoldData: boolean) {
+    this.label = server.label;
+    this.#server = server;
+    this.#fit = fit;
+    this.#mayHoldData = mayHoldData;
+  }
+
+  /** @throws {LetoError} LETO_BAD_OPTION for a replica; LETO_TRANSFER_FAILED, also when it holds data and may not */
+  static async open(server: RedisServer, mayHoldData: boolean): Promise<ServerTarget> {
+    if (!server.isNode && (await server.describe()).isReplica)
+      throw badOption(`${server.label} is a replica; name its master`);
+    const fit = await TargetFit.of(server, (await keysByDatabase(server)).length);
+    const target = new ServerTarget(server, fit, mayHoldData);
+    await target.#checkEmpty();
+    return target;
+  }
+
+  get warnings(): readonly string[] {
+    const shiftMs = this.#shiftMs;
+    const side = shiftMs > 0 ? 'ahead of' : 'behind';
+    return [
+      shiftMs !== 0 &&
+        `the clock of ${this.label} is ${Math.abs(shiftMs)} ms ${side} the source's; expiry dates were shifted, so that each key keeps its TTL`,
+      this.#fit.hasDroppedCounters &&
+        `${this.label} is older than Redis 7, so its streams have no counters of entries added, read and deleted`,
+      this.#youngerClaims > 0 &&
+        `${this.#youngerClaims} pending stream entries have been idle for longer than ${this.label} has run; their idle time starts again at 0`,
+    ].filter((warning) => warning !== false);
+  }
+
+  readonly rehearse = (command: CommandWords): void => this.#fit.check(command);
+
+  adapt(command: CommandWords): TransferStep | null {
+    const step = this.#fit.adapt(command);
+    const at = command[0] === 'XCLAIM' ? claimDateAt : command[0] === 'PEXPIREAT' ? 2 : null;
+    if (step !== command || at === null || this.#shiftMs === 0) return step;
+    const shifted = BigInt(command[at] ?? '') + BigInt(this.#shiftMs);
+    return command.with(at, `${shifted < dateMsMax ? shifted : dateMsMax}`);
+  }
+
+  async begin(source: TransferSource): Promise<void> {
+    this.#source = source;
+    await this.#server.reconnect();
+    await this.#checkEmpty();
+    this.#infoBefore = await this.#server.info();
+  }
+
+  /** Each SELECT is confirmed first, because Redis would put what follows a refused one into the wrong database. */
+  async write(commands: readonly CommandWords[]): Promise<void> {
+    for (let from = 0; from < commands.length; ) {
+      const select = commands.findIndex(([name], at) => at >= from && name === 'SELECT');
+      const pipeline = commands.slice(from, select < 0 ? commands.length : select + 1);
+      from += pipeline.length;
+      this.#hasWritten ||= pipeline.some(([name]) => name !== 'SELECT');
+      const replies = await this.#server.askAll(pipeline);
+      for (const [at, command] of pipeline.entries()) this.#take(command, replies[at]);
+    }
+  }
+
+  async finish(): Promise<number> {
+    const counts = await keysByDatabase(this.#server);
+    const nowMs = this.#nowMs();
+    const evictedIn = (info: ReadonlyMap<string, string>) => Number(info.get('evicted_keys') ?? 0);
+    const evicted = evictedIn(await this.#server.info()) - evictedIn(this.#infoBefore);
+    if (evicted > 0)
+      throw transferError(`${this.label} evicted ${evicted} keys meanwhile; raise its maxmemory`);
+    let expired = 0;
+    for (const [database, tally] of this.#tallies) {
+      const [found, expected] = [counts[database] ?? 0, tally.remainingAt(nowMs)];
+      expired += tally.expiredBy(nowMs);
+      if (found >= expected) continue;
+      throw transferError(
+        `database ${database} of ${this.label} holds ${found} keys instead of ${expected}; stop the clients that delete keys there`,
+      );
+    }
+    return expired;
+  }
+
+  describeRemains(): string {
+    if (!this.#hasWritten) return `${this.label} was not changed`;
+    return (
+      `${this.label} holds an incomplete copy: ${this.#confirmedKeys} keys were confirmed, and others may be half written or lack their TTL; ` +
+      'run the command again with --force to complete it'
+    );
+  }
+
+  get #shiftMs(): number {
+    const { clockAheadMs } = this.#source;
+    const shiftMs = clockAheadMs === null ? 0 : this.#server.clockAheadMs - clockAheadMs;
+    return Math.abs(shiftMs) > sameClockMsMax ? shiftMs : 0;
+  }
+
+  #nowMs(): number {
+    return Date.now() + this.#server.clockAheadMs;
+  }
+
+  #take(command: CommandWords, reply: RespReply | undefined): void {
+    const [name, first = '', second] = command;
+    if (reply?.type === 'error') throw refusalBy(this.#server, [commandText(command)], reply.text);
+    if (name === 'SELECT') {
+      this.#tally = this.#tallies.get(Number(first)) ?? new KeyTally(this.#nowMs());
+      this.#tallies.set(Number(first), this.#tally);
+    } else if (name === 'DEL') {
+      this.#confirmedKeys += 1;
+      // A scan of a live server may return a key twice.
+      if (!this.#source.isLive || replyNumber(reply) === 0) this.#tally.addKey();
+    } else if (name === 'PEXPIREAT') this.#tally.addExpiry(Number(second));
+    else if (name === 'XCLAIM') this.#takeClaim(command, reply);
+  }
+
+  #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
+    if (replyItems(reply).length !== 1)
+      throw transferError(`${this.label} ignored ${commandText(command)}`);
+    // A cluster has no date before the start of its log.
+    const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
+    if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
+  }
+
+  async #checkEmpty(): Promise<void> {
+    if (this.#mayHoldData) return;
+    const keys = (await keysByDatabase(this.#server)).reduce((sum, count) => sum + count, 0);
+    const [libraries] = await this.#server.askAll([['FUNCTION', 'LIST']]);
+    const hasLibraries = libraries?.type === 'array' && libraries.items.length > 0;
+    if (keys === 0 && !hasLibraries) return;
+    const content = keys === 0 ? 'functions' : keys === 1 ? '1 key' : `${keys} keys`;
+    throw transferError(
+      `${this.label} is not empty: it holds ${content}; empty it, or add --force to replace what has the same name and keep the rest`,
+    );
+  }
+}
+
+/** Names a command and its key, but no value. */
+function commandText([name, first = '', second = '']: CommandWords): string {
+  if (name === 'SELECT' || name === 'FUNCTION') return `${name} ${first}`;
+  return `${name} of ${quotedName(name === 'XGROUP' ? second : first)}`;
+}

@@ -1,0 +1,114 @@
+/** What a target server can hold: which commands it is too old for, and which data is too large for it. */
+
+import { commandBytesMax, valueBytesMax } from '../../core/base/index.js';
+import { requestLimits } from '../../node/resp/index.js';
+import type { RedisServer } from './redis-server.js';
+import { knowsCommand } from './responder.js';
+import {
+  bytesOfWords,
+  type CommandWords,
+  quotedName,
+  type TransferStep,
+  transferError,
+} from './steps.js';
+
+interface TargetFacts {
+  readonly databaseCount: number;
+  /** Null for Redis, whose compact encodings may hold more than their size. */
+  readonly memoryBytesMax: number | null;
+  readonly hasStreams: boolean;
+  readonly createsConsumers: boolean;
+  /** Redis 7 brought both functions and the counters of streams. */
+  readonly hasFunctions: boolean;
+}
+
+export class TargetFit {
+  /** True once a stream's counters were dropped, for which an older server has no use. */
+  hasDroppedCounters = false;
+  readonly #server: RedisServer;
+  readonly #facts: TargetFacts;
+  #stringBytes = 0;
+  #valueBytes = 0;
+
+  private constructor(server: RedisServer, facts: TargetFacts) {
+    this.#server = server;
+    this.#facts = facts;
+  }
+
+  static async of(server: RedisServer, databaseCount: number): Promise<TargetFit> {
+    return new TargetFit(server, {
+      databaseCount,
+      memoryBytesMax: (server.isNode && Number((await server.info()).get('maxmemory'))) || null,
+      hasStreams: await knowsCommand(server, 'XADD'),
+      // Both came with Redis 6.2.
+      createsConsumers: await knowsCommand(server, 'XAUTOCLAIM'),
+      hasFunctions: await knowsCommand(server, 'FUNCTION'),
+    });
+  }
+
+  adapt(command: CommandWords): TransferStep | null {
+    const [name = ''] = command;
+    if (name.startsWith('X'))
+      return this.#facts.hasStreams ? this.#adaptToStreams(command) : withoutStreams(command);
+    if (name !== 'FUNCTION' || this.#facts.hasFunctions) return command;
+    const [, library = null] = /name=(\S+)/.exec(command.at(-1) ?? '') ?? [];
+    return { what: 'function libraries, which need Redis 7', name: library };
+  }
+
+  #adaptToStreams(command: CommandWords): TransferStep | null {
+    const { createsConsumers, hasFunctions } = this.#facts;
+    const [name, first, second = ''] = command;
+    const subcommand = name === 'XGROUP' ? first : null;
+    if (subcommand === 'CREATECONSUMER' && !createsConsumers)
+      return { what: 'consumers with nothing pending, which need Redis 6.2', name: second };
+    const isCounter = subcommand === 'SETID' || (name === 'XSETID' && command.length > 3);
+    if (hasFunctions || !isCounter) return command;
+    this.hasDroppedCounters = true;
+    return null;
+  }
+
+  /** Must see each command once. @throws {LetoError} LETO_TRANSFER_FAILED when the data cannot fit */
+  check(command: CommandWords): void {
+    const { label, isNode } = this.#server;
+    const { databaseCount, memoryBytesMax } = this.#facts;
+    const [name = '', key = '', ...words] = command;
+    if (name === 'SELECT' && Number(key) >= databaseCount) {
+      throw transferError(
+        `database ${key} has keys, but those of ${label} end at ${databaseCount - 1}; move them to a lower one with SWAPDB or MOVE`,
+      );
+    }
+    if (!isNode) return;
+    const bytes = bytesOfWords(words);
+    this.#stringBytes = name === 'APPEND' || name === 'SET' ? this.#stringBytes + bytes : 0;
+    const isTooLarge =
+      this.#stringBytes > valueBytesMax ||
+      command.length > requestLimits.argumentCountMax ||
+      command.some(({ length }) => length > valueBytesMax) ||
+      bytes + key.length > commandBytesMax;
+    if (isTooLarge) {
+      throw transferError(
+        `${quotedName(key)} holds a value that is too large for ${label}, which takes ${mebibytes(valueBytesMax)} and ${requestLimits.argumentCountMax} words; delete or split it`,
+      );
+    }
+    if (storingCommands.has(name)) this.#valueBytes += bytes;
+    if (memoryBytesMax === null || this.#valueBytes <= memoryBytesMax) return;
+    throw transferError(
+      `the data is larger than the ${mebibytes(memoryBytesMax)} that ${label} may hold; see --max-memory of leto-cluster up`,
+    );
+  }
+}
+
+/** A stream begins with a group that is created and destroyed. Its key is then counted as one that has expired. */
+function withoutStreams(command: CommandWords): TransferStep | null {
+  const [name, subcommand, key = ''] = command;
+  if (name !== 'XGROUP') return null;
+  if (subcommand === 'DESTROY') return { what: 'streams, which need Redis 5', name: key };
+  return command[5] === 'MKSTREAM' ? ['PEXPIREAT', key, '1'] : null;
+}
+
+/** Their arguments take at least their own length in a node's memory. */
+const storingCommands = new Set(['SET', 'APPEND', 'RPUSH', 'HMSET', 'SADD', 'ZADD', 'XADD']);
+
+function mebibytes(bytes: number): string {
+  return `${Math.round(bytes / 1024 ** 2)} MiB`;
+}

@@ -1,0 +1,135 @@
+/** Copies a source to a target: first a rehearsal that writes nothing, then the copy, then the check of the counts. */
+
+import { LetoError } from '../../core/base/index.js';
+import {
+  bytesOfWords,
+  type CommandWords,
+  isCommandStep,
+  type Omission,
+  pieceBytesMax,
+  quotedName,
+  type TransferSource,
+  type TransferStep,
+  type TransferTarget,
+  transferError,
+} from './steps.js';
+
+interface TransferProgress {
+  readonly step: 'checking' | 'copying';
+  /** In keys. */
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface TransferResult {
+  readonly keys: number;
+  /** How many of the keys had expired when the transfer ended. */
+  readonly expired: number;
+  /** The number of databases that have keys. */
+  readonly databases: number;
+  readonly libraries: number;
+  readonly warnings: readonly string[];
+}
+
+interface TransferOptions {
+  /** True to leave out what cannot be moved, with a warning. Otherwise it ends the transfer. */
+  readonly skipsUnsupported: boolean;
+  readonly onProgress: (progress: TransferProgress) => void;
+}
+
+/** A node stops reading from a connection that has more unanswered. */
+const pipelineCommandsMax = 1024;
+
+export class DataTransfer {
+  readonly #source: TransferSource;
+  readonly #target: TransferTarget;
+  readonly #options: TransferOptions;
+  /** For each kind of omission, the first one and their number. */
+  readonly #omissions = new Map<string, Omission & { count: number }>();
+  #counts = { keys: 0, databases: 0, libraries: 0 };
+
+  constructor(source: TransferSource, target: TransferTarget, options: TransferOptions) {
+    this.#source = source;
+    this.#target = target;
+    this.#options = options;
+  }
+
+  /** @throws {LetoError} whose message ends with what the target holds now */
+  async run(): Promise<TransferResult> {
+    try {
+      return await this.#run();
+    } catch (error) {
+      if (!(error instanceof LetoError)) throw error;
+      const reason = error.message.replace(/\.$/, '');
+      throw new LetoError(error.code, `${reason}; ${this.#target.describeRemains()}`);
+    }
+  }
+
+  async #run(): Promise<TransferResult> {
+    const [source, target] = [this.#source, this.#target];
+    const total = await source.countKeys();
+    if (target.rehearse) {
+      for await (const commands of this.#pipelines('checking', total))
+        for (const command of commands) target.rehearse(command);
+      this.#checkOmissions();
+    }
+    await target.begin(source);
+    for await (const commands of this.#pipelines('copying', total)) {
+      this.#checkOmissions();
+      await target.write(commands);
+    }
+    const expired = await target.finish();
+    const omitted = this.#omissionTexts().map((text) => `left out ${text}`);
+    const warnings = [...omitted, ...source.warnings, ...target.warnings];
+    return { ...this.#counts, expired, warnings };
+  }
+
+  /** Reads the whole source. The last pipeline may be empty. */
+  async *#pipelines(step: TransferProgress['step'], total: number): AsyncGenerator<CommandWords[]> {
+    this.#omissions.clear();
+    this.#counts = { keys: 0, databases: 0, libraries: 0 };
+    let [commands, bytes]: [CommandWords[], number] = [[], 0];
+    for await (const steps of this.#source.read()) {
+      for (const given of steps) {
+        const command = this.#accept(given);
+        if (command === null) continue;
+        commands.push(command);
+        bytes += bytesOfWords(command);
+        if (commands.length < pipelineCommandsMax && bytes < pieceBytesMax) continue;
+        this.#options.onProgress({ step, done: Math.min(this.#counts.keys, total), total });
+        yield commands;
+        [commands, bytes] = [[], 0];
+      }
+    }
+    yield commands;
+  }
+
+  /** Counts a step, and returns the command that the target gets for it. */
+  #accept(given: TransferStep): CommandWords | null {
+    const step = isCommandStep(given) ? this.#target.adapt(given) : given;
+    if (step === null) return null;
+    if (!isCommandStep(step)) {
+      const known = this.#omissions.get(step.what) ?? { ...step, count: 0 };
+      this.#omissions.set(step.what, { ...known, count: known.count + 1 });
+      return null;
+    }
+    if (step[0] === 'DEL') this.#counts.keys += 1;
+    if (step[0] === 'SELECT') this.#counts.databases += 1;
+    if (step[0] === 'FUNCTION') this.#counts.libraries += 1;
+    return step;
+  }
+
+  #omissionTexts(): string[] {
+    return [...this.#omissions.values()].map(({ what, name, count }) => {
+      if (name === null) return what;
+      return `${what} (${quotedName(name)}${count > 1 ? ` and ${count - 1} more` : ''})`;
+    });
+  }
+
+  #checkOmissions(): void {
+    if (this.#omissions.size === 0 || this.#options.skipsUnsupported) return;
+    throw transferError(
+      `can't move ${this.#omissionTexts().join(', nor ')}; add --skip-unsupported to move the rest`,
+    );
+  }
+}

@@ -1,0 +1,136 @@
+/** How each type of value, except a stream, is read and written in pieces. */
+
+import type { ByteString } from '../../core/base/index.js';
+import type { RespReply } from '../../node/client/index.js';
+import { KeyChanged } from './key-replies.js';
+import { replyItems, replyText } from './replies.js';
+import { type CommandWords, pieceBytesMax } from './steps.js';
+
+/** A key, as it was just before it is read. */
+export interface FoundKey {
+  readonly key: ByteString;
+  readonly type: string;
+  /** The elements of a collection, or the bytes of a string. */
+  readonly length: number;
+  /** How many of them to ask for at a time. */
+  readonly step: number;
+}
+
+interface ValuePiece {
+  /** The words of all elements, in the order in which they are written. */
+  readonly words: readonly ByteString[];
+  /** Where the next piece begins; null after the last one. */
+  readonly next: string | null;
+}
+
+export interface PieceForm {
+  readonly lengthCommand: string;
+  readonly writeCommand: string;
+  readonly wordsPerElement: number;
+  /** The first piece is at cursor 0. */
+  request(found: FoundKey, cursor: string): CommandWords;
+  piece(found: FoundKey, cursor: string, reply: RespReply): ValuePiece;
+}
+
+function rangeRequest(name: string, { key, step }: FoundKey, cursor: string): CommandWords {
+  return [name, key, cursor, `${Number(cursor) + step - 1}`];
+}
+
+function afterRange({ step }: FoundKey, cursor: string, count: number): string | null {
+  return count < step ? null : `${Number(cursor) + count}`;
+}
+
+/** A scan returns every element that stays, whatever else is written meanwhile. Reading by rank would not. */
+function scanned(name: string, arrange = (words: ByteString[]) => words) {
+  return {
+    request: ({ key, step }: FoundKey, cursor: string) => [name, key, cursor, 'COUNT', `${step}`],
+    piece: (_found: FoundKey, _cursor: string, reply: RespReply): ValuePiece => {
+      const [cursor, elements] = replyItems(reply);
+      const next = replyText(cursor);
+      const words = arrange(replyItems(elements).map(replyText));
+      return { words, next: next === '0' ? null : next };
+    },
+  };
+}
+
+/** Scores stay text, so no digit is lost. */
+function withScoresFirst(words: ByteString[]): ByteString[] {
+  return words.map((_, at) => words[at % 2 === 0 ? at + 1 : at - 1] as ByteString);
+}
+
+/** Bitmaps and HyperLogLogs are strings, with the same bytes on both sides. */
+const stringForm: PieceForm = {
+  lengthCommand: 'STRLEN',
+  writeCommand: 'APPEND',
+  wordsPerElement: 1,
+  request: (found, cursor) =>
+    found.length <= found.step ? ['GET', found.key] : rangeRequest('GETRANGE', found, cursor),
+  piece: (found, cursor, reply) => {
+    if (reply.type === 'null') throw new KeyChanged();
+    const text = replyText(reply);
+    const isWhole = found.length <= found.step;
+    return { words: [text], next: isWhole ? null : afterRange(found, cursor, text.length) };
+  },
+};
+
+const listForm: PieceForm = {
+  lengthCommand: 'LLEN',
+  writeCommand: 'RPUSH',
+  wordsPerElement: 1,
+  request: (found, cursor) => rangeRequest('LRANGE', found, cursor),
+  piece: (found, cursor, reply) => {
+    const words = replyItems(reply).map(replyText);
+    // A list that grows faster than it is read must end nevertheless.
+    const isAll = Number(cursor) + words.length >= found.length;
+    return { words, next: isAll ? null : afterRange(found, cursor, words.length) };
+  },
+};
+
+export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
+  ['string', stringForm],
+  ['list', listForm],
+  // HSET takes several fields only since Redis 4.
+  [
+    'hash',
+    { lengthCommand: 'HLEN', writeCommand: 'HMSET', wordsPerElement: 2, ...scanned('HSCAN') },
+  ],
+  [
+    'set',
+    { lengthCommand: 'SCARD', writeCommand: 'SADD', wordsPerElement: 1, ...scanned('SSCAN') },
+  ],
+  [
+    'zset',
+    {
+      lengthCommand: 'ZCARD',
+      writeCommand: 'ZADD',
+      wordsPerElement: 2,
+      ...scanned('ZSCAN', withScoresFirst),
+    },
+  ],
+]);
+
+/** A small hash or set comes whole, whatever COUNT says, and its server decides what is small. */
+const commandWordsMax = 2048;
+
+/** Returns the commands that add the words of a piece to a key. */
+export function writingCommands(
+  { writeCommand, wordsPerElement }: PieceForm,
+  key: ByteString,
+  words: readonly ByteString[],
+): CommandWords[] {
+  const commands: ByteString[][] = [];
+  let bytes = 0;
+  for (let at = 0; at < words.length; at += wordsPerElement) {
+    const element = words.slice(at, at + wordsPerElement);
+    const elementBytes = element.reduce((sum, { length }) => sum + length, 0);
+    const last = commands.at(-1);
+    if (last && last.length < commandWordsMax && bytes + elementBytes <= pieceBytesMax) {
+      last.push(...element);
+      bytes += elementBytes;
+    } else {
+      commands.push([writeCommand, key, ...element]);
+      bytes = elementBytes;
+    }
+  }
+  return commands;
+}

@@ -1,0 +1,361 @@
+/**
+ * The cluster as users of the library see it. It only adds to the methods of src/engines/cluster what a test
+ * wants: handles of nodes, URLs, waits, and faults that end with a function.
+ */
+
+import type { Redis } from 'ioredis';
+import { LetoError } from '../../core/base/index.js';
+import {
+  type AnswerTo,
+  type Biography,
+  type ClientAccess,
+  type ClusterEvent,
+  type ClusterView,
+  checkOptionNames,
+  type Intent,
+  isReady,
+  leaderOf,
+  matchName,
+  type NodeView,
+  type Question,
+  resolveNode,
+  type Status,
+  serviceOf,
+} from '../../core/control/index.js';
+import type { LocalCluster, MetNodes } from '../../engines/cluster/index.js';
+import { ClusterNode, type NodeOwner } from './cluster-node.js';
+import { DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
+import { eventStream } from './event-stream.js';
+import { followingClient } from './following-client.js';
+import { toLibraryError } from './library-words.js';
+import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
+
+const waitMsDefault = 30_000;
+
+/** The options of a wait. A plain number is read as `timeoutMs`. */
+export interface WaitOptions {
+  /** How long to wait, in milliseconds. The default is 30,000. */
+  readonly timeoutMs?: number;
+}
+
+export interface LeaderWaitOptions extends WaitOptions {
+  /** A node to exclude, such as the leader that was just killed. */
+  readonly not?: string | { readonly id: string };
+}
+
+/**
+ * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
+ * Declare it with `await using`, or close it at the end.
+ */
+export class Cluster extends DeprecatedMethods {
+  readonly #cluster: LocalCluster;
+  readonly #access: ClientAccess;
+  readonly #owner: NodeOwner;
+  /** How to take back each fault, by the object that its method resolved with. */
+  readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
+
+  /** @internal */
+  constructor(cluster: LocalCluster, access: ClientAccess) {
+    super(cluster);
+    this.#cluster = cluster;
+    this.#access = access;
+    this.#owner = {
+      verbs: this,
+      view: () => this.view(),
+      status: () => this.status(),
+      ask: (question) => this.ask(question),
+      urlOf: (port) => this.#urlOf(port),
+    };
+  }
+
+  protected async carryOut(intent: Intent): Promise<MetNodes> {
+    const { nodes, undo } = await perform(() => this.#cluster.dispatchFault(intent));
+    const met = { nodes };
+    if (undo) this.#undos.set(met, undo);
+    return met;
+  }
+
+  /** The option `name`, or `default`. */
+  get name(): string {
+    return this.#cluster.name;
+  }
+
+  /** The folder that holds the data of all nodes. */
+  get dataDir(): string {
+    return this.#cluster.dataDir;
+  }
+
+  /** True when closing the cluster deletes its data, as it does without the option `dataDir`. */
+  get isTemporary(): boolean {
+    return this.#cluster.isTemporary;
+  }
+
+  /**
+   * Resolves with the current leader, and waits for one if there is none.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example const leader = await cluster.leader();
+   */
+  leader(options: WaitOptions | number = {}): Promise<ClusterNode> {
+    return this.waitForLeader(options);
+  }
+
+  /**
+   * Returns the node with this id.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   * @example cluster.node('n2').status().role
+   */
+  node(id: string): ClusterNode {
+    return new ClusterNode(resolveNode(this.view(), id), this.#owner);
+  }
+
+  /** The Redis URL of each node, ordered by id, as in `redis://127.0.0.1:5379`. */
+  get urls(): readonly string[] {
+    return this.view().nodes.map((node) => this.#urlOfNode(node));
+  }
+
+  /**
+   * Where a client finds the Sentinels, on either engine. The master is `mymaster`, or the option `masterName`.
+   * @example const client = new Redis({ sentinels: cluster.sentinels, name: 'mymaster' });
+   */
+  get sentinels(): { host: string; port: number }[] {
+    return this.view().nodes.map(({ host, sentinelPort, respPort }) => ({
+      host,
+      port: sentinelPort ?? respPort ?? 0,
+    }));
+  }
+
+  /**
+   * The URL for a new client: that of the leader or, while there is no leader, of the first running node. A client
+   * that uses it does not follow a failover by itself.
+   */
+  get url(): string {
+    const view = this.view();
+    const running = view.nodes.find(({ state }) => state === 'running');
+    return this.#urlOfNode(leaderOf(view) ?? running ?? view.nodes[0]);
+  }
+
+  /**
+   * Returns a client that follows the leader through every failover, in every `follower` mode. It uses the ioredis
+   * installed in your project, and is disconnected when the cluster closes. Like any ioredis client, it resends
+   * commands that a dead leader did not answer, so an INCR may be applied twice.
+   * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed
+   * @example await cluster.client().set('greeting', 'hello');
+   */
+  client(): Redis {
+    return followingClient(this.#cluster, this.#access);
+  }
+
+  /**
+   * Returns what `leto-cluster status --json` prints.
+   * @example const term = Math.max(...cluster.status().nodes.map((node) => node.term ?? 0));
+   */
+  status(): Status {
+    return this.#cluster.status();
+  }
+
+  /**
+   * Returns an immutable view of the whole cluster.
+   * @example const dropped = cluster.view().dropped.map(({ entries }) => entries.at(-1)?.title);
+   */
+  view(): ClusterView {
+    return this.#cluster.view();
+  }
+
+  /**
+   * Resolves once `predicate` holds for the view. If the predicate throws, the promise rejects and the cluster is
+   * unaffected. `what` completes the message "timed out after 30 s waiting for <what>".
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example await cluster.waitFor(({ events }) => events.some(({ event }) => event === 'truncated'));
+   */
+  async waitFor(
+    predicate: (view: ClusterView) => boolean,
+    options: (WaitOptions & { readonly what?: string }) | number = {},
+  ): Promise<void> {
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['timeoutMs', 'what']);
+    const { timeoutMs = waitMsDefault, what = 'the condition' } = given;
+    return perform(() =>
+      this.#cluster.waitUntil((view) => checkAnswer(predicate(view)), timeoutMs, what),
+    );
+  }
+
+  /**
+   * Resolves with the leader once one has committed an entry of its term, so that it serves clients.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example const next = await cluster.waitForLeader({ not: old });
+   */
+  async waitForLeader(options: LeaderWaitOptions | number = {}): Promise<ClusterNode> {
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['not', 'timeoutMs']);
+    const { not, timeoutMs } = given;
+    const ids = this.view().nodes.map(({ id }) => id);
+    const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
+    const leaderIn = (view: ClusterView) => {
+      const leader = servingLeaderIn(view);
+      return leader?.id === other ? null : leader;
+    };
+    const what = other === undefined ? 'a leader' : `a leader other than ${other}`;
+    const wait = { what, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
+    await this.waitFor((view) => leaderIn(view) !== null, wait);
+    return this.node((leaderIn(this.view()) ?? this.view().nodes[0])?.id ?? '');
+  }
+
+  /**
+   * Resolves once a leader reaches a majority, so that writes are answered. Dead nodes do not matter.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example await cluster.waitForQuorum({ timeoutMs: 5000 });
+   */
+  waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
+    const isServing = (view: ClusterView) =>
+      servingLeaderIn(view) !== null && serviceOf(this.status()).isServing;
+    return this.waitFor(isServing, { what: 'a majority', ...toWaitOptions(options) });
+  }
+
+  /**
+   * Resolves once every member is alive and has applied the first entry of the leader's term.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example await cluster.restart('all');
+   * await cluster.waitForReady();
+   */
+  waitForReady(options: WaitOptions | number = {}): Promise<void> {
+    return this.waitFor(isReady, { what: 'the cluster to be ready', ...toWaitOptions(options) });
+  }
+
+  /**
+   * Returns the events from now on: who votes, leads, dies and drops entries, and why. It ends when the
+   * cluster is closed, and buffers the latest 10,000 unread events.
+   * @example for await (const { text } of cluster.events()) console.log(text);
+   */
+  events(): AsyncIterableIterator<ClusterEvent> {
+    return eventStream(this.#cluster);
+  }
+
+  /**
+   * Calls `listener` with each change of the view. Nodes report their messages only while somebody watches.
+   * Returns a function that unsubscribes; until then an open cluster keeps the process alive.
+   * @example const stop = cluster.watch((change) => console.log(change.type));
+   */
+  watch(listener: (change: ViewChange) => void): () => void {
+    const add = (guarded: typeof listener) =>
+      this.#cluster.watch((telemetry) => guarded(toViewChange(telemetry)));
+    return subscribe(this.#cluster, add, listener);
+  }
+
+  /**
+   * Calls `listener` with the new log lines of a node. Returns a function that unsubscribes; until then an
+   * open cluster keeps the process alive.
+   * @throws {LetoError} LETO_NO_SUCH_NODE
+   * @example const stop = cluster.onLines('n1', (lines) => console.log(lines.join('\n')));
+   */
+  onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
+    return subscribe(this.#cluster, (guarded) => this.#cluster.onLines(node, guarded), listener);
+  }
+
+  /**
+   * Asks one node for its keys, its log entries or its log lines. The question does not go through Raft, so the
+   * answer reflects only that node's state.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_BAD_OPTION,
+   * LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @example const { pairs } = await cluster.ask({ type: 'keys', node: 'n2', prefix: 'user:', max: 10 });
+   */
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return perform(() => this.#cluster.ask(question));
+  }
+
+  /**
+   * Calls `fn` during a fault, and undoes the fault afterwards, even if `fn` throws. Resolves with what `fn`
+   * returned.
+   * @throws {LetoError} LETO_BAD_OPTION when there is nothing to undo; otherwise whatever `fn` throws
+   * @example await cluster.during(cluster.isolate('leader'), async ({ nodes: [old] }) => {
+   *   await cluster.waitForLeader({ not: old });
+   * });
+   */
+  async during<T>(
+    fault: MetNodes | PromiseLike<MetNodes>,
+    fn: (met: MetNodes) => T | PromiseLike<T>,
+  ): Promise<T> {
+    const met = await fault;
+    const undo = this.#undos.get(met);
+    if (!undo) throw noFaultError();
+    let result: T;
+    try {
+      result = await fn(met);
+    } catch (error) {
+      await perform(undo).catch(() => {});
+      throw error;
+    }
+    await perform(undo);
+    return result;
+  }
+
+  /**
+   * Explains what happened to the entry at a log index, and why: who proposed it for which client, who held
+   * it, whether it was committed or dropped, and what the client was told.
+   * @throws {LetoError} LETO_BAD_OPTION when `index` is not a log index
+   * @example const { entries } = await cluster.why(4);
+   * console.log(entries.map(({ title, because }) => `${title}: ${because}`));
+   */
+  why(index: number): Promise<Biography> {
+    return this.ask({ type: 'why', index, node: null });
+  }
+
+  /**
+   * Stops all nodes and deletes temporary data. With `force` it does not wait for clients. It is safe to call more
+   * than once.
+   * @example t.after(() => cluster.close());
+   */
+  close(options: { readonly force?: boolean } = {}): Promise<void> {
+    return closeCluster(this.#cluster, options);
+  }
+
+  /**
+   * Closes the cluster at the end of an `await using` block.
+   * @example await using cluster = await startCluster();
+   */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  #urlOfNode(node: NodeView | undefined): string {
+    return this.#urlOf(node?.respPort ?? 0);
+  }
+
+  #urlOf(port: number): string {
+    const { password, tls } = this.#access;
+    const login = password === undefined ? '' : `:${encodeURIComponent(password)}@`;
+    return `${tls ? 'rediss' : 'redis'}://${login}127.0.0.1:${port}`;
+  }
+}
+
+function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
+  return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
+}
+
+/** Returns the leader if it has committed an entry of its term, as a deposed one never will. */
+function servingLeaderIn(view: ClusterView): NodeView | null {
+  const leader = leaderOf(view);
+  const { termStartIndex = null, commitIndex = 0 } = leader?.report ?? {};
+  return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
+}
+
+/** Keeps the process alive until the work is done, and says its errors in the words of the library. */
+async function perform<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await keepAliveDuring(work);
+  } catch (error) {
+    throw toLibraryError(error);
+  }
+}
+
+/** A promise would count as true, whatever it resolves with. */
+function checkAnswer(answer: unknown): boolean {
+  if (!(answer instanceof Promise)) return Boolean(answer);
+  const message = 'the predicate returned a promise; it must say true or false at once';
+  throw new LetoError('LETO_BAD_OPTION', message);
+}
+
+function noFaultError(): LetoError {
+  const message =
+    'during needs what a fault resolves with, as in cluster.during(cluster.isolate(id), ...)';
+  return new LetoError('LETO_BAD_OPTION', message);
+}

@@ -1,0 +1,211 @@
+/**
+ * The deprecated part of the library. A release published each of these names, so they keep working;
+ * each says what to use instead. They only pass calls on, and new code does not use them.
+ */
+
+import type {
+  AnswerTo,
+  ClusterEvent,
+  ClusterView,
+  Intent,
+  LinesAnswer,
+  Question,
+  Status,
+  Telemetry,
+} from '../../core/control/index.js';
+import {
+  ControlClient as Client,
+  ClusterVerbs,
+  clusterHome as clusterHomeOf,
+  DiskHandle,
+  deleteClusterData as deleteData,
+  forgetCluster as forget,
+  knownClusterNames,
+  type LocalCluster,
+  logPath as logPathOf,
+  readHomeRecord as readRecord,
+  ControlServer as Server,
+} from '../../engines/cluster/index.js';
+import { subscribe } from './open-clusters.js';
+
+/** A change of the view, as `cluster.watch` reports it. */
+export type ViewChange =
+  | Exclude<Telemetry, { readonly type: 'event' }>
+  | (Extract<Telemetry, { readonly type: 'event' }> & {
+      /** @deprecated Always 0, because events arrive in order. Use `event.order`. */
+      readonly later: number;
+    });
+
+export function toViewChange(telemetry: Telemetry): ViewChange {
+  return telemetry.type === 'event' ? { ...telemetry, later: 0 } : telemetry;
+}
+
+/** The base class of `Cluster`. */
+export abstract class DeprecatedMethods extends ClusterVerbs {
+  readonly #cluster: LocalCluster;
+
+  /** @internal */
+  constructor(cluster: LocalCluster) {
+    super();
+    this.#cluster = cluster;
+  }
+
+  /** @internal */
+  static localClusterOf(cluster: DeprecatedMethods): LocalCluster {
+    return cluster.#cluster;
+  }
+
+  abstract waitFor(
+    predicate: (view: ClusterView) => boolean,
+    options: { readonly timeoutMs: number; readonly what: string },
+  ): Promise<void>;
+
+  /** @deprecated Use `waitFor(predicate, { timeoutMs, what })`. */
+  waitUntil(
+    predicate: (view: ClusterView) => boolean,
+    timeoutMs: number,
+    what: string,
+  ): Promise<void> {
+    return this.waitFor(predicate, { timeoutMs, what });
+  }
+
+  /** @deprecated Use `for await (const event of cluster.events())`. */
+  onEvent(listener: (event: ClusterEvent) => void): () => void {
+    return subscribe(this.#cluster, (guarded) => this.#cluster.onEvent(guarded), listener);
+  }
+
+  /** @deprecated Use `watch` to see every change, or `waitFor` to wait for one. */
+  onChange(listener: () => void): () => void {
+    return subscribe(this.#cluster, (guarded) => this.#cluster.onChange(guarded), listener);
+  }
+
+  /** @deprecated Use `urls`, or `node(id).port`. */
+  addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
+    return this.#cluster.addresses();
+  }
+
+  /** @deprecated Use the method that has the name of `intent.type`, such as `kill`. */
+  async dispatch(intent: Intent): Promise<void> {
+    await this.carryOut(intent);
+  }
+}
+
+/** The view of a cluster in another process, kept up to date. */
+interface WatchedView {
+  view(): ClusterView;
+  subscribe(listener: () => void): () => void;
+  take(changes: readonly ViewChange[]): void;
+}
+
+/** @deprecated Use the verbs of `leto-cluster` with `--json` to control a cluster in another process. */
+class PublicControlClient {
+  readonly #client: Client;
+
+  private constructor(client: Client) {
+    this.#client = client;
+  }
+
+  static async connect(name: string): Promise<PublicControlClient> {
+    return new PublicControlClient(await Client.connect(name));
+  }
+
+  status(): Promise<Status> {
+    return this.#client.status();
+  }
+
+  async dispatch(intent: Intent): Promise<void> {
+    await this.#client.dispatch(intent);
+  }
+
+  waitForReady(timeoutMs: number): Promise<Status> {
+    return this.#client.waitForReady(timeoutMs);
+  }
+
+  events(listener: (event: ClusterEvent) => void): Promise<readonly ClusterEvent[]> {
+    return this.#client.events(listener);
+  }
+
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.#client.ask(question);
+  }
+
+  lines(node: string, listener: (lines: readonly string[]) => void): Promise<LinesAnswer> {
+    return this.#client.lines(node, listener);
+  }
+
+  async watch(): Promise<WatchedView> {
+    const remote = await this.#client.watch();
+    return {
+      view: () => remote.view(),
+      subscribe: (listener) => remote.subscribe(() => listener()),
+      take: (changes) => remote.apply(changes),
+    };
+  }
+
+  untilClosed(): Promise<void> {
+    return this.#client.untilClosed();
+  }
+
+  down(): Promise<void> {
+    return this.#client.down();
+  }
+
+  close(): void {
+    this.#client.close();
+  }
+}
+
+/** @deprecated Use `leto-cluster up` for a cluster that other processes control. */
+class PublicControlServer {
+  readonly #server: Server;
+
+  private constructor(server: Server) {
+    this.#server = server;
+  }
+
+  static async take(name: string, onDown: () => void): Promise<PublicControlServer> {
+    return new PublicControlServer(await Server.claim(name, onDown));
+  }
+
+  serve(cluster: DeprecatedMethods): Promise<void> {
+    return this.#server.serve(DeprecatedMethods.localClusterOf(cluster));
+  }
+
+  release(keepsRecord: boolean): Promise<void> {
+    return this.#server.release(keepsRecord);
+  }
+}
+
+/** @deprecated Use `startCluster`, which opens the disks of its nodes, and `cluster.disk` for their faults. */
+class PublicDiskThread extends DiskHandle {}
+
+// Within src these three names belong to classes of src/engines/cluster.
+export {
+  PublicControlClient as ControlClient,
+  PublicControlServer as ControlServer,
+  PublicDiskThread as DiskThread,
+};
+
+/** @deprecated Use `leto-cluster destroy`, or start the cluster without `dataDir`. */
+const deleteClusterData = (path: string): Promise<void> => deleteData(path);
+
+/** @deprecated Use `leto-cluster destroy`. */
+const forgetCluster: (name: string) => Promise<void> = forget;
+
+/** @deprecated Use `leto-cluster ps --json`. */
+const knownNames: () => Promise<string[]> = knownClusterNames;
+
+/** @deprecated Use `leto-cluster ps --json`. */
+const readHomeRecord: (name: string) => Promise<{
+  readonly pid: number;
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
+} | null> = readRecord;
+
+/** @deprecated Use the folder `name` in `LETO_CLUSTER_HOME`, which is `~/.leto-cluster` by default. */
+const clusterHome: (name: string) => string = clusterHomeOf;
+
+/** @deprecated Use `leto-cluster events` or `leto-cluster logs`. */
+const logPath: (name: string) => string = logPathOf;
+
+export { clusterHome, deleteClusterData, forgetCluster, knownNames, logPath, readHomeRecord };

@@ -1,0 +1,39 @@
+/** The events of a cluster as an async iterator. The reader's code never runs inside the cluster. */
+
+import { type ClusterEvent, isEndOfCluster } from '../../core/control/index.js';
+import type { LocalCluster } from '../../engines/cluster/index.js';
+
+/** A reader that falls further behind loses the oldest events. */
+export const unreadEventsMax = 10_000;
+
+/** Returns the events from this call on; it ends with the cluster. */
+export function eventStream(
+  cluster: Pick<LocalCluster, 'onEvent' | 'isClosed'>,
+): AsyncIterableIterator<ClusterEvent> {
+  const unread: ClusterEvent[] = [];
+  let isOver = cluster.isClosed;
+  let wake = () => {};
+  const stop = cluster.onEvent((event) => {
+    unread.push(event);
+    if (unread.length > unreadEventsMax) unread.shift();
+    isOver ||= isEndOfCluster(event);
+    wake();
+  });
+  async function* read() {
+    try {
+      for (;;) {
+        const event = unread.shift();
+        if (event) yield event;
+        else if (isOver) return;
+        else {
+          await new Promise<void>((resolve) => {
+            wake = resolve;
+          });
+        }
+      }
+    } finally {
+      stop();
+    }
+  }
+  return read();
+}

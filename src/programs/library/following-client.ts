@@ -1,0 +1,67 @@
+/**
+ * A client for tests that follows the leader through failovers. It is the ioredis of the user's project,
+ * which this package does not bring along.
+ */
+
+import { createRequire } from 'node:module';
+import type { Redis, RedisOptions } from 'ioredis';
+import { LetoError } from '../../core/base/index.js';
+import { type ClientAccess, isEndOfCluster } from '../../core/control/index.js';
+import type { LocalCluster } from '../../engines/cluster/index.js';
+import { leaderConnector, retryMs } from './leader-connector.js';
+import { UnansweredCommands } from './unanswered-commands.js';
+
+/** What a node that does not lead answers to a write, by the cluster's option `follower`. */
+const notLeading = /^(not leader|READONLY|MOVED|CLUSTERDOWN)/;
+
+/**
+ * Returns a client of the leader. Neither it nor its duplicates keep the process alive or outlive the
+ * cluster.
+ * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed
+ */
+export function followingClient(cluster: LocalCluster, access: ClientAccess): Redis {
+  const { default: Client, AbstractConnector } = loadIoredis();
+
+  class FollowingClient extends Client {
+    readonly #unanswered = new UnansweredCommands(this);
+
+    constructor(options: Omit<RedisOptions, 'replyMapping'>) {
+      super(options);
+      // A failover is no error for this client: it connects again.
+      this.on('error', () => {});
+      // Its timer for the next attempt may be one that the test mocks. This attempt is the last one.
+      cluster.onEvent((event) => {
+        if (isEndOfCluster(event)) this.connect().catch(() => {});
+      });
+    }
+
+    override sendCommand(...args: Parameters<Redis['sendCommand']>): unknown {
+      this.#unanswered.add(args[0]);
+      return super.sendCommand(...args);
+    }
+
+    /** Libraries duplicate a client to subscribe or to wait. */
+    override duplicate(override?: Partial<RedisOptions>): never {
+      return new FollowingClient({ ...this.options, ...override }) as never;
+    }
+  }
+
+  return new FollowingClient({
+    Connector: leaderConnector(AbstractConnector, cluster, access),
+    // The connector itself waits for a leader, so the first attempts need hardly any pause.
+    retryStrategy: (attempt) => (cluster.isClosed ? null : Math.min(2 ** attempt, retryMs)),
+    maxRetriesPerRequest: null,
+    reconnectOnError: ({ message }) => (notLeading.test(message) ? 2 : false),
+    ...access,
+  });
+}
+
+function loadIoredis(): typeof import('ioredis') {
+  try {
+    return createRequire(import.meta.url)('ioredis');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
+    const message = 'client() needs ioredis; install it, or give cluster.url to another client';
+    throw new LetoError('LETO_BAD_OPTION', message);
+  }
+}

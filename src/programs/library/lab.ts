@@ -1,0 +1,64 @@
+/**
+ * `leto-cluster/lab`: grades a Raft node in any language, as `leto-cluster lab check` does. The program runs with all
+ * your permissions: it is not sandboxed.
+ *
+ * @module leto-cluster/lab
+ * @example
+ * import { checkLab } from 'leto-cluster/lab';
+ *
+ * const grade = await checkLab({ command: ['python3', 'raft.py'], cwd: 'submissions/17' });
+ * console.log(grade.failure?.lines.join('\n') ?? 'passed');
+ */
+
+import {
+  gradeProgram,
+  type LabCheckOptions,
+  type LabGrade,
+  type LabReplay,
+  type LabReplayOptions,
+  replayOnProgram,
+} from '../../lab/grader/index.js';
+import { readCheckOptions, readReplayOptions } from './lab-options.js';
+
+export { ErrorCode, LetoError } from '../../core/base/index.js';
+export type {
+  LabCheckOptions,
+  LabFailureReport,
+  LabGrade,
+  LabProgram,
+  LabProgress,
+  LabReplay,
+  LabReplayOptions,
+  LabStageGrade,
+} from '../../lab/grader/index.js';
+export type {
+  Guarantee,
+  LabStage,
+  LabStep,
+  LabTrace,
+  LikelyCause,
+} from '../../lab/harness/index.js';
+
+/**
+ * Grades a program, and resolves with what `lab check --json` prints. A program that is missing, crashes or hangs gets
+ * a failing grade. None of its processes is left afterwards.
+ * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE without a temporary folder
+ * @example
+ * const { passed } = await checkLab({ command: ['node', 'raft.mjs'], stages: ['election'], seed: 7 });
+ */
+export async function checkLab(options: LabCheckOptions): Promise<LabGrade> {
+  return await gradeProgram(readCheckOptions(options));
+}
+
+/**
+ * Runs one trace on a program under the same judge, without shrinking it.
+ * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE without a temporary folder
+ * @example
+ * const { passed, html } = await replayLab({
+ *   command: ['node', 'raft.mjs'],
+ *   trace: { nodes: 3, seed: 1, steps: [{ type: 'kill', node: 'n1' }, { type: 'calm', goal: 'write' }] },
+ * });
+ */
+export async function replayLab(options: LabReplayOptions): Promise<LabReplay> {
+  return await replayOnProgram(readReplayOptions(options));
+}

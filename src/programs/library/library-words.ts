@@ -1,0 +1,30 @@
+/**
+ * Says errors in the words of the library. The messages of the cluster name the flags and verbs of the
+ * programs; an option has the name of its flag, and a method that of its verb.
+ */
+
+import { LetoError } from '../../core/base/index.js';
+
+/**
+ * Returns the same error with a message about options and methods. Anything but a LetoError is returned
+ * as it is.
+ */
+export function toLibraryError(error: unknown): unknown {
+  if (!(error instanceof LetoError)) return error;
+  const message = inLibraryWords(error.message);
+  return message === error.message ? error : new LetoError(error.code, message);
+}
+
+/** Turns `--data-dir` into `dataDir`, and `leto-cluster speed 1` into `cluster.speed(1)`. */
+export function inLibraryWords(message: string): string {
+  return message
+    .replace(
+      /leto-cluster (?:--name \S+ )?([a-z]+)((?: \d+)?)/g,
+      (_, verb, value) => `cluster.${verb}(${value.trim()})`,
+    )
+    .replace(/--([a-z]+(?:-[a-z]+)*)/g, (_, flag) => `\`${toCamelCase(flag)}\``);
+}
+
+function toCamelCase(flag: string): string {
+  return flag.replace(/-([a-z])/g, (_, letter) => letter.toUpperCase());
+}

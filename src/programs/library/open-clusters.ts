@@ -1,0 +1,89 @@
+/**
+ * The clusters of the library that are not closed. They keep the process alive only for a call in
+ * progress or a listener, so that a test that fails before its `close()` ends the run; what is left then is
+ * closed here.
+ */
+
+import { isEndOfCluster } from '../../core/control/index.js';
+import type { LocalCluster } from '../../engines/cluster/index.js';
+
+/** The clusters, each with the place in the user's code where it was started. */
+const open = new Map<LocalCluster, string>();
+
+/** `place` is where it was started, as `placeOfCaller` returns it. */
+export function addOpenCluster(cluster: LocalCluster, place: string): void {
+  if (open.size === 0) process.on('beforeExit', closeForgotten);
+  open.set(cluster, place);
+}
+
+export async function closeCluster(
+  cluster: LocalCluster,
+  options: { readonly force?: boolean },
+): Promise<void> {
+  open.delete(cluster);
+  if (open.size === 0) process.off('beforeExit', closeForgotten);
+  await keepAliveDuring(() => cluster.close(options));
+}
+
+function closeForgotten(): void {
+  for (const [cluster, place] of open) {
+    process.stderr.write(
+      `leto-cluster: the cluster started at ${place} was never closed; ` +
+        'declare it with "await using", or call close()\n',
+    );
+    void closeCluster(cluster, { force: true });
+  }
+}
+
+/** Keeps the process alive until the work is done, because nothing of a cluster does. */
+export async function keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
+  const release = keepAlive();
+  try {
+    return await work();
+  } finally {
+    release();
+  }
+}
+
+/** Keeps the process alive until the returned function is called. */
+function keepAlive(): () => void {
+  const timer = setInterval(() => {}, 60_000);
+  return () => clearInterval(timer);
+}
+
+/**
+ * Adds a user's listener with `add`, and returns a function that removes it. The process stays alive until
+ * then, or until the cluster is closed. What the listener throws is an uncaught exception, and never
+ * interrupts the cluster in the middle of a change.
+ */
+export function subscribe<A extends unknown[]>(
+  cluster: LocalCluster,
+  add: (listener: (...args: A) => void) => () => void,
+  listener: (...args: A) => void,
+): () => void {
+  const remove = add((...args) => {
+    try {
+      listener(...args);
+    } catch (error) {
+      process.nextTick(() => {
+        throw error;
+      });
+    }
+  });
+  if (cluster.isClosed) return remove;
+  const release = keepAlive();
+  const removeOwn = cluster.onEvent((event) => isEndOfCluster(event) && release());
+  return () => {
+    remove();
+    removeOwn();
+    release();
+  };
+}
+
+/** Returns the file, line and column that called `callee`, as in `/home/me/a.test.js:12:30`. */
+export function placeOfCaller(callee: (...args: never[]) => unknown): string {
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, callee);
+  const [, line = ''] = trace.stack?.split('\n') ?? [];
+  return /\(([^()]+)\)$/.exec(line)?.[1] ?? (line.replace(/^\s*at (?:async )?/, '') || 'unknown');
+}

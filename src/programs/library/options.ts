@@ -1,0 +1,81 @@
+/** The options of `startCluster` and the check of their names and types. Ranges are checked in src/core/control. */
+
+import * as v from 'valibot';
+import { LetoError } from '../../core/base/index.js';
+import {
+  type ClusterOptions,
+  engineNames,
+  followerModes,
+  type TlsSettings,
+} from '../../core/control/index.js';
+import { abortSignalOption, optionComplaint } from './option-checks.js';
+
+/** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
+export interface StartOptions extends ClusterOptions {
+  /**
+   * Closes the cluster immediately when it aborts.
+   * @example await startCluster({ signal: t.signal });
+   */
+  readonly signal?: AbortSignal;
+}
+
+const port = v.number('a port number');
+const milliseconds = v.number('a number of milliseconds');
+const text = v.string('a string');
+const flag = v.boolean('true or false');
+
+function oneOf<const T extends readonly string[]>(...names: T) {
+  return v.picklist(names, `one of ${names.join(', ')}`);
+}
+
+/** The text of each check ends the sentence "<option> is <value>; it must be ...". */
+const checks = {
+  name: text,
+  engine: oneOf(...engineNames),
+  nodes: v.number('a number from 1 to 9'),
+  port,
+  raftPort: port,
+  httpPort: v.nullable(port),
+  transport: oneOf('message-port', 'tcp'),
+  dataDir: v.nullable(text),
+  follower: oneOf(...followerModes),
+  masterName: v.nullable(text),
+  reads: oneOf('linearizable', 'lease', 'local'),
+  electionTimeoutMs: v.custom<readonly [number, number]>(
+    (value) => v.is(v.strictTuple([v.number(), v.number()]), value),
+    'a pair of numbers, such as [300, 600]',
+  ),
+  heartbeatMs: milliseconds,
+  failover: oneOf('timeout', 'fast'),
+  preVote: flag,
+  checkQuorum: flag,
+  maxMemoryBytes: v.number('a number of bytes'),
+  speed: v.number('a number'),
+  password: v.nullable(text),
+  tls: v.custom<TlsSettings>(
+    (value) => v.is(v.strictObject({ cert: v.string(), key: v.string(), ca: v.string() }), value),
+    'an object of the PEM texts cert, key and ca',
+  ),
+  hideValues: flag,
+  record: text,
+  signal: abortSignalOption,
+} satisfies Record<
+  Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks'>,
+  v.GenericSchema
+>;
+
+const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
+
+/**
+ * Checks names and types, and leaves out what is undefined, or null where that means none.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkOptions(options: StartOptions): StartOptions {
+  const result = v.safeParse(schema, options);
+  if (!result.success)
+    throw new LetoError('LETO_BAD_OPTION', optionComplaint(result.issues[0], Object.keys(checks)));
+  const given = Object.entries(result.output).filter(
+    ([, value]) => value !== undefined && value !== null,
+  );
+  return Object.fromEntries(given);
+}

@@ -1,0 +1,58 @@
+/** Starts a cluster for a user of the library. */
+
+import { isReadyBesideFailed, planCluster } from '../../core/control/index.js';
+import { LocalCluster } from '../../engines/cluster/index.js';
+import { Cluster } from './cluster.js';
+import { toLibraryError } from './library-words.js';
+import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
+import { checkOptions, type StartOptions } from './options.js';
+
+/** How long a start may take, unless its elections need longer. */
+const readyMsMax = 30_000;
+/** How many election timeouts a start may take. They are long when the options say so, or time runs slowly. */
+const electionsMax = 5;
+
+/**
+ * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
+ * ports, whose data is deleted at the end.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
+ * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_TIMED_OUT; the reason of `signal` when it aborts
+ * @example await using cluster = await startCluster({ nodes: 5 });
+ */
+export async function startCluster(options: StartOptions = {}): Promise<Cluster> {
+  const place = placeOfCaller(startCluster);
+  const { signal, ...given } = checkOptions(options);
+  signal?.throwIfAborted();
+  try {
+    return await keepAliveDuring(async () => {
+      const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
+      addOpenCluster(cluster, place);
+      await untilReady(cluster, given, signal);
+      const { password, tls } = given;
+      return new Cluster(cluster, { ...(password && { password }), ...(tls && { tls }) });
+    });
+  } catch (error) {
+    throw toLibraryError(error);
+  }
+}
+
+/** Closes the cluster when it does not get ready, or when the signal aborts now or later. */
+async function untilReady(
+  cluster: LocalCluster,
+  options: StartOptions,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const close = () => closeCluster(cluster, { force: true });
+  signal?.addEventListener('abort', close, { once: true });
+  try {
+    signal?.throwIfAborted();
+    const { speed, electionTimeoutMsMax } = planCluster({ port: 0, ...options });
+    if (speed === 0) return;
+    const timeoutMs = Math.max(readyMsMax, (electionsMax * electionTimeoutMsMax) / speed);
+    await cluster.waitUntil(isReadyBesideFailed, timeoutMs, 'the cluster to be ready');
+  } catch (error) {
+    await close();
+    signal?.throwIfAborted();
+    throw error;
+  }
+}

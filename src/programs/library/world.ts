@@ -1,0 +1,57 @@
+/**
+ * `leto-cluster/world`: a whole cluster in simulated time, for tests and for pages. It is the code that
+ * ships, on simulated links, disks and clocks. A minute of it takes less than a second, and the same seed
+ * gives the same minute on every machine.
+ *
+ * @module leto-cluster/world
+ * @example
+ * import { createWorld } from 'leto-cluster/world';
+ *
+ * const world = createWorld({ nodes: 3, seed: 7 });
+ * world.advance(1000);
+ * world.act({ type: 'kill', target: 'leader' });
+ * world.advance(2000);
+ * const write = world.request('leader', 'SET lamp on');
+ * world.advance(100);
+ * write.reply; // { type: 'simple', text: 'OK' }
+ */
+
+export { ErrorCode, LetoError } from '../../core/base/index.js';
+export type {
+  Act,
+  AnswerTo,
+  ArmedFaults,
+  Biography,
+  ClusterEvent,
+  ClusterView,
+  DiskFault,
+  EntryBiography,
+  FaultyLink,
+  HeldEvent,
+  Intent,
+  KeysAnswer,
+  LinesAnswer,
+  LinkRate,
+  LogAnswer,
+  LogEntryView,
+  MessageNote,
+  NodeId,
+  NodeReport,
+  NodeView,
+  PeerReport,
+  Question,
+  Telemetry,
+} from '../../core/control/index.js';
+export { foldTelemetry, isReady, leaderOf } from '../../core/control/index.js';
+export type { Reply, SessionSerial } from '../../core/kv/index.js';
+export {
+  createWorld,
+  type MessageOnItsWay,
+  type RequestOptions,
+  replayWorld,
+  type World,
+  type WorldAct,
+  type WorldOptions,
+  type WorldRecipe,
+  type WorldRequest,
+} from '../../engines/world/index.js';

@@ -1,0 +1,71 @@
+/**
+ * Counts the votes of the viewers of one lesson. A voter is known only by a random name that the browser chose,
+ * and that name goes into no event.
+ */
+
+import { LetoError } from '../../core/base/index.js';
+import type { LessonEvent } from './lesson-events.js';
+import type { Score } from './predictions.js';
+
+/** The number of different voters in one lesson. */
+export const votersMax = 1000;
+
+export class ClassVotes {
+  readonly #scores = new Map<string, Score>();
+  readonly #votes = new Map<string, number>();
+  /** The steps whose answer the class has seen. */
+  readonly #revealed = new Set<number>();
+  #tally: readonly number[] = [];
+
+  /** The votes for each choice of the step that is shown. Null while there are none. */
+  get tally(): readonly number[] | null {
+    return this.#votes.size === 0 ? null : this.#tally;
+  }
+
+  voteOf(voter: string): number | null {
+    return this.#votes.get(voter) ?? null;
+  }
+
+  scoreOf(voter: string): Score {
+    return this.#scores.get(voter) ?? { right: 0, made: 0 };
+  }
+
+  /**
+   * Takes the place of an earlier vote of that voter.
+   * @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE when there are too many voters
+   */
+  cast(voter: string, choice: number): void {
+    if (this.#tally[choice] === undefined) {
+      throw new LetoError('LETO_BAD_OPTION', 'this step has no such choice');
+    }
+    if (!this.#scores.has(voter) && this.#scores.size >= votersMax) {
+      throw new LetoError('LETO_NODE_STATE', `a lesson has at most ${votersMax} voters`);
+    }
+    const before = this.#votes.get(voter);
+    this.#scores.set(voter, this.scoreOf(voter));
+    this.#votes.set(voter, choice);
+    this.#tally = this.#tally.map(
+      (votes, at) => votes + Number(at === choice) - Number(at === before),
+    );
+  }
+
+  /** Follows the lesson, and returns the events that go before this one. */
+  follow(event: LessonEvent): readonly LessonEvent[] {
+    if (event.type === 'step') {
+      this.#votes.clear();
+      this.#tally = event.choices.map(() => 0);
+    }
+    if (event.type !== 'evidence') return [];
+    const { number, correct } = event;
+    if (correct !== null && !this.#revealed.has(number)) this.#mark(correct);
+    this.#revealed.add(number);
+    return this.tally ? [{ type: 'voted', number, votes: this.tally }] : [];
+  }
+
+  #mark(correct: number): void {
+    for (const [voter, choice] of this.#votes) {
+      const { right, made } = this.scoreOf(voter);
+      this.#scores.set(voter, { right: right + Number(choice === correct), made: made + 1 });
+    }
+  }
+}

@@ -1,0 +1,139 @@
+/**
+ * Conditions are sentences of fixed forms, such as `<node> is the leader`. This file matches a
+ * sentence with a form; the forms themselves are in the files beside it.
+ */
+
+import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.js';
+import type { Condition, Finding } from '../lesson.js';
+import { type LessonScene, subjectOf } from '../lesson-scene.js';
+import { messageKinds } from '../message-kinds.js';
+import { nodesCalled } from '../nouns.js';
+
+/** What a form finds in a scene. `words` stand in the places of the form, in order. */
+export type ReadCondition = (scene: LessonScene, ...words: readonly string[]) => Finding;
+
+/**
+ * Forms and what they find. The places of a form are `<node>`, `<event>`, `<message>`, `<number>`, `<count>` (as in `no`,
+ * `all`, `2` or `at least 2`), words to choose from as in `<dead|paused>`, and any text in backquotes.
+ */
+export type ConditionForms = Readonly<Record<string, ReadCondition>>;
+
+/** The events that a lesson can wait for. */
+export const eventNames = [
+  'becamePreCandidate',
+  'becameCandidate',
+  'becameLeader',
+  'electionFailed',
+  'steppedDown',
+  'votedFor',
+  'voteRefused',
+  'preVoteRefused',
+  'truncated',
+  'followerLostEntries',
+  'snapshotTaken',
+  'snapshotInstalled',
+  'configurationChanged',
+  'transferStarted',
+  'killed',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+] as const satisfies readonly ClusterEvent['event'][];
+
+const places: Readonly<Record<string, string>> = {
+  node: '(?:the |a )?(all nodes|any node|[a-zA-Z]\\w*)',
+  number: '(\\d+)',
+  count: '(no|all|(?:at least )?\\d+)',
+  event: `(${eventNames.join('|')})`,
+  message: `(${messageKinds.join('|')})`,
+};
+
+/** Returns the pattern of a form. It accepts one `node is` where the form says `nodes are`. */
+export function patternOf(form: string): RegExp {
+  const source = form
+    .replace(/[.?()]/g, '\\$&')
+    .replace(/\b(node|voter|learner|disk|follower|preCandidate|candidate|leader|time)s\b/g, '$1s?')
+    .replace(/\ba /g, 'an? ')
+    .replace(/\bentries\b/g, 'entr(?:ies|y)')
+    .replace(/\b(are|were|have)\b/g, (verb) => `(?:${verb}|is an?|is|was|has)`)
+    .replace(/(?<=<node>) is\b/g, ' (?:is|are)')
+    .replace(/`<[^>]+>`/g, '`([^`]*)`')
+    .replace(/<([^>]+)>/g, (_place, name: string) => places[name] ?? `(${name})`);
+  return new RegExp(`^${source}\\.?$`, 'i');
+}
+
+/** Returns what stands in each place of a form, in the letter case that the form has for it. */
+export function wordsIn(form: string, match: RegExpExecArray): readonly string[] {
+  return (form.match(/`?<[^>]+>/g) ?? []).map((place, at) => {
+    const word = match[at + 1] ?? '';
+    if (place.startsWith('`')) return word;
+    const name = place.slice(1, -1);
+    const known = (places[name] ?? name).match(/\w[\w ]*/g) ?? [];
+    const lower = word.toLowerCase();
+    const same = known.find((one) => [lower, `${lower}s`].includes(one.toLowerCase()));
+    // A name that a lesson gave keeps its case.
+    return name === 'node' && !lower.includes(' ')
+      ? word
+      : name === 'count'
+        ? lower
+        : (same ?? lower);
+  });
+}
+
+/** Binds the words of a sentence to its form. */
+export function conditionOf(
+  read: ReadCondition,
+  words: readonly string[],
+  isNegated: boolean,
+  wanted: string,
+): Condition {
+  return (scene) => {
+    const { holds, text } = read(scene, ...words);
+    return { holds: holds !== isNegated, text, wanted };
+  };
+}
+
+/** Holds when `read` holds for every node that the word stands for. */
+export function readEachNode(
+  scene: LessonScene,
+  name: string,
+  read: (node: NodeView & { readonly report: NodeReport }) => Finding,
+): Finding {
+  const nodes = name === 'any' ? scene.view.nodes : nodesCalled(scene, name);
+  const findings = nodes.map(({ report, ...node }) => {
+    return report
+      ? read({ ...node, report })
+      : { holds: false, text: `${node.id} is ${node.state}` };
+  });
+  if (findings.length === 0) return { holds: false, text: `there is no ${name}` };
+  const met = findings.filter(({ holds }) => holds).length;
+  return {
+    holds: met >= (name === 'any' ? 1 : findings.length),
+    text: findings.map(({ text }) => text).join('; '),
+  };
+}
+
+/** True when `actual` of `total` things are as many as the words say. */
+export function isCount(words: string, actual: number, total: number): boolean {
+  if (words === 'no') return actual === 0;
+  if (words === 'all') return actual === total;
+  const least = /^at least (\d+)$/.exec(words)?.[1];
+  return least === undefined ? actual === Number(words) : actual >= Number(least);
+}
+
+/**
+ * Returns whether as many nodes as the words say are what `verbs` tell, and which: `n1 and n2 are dead`. Where
+ * more are wanted, it is `only n1 is dead`, since that would otherwise read as what is wrong.
+ */
+export function countNodes(
+  words: string,
+  ids: readonly string[],
+  total: number,
+  verbs: readonly [one: string, many: string],
+): Finding {
+  const holds = isCount(words, ids.length, total);
+  const more = Array.from({ length: total - ids.length }, (_, at) => ids.length + at + 1);
+  const isTooFew = !holds && ids.length > 0 && more.some((count) => isCount(words, count, total));
+  return { holds, text: `${isTooFew ? 'only ' : ''}${subjectOf(ids, verbs)}` };
+}

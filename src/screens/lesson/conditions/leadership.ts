@@ -1,0 +1,122 @@
+/** Conditions about leaders, terms and members. */
+
+import { joinNames } from '../../../core/base/index.js';
+import { inEngineWords, termOf } from '../../../core/control/index.js';
+import type { Finding } from '../lesson.js';
+import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
+import { nodesCalled } from '../nouns.js';
+import { whyNoLeader, whyNotUnited } from '../obstacles.js';
+import { type ConditionForms, countNodes, readEachNode } from './condition-form.js';
+
+const forms: ConditionForms = {
+  'there is a leader': (scene) => {
+    const leader = leaderIn(scene);
+    return leader
+      ? { holds: true, text: `${leader.id} leads term ${leader.report.term}` }
+      : { holds: false, text: whyNoLeader(scene) };
+  },
+  'there is a new leader': readNewLeader,
+  '<node> is the leader': (scene, name = '') => {
+    const [node] = nodesCalled(scene, name);
+    if (!node?.report) return { holds: false, text: `there is no ${name}` };
+    const holds = leaderIn(scene)?.id === node.id;
+    const role = node.report.role === 'leader' ? 'leader' : `a ${node.report.role}`;
+    const isUp = node.state === 'running';
+    const text = isUp ? `${role} in term ${node.report.term}` : node.state;
+    return { holds, text: `${node.id} is ${text}` };
+  },
+  '<node> is a <follower|candidate|learner>': (scene, name = '', role = '') =>
+    readRole(scene, name, role),
+  '<node> believes that it leads': (scene, name = '') => readRole(scene, name, 'leader'),
+  '<node> is in term <number>': (scene, name = '', term = '') =>
+    readEachNode(scene, name, ({ id, report }) => ({
+      holds: report.term === Number(term),
+      text: `${id} is in term ${report.term}`,
+    })),
+  'all nodes follow the leader': (scene) => {
+    const why = whyNotUnited(scene);
+    const leader = leaderIn(scene);
+    if (why !== null || !leader) return { holds: false, text: why ?? whyNoLeader(scene) };
+    return {
+      holds: true,
+      text: `all nodes are in term ${leader.report.term} and follow ${leader.id}`,
+    };
+  },
+  'the term has risen': ({ view, before }) => {
+    const [now, then] = [termOf(view), termOf(before)];
+    const text = now > then ? `the term rose from ${then} to ${now}` : `the term is still ${now}`;
+    return { holds: now > then, text };
+  },
+  '<count> nodes are <followers|preCandidates|candidates|leaders>': readRoles,
+  'there are <number> voters': readVoters,
+  'there are <number> learners': (scene, count) => {
+    const learners = leaderIn(scene)?.report.learners ?? [];
+    const holds = learners.length === Number(count);
+    return { holds, text: subjectOf(learners, ['is a learner', 'are learners']) };
+  },
+};
+
+export const leadershipForms: ConditionForms = Object.fromEntries(
+  Object.entries(forms).map(([form, read]) => [
+    form,
+    (scene, ...words) => {
+      const { holds, text } = read(scene, ...words);
+      return { holds, text: inEngineWords(scene.view, text) };
+    },
+  ]),
+);
+
+/** A leader of a later term than the one that led when the step began. */
+function readNewLeader(scene: LessonScene): Finding {
+  const leader = leaderIn(scene);
+  if (!leader) return { holds: false, text: whyNoLeader(scene) };
+  const { term } = leader.report;
+  const old = leaderIn({ view: scene.before });
+  if (old && old.report.term >= term) {
+    return { holds: false, text: `${leader.id} still leads term ${term}` };
+  }
+  const votes = newEventsIn(scene)
+    .filter((event) => event.event === 'votedFor' && event.term === term)
+    .map(({ node, candidate }) => `${node} voted for ${candidate}`);
+  const after = old ? `, after ${old.id} led term ${old.report.term}` : '';
+  const how = votes.length > 0 ? `; ${joinNames(votes)}` : '';
+  return { holds: true, text: `${leader.id} leads term ${term}${after}${how}` };
+}
+
+/** By the node's own account, whatever the others know. */
+function readRole(scene: LessonScene, name: string, role: string): Finding {
+  return readEachNode(scene, name, ({ id, state, report }) => {
+    if (state !== 'running') return { holds: false, text: `${id} is ${state}` };
+    return {
+      holds: report.role === role,
+      text: `${id} is a ${report.role} in term ${report.term}`,
+    };
+  });
+}
+
+function readRoles(scene: LessonScene, count = '', plural = ''): Finding {
+  const role = plural.replace(/s$/, '');
+  const running = runningIn(scene);
+  const nodes = running.filter(({ report }) => report.role === role);
+  const words = [`is a ${role}`, `are ${role}s`] as const;
+  const terms = [...new Set(nodes.map(({ report }) => report.term))];
+  const when = terms.length === 0 ? '' : ` in term ${joinNames(terms.map(String))}`;
+  const ids = nodes.map(({ id }) => id);
+  const { holds, text } = countNodes(count, ids, running.length, words);
+  return { holds, text: `${text}${when}` };
+}
+
+/** The voters of a committed configuration, with which all nodes agree. */
+function readVoters(scene: LessonScene, count: string | undefined): Finding {
+  const leader = leaderIn(scene);
+  if (!leader) return { holds: false, text: whyNoLeader(scene) };
+  const { voters } = leader.report;
+  const entries = scene.contents.get(leader.id)?.entries ?? [];
+  const change = entries.findLast(({ command }) => command.startsWith('configuration'));
+  const isSettled = change?.committed !== false && whyNotUnited(scene) === null;
+  const majority = Math.floor(voters.length / 2) + 1;
+  return {
+    holds: voters.length === Number(count) && isSettled,
+    text: `${leader.id} leads the voters ${joinNames(voters)}; ${majority} of them are a majority`,
+  };
+}

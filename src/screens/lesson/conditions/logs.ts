@@ -1,0 +1,47 @@
+/** Conditions about whole logs. entries.ts has those about one entry. */
+
+import { joinNames } from '../../../core/base/index.js';
+import type { NodeReport } from '../../../core/control/index.js';
+import type { Finding } from '../lesson.js';
+import type { LessonScene } from '../lesson-scene.js';
+import { type ConditionForms, readEachNode } from './condition-form.js';
+
+/** A finding names the terms of the last entries only. */
+const termsShownMax = 100;
+
+export const logForms: ConditionForms = {
+  'all logs are equal': readEqualLogs,
+  'the log of <node> has the terms `<terms>`': (scene, name = '', terms = '') =>
+    readEachNode(scene, name, ({ id, report }) => ({
+      holds:
+        termsOf(report) ===
+        terms
+          .trim()
+          .split(/[\s,]+/)
+          .join(' '),
+      text: `${id}'s log has the terms ${termsOf(report)}`,
+    })),
+  'the commit index of <node> is <number>': (scene, name = '', index = '') =>
+    readEachNode(scene, name, ({ id, report: { commitIndex } }) => ({
+      holds: commitIndex === Number(index),
+      text: `${id}'s commit index is ${commitIndex}`,
+    })),
+};
+
+/** Logs that end with the same index and term are equal (Log Matching). A dead node has a log too. */
+function readEqualLogs({ view }: LessonScene): Finding {
+  const ends = new Map<string, string[]>();
+  for (const { id, report } of view.nodes) {
+    const end = `index ${report?.lastLogIndex ?? 0} in term ${report?.lastLogTerm ?? 0}`;
+    ends.set(end, [...(ends.get(end) ?? []), id]);
+  }
+  const texts = [...ends].map(([end, ids]) => `${joinNames(ids)} at ${end}`);
+  if (ends.size > 1) return { holds: false, text: `the logs end differently: ${texts.join('; ')}` };
+  return { holds: true, text: `all logs end at ${[...ends.keys()].join('')}` };
+}
+
+function termsOf({ logTerms, firstLogIndex, lastLogIndex }: NodeReport): string {
+  const first = Math.max(firstLogIndex, lastLogIndex - termsShownMax + 1);
+  const termAt = (index: number) => logTerms.findLast(({ from }) => from <= index)?.term ?? '?';
+  return Array.from({ length: lastLogIndex - first + 1 }, (_, at) => termAt(first + at)).join(' ');
+}

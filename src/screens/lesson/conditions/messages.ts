@@ -1,0 +1,37 @@
+/** Conditions about the messages that wait while time is stopped. */
+
+import type { MessageNote } from '../../../core/control/index.js';
+import type { Finding } from '../lesson.js';
+import type { LessonScene } from '../lesson-scene.js';
+import { lessonKindOf } from '../message-kinds.js';
+import { idsCalled } from '../nouns.js';
+import type { ConditionForms } from './condition-form.js';
+
+export const messageForms: ConditionForms = {
+  'no message is on its way': (scene) => {
+    const [first] = waitingIn(scene);
+    return { holds: !first, text: first ? textOf(first.type, first) : 'no message is on its way' };
+  },
+  'a <message> is on its way': (scene, kind = '') => findMessage(scene, kind, () => true),
+  'a <message> is on its way <from|to> <node>': (scene, kind = '', end = '', name = '') => {
+    const ids = idsCalled(scene, name);
+    return findMessage(scene, kind, ({ from, to }) => ids.includes(end === 'from' ? from : to));
+  },
+};
+
+function waitingIn({ view }: LessonScene): readonly MessageNote[] {
+  return view.held.flatMap((event) => (event.type === 'message' ? event.message : []));
+}
+
+function findMessage(
+  scene: LessonScene,
+  kind: string,
+  fits: (message: MessageNote) => boolean,
+): Finding {
+  const found = waitingIn(scene).find((one) => lessonKindOf(one) === kind && fits(one));
+  return { holds: !!found, text: found ? textOf(kind, found) : `no such ${kind} is on its way` };
+}
+
+function textOf(kind: string, { from, to, details }: MessageNote): string {
+  return `${kind} on its way from ${from} to ${to}${details === '' ? '' : ` (${details})`}`;
+}

@@ -1,0 +1,76 @@
+/** Reads a condition from a sentence of a lesson file. */
+
+import { LetoError } from '../../../core/base/index.js';
+import type { Condition } from '../lesson.js';
+import { type ConditionForms, conditionOf, patternOf, wordsIn } from './condition-form.js';
+import { entryForms } from './entries.js';
+import { leadershipForms } from './leadership.js';
+import { logForms } from './logs.js';
+import { messageForms } from './messages.js';
+import { stateForms } from './states.js';
+
+const allForms: ConditionForms = {
+  ...leadershipForms,
+  ...stateForms,
+  ...entryForms,
+  ...logForms,
+  ...messageForms,
+};
+
+/** Every form of a condition, as docs/teaching/writing-lessons.md lists them. */
+export const conditionForms: readonly string[] = Object.keys(allForms);
+
+const readers = Object.entries(allForms).map(([form, read]) => ({
+  form,
+  pattern: patternOf(form),
+  read,
+}));
+
+const nodePlaces = new Map([
+  ['all nodes', 'nodes'],
+  ['any node', 'any'],
+]);
+
+/**
+ * Reads a sentence such as `n1 is not the leader`; ` not` turns any form around. `checkNode` is
+ * called with each word for a node, and throws when it stands for none.
+ * @throws {LetoError} LETO_BAD_OPTION when no form fits
+ */
+export function parseCondition(sentence: string, checkNode: (name: string) => void): Condition {
+  const outsideQuotes = /^((?:[^`]|`[^`]*`)*?) not\b/i;
+  const isNegated = outsideQuotes.test(sentence);
+  const plain = isNegated ? sentence.replace(outsideQuotes, '$1') : sentence;
+  for (const { form, pattern, read } of readers) {
+    const match = pattern.exec(plain);
+    if (!match) continue;
+    const words = wordsIn(form, match).map((word) => nodePlaces.get(word) ?? word);
+    placesOf(form).forEach((place, at) => {
+      if (place === '<node>' && words[at] !== 'any') checkNode(words[at] ?? '');
+    });
+    return conditionOf(read, words, isNegated, sentence);
+  }
+  const message = `there is no condition "${sentence}"; the nearest is: ${nearestForm(plain)}`;
+  throw new LetoError('LETO_BAD_OPTION', message);
+}
+
+function placesOf(form: string): readonly string[] {
+  return form.match(/<[^>]+>/g) ?? [];
+}
+
+/** Returns the form that shares the most words with a sentence. */
+function nearestForm(sentence: string): string {
+  const words = new Set(
+    sentence
+      .toLowerCase()
+      .replace(/`[^`]*`/g, '`')
+      .split(' '),
+  );
+  const score = (form: string) => {
+    const own = form
+      .toLowerCase()
+      .replace(/`[^`]*`/g, '`')
+      .split(' ');
+    return own.filter((word) => words.has(word)).length / (own.length + words.size);
+  };
+  return conditionForms.reduce((best, form) => (score(form) > score(best) ? form : best));
+}

@@ -1,0 +1,91 @@
+/** Conditions about nodes, links, disks and time, and about events since the step began. */
+
+import type { ClusterEvent, NodeId } from '../../../core/control/index.js';
+import { speedText } from '../../../core/control/index.js';
+import type { Finding } from '../lesson.js';
+import { isCutOff, type LessonScene, newEventsIn } from '../lesson-scene.js';
+import { idsCalled } from '../nouns.js';
+import { type ConditionForms, countNodes, isCount } from './condition-form.js';
+
+export const stateForms: ConditionForms = {
+  'time is <stopped|slow|running>': ({ view: { speed } }, state) => {
+    const now = speed === 0 ? 'stopped' : speed < 1 ? 'slow' : 'running';
+    const text = now === 'slow' ? `time runs at ${speedText(speed)}` : `time is ${now}`;
+    return { holds: now === state, text };
+  },
+  '<node> is <dead|paused|running|cut off>': (scene, name = '', state = '') => {
+    const ids = idsCalled(scene, name);
+    const inState = idsInState(scene, state);
+    const text = ids.length === 0 ? `there is no ${name}` : ids.map(stateText(scene)).join('; ');
+    return { holds: ids.length > 0 && ids.every((id) => inState.includes(id)), text };
+  },
+  '<count> nodes are <dead|paused|running|cut off>': (scene, count = '', state = '') => {
+    const ids = idsInState(scene, state);
+    return countNodes(count, ids, scene.view.nodes.length, [`is ${state}`, `are ${state}`]);
+  },
+  'all links work': ({ view: { links } }) => {
+    const [first] = links;
+    if (!first) return { holds: true, text: 'all links work' };
+    const fault = first.cut ? 'is cut' : 'is slow or loses messages';
+    return { holds: false, text: `the link from ${first.from} to ${first.to} ${fault}` };
+  },
+  '<count> disks are <ok|slow|full|failing|lying>': (scene, count = '', fault = '') => {
+    const { nodes } = scene.view;
+    const ids = nodes.map(({ id }) => id).filter((id) => diskFaultOf(scene, id) === fault);
+    const [one, many] = [`has a disk that is ${fault}`, `have disks that are ${fault}`];
+    return countNodes(count, ids, nodes.length, [one, many]);
+  },
+  '<event> happened on <node>': readEvent,
+  '<event> happened on <count> nodes': (scene, type = '', count = '') => {
+    const found = latestEvents(
+      scene,
+      type,
+      scene.view.nodes.map(({ id }) => id),
+    );
+    const holds = isCount(count, found.length, scene.view.nodes.length);
+    return { holds, text: textOfEvents(found, type) };
+  },
+};
+
+function idsInState(scene: LessonScene, state: string): readonly NodeId[] {
+  return scene.view.nodes
+    .filter((node) => (state === 'cut off' ? isCutOff(scene, node.id) : node.state === state))
+    .map(({ id }) => id);
+}
+
+function stateText(scene: LessonScene): (id: NodeId) => string {
+  return (id) => {
+    const state = scene.view.nodes.find((node) => node.id === id)?.state;
+    return `${id} is ${state}${isCutOff(scene, id) ? ' and cut off' : ''}`;
+  };
+}
+
+function diskFaultOf({ view }: LessonScene, id: NodeId): string {
+  const isOfDisk = ({ event, node }: ClusterEvent) => event === 'diskChanged' && node === id;
+  return view.events.findLast(isOfDisk)?.fault ?? 'ok';
+}
+
+/** An event of that type since the step began, on every node that the word stands for. */
+function readEvent(scene: LessonScene, type = '', name = ''): Finding {
+  const isAny = name === 'any';
+  const ids = isAny ? scene.view.nodes.map(({ id }) => id) : idsCalled(scene, name);
+  const found = latestEvents(scene, type, ids);
+  const holds = found.length > 0 && (isAny || found.length === ids.length);
+  return { holds, text: textOfEvents(found, type) };
+}
+
+/** Returns the latest event of that type on each node, since the step began. */
+function latestEvents(
+  scene: LessonScene,
+  type: string,
+  ids: readonly NodeId[],
+): readonly ClusterEvent[] {
+  const events = newEventsIn(scene);
+  return ids.flatMap(
+    (id) => events.findLast(({ event, node }) => event === type && node === id) ?? [],
+  );
+}
+
+function textOfEvents(found: readonly ClusterEvent[], type: string): string {
+  return found.length === 0 ? `no node reports ${type}` : found.map(({ text }) => text).join('; ');
+}

@@ -1,0 +1,133 @@
+/**
+ * Keeps what one lesson has shown and what its student has asked for. The terminal and the page both show
+ * the card that follows from it (lesson-card.ts).
+ */
+
+import { LetoError } from '../../core/base/index.js';
+import type { ClusterView } from '../../core/control/index.js';
+import { keyOf } from '../../core/control/index.js';
+import { type LessonCard, lessonCard } from './lesson-card.js';
+import type { LessonRequest, LessonUi } from './lesson-environment.js';
+import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
+import { type Course, LessonJournal } from './lesson-journal.js';
+import type { LessonPace } from './lesson-pace.js';
+import { scoreOf } from './predictions.js';
+
+interface BoardOptions {
+  readonly view: () => ClusterView;
+  /** Null when a student sets the pace. */
+  readonly pace: LessonPace | null;
+  readonly course: Course;
+  /** The key that goes on. */
+  readonly goKey?: string;
+  readonly onEvent?: ((event: TimedLessonEvent) => void) | undefined;
+}
+
+export class LessonBoard implements LessonUi {
+  readonly pausesAfterSteps = true;
+  readonly journal: LessonJournal;
+  readonly #options: BoardOptions;
+  readonly #listeners = new Set<() => void>();
+  #request: LessonRequest | null = null;
+  #card: LessonCard | null = null;
+  #hiddenOrder = 0;
+
+  constructor(options: BoardOptions) {
+    this.#options = options;
+    this.journal = new LessonJournal(options.course);
+  }
+
+  get events(): readonly TimedLessonEvent[] {
+    return this.journal.events;
+  }
+
+  /** Null before the first step. */
+  get card(): LessonCard | null {
+    return this.#card;
+  }
+
+  /** Returns the card of somebody who only looks and votes. A voter is null until the browser has named it. */
+  viewerCard(voter: string | null): LessonCard | null {
+    const { predictions, votes } = this.journal;
+    const card = lessonCard(this.events, this.#options.view(), '', {
+      isOpen: predictions.isOpen,
+      chosen: votes.voteOf(voter ?? ''),
+      votes: this.#card?.phase === 'answered' ? votes.tally : null,
+      score: votes.scoreOf(voter ?? ''),
+    });
+    if (!card) return null;
+    // What a step still waits for can name its answer.
+    const news = card.choices.length > 0 ? [] : card.news;
+    return { ...card, actions: [], news, hiddenOrder: this.#hiddenOrder };
+  }
+
+  emit(event: LessonEvent): void {
+    // A key that was pressed before the answer was there must not skip it.
+    if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
+    this.#hideRequests(event);
+    for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
+    this.#options.pace?.follow(event);
+    this.changed();
+  }
+
+  #hideRequests(event: LessonEvent): void {
+    if (event.type === 'newCluster') this.#hiddenOrder = 0;
+    if (event.type === 'step' && event.isPrepared)
+      this.#hiddenOrder = latestOrderIn(this.#options.view());
+  }
+
+  /** Notes what the student wants. The lesson looks at it soon. */
+  ask(request: LessonRequest): void {
+    if (request !== 'go' || this.#card?.phase !== 'playing') this.#request = request;
+  }
+
+  /** Returns false when the step has no such choice, or has been played. */
+  predict(choice: number): boolean {
+    const isTaken = this.journal.predictions.choose(choice);
+    if (isTaken) this.changed();
+    return isTaken;
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE when that step takes no votes now, and as `ClassVotes.cast` */
+  vote(voter: string, step: number, choice: number): void {
+    if (!this.journal.predictions.isOpen || step !== this.#card?.number) {
+      throw new LetoError('LETO_NODE_STATE', 'the vote on this step is closed');
+    }
+    this.journal.votes.cast(voter, choice);
+    this.changed();
+  }
+
+  takeRequest(): LessonRequest | null {
+    const request = this.#request ?? (this.#options.pace?.isOver() ? 'go' : null);
+    this.#request = null;
+    if (request === 'go' && this.journal.predictions.commit()) this.changed();
+    return request;
+  }
+
+  /** Calls the listener after each change of the card. Returns the way out. */
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  protected changed(): void {
+    const { view, goKey = keyOf('go', 'lesson') } = this.#options;
+    const { isOpen, chosen } = this.journal.predictions;
+    const choosing = {
+      isOpen,
+      chosen,
+      votes: this.journal.votes.tally,
+      score: scoreOf(this.events),
+    };
+    const card = lessonCard(this.events, view(), goKey, choosing);
+    this.#card = card && { ...card, hiddenOrder: this.#hiddenOrder };
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+function latestOrderIn({ nodes }: ClusterView): number {
+  return Math.max(
+    0,
+    ...nodes.flatMap(({ requests }) => requests?.notes.map(({ order }) => order) ?? []),
+  );
+}

@@ -1,0 +1,24 @@
+/** Brings a new cluster to the moment at which every lesson that controls time begins. */
+
+import type { ClusterView } from '../../core/control/index.js';
+import type { LessonCluster } from './lesson-environment.js';
+import { StepPlayback, settle } from './playback.js';
+
+/**
+ * Plays the first election of a cluster that has started with time stopped. n1 campaigns first, and no timer of another
+ * node can expire meanwhile, however busy the machine is. So a lesson can name nodes and terms.
+ */
+export async function playFirstElection(
+  cluster: LessonCluster,
+  signal: AbortSignal,
+): Promise<void> {
+  const playback = new StepPlayback(cluster, 'fast', signal);
+  await settle(cluster);
+  while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
+}
+
+/** Somebody may have started time, or killed a node, before the first step. */
+function isAtRest({ nodes, held, speed }: ClusterView): boolean {
+  const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
+  return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));
+}

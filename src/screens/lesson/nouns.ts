@@ -1,0 +1,61 @@
+/** The words by which a lesson file names nodes, such as `leader` or `n2`. */
+
+import { matchName, type NodeId, type NodeView } from '../../core/control/index.js';
+import { isCutOff, type LessonScene, leaderIn, runningIn } from './lesson-scene.js';
+
+interface Noun {
+  readonly means: string;
+  readonly find: (scene: LessonScene) => readonly NodeView[];
+}
+
+const roleIs = (scene: LessonScene, role: string) =>
+  runningIn(scene).filter(({ report }) => report.role === role);
+
+/** The words, in the order of docs/teaching/writing-lessons.md. Only the plural ones stand for several nodes. */
+export const nouns: Readonly<Record<string, Noun>> = {
+  leader: { means: 'the leader', find: (scene) => [leaderIn(scene) ?? []].flat() },
+  follower: {
+    means: 'the first follower that is not cut off',
+    find: (scene) =>
+      roleIs(scene, 'follower')
+        .filter(({ id }) => !isCutOff(scene, id))
+        .slice(0, 1),
+  },
+  followers: { means: 'all followers', find: (scene) => roleIs(scene, 'follower') },
+  candidate: {
+    means: 'the first candidate',
+    find: (scene) => roleIs(scene, 'candidate').slice(0, 1),
+  },
+  learner: { means: 'the first learner', find: (scene) => roleIs(scene, 'learner').slice(0, 1) },
+  running: { means: 'the first running node', find: (scene) => runningIn(scene).slice(0, 1) },
+  paused: {
+    means: 'the first paused node',
+    find: ({ view }) => view.nodes.filter(({ state }) => state === 'paused').slice(0, 1),
+  },
+  dead: {
+    means: 'the first dead node',
+    find: ({ view }) => view.nodes.filter(({ state }) => state === 'dead').slice(0, 1),
+  },
+  isolated: {
+    means: 'the first node whose links are all cut',
+    find: (scene) => scene.view.nodes.filter(({ id }) => isCutOff(scene, id)).slice(0, 1),
+  },
+  nodes: { means: 'all nodes', find: ({ view }) => view.nodes },
+};
+
+/** Returns the nodes that a word stands for at present; none when there is no such node. */
+export function nodesCalled(scene: LessonScene, word: string): readonly NodeView[] {
+  const ids = scene.view.nodes.map(({ id }) => id);
+  const name = matchName(word, [
+    ...new Set([...Object.keys({ ...nouns, ...scene.memory }), ...ids]),
+  ]);
+  const noun = Object.hasOwn(nouns, name) ? nouns[name] : undefined;
+  if (noun) return noun.find(scene);
+  const id = scene.memory[name] ?? name;
+  return scene.view.nodes.filter((node) => node.id === id);
+}
+
+/** Returns the ids of the nodes that a word stands for at present. */
+export function idsCalled(scene: LessonScene, name: string): readonly NodeId[] {
+  return nodesCalled(scene, name).map(({ id }) => id);
+}

@@ -1,0 +1,407 @@
+/**
+ * Makes a lesson from a text file, and finds its mistakes with their lines. The keys and sentences
+ * are explained in docs/teaching/writing-lessons.md.
+ */
+
+import {
+  badOption,
+  checkFormatVersion,
+  LetoError,
+  MistakeList,
+  shortened,
+  shortMessage,
+  toErrorData,
+} from '../../core/base/index.js';
+import { matchName, nodesMax } from '../../core/control/index.js';
+import { parseCondition } from './conditions/parse-condition.js';
+import {
+  type Action,
+  type Condition,
+  type Lesson,
+  type LessonSettings,
+  looks,
+  needsRedis,
+  type Play,
+  plays,
+  type Step,
+  tracks,
+} from './lesson.js';
+import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.js';
+import { firstExcess, lessonLimits } from './lesson-limits.js';
+import type { LessonScene } from './lesson-scene.js';
+import { nouns } from './nouns.js';
+import {
+  type ActionLine,
+  checkLineOnRedis,
+  type Expectation,
+  parseActionLine,
+} from './parse-actions.js';
+import { parseClusterItem, parseNodesItem } from './parse-settings.js';
+import { expectedReply, replyCondition } from './replies.js';
+
+/** The version of the language. A file without the item `version` has version 1. */
+const lessonVersion = 2;
+/** From this version on, a lesson controls time. */
+const controlledTimeVersion = 2;
+
+const headKeys = ['section', 'nodes', 'cluster', 'version', 'track'] as const;
+const stepKeys = [
+  'question',
+  'choice',
+  'right choice',
+  'look',
+  'play',
+  'nodes',
+  'do',
+  'repeat',
+  'reply',
+  'late reply',
+  'when',
+  'until',
+  'show',
+  'remember',
+  'answer',
+  'hint',
+  'cluster',
+] as const;
+type Key = (typeof headKeys)[number] | (typeof stepKeys)[number];
+
+/** The keys that a section may have more than once. */
+const repeatableKeys: readonly string[] = [
+  'choice',
+  'do',
+  'repeat',
+  'when',
+  'until',
+  'show',
+  'remember',
+];
+
+/** The number of mistakes that one message tells. */
+const mistakesShownMax = 10;
+const mistakeLengthMax = 500;
+
+/**
+ * Reads a lesson. `file` names the file in messages, `name` is the name of the lesson.
+ * @throws {LetoError} LETO_BAD_OPTION with every mistake and its line, LETO_DATA_FOREIGN when the file is for
+ * a newer build
+ */
+export function parseLesson(text: string, file: string, name: string): Lesson {
+  const parser = new LessonParser(text);
+  parser.checkVersion(file);
+  parser.checkLimits(file);
+  const lesson = parser.parse(name);
+  if (parser.mistakes.length === 0) return lesson;
+  throw mistakesError(file, parser.mistakes);
+}
+
+function mistakesError(file: string, mistakes: readonly Mistake[]): LetoError {
+  const texts = mistakes
+    .toSorted((a, b) => a.line - b.line)
+    .slice(0, mistakesShownMax)
+    .map(
+      ({ line, message }) =>
+        `${file}:${line}: ${shortened(shortMessage(message), mistakeLengthMax)}`,
+    );
+  const more = mistakes.length - texts.length;
+  return new MistakeList([...texts, ...(more > 0 ? [`and ${more} more`] : [])]);
+}
+
+class LessonParser {
+  readonly mistakes: Mistake[];
+  readonly #head: Section;
+  readonly #sections: readonly Section[];
+  #controlsTime = false;
+  readonly #names = new Set<string>(Object.keys(nouns));
+
+  constructor(text: string) {
+    const { head, steps, mistakes } = readLessonDocument(text, [...headKeys, ...stepKeys]);
+    this.#head = head;
+    this.#sections = steps;
+    this.mistakes = [...mistakes];
+  }
+
+  checkVersion(file: string): void {
+    const [item] = itemsWith(this.#head.items, 'version');
+    if (!item?.value) return;
+    this.#controlsTime = Number(item.value) >= controlledTimeVersion;
+    if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
+    else this.#complain(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
+  }
+
+  checkLimits(file: string): void {
+    const excess = firstExcess(this.#head, this.#sections);
+    if (excess) throw mistakesError(file, [excess]);
+  }
+
+  parse(name: string): Lesson {
+    const { title, text, line } = this.#head;
+    if (title === '') {
+      this.mistakes.splice(0);
+      this.#complain(1, 'the file begins with a title, as in: # My lesson');
+      return {
+        name,
+        title,
+        teaches: '',
+        section: '',
+        track: null,
+        controlsTime: false,
+        settings: {},
+        steps: [],
+      };
+    }
+    const items = this.#itemsOf(this.#head, headKeys);
+    const settings = { ...this.#settingsOf(items), ...(this.#controlsTime ? { speed: 0 } : {}) };
+    for (let at = 1; at <= nodesMax; at += 1) this.#names.add(`n${at}`);
+    if (text === '')
+      this.#complain(line, 'say in a sentence under the title what the lesson teaches');
+    if (this.#sections.length === 0) this.#complain(line, 'the lesson needs a step: ## What to do');
+    const section = textOf(items, 'section');
+    const steps = this.#withPreparation(this.#sections.map((one) => this.#stepOf(one, settings)));
+    if (needsRedis({ settings, steps })) this.#checkCommandsOnRedis();
+    const track = this.#oneOf(items, 'track', tracks);
+    return {
+      name,
+      title,
+      teaches: text.replace(/\n+/g, ' '),
+      section,
+      track,
+      controlsTime: this.#controlsTime,
+      settings,
+      steps,
+    };
+  }
+
+  #checkCommandsOnRedis(): void {
+    const items = this.#sections.flatMap((section) => section.items);
+    for (const item of [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')])
+      this.#try(item, () => checkLineOnRedis(item.value));
+  }
+
+  /** Makes hidden steps a part of the next step that is shown. */
+  #withPreparation(all: readonly Step[]): readonly Step[] {
+    const steps: Step[] = [];
+    let preparation: Step[] = [];
+    for (const [at, step] of all.entries()) {
+      const line = this.#sections[at]?.line ?? 1;
+      if (step.newCluster && preparation.length > 0) {
+        this.#complain(
+          line,
+          'a new cluster would undo the hidden steps before it; start it in the first of them',
+        );
+      }
+      if (step.play !== 'hidden') {
+        const newCluster = (preparation[0] ?? step).newCluster;
+        steps.push({ ...step, preparation, ...(newCluster ? { newCluster } : {}) });
+        preparation = [];
+      } else if (at < all.length - 1) preparation.push(step);
+      else this.#complain(line, 'a hidden step prepares the next one, so it cannot be the last');
+    }
+    return steps;
+  }
+
+  #stepOf(section: Section, settings: LessonSettings): Step {
+    const items = this.#itemsOf(section, stepKeys);
+    if (section.text === '') this.#complain(section.line, 'say under the heading what to do');
+    const conditions = (key: Key) => itemsWith(items, key).flatMap((one) => this.#conditionOf(one));
+    const reply = textOf(items, 'reply');
+    const until = conditions('until');
+    const has = (...keys: readonly Key[]) => keys.some((key) => itemsWith(items, key).length > 0);
+    const isDiscussion = !has('until', 'reply');
+    if (isDiscussion && has('do', 'repeat')) {
+      this.#complain(
+        section.line,
+        'the step needs an item until or reply, which says when it is done',
+      );
+    }
+    const linesOf = (key: Key) => this.#actionLinesOf(items, key, reply);
+    const [lines, repeated] = [linesOf('do'), linesOf('repeat')];
+    const play = this.#playOf(items);
+    const step = {
+      title: section.title,
+      instructions: section.text,
+      question: textOf(items, 'question'),
+      ...choicesIn(items),
+      look: this.#oneOf(items, 'look', looks),
+      isDiscussion,
+      isFrame: play !== null && play !== 'hidden' && !isDiscussion && !has('question', 'answer'),
+      play,
+      preparation: [],
+      answer: textOf(items, 'answer'),
+      hint: textOf(items, 'hint'),
+      when: conditions('when'),
+      actions: (scene: LessonScene) => actionsOf(lines, scene),
+      leavesNoTrace: play === null && has('reply'),
+      repeated: (scene: LessonScene) => actionsOf(repeated, scene),
+      until: reply === '' ? until : [replyCondition(reply), ...until],
+      show: conditions('show'),
+      remember: this.#rememberedIn(items),
+      ...(has('cluster', 'nodes')
+        ? { newCluster: { ...settings, ...this.#settingsOf(items) } }
+        : {}),
+    };
+    this.#checkQuestion(items);
+    this.#checkChoices(items);
+    return step;
+  }
+
+  #playOf(items: readonly Item[]): Play | null {
+    const [item] = itemsWith(items, 'play');
+    if (!this.#controlsTime) {
+      if (item)
+        this.#complain(item.line, `play needs this under the title: - version: ${lessonVersion}`);
+      return null;
+    }
+    const actions = [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')];
+    for (const { line } of actions.filter(({ value }) => /^speed\b/i.test(value))) {
+      this.#complain(
+        line,
+        `this lesson controls time; instead of speed, use play: ${plays.join(', ')}`,
+      );
+    }
+    return this.#oneOf(items, 'play', plays) ?? 'slow';
+  }
+
+  #checkChoices(items: readonly Item[]): void {
+    const choices = choiceItems(items);
+    const { choicesMin, choicesMax } = lessonLimits;
+    const [first] = choices;
+    if (!first) return;
+    if (choices.length < choicesMin || choices.length > choicesMax) {
+      this.#complain(
+        (choices[choicesMax] ?? first).line,
+        `a step offers ${choicesMin} to ${choicesMax} choices`,
+      );
+    }
+    if (textOf(items, 'question') === '')
+      this.#complain(first.line, 'choices need an item question');
+  }
+
+  #oneOf<T extends string>(items: readonly Item[], key: Key, words: readonly T[]): T | null {
+    const [item] = itemsWith(items, key);
+    const word = words.find((one) => one === item?.value.toLowerCase());
+    if (item && !word)
+      this.#complain(item.line, `${key} can't be ${item.value}; use ${words.join(', ')}`);
+    return word ?? null;
+  }
+
+  #checkQuestion(items: readonly Item[]): void {
+    const [[question], [answer]] = [itemsWith(items, 'question'), itemsWith(items, 'answer')];
+    if (question && !answer) this.#complain(question.line, 'the question needs an item answer');
+  }
+
+  #actionLinesOf(items: readonly Item[], key: Key, reply: string): readonly ActionLine[] {
+    const late = textOf(items, 'late reply');
+    const expectation: Expectation = {
+      expects: expectedReply(late === '' ? reply : late),
+      isDeferred: late !== '',
+      ...(this.#controlsTime && late + reply !== '' ? { mustBeHeard: true } : {}),
+    };
+    return itemsWith(items, key).flatMap((one) =>
+      this.#try(one, () => parseActionLine(one.value, expectation, this.#checkNode)),
+    );
+  }
+
+  #conditionOf(item: Item): readonly Condition[] {
+    return this.#try(item, () => parseCondition(item.value, this.#checkNode));
+  }
+
+  /** Reads `- remember: old = leader`; later lines may then say `old`. */
+  #rememberedIn(items: readonly Item[]): Record<string, string> {
+    const pairs = itemsWith(items, 'remember').flatMap((item) =>
+      this.#try(item, () => {
+        const [, name, noun] = /^([a-z]\w*) = (\w+)$/.exec(item.value) ?? [];
+        if (name === undefined || noun === undefined) {
+          throw badOption('write it as: - remember: old = leader');
+        }
+        if (Object.hasOwn(nouns, name)) throw badOption(`${name} already has a meaning`);
+        const { nameLengthMax } = lessonLimits;
+        if (name.length > nameLengthMax) {
+          throw badOption(`a name has at most ${nameLengthMax} characters`);
+        }
+        this.#checkNode(noun);
+        return [name, noun] as const;
+      }),
+    );
+    for (const [name] of pairs) this.#names.add(name);
+    return Object.fromEntries(pairs);
+  }
+
+  readonly #checkNode = (name: string): void => {
+    if (this.#names.has(name) || this.#names.has(matchName(name, [...this.#names]))) return;
+    const known = [...this.#names].filter((one) => !/^n\d$/.test(one)).join(', ');
+    throw badOption(`no node is called ${name}; use n1 to n${nodesMax}, ${known}`);
+  };
+
+  #settingsOf(items: readonly Item[]): LessonSettings {
+    const read = (key: Key, parse: (value: string) => LessonSettings) =>
+      itemsWith(items, key).flatMap((item) => this.#try(item, () => parse(item.value)));
+    const settings: LessonSettings = Object.assign(
+      {},
+      ...read('nodes', parseNodesItem),
+      ...read('cluster', parseClusterItem),
+    );
+    if (settings.engine === 'sentinel' && this.#controlsTime) {
+      const line = itemsWith(items, 'cluster')[0]?.line ?? 1;
+      this.#complain(line, "Redis's time cannot be stopped; leave out the item version");
+    }
+    return settings;
+  }
+
+  /** Returns the items with known keys, and complains of the others. */
+  #itemsOf({ items }: Section, known: readonly string[]): readonly Item[] {
+    const seen = new Set<string>();
+    for (const { key, value, line } of items) {
+      if (!known.includes(key)) {
+        this.#complain(line, `there is no item ${key} here; use ${known.join(', ')}`);
+      } else if (value === '') this.#complain(line, `${key} is empty`);
+      else if (seen.has(key) && !repeatableKeys.includes(key)) {
+        this.#complain(line, `${key} is there twice`);
+      }
+      seen.add(key);
+    }
+    return items.filter(({ key, value }) => known.includes(key) && value !== '');
+  }
+
+  #try<T>({ line }: Item, parse: () => T): readonly T[] {
+    try {
+      return [parse()];
+    } catch (error) {
+      if (!(error instanceof LetoError)) throw error;
+      this.#complain(line, toErrorData(error).message);
+      return [];
+    }
+  }
+
+  #complain(line: number, message: string): void {
+    this.mistakes.push({ line, message });
+  }
+}
+
+function itemsWith(items: readonly Item[], key: Key): readonly Item[] {
+  return items.filter((item) => item.key === key);
+}
+
+function choiceItems(items: readonly Item[]): readonly Item[] {
+  return items.filter(({ key }) => key === 'choice' || key === 'right choice');
+}
+
+function choicesIn(items: readonly Item[]): Pick<Step, 'choices' | 'correct'> {
+  const choices = choiceItems(items);
+  const at = choices.findIndex(({ key }) => key === 'right choice');
+  return { choices: choices.map(({ value }) => value), correct: at < 0 ? null : at };
+}
+
+function textOf(items: readonly Item[], key: Key): string {
+  return itemsWith(items, key)[0]?.value ?? '';
+}
+
+function actionsOf(lines: readonly ActionLine[], scene: LessonScene): readonly Action[] | null {
+  const actions: Action[] = [];
+  for (const line of lines) {
+    const own = line(scene);
+    if (own === null) return null;
+    actions.push(...own);
+  }
+  return actions;
+}

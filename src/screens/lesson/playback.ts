@@ -1,0 +1,178 @@
+/**
+ * Lets time pass in a lesson that controls it. The clock stays stopped, and messages and timers are released one by
+ * one. So a step ends at the very event that completes it, however slow the machine or the student is.
+ */
+
+import { LetoError, toErrorData } from '../../core/base/index.js';
+import type { ClusterView, HeldEvent } from '../../core/control/index.js';
+import type { Play } from './lesson.js';
+import type { LessonCluster } from './lesson-environment.js';
+import { isRoutine } from './message-kinds.js';
+
+/** The pauses of slow play, counted in waits of `untilChange`, which last about 50 ms. */
+const pauses = { news: 18, timer: 3, routine: 2 } as const;
+/** The first waves are slow whatever they carry, because they follow from what has just been done. */
+const openingWaves = 3;
+/** After so many waves without news there is nothing to watch, and the rest runs without pauses. */
+const routineWavesMax = 60;
+
+/** All in milliseconds of the cluster's time. A timer that is further away than `nearMs` runs down visibly. */
+const nearMs = 60;
+const sliceMs = 30;
+const diskMs = 4;
+/** Longer than any timeout of a node. */
+const playMsMax = 12_000;
+/** Enough for two elections. */
+const strayPlayMsMax = 1500;
+/** What a wait counts for in which nothing can be released, so that such waits end too: after about two minutes. */
+const idleMs = 5;
+
+/** Stops time, if it runs. */
+export async function stopTime(cluster: LessonCluster): Promise<void> {
+  if (cluster.view().speed > 0) await cluster.dispatch({ type: 'speed', factor: 0 });
+}
+
+/** Lets nodes and disks finish what they have begun, and releases nothing. */
+export function settle(cluster: LessonCluster): Promise<void> {
+  return cluster.passTime(diskMs);
+}
+
+export class StepPlayback {
+  readonly #cluster: LessonCluster;
+  readonly #signal: AbortSignal;
+  readonly #onBegin: () => void;
+  #play: Play;
+  #playMsMax = playMsMax;
+  #hasBegun = false;
+  #playedMs = 0;
+  /** The messages that were on their way together, and so arrive together. Null between two waves. */
+  #wave: ReadonlySet<number> | null = null;
+  #waves = 0;
+  #routineWaves = 0;
+  #pausesLeft = 0;
+  #picture = '';
+
+  /** `onBegin` is called when time is first needed. */
+  constructor(cluster: LessonCluster, play: Play, signal: AbortSignal, onBegin = () => {}) {
+    this.#cluster = cluster;
+    this.#play = play;
+    this.#signal = signal;
+    this.#onBegin = onBegin;
+  }
+
+  /** True when so much time has passed that more would change nothing. */
+  get isExhausted(): boolean {
+    return this.#playedMs >= this.#playMsMax;
+  }
+
+  /** Gives up sooner, because the student has left the path of the lesson and may need to hear that. */
+  shorten(): void {
+    this.#playMsMax = strayPlayMsMax;
+  }
+
+  /** Leaves out the pauses from now on. */
+  hurry(): void {
+    if (this.#play === 'slow') this.#play = 'fast';
+    this.#pausesLeft = 0;
+  }
+
+  /** Waits for a moment, or releases one event. Returns false when the waiting is not its own choice. */
+  async advance(): Promise<boolean> {
+    this.#signal.throwIfAborted();
+    if (!this.#hasBegun) await this.#begin();
+    const view = this.#cluster.view();
+    const [next] = view.held;
+    if (!next || view.nodes.some(({ state }) => state === 'starting')) {
+      this.#playedMs += idleMs;
+      await this.#cluster.untilChange(true);
+      return false;
+    }
+    if (this.#wave === null) this.#beginWave(view, next);
+    if (this.#pausesLeft === 0) await this.#release(next);
+    else {
+      this.#pausesLeft -= 1;
+      await this.#cluster.untilChange(true);
+    }
+    return true;
+  }
+
+  /**
+   * Lets time pass until `work` has settled.
+   * @throws {LetoError} LETO_TIMED_OUT
+   */
+  async during<T>(work: Promise<T>): Promise<T> {
+    let isSettled = false;
+    const end = () => {
+      isSettled = true;
+    };
+    work.then(end, end);
+    await settle(this.#cluster);
+    while (!isSettled) {
+      if (this.isExhausted) throw new LetoError('LETO_TIMED_OUT', 'no reply comes');
+      await this.advance();
+    }
+    return work;
+  }
+
+  async #begin(): Promise<void> {
+    this.#hasBegun = true;
+    this.#onBegin();
+    if (this.#play === 'real time') await this.#cluster.dispatch({ type: 'speed', factor: 1 });
+    else await stopTime(this.#cluster);
+  }
+
+  #beginWave(view: ClusterView, next: HeldEvent): void {
+    const messages = view.held.filter((event) => event.type === 'message');
+    const picture = pictureOf(view);
+    const isNews =
+      picture !== this.#picture || !messages.every(({ message }) => isRoutine(message));
+    this.#picture = picture;
+    this.#wave = new Set(messages.map(({ number }) => number));
+    this.#waves += 1;
+    this.#routineWaves = isNews ? 0 : this.#routineWaves + 1;
+    if (this.#play !== 'slow' || this.#routineWaves > routineWavesMax) return;
+    const isOpening = this.#waves <= openingWaves && messages.length > 0;
+    if (isNews || isOpening) this.#pausesLeft = pauses.news;
+    else this.#pausesLeft = isFar(next) ? pauses.timer : pauses.routine;
+  }
+
+  async #release(next: HeldEvent): Promise<void> {
+    if (isFar(next)) {
+      this.#playedMs += sliceMs;
+      await this.#cluster.passTime(sliceMs);
+    } else {
+      this.#playedMs += next.type === 'timer' ? Math.max(1, next.inMs) : 1;
+      await this.#step();
+      await settle(this.#cluster);
+    }
+    const waiting = this.#cluster.view().held;
+    const isOfWave = (event: HeldEvent) =>
+      event.type === 'message' && this.#wave?.has(event.number);
+    if (!waiting.some(isOfWave)) this.#wave = null;
+  }
+
+  async #step(): Promise<void> {
+    try {
+      await this.#cluster.dispatch({ type: 'step', count: 1 });
+    } catch (error) {
+      // The student may just have started time, or killed the last node.
+      const { speed, held } = this.#cluster.view();
+      if (toErrorData(error).code === 'LETO_CLUSTER_GONE' || (speed === 0 && held.length > 0))
+        throw error;
+    }
+  }
+}
+
+function isFar(event: HeldEvent): boolean {
+  return event.type === 'timer' && event.inMs > nearMs;
+}
+
+/** What a class needs time to look at when it changes. */
+function pictureOf({ nodes }: ClusterView): string {
+  return JSON.stringify(
+    nodes.map(({ state, report: own }) => [
+      ...[state, own?.role, own?.term, own?.votedFor, own?.leader],
+      ...[own?.lastLogIndex, own?.lastLogTerm, own?.commitIndex],
+    ]),
+  );
+}

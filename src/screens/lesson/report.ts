@@ -1,0 +1,161 @@
+/** Renders the events of a lesson as a Markdown report, which a student can hand in. */
+
+import { unreachable } from '../../core/base/index.js';
+import type { LessonEventOf, LessonOutcome, TimedLessonEvent } from './lesson-events.js';
+import { type Inline, type MarkdownBlock, toMarkdown } from './markdown.js';
+import { scoreOf, scoreText } from './predictions.js';
+import { proseBlocks } from './prose.js';
+
+/** Renders each step, what was predicted and done in it, and the evidence for it. */
+export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
+  const blocks: MarkdownBlock[] = [];
+  let place: Place = { step: null, predictions: [] };
+  for (const event of events) {
+    if (event.type === 'lesson') place = { step: null, predictions: [] };
+    if (event.type === 'step') place.step = event;
+    place.predictions.push(...[event].filter((one) => one.type === 'predicted'));
+    const added = blocksOf(event, place);
+    // Below a list, indented lines would belong to its last item.
+    const followsList = ['item', 'numbered'].includes(blocks.at(-1)?.type ?? '');
+    if (followsList && added[0]?.type === 'code') blocks.push(paragraph('What was done:'));
+    blocks.push(...added);
+  }
+  return toMarkdown(blocks);
+}
+
+/** Where in its lesson an event stands. */
+interface Place {
+  step: LessonEventOf<'step'> | null;
+  readonly predictions: LessonEventOf<'predicted'>[];
+}
+
+function blocksOf(event: TimedLessonEvent, { step, predictions }: Place): readonly MarkdownBlock[] {
+  switch (event.type) {
+    case 'lesson':
+      return opening(event, event.at);
+    case 'step':
+      return stepBlocks(event);
+    case 'did':
+      return [code(`$ ${event.command}${event.by === 'student' ? '    # by the student' : ''}`)];
+    case 'reply':
+      return [code(event.text)];
+    case 'trouble':
+      return [code(`(${event.message}; retrying)`)];
+    case 'voted':
+      return [
+        paragraph({ prose: '**Votes of the class:**' }),
+        ...event.votes.map((votes, at) => item({ prose: step?.choices[at] ?? '' }, `: ${votes}`)),
+      ];
+    case 'evidence':
+      return answerBlocks(event, event.at, step);
+    case 'newCluster':
+      return [paragraph(`Step ${event.number} begins on a new cluster.`)];
+    case 'hint':
+      return [code(`(hint: ${event.text})`)];
+    case 'predicted':
+    case 'summary':
+    case 'commands':
+    case 'playing':
+    case 'notYet':
+      return [];
+    case 'end':
+      return [...predictionBlocks(predictions), ...ending(event.outcome, event.at)];
+    default:
+      return unreachable(event);
+  }
+}
+
+function stepBlocks({
+  number,
+  title,
+  words,
+  question,
+  choices,
+}: LessonEventOf<'step'>): MarkdownBlock[] {
+  // Emphasis within emphasis would turn itself off.
+  const asked = question.includes('*') ? question : `*${question}*`;
+  return [
+    heading(`Step ${number}: `, { prose: title }),
+    ...textBlocks(words),
+    ...(question === '' ? [] : [paragraph({ prose: asked })]),
+    ...choices.map(
+      (prose, at): MarkdownBlock => ({ type: 'numbered', number: at + 1, parts: [{ prose }] }),
+    ),
+  ];
+}
+
+function answerBlocks(
+  { by, text, answer, correct }: LessonEventOf<'evidence'>,
+  at: string,
+  step: Place['step'],
+): MarkdownBlock[] {
+  const right = correct === null ? undefined : step?.choices[correct];
+  return [
+    ...(step?.isDiscussion ? [] : [paragraph(`Done by the ${by} at ${at}.`)]),
+    ...(text === '' ? [] : [paragraph({ prose: '**Evidence:** ' }, `${text}.`)]),
+    ...(right === undefined ? [] : [paragraph({ prose: '**Right choice:** ' }, { prose: right })]),
+    ...textBlocks(answer),
+  ];
+}
+
+/** The student's own answers stand together, because a resumed lesson lacks the steps of the earlier ones. */
+function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
+  if (predictions.length === 0) return [];
+  const score = scoreText(scoreOf(predictions));
+  const items = predictions.map(({ number, question, text, isRight }) => {
+    const mark = isRight === null ? '' : ` (${isRight ? 'right' : 'wrong'})`;
+    return item(`Step ${number}: `, { prose: question }, ' I chose: ', { prose: text }, mark);
+  });
+  return [heading('My predictions'), ...items, ...(score === null ? [] : [paragraph(`${score}.`)])];
+}
+
+function textBlocks(text: string): MarkdownBlock[] {
+  return proseBlocks(text).map(({ marker, text: prose }) => {
+    if (marker === null) return paragraph({ prose });
+    return marker === '-'
+      ? item({ prose })
+      : { type: 'numbered', number: Number(marker), parts: [{ prose }] };
+  });
+}
+
+function opening(event: LessonEventOf<'lesson'>, at: string): readonly MarkdownBlock[] {
+  const nodes = event.nodes
+    .map(({ id, port }) => (port === null ? id : `${id} at 127.0.0.1:${port}`))
+    .join(', ');
+  const source = event.section === '' ? '' : ` (Ongaro's dissertation, ${event.section})`;
+  return [
+    { type: 'title', parts: [{ prose: event.title }] },
+    paragraph({ prose: event.teaches }, source),
+    paragraph(
+      { prose: `Lesson \`${event.name}\`` },
+      `, ${event.steps} steps, started at ${at} on a cluster of ${nodes}.`,
+    ),
+  ];
+}
+
+function ending(outcome: LessonOutcome, at: string): readonly MarkdownBlock[] {
+  if (outcome.type !== 'done') {
+    return [heading('Not finished'), paragraph(`The lesson ended at ${at}: ${outcome.why}.`)];
+  }
+  return [
+    heading('What held throughout'),
+    ...outcome.promises.map((promise) => item(promise)),
+    paragraph(`The last step was completed at ${at}.`),
+  ];
+}
+
+function heading(...parts: readonly Inline[]): MarkdownBlock {
+  return { type: 'heading', parts };
+}
+
+function paragraph(...parts: readonly Inline[]): MarkdownBlock {
+  return { type: 'paragraph', parts };
+}
+
+function item(...parts: readonly Inline[]): MarkdownBlock {
+  return { type: 'item', parts };
+}
+
+function code(text: string): MarkdownBlock {
+  return { type: 'code', text };
+}

@@ -1,0 +1,49 @@
+/** Collects the scenes of a lesson, and watches Raft's guarantees (witness.ts) in each of them. */
+
+import { LetoError } from '../../core/base/index.js';
+import { type ClusterView, isSupported } from '../../core/control/index.js';
+import type { LessonCluster } from './lesson-environment.js';
+import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
+import { Witness } from './witness.js';
+
+export class SceneReader {
+  readonly cluster: LessonCluster;
+  readonly witness = new Witness();
+  /** The nodes that steps gave a name. */
+  memory: LessonScene['memory'] = {};
+  /** The view when the current step began. */
+  before: ClusterView;
+  readonly #signal: AbortSignal;
+
+  constructor(cluster: LessonCluster, signal: AbortSignal) {
+    this.cluster = cluster;
+    this.before = cluster.view();
+    this.#signal = signal;
+  }
+
+  /** @throws {LetoError} LETO_LESSON_FAILED when a guarantee of Raft is violated */
+  async read(replies: readonly string[]): Promise<LessonScene> {
+    this.#signal.throwIfAborted();
+    const contents = new Map<string, NodeContents>();
+    const { before, memory } = this;
+    const scene = { view: this.cluster.view(), before, contents, replies, memory };
+    for (const { id } of runningIn(scene)) {
+      const own = await abortable(this.cluster.readContents(id), this.#signal);
+      if (own) contents.set(id, own);
+    }
+    if (!isSupported(scene.view, 'guarantees')) return scene;
+    const violation = this.witness.findViolation(scene);
+    if (violation === null) return scene;
+    throw new LetoError('LETO_LESSON_FAILED', `a guarantee of Raft is violated: ${violation}`);
+  }
+}
+
+/** Rejects with the signal's reason as soon as the signal aborts, whatever `work` does. */
+export function abortable<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const stop = () => reject(signal.reason);
+    signal.addEventListener('abort', stop, { once: true });
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', stop));
+    if (signal.aborted) stop();
+  });
+}

@@ -1,0 +1,379 @@
+/**
+ * One step of a lesson, from its announcement until the student leaves it. The student may do it in
+ * any way, or ask for it to be done (action-runner.ts).
+ */
+
+import { LetoError, toErrorData } from '../../core/base/index.js';
+import { heldName } from '../../core/control/index.js';
+import type { ActionRunner } from './action-runner.js';
+import { shellCommandOf } from './actions.js';
+import type { Action, Finding, Step } from './lesson.js';
+import type { LessonRequest, LessonUi } from './lesson-environment.js';
+import type { DoneBy } from './lesson-events.js';
+import type { LessonScene } from './lesson-scene.js';
+import { idsCalled } from './nouns.js';
+import { StepPlayback, settle, stopTime } from './playback.js';
+import { abortable, type SceneReader } from './scene-reader.js';
+import { StudentsPart } from './students-part.js';
+
+export interface LessonOptions {
+  /** True when the program performs every step, even one that is already complete. */
+  readonly isAuto: boolean;
+  /** How long one step may take, from when the program starts to perform it (milliseconds). */
+  readonly stepTimeoutMs: number;
+  readonly signal: AbortSignal;
+  /** The number of the step to begin with. The earlier ones are performed without being shown. */
+  readonly firstStep?: number;
+}
+
+/** How long a step waits for its commands to be possible, or for its end, before it says what is missing. */
+const patienceMs = 3000;
+
+export class StepRun {
+  readonly #step: Step;
+  readonly #place: { readonly number: number; readonly next: string | null };
+  readonly #reader: SceneReader;
+  readonly #runner: ActionRunner;
+  readonly #ui: LessonUi;
+  readonly #options: LessonOptions;
+  readonly #student: StudentsPart;
+  /** The replies in this step to commands of the program. */
+  #replies: string[] = [];
+  /** Null while the lesson lets no time pass. */
+  #playback: StepPlayback | null = null;
+  /** The actions with which the step was shown. */
+  #firstActions: readonly Action[] = [];
+  /** True once the program has performed the step. */
+  #isPerformed = false;
+  /** True while the program still has to perform it. */
+  #isDue = false;
+  /** The end of the time in which the program must complete the step. Null before it is asked to. */
+  #deadlineMs: number | null = null;
+  #requested: LessonRequest | null = null;
+  #shownCommands = '';
+  /** What kept the step from being complete when it was last looked at. Null before that. */
+  #obstacle: Finding | null = null;
+  #toldObstacle: string | null = null;
+
+  constructor(
+    step: Step,
+    place: { readonly number: number; readonly next: string | null },
+    reader: SceneReader,
+    runner: ActionRunner,
+    ui: LessonUi,
+    options: LessonOptions,
+  ) {
+    this.#step = step;
+    this.#place = place;
+    this.#reader = reader;
+    this.#runner = runner;
+    this.#ui = ui;
+    this.#options = options;
+    this.#student = new StudentsPart(reader.cluster.view());
+  }
+
+  /** Resolves with the request that leaves the step: `go`, `repeat` or `back`. */
+  async untilLeft(): Promise<LessonRequest> {
+    const { isDiscussion, isFrame, play, answer, choices } = this.#step;
+    await this.#announce();
+    const request = isDiscussion ? await this.#untilRequest() : 'go';
+    if (request !== 'go') return request;
+    const deferred = this.#runner.deferredReplies();
+    if (isFrame) this.#begin(true);
+    const scene = isDiscussion ? await this.#read() : await this.#untilComplete();
+    if (scene === null) return this.#requested ?? 'repeat';
+    if (play !== null) await stopTime(this.#reader.cluster);
+    // No write is given up while time is stopped, so its reply comes in a later step.
+    else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
+    const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
+    if (!isSilent) this.#showEvidence(scene);
+    this.#remember(scene);
+    const isOver = isFrame ? this.#requested === 'go' : isSilent || !this.#ui.pausesAfterSteps;
+    return isOver ? 'go' : this.#untilRequest();
+  }
+
+  async #untilRequest(): Promise<LessonRequest> {
+    for (;;) {
+      const request = this.#ui.takeRequest();
+      if (request !== null && request !== 'hint') return request;
+      await abortable(this.#reader.cluster.untilChange(false), this.#options.signal);
+    }
+  }
+
+  #read(): Promise<LessonScene> {
+    const { lateReply } = this.#runner;
+    const late = lateReply === null ? [] : [lateReply];
+    return this.#reader.read([...late, ...this.#student.replies, ...this.#replies]);
+  }
+
+  /** Shows the step once it can be done, since its commands depend on the scene. */
+  async #announce(): Promise<void> {
+    const { title, instructions: words, question, choices, look, isFrame } = this.#step;
+    const scene = await this.#untilPossible();
+    this.#firstActions = this.#actionsIn(scene) ?? [];
+    if (this.#firstActions.some(({ type }) => type === 'command')) this.#runner.lateReply = null;
+    this.#student.follow([], scene.view, false);
+    const commands = this.#commandsIn(scene);
+    this.#shownCommands = String(commands);
+    // What was asked for before the step is shown does not concern it.
+    this.#ui.takeRequest();
+    this.#ui.emit({
+      ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
+      commands,
+      isDiscussion: this.#step.isDiscussion || isFrame,
+      ...(this.#step.preparation.length > 0 ? { isPrepared: true } : {}),
+      isDoneHere: this.#step.leavesNoTrace,
+      isComplete: !this.#step.isDiscussion && this.#isComplete(await this.#read()),
+    });
+  }
+
+  async #untilPossible(): Promise<LessonScene> {
+    const { isAuto, stepTimeoutMs, signal } = this.#options;
+    const { cluster } = this.#reader;
+    const endMs = performance.now() + (isAuto ? stepTimeoutMs : patienceMs);
+    const playback = this.#step.play && new StepPlayback(cluster, 'fast', signal);
+    if (playback) await stopTime(cluster);
+    for (;;) {
+      const scene = await this.#read();
+      const isLate = performance.now() >= endMs || playback?.isExhausted;
+      if (this.#actionsIn(scene) !== null || isLate || this.#isComplete(scene)) return scene;
+      await (playback ? playback.advance() : cluster.untilChange(true));
+    }
+  }
+
+  #commandsIn(scene: LessonScene): string[] {
+    const actions = this.#step.isFrame ? null : this.#actionsIn(scene);
+    const isLeft = (action: Action) =>
+      this.#step.play === null || !this.#student.hasDone(action, scene.view);
+    return (actions ?? []).filter(isLeft).map((action) => shellCommandOf(action, scene.view));
+  }
+
+  #actionsIn(scene: LessonScene) {
+    const isPossible = this.#step.when.every((condition) => condition(scene).holds);
+    if (!isPossible) return null;
+    const [first, repeated] = [this.#step.actions(scene), this.#step.repeated(scene)];
+    if ((this.#isPerformed || this.#playback) && !this.#isDue) return repeated;
+    return first && repeated && [...first, ...repeated];
+  }
+
+  #isComplete(scene: LessonScene): boolean {
+    return this.#step.until.every((condition) => condition(scene).holds);
+  }
+
+  /** Resolves with the scene that completes the step, or with null when the student leaves it. */
+  async #untilComplete(): Promise<LessonScene | null> {
+    for (;;) {
+      const hasActed = await this.#followStudent();
+      const scene = await this.#read();
+      if (this.#isComplete(scene) && this.#mayEnd()) return scene;
+      if (hasActed && this.#isStudentDone()) this.#begin(false);
+      this.#showProgress(scene, hasActed);
+      this.#takeRequest();
+      if (this.#requested === 'back' || this.#requested === 'repeat') return null;
+      if (this.#deadlineMs === null) await this.#reader.cluster.untilChange(false);
+      else await this.#orExplain(() => this.#performIfDue(scene));
+    }
+  }
+
+  /** In stopped time a step waits for the student even if nothing is left to do: the question comes first. */
+  #mayEnd(): boolean {
+    if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
+    return this.#step.play === null || this.#student.hasActed;
+  }
+
+  #isStudentDone(): boolean {
+    const isWaiting = this.#step.play !== null && this.#playback === null;
+    return isWaiting && this.#student.isEnoughFor(this.#firstActions);
+  }
+
+  /** Shows what the student has done, and returns whether that is anything. */
+  async #followStudent(): Promise<boolean> {
+    const { cluster } = this.#reader;
+    const deeds = cluster.takeDeeds();
+    const isControlled = this.#step.play !== null;
+    for (const { command, reply } of deeds) {
+      if (reply === null) {
+        this.#ui.emit({ type: 'did', command, by: 'student' });
+        continue;
+      }
+      this.#ui.emit({ type: 'reply', command, text: reply });
+      if (isControlled) this.#runner.lateReply = reply;
+    }
+    if (isControlled && deeds.length > 0) await settle(cluster);
+    return this.#student.follow(deeds, cluster.view(), isControlled && this.#playback === null);
+  }
+
+  /**
+   * Says what is missing once the student has done something or the wait is long, and shows new commands when the
+   * old ones no longer fit the scene.
+   */
+  #showProgress(scene: LessonScene, hasActed: boolean): void {
+    const { when, until } = this.#step;
+    // Until the program has performed the step, what makes that impossible is worth more.
+    const conditions = this.#isPerformed ? until : [...when, ...until];
+    const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
+    const before = this.#obstacle;
+    this.#obstacle = missing ?? null;
+    const isNews = hasActed || (before !== null && before.text !== missing?.text);
+    // A student who has typed the first of several commands has missed nothing.
+    const isHalfway =
+      this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);
+    if (missing && this.#playback === null && !isHalfway) {
+      if (this.#isWaitLong()) this.#tellObstacle(this.#obstacleText());
+      else if (isNews && !this.#options.isAuto)
+        this.#ui.emit({ type: 'notYet', why: missing.text });
+    }
+    if (this.#deadlineMs !== null) return;
+    const commands = this.#commandsIn(scene);
+    if (String(commands) === this.#shownCommands) return;
+    this.#shownCommands = String(commands);
+    this.#ui.emit({ type: 'commands', commands });
+  }
+
+  #isWaitLong(): boolean {
+    if (this.#deadlineMs === null) return false;
+    return performance.now() >= this.#deadlineMs - this.#options.stepTimeoutMs + patienceMs;
+  }
+
+  #tellObstacle(why: string): void {
+    if (why !== this.#toldObstacle) this.#ui.emit({ type: 'notYet', why });
+    this.#toldObstacle = why;
+  }
+
+  #obstacleText(): string {
+    const { text, wanted } = this.#obstacle ?? { text: 'the step cannot be done' };
+    return wanted === undefined ? text : `${text}; the step waits for "${wanted}"`;
+  }
+
+  #takeRequest(): void {
+    const request = this.#ui.takeRequest();
+    if (request === null) return;
+    this.#requested = request;
+    if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
+    if (request !== 'go') return;
+    // Who asks again gets another attempt; with `--auto` nobody does.
+    if (this.#playback && this.#step.isFrame) this.#playback.hurry();
+    else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
+      this.#begin(true);
+  }
+
+  /** Begins to work towards the end of the step. With `isDue` the program performs its actions first. */
+  #begin(isDue: boolean): void {
+    const { play, isFrame } = this.#step;
+    const { stepTimeoutMs, signal } = this.#options;
+    this.#isDue = isDue;
+    this.#deadlineMs = performance.now() + stepTimeoutMs;
+    if (play === null) return;
+    const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
+    this.#playback = new StepPlayback(this.#reader.cluster, play, signal, onBegin);
+    const { cluster } = this.#reader;
+    if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
+      this.#playback.shorten();
+    // Without pauses nobody watches a picture.
+    if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
+  }
+
+  #hintText(): string {
+    if (this.#step.hint !== '') return this.#step.hint;
+    return 'The commands of this step do it. If they no longer can, begin the step once more.';
+  }
+
+  /**
+   * A student gets another try when the program cannot complete the step, which a student may have
+   * made impossible. With `--auto` the lesson fails.
+   */
+  async #orExplain(perform: () => Promise<void>): Promise<void> {
+    try {
+      await perform();
+    } catch (error) {
+      const { code, message } = toErrorData(error);
+      const isCurable = code === 'LETO_LESSON_FAILED' || code === 'LETO_TIMED_OUT';
+      if (this.#options.isAuto || !isCurable) throw error;
+      if (this.#playback) await stopTime(this.#reader.cluster);
+      this.#ui.emit({ type: 'trouble', message });
+      this.#deadlineMs = null;
+      this.#playback = null;
+    }
+  }
+
+  /** Performs the step if it is due. */
+  async #performIfDue(scene: LessonScene): Promise<void> {
+    this.#checkDeadline(this.#deadlineMs ?? 0);
+    // Somebody may have started time, and the moment that completes the step would pass unseen.
+    if (this.#playback && this.#isDue && this.#step.play !== 'real time')
+      await stopTime(this.#reader.cluster);
+    const all = this.#actionsIn(scene);
+    const actions = all && this.#playback ? this.#student.takeRest(all, scene.view) : all;
+    const isIdle = actions === null || (actions.length === 0 && !this.#isDue);
+    const work = isIdle ? null : this.#runner.perform(actions, this.#playback);
+    const replies = work && (await abortable(work, this.#options.signal));
+    if (replies) {
+      const isRepetition = !this.#isDue;
+      this.#isPerformed ||= this.#isDue;
+      this.#isDue = false;
+      this.#replies.push(...replies);
+      if (isRepetition && this.#playback) await this.#wait();
+    } else if (!this.#hasNewMessages(scene)) await this.#wait();
+  }
+
+  /** A message that arrived while the scene was read may complete the step, so it must be seen before it is released. */
+  #hasNewMessages({ view }: LessonScene): boolean {
+    const seen = view.held.map(heldName);
+    const { held } = this.#reader.cluster.view();
+    return held.some((event) => event.type === 'message' && !seen.includes(heldName(event)));
+  }
+
+  async #wait(): Promise<void> {
+    if (!this.#playback) return this.#reader.cluster.untilChange(true);
+    // A playback has its own limit, in the cluster's time, which a slow or sleeping machine does not use up.
+    if (await this.#playback.advance()) {
+      this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
+    }
+  }
+
+  /** @throws {LetoError} LETO_TIMED_OUT */
+  #checkDeadline(deadlineMs: number): void {
+    const isExhausted = this.#playback?.isExhausted === true;
+    if (performance.now() < deadlineMs && !isExhausted) return;
+    const { lateReply } = this.#runner;
+    const lastFailure =
+      this.#runner.lastFailure ?? (lateReply?.startsWith('(error)') ? lateReply : null);
+    const last = lastFailure === null ? '' : `; last failure: ${lastFailure}`;
+    if (isExhausted) throw new LetoError('LETO_TIMED_OUT', `${this.#obstacleText()}${last}`);
+    const seconds = this.#options.stepTimeoutMs / 1000;
+    const missing = this.#obstacle === null ? '' : `; not yet: ${this.#obstacleText()}`;
+    throw new LetoError('LETO_TIMED_OUT', `timed out after ${seconds} s${last}${missing}`);
+  }
+
+  /** Waits for the deferred replies of earlier steps, which this step has caused. */
+  async #awaitDeferred(deferred: Promise<void>): Promise<void> {
+    const deadlineMs = performance.now() + this.#options.stepTimeoutMs;
+    let isSettled = false;
+    const settled = deferred.then(() => {
+      isSettled = true;
+    });
+    while (!isSettled) {
+      const change = Promise.race([settled, this.#reader.cluster.untilChange(true)]);
+      await abortable(change, this.#options.signal);
+      this.#checkDeadline(deadlineMs);
+    }
+  }
+
+  #showEvidence(scene: LessonScene): void {
+    const { until, show, answer, correct } = this.#step;
+    const texts = [...until, ...show].map((condition) => condition(scene).text);
+    const by: DoneBy = this.#isPerformed ? 'program' : 'student';
+    const text = [...new Set(texts)].join('; ');
+    this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
+  }
+
+  /** Keeps what later steps need. */
+  #remember(scene: LessonScene): void {
+    const names = Object.entries(this.#step.remember).flatMap(([name, noun]) => {
+      const [id] = idsCalled(scene, noun);
+      return id === undefined ? [] : [[name, id] as const];
+    });
+    this.#reader.memory = { ...this.#reader.memory, ...Object.fromEntries(names) };
+    this.#reader.before = scene.view;
+  }
+}

@@ -1,0 +1,74 @@
+/** What the student has done in one step, and whether that is enough to let time run. */
+
+import type { ClusterView } from '../../core/control/index.js';
+import { shellCommandOf } from './actions.js';
+import type { Action } from './lesson.js';
+import type { Deed } from './lesson-environment.js';
+import { typedHere } from './typed-command.js';
+
+const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
+
+export class StudentsPart {
+  /** The replies to the student's commands. */
+  readonly replies: string[] = [];
+  /** Without those that only move time. */
+  readonly #commands = new Set<string>();
+  #entries: number;
+  #count = 0;
+  #hasActed = false;
+
+  constructor(view: ClusterView) {
+    this.#entries = entriesIn(view);
+  }
+
+  get hasActed(): boolean {
+    return this.#hasActed;
+  }
+
+  /**
+   * Returns true when the student has done something since the last call. `isWaiting` is true while the lesson
+   * holds time still: a log that grows then was written to by a client in another terminal.
+   */
+  follow(deeds: readonly Deed[], view: ClusterView, isWaiting: boolean): boolean {
+    const known = this.#commands.size;
+    for (const { command, reply } of deeds) {
+      if (reply !== null) this.replies.push(reply);
+      else if (!timeVerb.test(command)) this.#commands.add(typedHere(command, view));
+    }
+    const written = isWaiting ? entriesIn(view) - this.#entries : 0;
+    this.#entries = entriesIn(view);
+    this.#count += deeds.length > 0 ? this.#commands.size - known : Math.max(0, written);
+    // A reply may belong to a command of an earlier step.
+    this.#hasActed ||= written > 0 || deeds.some(({ reply }) => reply === null);
+    return deeds.length > 0 || written > 0;
+  }
+
+  /**
+   * True when the student has done as many things as these actions, in whichever way. A command that waits for its
+   * reply needs time before the student can do the next thing.
+   */
+  isEnoughFor(actions: readonly Action[]): boolean {
+    const waiting = actions.findIndex((action) => action.type === 'command' && !action.isDeferred);
+    return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
+  }
+
+  /** True when the student has typed the first of these actions, or done exactly what it does. */
+  isOnPath([first]: readonly Action[], view: ClusterView): boolean {
+    return !first || this.hasDone(first, view);
+  }
+
+  hasDone(action: Action, view: ClusterView): boolean {
+    return this.#commands.has(typedHere(shellCommandOf(action, view), view));
+  }
+
+  /** Returns the actions that the student has not done yet, and forgets the others. */
+  takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
+    return actions.filter(
+      (action) => !this.#commands.delete(typedHere(shellCommandOf(action, view), view)),
+    );
+  }
+}
+
+function entriesIn({ nodes }: ClusterView): number {
+  return nodes.reduce((sum, { report }) => sum + (report?.lastLogIndex ?? 0), 0);
+}

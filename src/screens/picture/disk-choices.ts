@@ -1,0 +1,10 @@
+import type { DiskFault } from '../../core/control/index.js';
+
+/** The faults of a disk that the screens offer, with their labels on the page. The verb `disk` takes any delay. */
+export const diskChoices: readonly { readonly label: string; readonly fault: DiskFault }[] = [
+  { label: 'Disk is fine', fault: { type: 'ok' } },
+  { label: 'Disk is slow', fault: { type: 'slow', delayMs: 100 } },
+  { label: 'Disk is full', fault: { type: 'full' } },
+  { label: 'Disk fails', fault: { type: 'failing' } },
+  { label: 'Disk lies about syncs', fault: { type: 'lying' } },
+];

@@ -1,0 +1,134 @@
+/**
+ * Groups repeated events, so that those that matter stay in sight. The terminal UI and the page show the
+ * groups.
+ */
+
+import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/index.js';
+import { newsAmong } from './event-news.js';
+import { pluralize } from './pluralize.js';
+
+/** Repetitions of one event of a node, or the same change of several links or nodes, as one item. */
+export interface EventRun {
+  readonly first: ClusterEvent;
+  readonly last: ClusterEvent;
+  readonly count: number;
+  /** The failures of all candidates of a term that nobody won. Empty for any other event. */
+  readonly failures: readonly ClusterEvent[];
+}
+
+/** A change that several links or nodes undergo alike. */
+interface SharedChange extends Pick<Group, 'isSame'> {
+  readonly subject: string;
+  /** Where the sentence about the first one mentions the others. */
+  readonly othersAt: RegExp;
+}
+
+const sharedChanges = new Map<ClusterEvent['event'], SharedChange>([
+  ['linkChanged', { subject: 'link', othersAt: /$/, isSame: isSameChange }],
+  [
+    'configurationChanged',
+    { subject: 'node', othersAt: /(?=: |$)/, isSame: (one, other) => one.index === other.index },
+  ],
+]);
+
+/** Returns what a list of events shows: the news, or with a filter all events that match it. */
+export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
+  return groupEvents(filter === '' ? newsAmong(events) : events, filter);
+}
+
+/**
+ * Groups the events that match the filter, in order of first occurrence. An event that repeats the
+ * previous one of its node is only counted. Otherwise an isolated node, which starts a PreVote
+ * twice a second, would push everything else off the screen. Links that change alike are one event, and
+ * so are the candidates that split the votes of a term.
+ */
+export function groupEvents(events: readonly ClusterEvent[], filter = ''): EventRun[] {
+  const runs: (EventRun & { readonly failures: ClusterEvent[] })[] = [];
+  const latest = new Map<string, { readonly at: number; readonly event: ClusterEvent }>();
+  const isMatch = textFilter(filter);
+  const wonTerms = new Set(events.map((one) => one.event === 'becameLeader' && one.term));
+  let lastSource = '';
+  for (const event of events) {
+    if (!isMatch(event.text)) continue;
+    const { source, isSame } = groupOf(event, wonTerms);
+    const previous = latest.get(source);
+    const run = previous && runs[previous.at];
+    // Changes with other events in between stay apart: each may have had its own effects.
+    const isApart = sharedChanges.has(event.event) && lastSource !== source;
+    if (run && isSame(event, previous.event) && !isApart) {
+      if (run.failures.length > 0) run.failures.push(event);
+      runs[previous.at] = { ...run, last: event, count: run.count + 1 };
+    } else {
+      latest.set(source, { at: runs.length, event });
+      const failures = source.startsWith('term') ? [event] : [];
+      runs.push({ first: event, last: event, count: 1, failures });
+    }
+    lastSource = source;
+  }
+  return runs;
+}
+
+/** Returns the event in whose place a run stands. A run of commits names the latest entry, so it is that one. */
+export function placeOfRun({ first, last }: EventRun): ClusterEvent {
+  return last.event === 'entryCommitted' ? last : first;
+}
+
+interface RunWords {
+  readonly text: string;
+  /** How often this happened. 1 also when the text speaks for all events of the run. */
+  readonly times: number;
+}
+
+/** Returns what a run says in place of its events. */
+export function runWords({ first, last, count, failures }: EventRun): RunWords {
+  if (count === 1) return { text: first.text, times: 1 };
+  if (failures.length > 0) return { text: splitVoteText(failures), times: 1 };
+  const shared = sharedChanges.get(first.event);
+  if (shared) {
+    const others = `; same for ${pluralize(count - 1, `more ${shared.subject}`)}`;
+    return { text: first.text.replace(shared.othersAt, others), times: 1 };
+  }
+  // Each commit is of another entry, and under load not every one is told.
+  if (first.event === 'entryCommitted') {
+    return { text: last.text.replace(/(?=: |$)/, ', after earlier ones'), times: 1 };
+  }
+  return { text: last.text, times: count };
+}
+
+/** Says how the votes of a term were split between its candidates. */
+function splitVoteText(failures: readonly ClusterEvent[]): string {
+  const shares = failures.map(({ node, reason }) =>
+    reason?.type === 'tooFewVotes' ? `${node} got ${pluralize(reason.granted.length, 'vote')}` : '',
+  );
+  return `term ${failures[0]?.term} ended without a leader: ${shares.join(', ')}`;
+}
+
+interface Group {
+  readonly source: string;
+  /** True when the event is one with an earlier one of the same source. */
+  readonly isSame: (event: ClusterEvent, other: ClusterEvent) => boolean;
+}
+
+function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
+  const shared = sharedChanges.get(event.event);
+  if (shared) return { source: shared.subject, isSame: shared.isSame };
+  if (event.reason?.type === 'tooFewVotes' && !wonTerms.has(event.term)) {
+    return { source: `term ${event.term}`, isSame: () => true };
+  }
+  return { source: event.node ?? '', isSame: isRepeatOf };
+}
+
+/** True when two links have changed alike. */
+function isSameChange(event: ClusterEvent, other: ClusterEvent): boolean {
+  const textOf = (change: ClusterEvent) => describeLink({ ...change, from: '', to: '' });
+  return textOf(event) === textOf(other);
+}
+
+/** Matches texts that contain all words of the filter, in any order and case. */
+function textFilter(filter: string): (text: string) => boolean {
+  const words = filter.toLowerCase().split(/\s+/);
+  return (text) => {
+    const lower = text.toLowerCase();
+    return words.every((word) => lower.includes(word));
+  };
+}

@@ -1,0 +1,40 @@
+/** What the terminal UI, the page and the report have in common: words, layouts and background writes. */
+
+export { BackgroundWriter } from './background-writer.js';
+export { diskChoices } from './disk-choices.js';
+export { commandsIn, EntryCommands } from './entry-commands.js';
+export { isFaultOrLoss } from './event-marks.js';
+export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
+export { type Interval, IntervalBuilder } from './intervals.js';
+export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
+export type { IndexRange } from './log-columns.js';
+export { termDigitsOf } from './log-facts.js';
+export {
+  isFold,
+  isInRange,
+  type LogCell,
+  type LogGrid,
+  type LogMark,
+  type LogRow,
+  logGrid,
+} from './log-grid.js';
+export { type CommandOf, logLabels } from './log-labels.js';
+export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
+export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
+export { pluralize } from './pluralize.js';
+export { asReplayed, controlReplay, type ReplayControls } from './replay.js';
+export {
+  isFailure,
+  type LineReply,
+  lastReplyText,
+  lineReplyOf,
+  replyLines,
+} from './reply-lines.js';
+export { type RoleHistory, roleHistoryOf } from './role-history.js';
+export { roleTimeline } from './role-timeline.js';
+export { withRequestsAfter } from './shown-requests.js';
+export { spaceTimeFigure } from './space-time.js';
+export { isSameStanding, type Standing } from './standing.js';
+export { type Drawing, type Figure, type SvgPart, termColour } from './svg-part.js';
+export { termStyle } from './term-style.js';
+export { timeOfDay } from './time-of-day.js';

@@ -1,0 +1,60 @@
+/** Reads the fragment of an address as `name=value&name=value`, and undoes what mail programs do to links. */
+
+import { badOption } from '../../core/base/index.js';
+
+export const linkLimits = {
+  /** More than `replayWorld` accepts: a tab can stay open for days, and its replay can be watched and abandoned. */
+  replayMsMax: 7 * 24 * 3_600_000,
+  /** Some mail programs cut longer links. */
+  mailedLengthMax: 2000,
+  /** Chromium opens no address of more than 2 MiB. */
+  madeLengthMax: 2_000_000,
+  /** Other browsers open the longer links that earlier releases made. A recipe unpacks to as many bytes. */
+  openedLengthMax: 32_000_000,
+} as const;
+
+/** Each program that passes a link on may percent-encode it once more. */
+const encodingsMax = 3;
+const fieldsMax = 20;
+
+/**
+ * Returns the fields of a fragment. A name alone, as in `#world`, has the value null.
+ * @throws {LetoError} LETO_BAD_OPTION for a link that is too long
+ */
+export function fieldsOfLink(fragment: string): ReadonlyMap<string, string | null> {
+  checkLinkLength(fragment.length, linkLimits.openedLengthMax);
+  let text = fragment.replace(/^#/, '');
+  for (let round = 0; round < encodingsMax; round += 1) text = percentDecoded(text);
+  // A long link is broken into lines, which a reply marks with `>`.
+  const whole = text.replace(/[\s>\u00ad\u200b]/g, '').replace(/&(?:amp;)+/g, '&');
+  const pairs = whole.split(/[&?]/, fieldsMax).map((field) => field.split('=', 2).map(firstWord));
+  return new Map(pairs.flatMap(([name, value = null]) => (name ? [[name, value]] : [])));
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION */
+export function checkLinkLength(length: number, lengthMax: number): void {
+  if (length <= lengthMax) return;
+  throw badOption(`the link has ${length} characters, and the limit is ${lengthMax}`);
+}
+
+export function damagedLinkError(): Error {
+  return badOption(
+    'a part of it is missing or was changed, so copy all of it, or ask for it again',
+  );
+}
+
+function percentDecoded(text: string): string {
+  return text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => {
+    try {
+      return decodeURIComponent(codes);
+    } catch {
+      return codes;
+    }
+  });
+}
+
+/** Drops the punctuation of the sentence in which a link stood. So no link that the page makes ends in any. */
+function firstWord(text: string): string {
+  const end = text.search(/[^\p{L}\p{M}\p{N}._-]/u);
+  return (end < 0 ? text : text.slice(0, end)).replace(/\.{1,9}$/, '');
+}

@@ -1,0 +1,60 @@
+/** What the picture of the logs points out: where they diverge, and what nodes have dropped. */
+
+import {
+  type ClusterView,
+  type NodeReport,
+  type NodeView,
+  termOf,
+} from '../../core/control/index.js';
+import type { IndexRange } from './log-columns.js';
+
+/** Entries that a node has dropped. Its log may hold others at their indexes now. */
+export interface LogDrop extends IndexRange {
+  readonly node: NodeView['id'];
+  /** The terms of the dropped entries, ascending. Empty where an old recording lacks them. */
+  readonly terms: readonly number[];
+}
+
+/** Returns the term of an entry. Null when the log has none there, or the node did not report it. */
+export function reportedTerm(report: NodeReport | null, index: number): number | null {
+  if (!report || index > report.lastLogIndex || index < report.firstLogIndex) return null;
+  return report.logTerms.findLast(({ from }) => from <= index)?.term ?? null;
+}
+
+/** Returns the command of an entry from the view, which has those of nodes that may be faulty. */
+export function reportedCommand({ report, lastCommands }: NodeView, index: number): string | null {
+  return lastCommands?.[lastCommands.length - 1 - ((report?.lastLogIndex ?? 0) - index)] ?? null;
+}
+
+/** Returns the digits of the longest term in any log. A faulty node may hold entries from beyond its own term. */
+export function termDigitsOf(view: ClusterView): number {
+  const terms = view.nodes.flatMap(({ report }) => report?.logTerms.map(({ term }) => term) ?? []);
+  return String(Math.max(termOf(view), ...terms)).length;
+}
+
+/** Returns the first index at which two logs hold different entries. Null when there is none. */
+export function divergenceOf({ nodes }: ClusterView): number | null {
+  // Correct logs can begin to differ only where a term, or what is known of a log, begins.
+  const starts = nodes.flatMap(({ report, lastCommands = [] }) => {
+    if (!report) return [];
+    const known = lastCommands.map((_, back) => report.lastLogIndex - back);
+    return [report.firstLogIndex, ...report.logTerms.map(({ from }) => from), ...known];
+  });
+  const isDiverged = (index: number) =>
+    new Set(nodes.flatMap(({ report }) => reportedTerm(report, index) ?? [])).size > 1 ||
+    new Set(nodes.flatMap((node) => reportedCommand(node, index) ?? [])).size > 1;
+  return [...new Set(starts)].sort((a, b) => a - b).find(isDiverged) ?? null;
+}
+
+/**
+ * Returns what the latest leader has made nodes drop, oldest first. No clock ends that, so that a class can
+ * talk about it for as long as it likes.
+ */
+export function dropsOf({ events }: ClusterView): LogDrop[] {
+  const elected = events.findLastIndex(({ event }) => event === 'becameLeader');
+  return events.slice(elected + 1).flatMap(({ event, node, from, to, reason }) => {
+    if (event !== 'truncated' || !node) return [];
+    const terms = (reason?.type === 'conflict' && reason.droppedTerms) || [];
+    return [{ node, from: Number(from), to: Number(to), terms }];
+  });
+}

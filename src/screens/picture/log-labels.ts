@@ -1,0 +1,97 @@
+/** Shares the room that a grid of logs leaves among the commands of its entries. */
+
+import type { NodeView } from '../../core/control/index.js';
+import { isFold, type LogGrid } from './log-grid.js';
+
+/** Returns the command of an entry, or the change that it makes to the members. Null while it is not known. */
+export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
+
+interface LogLabels {
+  /** For each column, the characters that its cells need beside their terms, with a blank. 0 for none. */
+  readonly chars: readonly number[];
+  /** For each row and column, the text after the term. */
+  readonly texts: readonly (readonly string[])[];
+}
+
+type Form = (command: string) => string;
+
+const longCharsMax = 24;
+const shortCharsMax = 12;
+
+const isMemberChange = (command: string) => /^[+-]\w/.test(command);
+
+/** A cell is about what a command does, and `why` tells how it came. */
+function longForm(command: string): string {
+  return cutTo(command.replace(/^session .*? #\d+: | \(forwarded\)$/g, ''), longCharsMax);
+}
+
+/** A session and its serial number tell a retry from a new request. */
+function numberedForm(command: string): string {
+  const numbered = command.replace(/^session | \(forwarded\)$/g, '');
+  return numbered.length <= longCharsMax ? numbered : longForm(command);
+}
+
+/** `SET x 3` becomes `x=3`, and `+n4 voter` becomes `+n4`. */
+function shortForm(command: string): string {
+  if (isMemberChange(command)) return command.replace(/ (voter|learner)/g, '');
+  return cutTo(longForm(command).replace(/^SET (\S+) /, '$1='), shortCharsMax);
+}
+
+function cutTo(text: string, charsMax: number): string {
+  return text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text;
+}
+
+/** `charsSpare` is the width that is left when each column has room for a term. */
+export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: number): LogLabels {
+  const commands = grid.columns.map((column, at) =>
+    grid.rows.map(({ node, cells }) => {
+      const cell = cells[at];
+      if (isFold(column) || cell?.type !== 'held' || cell.term === null) return '';
+      return commandOf(column.from, cell.term, node);
+    }),
+  );
+  const forms: (Form | undefined)[] = [];
+  const chars = commands.map(() => 0);
+  let spare = charsSpare;
+  const give = (form: Form, columns: readonly number[]): boolean => {
+    const needs = columns.map((at) => charsFor(commands, at, form) - (chars[at] ?? 0));
+    const sum = needs.reduce((a, b) => a + b, 0);
+    if (sum > spare) return false;
+    spare -= sum;
+    for (const at of columns) [forms[at], chars[at]] = [form, charsFor(commands, at, form)];
+    return true;
+  };
+  const newestFirst = commands.map((_, at) => at).reverse();
+  const changes = newestFirst.filter((at) =>
+    commands[at]?.some((one) => isMemberChange(one ?? '')),
+  );
+  const others = newestFirst.filter((at) => !changes.includes(at));
+  for (const form of [shortForm, longForm]) for (const at of changes) give(form, [at]);
+  // Short logs that differ are read as a whole, like a figure: a few wide columns among many would disturb.
+  const newerHalf = others.slice(0, Math.ceil(others.length / 2) + 1);
+  const isFigure =
+    !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
+  if (!isFigure || give(shortForm, newerHalf)) {
+    const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
+    // Room for one command goes to the newest that is known, and is not kept empty for a newer one.
+    const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
+    if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
+      [numberedForm, longForm].some((form) => give(form, others));
+  }
+  const texts = grid.rows.map((_, row) =>
+    commands.map((column, at) => forms[at]?.(column[row] ?? '') ?? ''),
+  );
+  return { chars, texts };
+}
+
+/** A new entry gets the width of the one before it until its command is known, so that the picture is calm. */
+function charsFor(
+  commands: readonly (readonly (string | null)[])[],
+  at: number,
+  form: Form,
+): number {
+  const column = commands[at] ?? [];
+  const length = Math.max(0, ...column.map((command) => form(command ?? '').length));
+  if (length > 0) return length + 1;
+  return column.includes(null) ? charsFor(commands, at - 1, form) : 0;
+}

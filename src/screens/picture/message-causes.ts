@@ -1,0 +1,56 @@
+/** Infers from events the messages that caused them. A view keeps only the latest messages themselves. */
+
+import type { ClusterEvent } from '../../core/control/index.js';
+
+export interface CausingMessage {
+  readonly name: string;
+  readonly from: string;
+  /** The event at which it was sent. Absent when it was sent at some time since. */
+  readonly sentAt?: ClusterEvent | undefined;
+  readonly term: number | undefined;
+  readonly isRefused?: boolean;
+}
+
+/** After these a node may hear of an election for the first time, from a much later message. */
+const reunions: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
+
+export class MessageCauses {
+  /** The latest events at which messages were sent, by type, node and term. */
+  readonly #sendings = new Map<string, ClusterEvent>();
+
+  /** Takes the events in their order, and returns the messages that led to this one. */
+  take(event: ClusterEvent): CausingMessage[] {
+    if (reunions.has(event.event)) {
+      for (const [key, sending] of this.#sendings) {
+        if (sending.event === 'becameLeader') this.#sendings.delete(key);
+      }
+    }
+    const messages = this.#messagesTo(event);
+    this.#sendings.set(`${event.event} ${event.node} ${event.term}`, event);
+    return messages;
+  }
+
+  #messagesTo({ event, node, term, candidate, leader, reason }: ClusterEvent): CausingMessage[] {
+    const sent = (name: string, from: string, at: ClusterEvent['event']): CausingMessage => {
+      return { name, from, term, sentAt: this.#sendings.get(`${at} ${from} ${term}`) };
+    };
+    if (candidate) {
+      const isRefused = event !== 'votedFor';
+      const isPreVote = event === 'preVoteRefused';
+      const message = isPreVote
+        ? { ...sent('PreVote', candidate, 'becamePreCandidate'), term: undefined }
+        : sent('RequestVote', candidate, 'becameCandidate');
+      return [{ ...message, isRefused }];
+    }
+    if (reason?.type === 'majority') {
+      const voters = reason.granted.filter((voter) => voter !== node);
+      return voters.map((voter) => sent('vote', voter, 'votedFor'));
+    }
+    if (event === 'steppedDown' && reason?.type === 'higherTerm') {
+      return [{ name: `term ${reason.term}`, from: reason.from, term: reason.term }];
+    }
+    if (!leader) return [];
+    const name = event === 'snapshotInstalled' ? 'InstallSnapshot' : 'AppendEntries';
+    return [sent(name, leader, 'becameLeader')];
+  }
+}

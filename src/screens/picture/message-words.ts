@@ -1,0 +1,79 @@
+/** What a message is called, and its fields under their names in the Raft paper. */
+
+import type { MessageNote } from '../../core/control/index.js';
+
+/** Each kind has its own shape. */
+export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
+
+interface MessageWords {
+  readonly kind: MessageKind;
+  readonly label: string;
+  /** For a crowded stage. May be empty. */
+  readonly short: string;
+}
+
+/** Older recordings have no fields, only `details`. */
+export function messageWords({ type, details, fields }: MessageNote): MessageWords {
+  if (type === 'AppendEntries' && details.startsWith('heartbeat'))
+    return { kind: 'heartbeat', label: 'heartbeat', short: '' };
+  const isYes = fields?.voteGranted ?? fields?.success ?? /^(granted|match)/.test(details);
+  const answer = isYes ? 'yes' : 'no';
+  const indexes = indexesText(fields);
+  const reply = isYes ? 'ok' : 'reject';
+  const known = new Map<MessageNote['type'], MessageWords>([
+    ['AppendEntries', { kind: 'entries', label: `${type} ${indexes}`.trim(), short: indexes }],
+    ['AppendEntriesReply', { kind: answer, label: reply, short: reply }],
+    ['RequestVote', { kind: 'vote', label: type, short: 'vote?' }],
+    ['PreVote', { kind: 'vote', label: type, short: 'pre?' }],
+    ['RequestVoteReply', { kind: answer, label: `vote ${answer}`, short: answer }],
+    ['PreVoteReply', { kind: answer, label: `pre-vote ${answer}`, short: answer }],
+    ['InstallSnapshot', { kind: 'entries', label: type, short: 'snapshot' }],
+  ]);
+  return known.get(type) ?? { kind: 'other', label: messageTitle(type), short: '' };
+}
+
+export function messageTitle(type: MessageNote['type']): string {
+  return type.replace(/Reply$/, ' reply');
+}
+
+function indexesText({ prevLogIndex = 0, entryCount = 0 }: MessageNote['fields'] = {}): string {
+  if (entryCount === 0) return '';
+  return `#${prevLogIndex + 1}${entryCount === 1 ? '' : `–${prevLogIndex + entryCount}`}`;
+}
+
+/** Returns the names and values of a message's fields, in the order of the paper. */
+export function fieldRows({
+  type,
+  from,
+  term,
+  fields = {},
+}: MessageNote): (readonly [string, string])[] {
+  const { entryCount, entryTerms: _, leaderCommit, ...others } = fields;
+  const rows = {
+    term,
+    leaderId: type === 'AppendEntries' || type === 'InstallSnapshot' ? from : undefined,
+    candidateId: type === 'RequestVote' || type === 'PreVote' ? from : undefined,
+    ...others,
+    entries: entryCount === undefined ? undefined : entriesText(fields),
+    leaderCommit,
+  };
+  return Object.entries(rows).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)] as const],
+  );
+}
+
+function entriesText({
+  prevLogIndex = 0,
+  entryCount = 0,
+  entryTerms = [],
+}: MessageNote['fields'] = {}): string {
+  if (entryCount === 0) return 'none (a heartbeat)';
+  const starts = [...entryTerms.keys()].filter((at) => entryTerms[at] !== entryTerms[at - 1]);
+  const runs = starts.map((start, nth) => {
+    const end = starts[nth + 1] ?? entryTerms.length;
+    const run = { prevLogIndex: prevLogIndex + start, entryCount: end - start };
+    return `${indexesText(run)} (term ${entryTerms[start]})`;
+  });
+  const more = entryCount - entryTerms.length;
+  return [...runs, ...(more > 0 ? [`${more} more`] : [])].join(', ');
+}

@@ -1,0 +1,35 @@
+/** The role or state of a node for people: its name, as in `status` and in JSON, and a sign. */
+
+import {
+  inEngineWords,
+  type NodeReport,
+  type NodeState,
+  type NodeView,
+  type Supporting,
+} from '../../core/control/index.js';
+
+/** The role of a running node, or the state of any other. */
+export type NodePhase = NodeReport['role'] | Exclude<NodeState, 'running'>;
+
+/** The signs make a phase recognisable at a glance, without colour. */
+export const phaseGlyphs: Readonly<Record<NodePhase, string>> = {
+  leader: '★',
+  follower: '●',
+  candidate: '▲',
+  preCandidate: '△',
+  learner: '○',
+  starting: '…',
+  paused: '‖',
+  dead: '✗',
+  unreachable: '?',
+};
+
+/** A node that runs but has not reported yet counts as starting. */
+export function phaseOf({ state, report }: Pick<NodeView, 'state' | 'report'>): NodePhase {
+  return state === 'running' ? (report?.role ?? 'starting') : state;
+}
+
+/** Returns the sign and the name, as in `★ leader`. */
+export function phaseText(phase: NodePhase, view: Supporting = {}): string {
+  return `${phaseGlyphs[phase]} ${inEngineWords(view, phase)}`;
+}

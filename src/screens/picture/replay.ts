@@ -1,0 +1,37 @@
+/** What both screens do with a recording that is played. */
+
+import type { ClusterView, KeyAction } from '../../core/control/index.js';
+
+export interface ReplayControls {
+  playOrPause(): void;
+  faster(): void;
+  slower(): void;
+  moveBy(ms: number): void;
+  toStart(): void;
+  toEnd(): void;
+  toNextEvent(): void;
+}
+
+const second = 1000;
+
+const moves: Readonly<Record<KeyAction<'replay'>, (player: ReplayControls) => void>> = {
+  playOrPause: (player) => player.playOrPause(),
+  nextEvent: (player) => player.toNextEvent(),
+  backSecond: (player) => player.moveBy(-second),
+  forwardSecond: (player) => player.moveBy(second),
+  backTenSeconds: (player) => player.moveBy(-10 * second),
+  forwardTenSeconds: (player) => player.moveBy(10 * second),
+  playSlower: (player) => player.slower(),
+  playFaster: (player) => player.faster(),
+  toStart: (player) => player.toStart(),
+  toEnd: (player) => player.toEnd(),
+};
+
+export function controlReplay(player: ReplayControls, action: KeyAction<'replay'>): void {
+  moves[action](player);
+}
+
+/** Hides the clock of the recording in a view that is replayed, which would look like one that runs. */
+export function asReplayed(view: ClusterView): ClusterView {
+  return { ...view, faults: { ...view.faults, recording: null } };
+}

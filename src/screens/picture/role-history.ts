@@ -1,0 +1,96 @@
+/** What lasted how long in a run. A report reads it from a recording, and the page from the events of a view. */
+
+import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
+import { isFaultyChange } from './event-marks.js';
+import { type Interval, IntervalBuilder } from './intervals.js';
+import { phaseOf } from './node-phase.js';
+import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.js';
+
+export interface RoleHistory {
+  /** What each node was, ordered by id. Covers only the time in which the cluster had the node. */
+  readonly lanes: readonly {
+    readonly node: string;
+    readonly intervals: readonly Interval<Standing>[];
+  }[];
+  /** The highest term of any node. It is 0 before the first term. */
+  readonly terms: readonly Interval<number>[];
+  /** The number of faulty links, counting each direction. */
+  readonly faultyLinks: readonly Interval<number>[];
+  /** The highest commitIndex of any node. */
+  readonly commits: readonly Interval<number>[];
+  readonly events: readonly { readonly t: number; readonly event: ClusterEvent }[];
+}
+
+/** Returns the history from the oldest event that the view keeps until `untilMs`. Its times are dates. */
+export function roleHistoryOf(view: ClusterView, untilMs: number): RoleHistory {
+  const events = inTime(view.events);
+  // While time is stopped, the latest change has not lasted yet. It must be seen all the same.
+  const toMs = Math.max(untilMs, (events.at(-1)?.t ?? 0) + 1);
+  const faultyLinks = new IntervalBuilder<number>();
+  const commits = new IntervalBuilder<number>();
+  const links = new Set<string>();
+  for (const { t, event } of events) {
+    changeLinks(links, event);
+    faultyLinks.record(t, links.size);
+    if (event.event === 'entryCommitted') {
+      commits.record(t, Math.max(commits.latest ?? 0, event.index ?? 0));
+    }
+  }
+  return {
+    ...standingsIn(view, events, toMs),
+    faultyLinks: faultyLinks.finishAt(toMs),
+    commits: commits.finishAt(toMs),
+    events,
+  };
+}
+
+function standingsIn(
+  view: ClusterView,
+  events: RoleHistory['events'],
+  toMs: number,
+): Pick<RoleHistory, 'lanes' | 'terms'> {
+  const ids = view.nodes.map(({ id }) => id);
+  const lanes = new Map(
+    nodesNamedIn(ids, view.events).map((id) => [id, new IntervalBuilder(isSameStanding)]),
+  );
+  const terms = new IntervalBuilder<number>();
+  const standings = new Standings();
+  for (const { t, event } of events) {
+    standings.take(event);
+    const node = event.node ?? '';
+    const standing = standings.of(node);
+    if (standing) lanes.get(node)?.record(t, standing);
+    else lanes.get(node)?.end(t);
+    terms.record(t, Math.max(terms.latest ?? 0, standing?.term ?? 0));
+  }
+  // A node of which no event tells has not changed for as long as there are events.
+  for (const node of view.nodes.filter(({ id }) => !standings.of(id))) {
+    const standing = { phase: phaseOf(node), term: node.report?.term ?? 0 };
+    if (node.report) lanes.get(node.id)?.record(events[0]?.t ?? toMs, standing);
+  }
+  return {
+    lanes: [...lanes].map(([node, lane]) => ({ node, intervals: lane.finishAt(toMs) })),
+    terms: terms.finishAt(toMs),
+  };
+}
+
+/** Threads date their own events, so a later one can have a slightly earlier date. */
+function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
+  let t = 0;
+  return events.map((event) => {
+    t = Math.max(t, Date.parse(event.at));
+    return { t, event };
+  });
+}
+
+function changeLinks(faulty: Set<string>, change: ClusterEvent): void {
+  const { event, node, from, to, oneWay } = change;
+  if (event === 'removed') {
+    for (const link of faulty) if (link.split(' ').includes(node ?? '')) faulty.delete(link);
+  }
+  if (event !== 'linkChanged') return;
+  for (const link of oneWay ? [`${from} ${to}`] : [`${from} ${to}`, `${to} ${from}`]) {
+    if (isFaultyChange(change)) faulty.add(link);
+    else faulty.delete(link);
+  }
+}

@@ -1,0 +1,28 @@
+/** The part of the report about dropped entries. Their stories are told by src/core/control. */
+
+import type { Biography, EntryBiography } from '../../core/control/index.js';
+import { joined, type Markup, markup } from './html.js';
+import { preciseText } from './times.js';
+
+/** The maximum number of indexes whose stories are shown: the first ones. */
+const toldMax = 100;
+
+/** Returns nothing for a run in which no entry was dropped. `startedAt` is an ISO time. */
+export function biographiesHtml(dropped: readonly Biography[], startedAt: string): Markup {
+  if (dropped.length === 0) return markup``;
+  const stories = dropped.slice(0, toldMax).flatMap(({ entries }) => entries);
+  const more = dropped.length - toldMax;
+  const rest = more > 0 ? markup`<p class="quiet">${more} more are not shown.</p>` : '';
+  return markup`<h2>Dropped entries</h2>\n${joined(stories.map((entry) => storyHtml(entry, startedAt)))}${rest}`;
+}
+
+function storyHtml({ title, fate, steps, because }: EntryBiography, startedAt: string): Markup {
+  const rows = steps.map(({ at, text }) => {
+    const time =
+      at === null ? '' : preciseText(Math.max(0, Date.parse(at) - Date.parse(startedAt)));
+    return markup`<tr><td>${time}</td><td>${text}</td></tr>`;
+  });
+  return markup`<details${fate === 'committed' ? '' : ' open'}><summary>${title}</summary>
+<table><tbody>${joined(rows)}</tbody></table>
+<p>${because}</p></details>`;
+}

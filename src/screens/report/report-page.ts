@@ -1,0 +1,126 @@
+/**
+ * Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures.
+ */
+
+import { clockText } from '../../core/control/index.js';
+import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
+import { figureHtml } from './drawing-svg.js';
+import { joined, Markup, markup } from './html.js';
+import { biographiesHtml } from './report-biographies.js';
+import { reportStyle } from './report-style.js';
+import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
+import type { RunSummary } from './summary.js';
+import { preciseText } from './times.js';
+
+/** The maximum number of listed events: half from each end of the run. */
+export const eventsListedMax = 2000;
+/** The maximum number of events in the space-time diagram: the latest ones. */
+const columnsMax = 1000;
+/** The width of the report's text, in pixels. */
+const timelineWidth = 1080;
+
+/** Returns the HTML page. It is self-contained: it loads nothing and runs no script. */
+export function reportPage(summary: RunSummary): string {
+  const name = summary.cluster;
+  return markup`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${name}: a run of ${clockText(summary.durationMs)}</title>
+<style>${new Markup(termStyle + reportStyle)}</style>
+</head>
+<body>
+<main>
+<h1>Cluster ${name}</h1>
+<p class="quiet">A run recorded by leto-cluster, starting at ${summary.startedAt}. Times are relative to that start.</p>
+${missedNote(summary)}
+${statisticsList(runStatisticsOf(summary))}
+<h2>Timeline</h2>
+${timelineHtml(summary)}
+<h2>Space and time</h2>
+<p class="quiet">Each line is a node and each mark an event, in their order. Arrows are the messages that caused them.</p>
+${spaceTimeHtml(summary)}
+${biographiesHtml(summary.dropped, summary.startedAt)}
+<h2>Events</h2>
+${eventsTable(summary)}
+</main>
+</body>
+</html>
+`.source;
+}
+
+function timelineHtml(summary: RunSummary): Markup {
+  const axis = { fromMs: 0, toMs: summary.durationMs, width: timelineWidth, timeText: preciseText };
+  return figureHtml(roleTimeline(summary, axis));
+}
+
+function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
+  const ids = lanes.map(({ node }) => node);
+  const all = events.map(({ event }) => event);
+  // A recording of a running cluster begins with what had happened before.
+  const timeText = (at: string) => {
+    const ms = Date.parse(at) - Date.parse(startedAt);
+    return ms < 0 ? 'earlier' : preciseText(ms);
+  };
+  return figureHtml(spaceTimeFigure(ids, all, { columnsMax, timeText }));
+}
+
+function missedNote({ missed: { messages, changes } }: RunSummary): Markup {
+  if (changes === 0) {
+    return messages === 0
+      ? markup``
+      : markup`<p class="quiet">Some messages are missing because the disk was too slow.</p>`;
+  }
+  return markup`<p class="alert">${changes} changes are missing because the disk was too slow.</p>`;
+}
+
+function statisticsList(statistics: RunStatistics): Markup {
+  const { terms, leaders, firstLeaderMs } = statistics;
+  const names = leaders.map(({ node, ms }) => markup`${node} <small>${preciseText(ms)}</small>`);
+  const first = firstLeaderMs === null ? '' : `, first leader after ${preciseText(firstLeaderMs)}`;
+  const rows: readonly (readonly [string, Markup | string])[] = [
+    ['Duration', preciseText(statistics.durationMs)],
+    ['Terms', markup`${terms.length} <small>${termsText(terms)}</small>`],
+    ['Leaders, and time as leader', names.length > 0 ? joined(names, ', ') : 'none'],
+    [
+      'Elections won',
+      markup`${statistics.electionsWon} <small>of ${statistics.campaigns} campaigns</small>`,
+    ],
+    [
+      'Longest time without a leader',
+      markup`${preciseText(statistics.leaderlessMsMax)} <small>${preciseText(statistics.leaderlessMs)} in total${first}</small>`,
+    ],
+    ['Entries committed', String(statistics.commits)],
+  ];
+  const items = rows.map(([term, value]) => markup`<div><dt>${term}</dt><dd>${value}</dd></div>`);
+  return markup`<dl>${joined(items)}</dl>`;
+}
+
+function termsText(terms: readonly number[]): string {
+  const [first] = terms;
+  if (first === undefined) return '';
+  return terms.length === 1 ? `term ${first}` : `${first} to ${terms.at(-1)}`;
+}
+
+function eventsTable({ events }: RunSummary): Markup {
+  const hidden = events.length - eventsListedMax;
+  const half = eventsListedMax / 2;
+  const rows = events.map(({ t, event }) => eventRow(t, event.node ?? '', event.text));
+  const shown =
+    hidden <= 0
+      ? rows
+      : [
+          ...rows.slice(0, half),
+          markup`<tr><td></td><td></td><td class="quiet">${hidden} more events are not shown</td></tr>`,
+          ...rows.slice(-half),
+        ];
+  return markup`<table><thead><tr><th>Time</th><th>Node</th><th>Event</th></tr></thead><tbody>
+${joined(shown)}
+</tbody></table>`;
+}
+
+function eventRow(t: number, node: string, text: string): Markup {
+  return markup`<tr><td>${preciseText(t)}</td><td>${node}</td><td>${text}</td></tr>`;
+}

@@ -1,0 +1,114 @@
+/**
+ * The root component: follows the view and the UI state, passes keys to Controls and draws the
+ * panels where arrange.ts places them.
+ */
+
+import { Box } from 'ink';
+import { type ReactNode, useEffect } from 'react';
+import type { ClusterView } from '../../core/control/index.js';
+import { actionOf } from '../../core/control/index.js';
+import type { ExternalStore } from './external-store.js';
+import type { Controls } from './input/controls.js';
+import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
+import { isTooSmall, rowsFor, rowsForGuide, type Size } from './layout/layout.js';
+import { type Guide, guideLines, noGuide } from './panels/guide.js';
+import { logLayoutOf } from './panels/log-panel.js';
+import { TooSmall } from './panels/too-small.js';
+import type { Scene } from './scene.js';
+import { isMouse, type TerminalInput } from './terminal/input-parser.js';
+import type { Paint } from './terminal/paint.js';
+import { Lines, PaintContext } from './text/lines.js';
+import type { Playback, TuiOptions } from './tui-options.js';
+import { useExternalStore } from './use-external-store.js';
+
+/** Where the input of the user comes from. */
+interface InputSource {
+  /** Returns a function that unsubscribes the listener. */
+  subscribe(listener: (input: TerminalInput) => void): () => void;
+}
+
+interface AppProps {
+  readonly view: ExternalStore<ClusterView>;
+  readonly size: ExternalStore<Size>;
+  readonly controls: Controls;
+  readonly input: InputSource;
+  readonly paint: Paint;
+  readonly version: string;
+  readonly now: () => Pick<Scene, 'nowMs'>;
+  readonly playback?: Playback | undefined;
+  readonly guide?: Guide | undefined;
+  readonly currentStep?: TuiOptions['currentStep'] | undefined;
+}
+
+export function App(props: AppProps): ReactNode {
+  const { view, size, controls, input, paint, version, now } = props;
+  const ui = useExternalStore(controls);
+  const playback = props.playback?.statusText();
+  const guideText = useExternalStore(props.guide ?? noGuide);
+  const step = props.currentStep?.();
+  useEffect(() => step && controls.beginStep(), [controls, step]);
+  const scene: Scene = {
+    view: useExternalStore(view),
+    ui,
+    version,
+    ...now(),
+    playback,
+    isGuided: props.guide !== undefined,
+    look: step?.look ?? null,
+    hiddenOrder: guideText?.hiddenOrder,
+  };
+  const { columns, rows } = useExternalStore(size);
+  const isScreenTooSmall = isTooSmall({ columns, rows });
+  const guide = isScreenTooSmall || ui.isHelpOpen ? [] : guideLines(guideText, { columns, rows });
+  const guideRows = props.guide && !ui.isHelpOpen ? rowsForGuide(guide.length, rows) : 0;
+  const bands = isScreenTooSmall ? [] : arrange(scene, { columns, rows: rows - guideRows });
+  const isInspecting = isPanelShown(bands, 'inspector');
+  useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
+  const isMarkShown = ui.isHelpOpen || showsSelection(bands);
+  useEffect(() => controls.showMark(isMarkShown), [controls, isMarkShown]);
+  useEffect(() =>
+    controls.readLog(isPanelShown(bands, 'log') ? logLayoutOf(scene, columns).grid : null),
+  );
+  useEffect(() =>
+    input.subscribe((given) => {
+      if (given.type === 'paste') controls.paste(given.text);
+      if (isMouse(given)) controls.point(given, scene, bands);
+      if (given.type === 'burst' && !isScreenTooSmall) controls.pressTogether(given.keys);
+      if (given.type !== 'keys') return;
+      const isAccepted = (key: string) => !isScreenTooSmall || ui.prompt || worksWhenSmall(key);
+      controls.press(given.keys.filter(isAccepted));
+    }),
+  );
+  return (
+    <PaintContext value={paint}>
+      <Box flexDirection="column" width={columns} height={rowsFor({ columns, rows })}>
+        {isScreenTooSmall ? (
+          <TooSmall scene={scene} columns={columns} rows={rows} />
+        ) : (
+          bands.map((band, at) => <Stacks key={String(at)} band={band} scene={scene} />)
+        )}
+        {guide.length > 0 && <Lines lines={guide} columns={columns} rows={guide.length} />}
+      </Box>
+    </PaintContext>
+  );
+}
+
+/** True for the keys that work on a screen that is too small to show what the others do. */
+function worksWhenSmall(key: string): boolean {
+  const action = actionOf(key, 'cluster', 'terminal');
+  return action === 'quit' || action === 'suspend';
+}
+
+function Stacks({ band, scene }: { readonly band: Band; readonly scene: Scene }): ReactNode {
+  return (
+    <Box columnGap={gapColumns}>
+      {band.map(({ columns, panels }) => (
+        <Box key={panels[0]?.panel.name ?? ''} flexDirection="column" width={columns}>
+          {panels.map(({ panel: { name, Show }, rows }) => (
+            <Show key={name} scene={scene} columns={columns} rows={rows} />
+          ))}
+        </Box>
+      ))}
+    </Box>
+  );
+}

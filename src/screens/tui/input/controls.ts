@@ -1,0 +1,253 @@
+/**
+ * Holds the UI state and carries out the decision for each key: dispatches intents, sends commands,
+ * starts background writes. decide.ts, which is pure, makes the decision.
+ */
+
+import { isDeepStrictEqual } from 'node:util';
+import { toErrorData } from '../../../core/base/index.js';
+import {
+  type ClientLine,
+  commandLineOf,
+  type Intent,
+  isSupported,
+  readClientLine,
+  verbLineOf,
+} from '../../../core/control/index.js';
+import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
+import type { ExternalStore } from '../external-store.js';
+import type { Band } from '../layout/arrange.js';
+import { followGuide } from '../layout/focus.js';
+import {
+  type ClientExchange,
+  exchangesKeptMax,
+  initialUi,
+  type Scene,
+  type StatusNote,
+  selectedNode,
+  type UiState,
+} from '../scene.js';
+import type { MouseInput } from '../terminal/input-parser.js';
+import type { TuiOptions } from '../tui-options.js';
+import { actsOnSelected, decide } from './decide.js';
+import { decideMouse } from './decide-mouse.js';
+import { decidePaste } from './decide-prompt.js';
+import { Inspector } from './inspector.js';
+import { LogReader } from './log-reader.js';
+import { decideInPlayback } from './playback.js';
+import { StoryTeller } from './story-teller.js';
+import { typedKeysOf } from './typed-keys.js';
+import { refuse, type UiDecision } from './ui-decision.js';
+import { asWatcher, decideAsWatcher } from './watcher.js';
+
+type ControlledCluster = Pick<
+  TuiOptions,
+  | 'source'
+  | 'dispatch'
+  | 'ask'
+  | 'sendCommand'
+  | 'quitMode'
+  | 'playback'
+  | 'guide'
+  | 'isWatcher'
+  | 'greeting'
+>;
+
+interface Terminal {
+  readonly redraw: () => void;
+  readonly suspend: () => void;
+  readonly quit: () => void;
+}
+
+export class Controls implements ExternalStore<UiState> {
+  readonly #cluster: ControlledCluster;
+  readonly #terminal: Terminal;
+  readonly #listeners = new Set<() => void>();
+  readonly #backgroundWriter: BackgroundWriter;
+  readonly #inspector: Inspector;
+  readonly #storyTeller: StoryTeller;
+  readonly #logReader: LogReader;
+  #ui: UiState;
+  #isMarkShown = true;
+
+  constructor(cluster: ControlledCluster, terminal: Terminal) {
+    this.#cluster = cluster;
+    const { quitMode, greeting } = cluster;
+    const note = greeting === undefined ? null : { text: greeting, isFailure: false };
+    this.#ui = { ...initialUi, quitMode, note };
+    this.#terminal = terminal;
+    this.#backgroundWriter = new BackgroundWriter({
+      view: () => this.#view(),
+      send: (node, words) =>
+        cluster.sendCommand(readClientLine(words.join(' '), node, this.#view())),
+      onWritten: (outcome) => this.#countBackgroundWrite(outcome),
+    });
+    this.#storyTeller = new StoryTeller(cluster.ask, (biography) => {
+      const { story } = this.#ui;
+      if (story) this.#show({ ...this.#ui, story: { ...story, biography } });
+    });
+    this.#logReader = new LogReader(cluster.ask, (commands) =>
+      this.#show({ ...this.#ui, commands }),
+    );
+    this.#inspector = new Inspector(cluster.ask, (inspection) => {
+      // Most polls bring nothing new, and a frame for each would double the CPU time at rest.
+      if (isDeepStrictEqual(inspection, this.#ui.inspection)) return;
+      this.#show({ ...this.#ui, inspection });
+    });
+  }
+
+  current(): UiState {
+    return this.#ui;
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  press(keys: readonly string[]): void {
+    for (const key of keys) {
+      if (!this.#isForGuide(key)) this.#perform(this.#decide(key));
+    }
+  }
+
+  /**
+   * Hands a key to the guide, unless a prompt or the help takes all keys. In the log Enter belongs to
+   * the chosen entry.
+   */
+  #isForGuide(key: string): boolean {
+    const { prompt, isHelpOpen, focus } = this.#ui;
+    if (key === 'Enter' && focus === 'log') return false;
+    return prompt === null && !isHelpOpen && this.#cluster.guide?.press(key) === true;
+  }
+
+  /** Handles the mouse on the screen that shows `scene`. */
+  point(mouse: MouseInput, scene: Scene, bands: readonly Band[]): void {
+    this.#perform(decideMouse(mouse, { ...scene, ui: this.#ui }, bands));
+  }
+
+  paste(text: string): void {
+    const { isWatcher, playback } = this.#cluster;
+    const decision = decidePaste(text, this.#ui);
+    this.#perform(isWatcher || playback ? asWatcher(decision, this.#ui) : decision);
+  }
+
+  /** Handles keys that arrived together, and may have been pasted. */
+  pressTogether(keys: readonly string[]): void {
+    const isGuided = this.#cluster.guide !== undefined;
+    const typed = typedKeysOf(keys, { view: this.#view(), ui: this.#ui, isGuided });
+    if (typed.length === 0) this.paste('');
+    else this.press(typed);
+  }
+
+  /** Call with false while no panel marks the selected node. The keys that act on it are then refused. */
+  showMark(isShown: boolean): void {
+    this.#isMarkShown = isShown;
+  }
+
+  /** Starts or stops polling the selected node; call with true while the inspector is visible. */
+  inspect(isShown: boolean): void {
+    this.#inspector.watch(isShown ? () => this.#inspectionTarget() : null);
+  }
+
+  /** Asks for the commands of the entries that the log shows; call with null while it is hidden. */
+  readLog(grid: LogGrid | null): void {
+    if (!this.#cluster.playback) this.#logReader.follow(this.#view(), grid);
+  }
+
+  /** Call when a guide begins a step. */
+  beginStep(): void {
+    this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
+  }
+
+  /** Stops the polling and the background writes. */
+  stop(): void {
+    this.#backgroundWriter.setRunning(false);
+    this.#inspector.watch(null);
+    this.#storyTeller.tell(null);
+    this.#logReader.stop();
+  }
+
+  #decide(key: string): UiDecision {
+    const { playback } = this.#cluster;
+    if (playback) return decideInPlayback(key, this.#ui, this.#view(), playback);
+    if (!this.#isMarkShown && actsOnSelected(key, this.#ui)) {
+      return refuse(this.#ui, 'the selected node is out of view; press Esc to see it first');
+    }
+    const decideOn = this.#cluster.isWatcher ? decideAsWatcher : decide;
+    return decideOn(key, this.#ui, this.#view());
+  }
+
+  #perform(decision: UiDecision): void {
+    if ('ui' in decision) this.#show(decision.ui);
+    if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
+    else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
+    else if (decision.type !== 'update') this.#terminal[decision.type]();
+    this.#backgroundWriter.setRunning(this.#ui.backgroundWrites.isOn);
+    this.#storyTeller.tell(this.#ui.story && this.#ui.entry);
+  }
+
+  async #dispatch(intent: Intent): Promise<void> {
+    const view = this.#view();
+    const command = isSupported(view, 'shell')
+      ? commandLineOf(intent, view.cluster)
+      : verbLineOf(intent);
+    this.#setNote({ text: `running: ${command}`, isFailure: false });
+    try {
+      await this.#cluster.dispatch(intent);
+      this.#setNote({ text: `you did: ${command}`, isFailure: false });
+    } catch (error) {
+      this.#setNote({ text: `failed: ${command}: ${toErrorData(error).message}`, isFailure: true });
+    }
+  }
+
+  async #sendCommand(line: ClientLine): Promise<void> {
+    const exchange: ClientExchange = { command: line.text, reply: [], isFailure: false };
+    const { transcript } = this.#ui;
+    this.#show({ ...this.#ui, transcript: [...transcript.slice(1 - exchangesKeptMax), exchange] });
+    const { lines: reply, isFailure } = await this.#replyTo(line);
+    const answered = this.#ui.transcript.map((one) =>
+      one === exchange ? { ...one, reply, isFailure } : one,
+    );
+    this.#show({ ...this.#ui, transcript: answered });
+    // Beside a guide there is no room for the transcript, and its line for the client knows only reads and writes.
+    if (this.#cluster.guide)
+      this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
+  }
+
+  async #replyTo(line: ClientLine) {
+    try {
+      return await this.#cluster.sendCommand(line);
+    } catch (error) {
+      return { lines: [toErrorData(error).message], isFailure: true };
+    }
+  }
+
+  #countBackgroundWrite(change: 'acknowledged' | 'failed'): void {
+    const { backgroundWrites } = this.#ui;
+    this.#show({
+      ...this.#ui,
+      backgroundWrites: { ...backgroundWrites, [change]: backgroundWrites[change] + 1 },
+    });
+  }
+
+  #inspectionTarget() {
+    const node = selectedNode(this.#view(), this.#ui);
+    return node && { node: node.id, prefix: this.#ui.prefix };
+  }
+
+  #setNote(note: StatusNote): void {
+    this.#show({ ...this.#ui, note });
+  }
+
+  #show(ui: UiState): void {
+    if (ui === this.#ui) return;
+    const isOtherNode = ui.selected !== this.#ui.selected || ui.prefix !== this.#ui.prefix;
+    this.#ui = ui;
+    if (isOtherNode) void this.#inspector.refresh();
+    for (const listener of this.#listeners) listener();
+  }
+
+  #view() {
+    return this.#cluster.source.view();
+  }
+}

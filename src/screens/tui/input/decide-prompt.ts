@@ -1,0 +1,195 @@
+/**
+ * Decides how the UI responds to a key while a prompt is open: a choice, a confirmation or a typed
+ * text. status-line.tsx draws the prompt.
+ */
+
+import {
+  type ClusterView,
+  type Intent,
+  isCutFrom,
+  isLinkCut,
+  nodeId,
+} from '../../../core/control/index.js';
+import { diskChoices } from '../../picture/index.js';
+import type { ChoicePrompt, TextPrompt, UiState } from '../scene.js';
+import { isChar } from '../terminal/keys.js';
+import { complete } from './complete.js';
+import { decideCommand } from './decide-command.js';
+import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+
+/** Returns the decision for a key while `ui.prompt` is open. */
+export function decidePrompt(key: string, ui: UiState, view: ClusterView): UiDecision {
+  const { prompt } = ui;
+  if (key === 'Ctrl-C') return { type: 'quit' };
+  if (key === 'Ctrl-L') return { type: 'redraw' };
+  if (key === 'Ctrl-Z') return { type: 'suspend' };
+  switch (prompt?.type) {
+    case 'remove': {
+      const closed = { ...ui, prompt: null };
+      if (key !== 'y') return updateUi(closed, {});
+      return dispatchIntent(closed, { type: 'remove', target: prompt.node });
+    }
+    case 'quit':
+      return key === 'y' ? { type: 'quit' } : updateUi(ui, { prompt: null });
+    case 'cut':
+    case 'cutOneWay':
+    case 'link':
+    case 'linkFault':
+    case 'disk':
+      return choose(key, prompt, ui, view);
+    case 'filter':
+    case 'prefix':
+    case 'partition':
+    case 'command':
+      return edit(key, prompt, ui, view);
+    default:
+      return updateUi(ui, {});
+  }
+}
+
+function choose(key: string, prompt: ChoicePrompt, ui: UiState, view: ClusterView): UiDecision {
+  const closed = { ...ui, prompt: null };
+  if (key === 'Esc' || key === 'q') return updateUi(closed, {});
+  if (key === 'Enter') return decideChoice(prompt, prompt.at, closed, view);
+  const typed = prompt.options.findIndex((option, at) => digitOf(prompt, option, at) === key);
+  if (typed >= 0) return decideChoice(prompt, typed, closed, view);
+  const step = stepOf(key);
+  const at = Math.max(0, Math.min(prompt.at + step, prompt.options.length - 1));
+  return updateUi(ui, { prompt: { ...prompt, at } });
+}
+
+/** The key for an option: the number of a peer, otherwise the position from 1. */
+export function digitOf({ type }: ChoicePrompt, option: string, at: number): string {
+  const isPeer = type !== 'disk' && type !== 'linkFault';
+  return isPeer ? option.replace(/^n/, '') : String(at + 1);
+}
+
+function stepOf(key: string): number {
+  if (['j', '↓', '→', 'l', 'Tab'].includes(key)) return 1;
+  return ['k', '↑', '←', 'h', 'Shift-Tab'].includes(key) ? -1 : 0;
+}
+
+/** The faults of a link to choose from. `:link` takes any. */
+const linkFaults = {
+  healthy: { drop: 0, delayMs: 0 },
+  'loses 30%': { drop: 0.3, delayMs: 0 },
+  'loses 70%': { drop: 0.7, delayMs: 0 },
+  '+100 ms': { drop: 0, delayMs: 100 },
+  '+1000 ms': { drop: 0, delayMs: 1000 },
+} as const;
+
+function decideChoice(
+  prompt: ChoicePrompt,
+  at: number,
+  ui: UiState,
+  view: ClusterView,
+): UiDecision {
+  const option = prompt.options[at] ?? '';
+  if (prompt.type !== 'link') return dispatchIntent(ui, intentOf(prompt, option, view));
+  const options = Object.keys(linkFaults);
+  const next: ChoicePrompt = { ...prompt, type: 'linkFault', peer: nodeId(option), options, at: 0 };
+  return updateUi(ui, { prompt: next });
+}
+
+function intentOf(
+  { type, node, peer = node }: ChoicePrompt,
+  option: string,
+  view: ClusterView,
+): Intent {
+  const disk = type === 'disk' && diskChoices.find(({ fault }) => fault.type === option);
+  if (disk) return { type: 'disk', target: node, fault: disk.fault };
+  if (type === 'linkFault') {
+    const fault = linkFaults[option as keyof typeof linkFaults];
+    return { type: 'link', from: node, to: peer, oneWay: false, jitterMs: 0, ...fault };
+  }
+  const other = nodeId(option);
+  const oneWay = type === 'cutOneWay';
+  const isCut = oneWay ? isCutFrom(view, node, other) : isLinkCut(view, node, other);
+  if (isCut) return { type: 'heal', between: [node, other] };
+  return { type: 'cut', from: node, to: other, oneWay };
+}
+
+export const emptyPrompt: Omit<TextPrompt, 'type'> = { text: '', draft: '', historyOffset: 0 };
+
+/** The maximum length of a typed text. It is longer than any command typed by hand. */
+const promptCharsMax = 4096;
+
+function edit(key: string, prompt: TextPrompt, ui: UiState, view: ClusterView): UiDecision {
+  switch (key) {
+    case 'Esc':
+      return updateUi({ ...ui, ...filterChange(prompt, '') }, { prompt: null });
+    case 'Enter':
+      return submit(prompt, { ...ui, prompt: null }, view);
+    case 'Backspace':
+      // Backspace closes an empty prompt, as in vi.
+      if (prompt.text === '') return updateUi(ui, { prompt: null });
+      return withText(ui, prompt, [...prompt.text].slice(0, -1).join(''));
+    case 'Ctrl-U':
+      return withText(ui, prompt, '');
+    case 'Tab':
+      return prompt.type === 'command'
+        ? withText(ui, prompt, complete(prompt.text, view))
+        : updateUi(ui, {});
+    case '↑':
+      return recallHistory(ui, prompt, 1);
+    case '↓':
+      return recallHistory(ui, prompt, -1);
+    default:
+      return isChar(key) ? withText(ui, prompt, prompt.text + key) : updateUi(ui, {});
+  }
+}
+
+/**
+ * Returns the decision for pasted text. It is never taken as keys, each `x` in it would kill a node. A
+ * prompt for text takes its first line, and a command with its colon, as lessons show it, opens one.
+ */
+export function decidePaste(text: string, ui: UiState): UiDecision {
+  const { prompt } = ui;
+  const line = text.split(/[\r\n]+/).find((one) => one.trim() !== '') ?? '';
+  if (prompt && 'text' in prompt) {
+    return withText(ui, prompt, prompt.text + line.replace(/\p{Cc}/gu, ' '));
+  }
+  if (prompt) return updateUi(ui, {});
+  if (line.trimStart().startsWith(':') && !ui.isHelpOpen) {
+    const opened = { ...ui, prompt: { ...emptyPrompt, type: 'command' } } as const;
+    return decidePaste(line.trimStart().slice(1), opened);
+  }
+  return refuse(ui, 'pasted text does nothing here; to paste a command, press : first');
+}
+
+function withText(ui: UiState, prompt: TextPrompt, text: string): UiDecision {
+  if (text.length > promptCharsMax) return updateUi(ui, {});
+  return updateUi(
+    { ...ui, ...filterChange(prompt, text) },
+    { prompt: { ...prompt, text, draft: text, historyOffset: 0 } },
+  );
+}
+
+/** Filters apply as they are typed. */
+function filterChange({ type }: TextPrompt, text: string): Partial<UiState> {
+  return type === 'filter' || type === 'prefix' ? { [type]: text } : {};
+}
+
+function submit({ type, text }: TextPrompt, ui: UiState, view: ClusterView): UiDecision {
+  if (type === 'command') return decideCommand(text, ui, view);
+  const groups = type === 'partition' ? groupsOf(text) : [];
+  return groups.length === 0 ? updateUi(ui, {}) : dispatchIntent(ui, { type: 'partition', groups });
+}
+
+/** Reads the groups of a partition: `12 345` and `n1,n2 n3,n4,n5` are the same. */
+export function groupsOf(text: string): string[][] {
+  const words = text.split(/\s+/).filter((word) => word !== '');
+  return words.map((word) =>
+    /^\d+$/.test(word) ? [...word].map((digit) => `n${digit}`) : word.split(','),
+  );
+}
+
+/** Moves through the commands sent earlier. Step 1 goes back, -1 forward. */
+function recallHistory(ui: UiState, prompt: TextPrompt, step: 1 | -1): UiDecision {
+  if (prompt.type !== 'command') return updateUi(ui, {});
+  const { history } = ui;
+  const historyOffset = Math.max(0, Math.min(prompt.historyOffset + step, history.length));
+  const recalled = history[history.length - historyOffset] ?? '';
+  const text = historyOffset === 0 ? prompt.draft : recalled;
+  return updateUi(ui, { prompt: { ...prompt, text, historyOffset } });
+}

@@ -1,0 +1,181 @@
+/**
+ * Decides how the UI responds to a key: a change of the UI state, an intent, a command or a request
+ * to the terminal. It is pure; Controls carries the decision out. decide-prompt.ts handles keys
+ * while a prompt is open, playback.ts while a recording is played.
+ */
+
+import {
+  actionOf,
+  type ClusterView,
+  type DirectAction,
+  isDirectAction,
+  type KeyAction,
+  keyOutcomeOf,
+  keyRefusal,
+  type NodeView,
+  unsupportedText,
+} from '../../../core/control/index.js';
+import { diskChoices } from '../../picture/index.js';
+import { focusOn, focusOnNext } from '../layout/focus.js';
+import { openStory, scrollBy } from '../layout/scroll.js';
+import { hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
+import { decideHeld } from './decide-held.js';
+import { decidePrompt, emptyPrompt } from './decide-prompt.js';
+import { quit } from './quit.js';
+import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+
+/** Returns the decision for a key, by its name from keys.ts, in the given state. */
+export function decide(key: string, ui: UiState, view: ClusterView): UiDecision {
+  if (ui.prompt) return decidePrompt(key, ui, view);
+  const held = ui.isHelpOpen ? null : decideHeld(key, ui, view);
+  if (held) return held;
+  const action = actionOf(key, 'cluster', 'terminal');
+  if (action === null) return updateUi(ui, {});
+  if (ui.isHelpOpen) return decisionsInHelp[action]?.(ui, view, key) ?? updateUi(ui, {});
+  const refusal = keyRefusal(action, view);
+  if (refusal !== null) return refuse(ui, refusal);
+  return isDirectAction(action) ? decideDirect(action, ui, view) : decisions[action](ui, view, key);
+}
+
+const actionsOnSelected: readonly (KeyAction | null)[] = [
+  ...(['kill', 'restart', 'pauseOrResume', 'transfer', 'snapshot'] as const),
+  ...(['timeout', 'promote', 'isolate'] as const),
+];
+
+/** True for a key that acts on the selected node immediately. The others name the node in their question. */
+export function actsOnSelected(key: string, { prompt, isHelpOpen }: UiState): boolean {
+  return !prompt && !isHelpOpen && actionsOnSelected.includes(actionOf(key, 'cluster', 'terminal'));
+}
+
+/** Decides the keys whose meaning the page shares. */
+function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiDecision {
+  const speedBefore = view.speed > 0 ? view.speed : ui.speedBefore;
+  const outcome = keyOutcomeOf(action, { view, node: selectedNode(view, ui), speedBefore });
+  if (!outcome) return updateUi(ui, {});
+  if (outcome.type === 'refuse') return refuse(ui, outcome.why);
+  const { intent, selects: selected = ui.selected } = outcome;
+  return dispatchIntent({ ...ui, selected, speedBefore }, intent);
+}
+
+type Decide = (ui: UiState, view: ClusterView, key: string) => UiDecision;
+
+const pageLines = 10;
+
+const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
+  up: (ui, view) => move(ui, view, -1),
+  down: (ui, view) => move(ui, view, 1),
+  left: (ui, view) => updateUi(scrollBy(ui, view, 1), {}),
+  right: (ui, view) => updateUi(scrollBy(ui, view, -1), {}),
+  pageUp: (ui, view) => updateUi(scrollBy(ui, view, pageLines), {}),
+  pageDown: (ui, view) => updateUi(scrollBy(ui, view, -pageLines), {}),
+  oldest: (ui, view) => updateUi(scrollBy(ui, view, Number.POSITIVE_INFINITY), {}),
+  newest: (ui, view) => updateUi(scrollBy(ui, view, Number.NEGATIVE_INFINITY), {}),
+  jump,
+  nextPanel: (ui, view) => updateUi(focusOnNext(ui, 1, view), {}),
+  previousPanel: (ui, view) => updateUi(focusOnNext(ui, -1, view), {}),
+  zoom: (ui) => updateUi(ui, { isZoomed: !ui.isZoomed }),
+  remove: onSelectedNode((ui, { id }) => updateUi(ui, { prompt: { type: 'remove', node: id } })),
+  cut: askForPeer('cut'),
+  cutOneWay: askForPeer('cutOneWay'),
+  partition: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'partition' } }),
+  link: askForPeer('link'),
+  disk: onSelectedNode(askForFault),
+  backgroundWrites: toggleBackgroundWrites,
+  explain: (ui, view) => updateUi(openStory(ui, view), {}),
+  command: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'command' } }),
+  nodeCommand: (ui) =>
+    updateUi(ui, { prompt: { ...emptyPrompt, type: 'command', text: '>', draft: '>' } }),
+  filter: askForFilter,
+  help: (ui) => updateUi(ui, { isHelpOpen: true, helpTop: 0 }),
+  back: (ui) => updateUi(ui, goBack(ui)),
+  redraw: () => ({ type: 'redraw' }),
+  suspend: () => ({ type: 'suspend' }),
+  quit: (ui, view, key) => (key === 'q' ? quit(ui, view) : { type: 'quit' }),
+};
+
+/** The keys that work while the help is open. Others do nothing. */
+const decisionsInHelp: Partial<Record<KeyAction, Decide>> = {
+  help: (ui) => updateUi(ui, { isHelpOpen: false }),
+  back: (ui) => updateUi(ui, { isHelpOpen: false }),
+  redraw: () => ({ type: 'redraw' }),
+  suspend: () => ({ type: 'suspend' }),
+  quit: (ui, view, key) => (key === 'q' ? quit(ui, view) : { type: 'quit' }),
+  up: (ui) => updateUi(ui, { helpTop: Math.max(0, ui.helpTop - 1) }),
+  down: (ui) => updateUi(ui, { helpTop: ui.helpTop + 1 }),
+};
+
+function jump(ui: UiState, view: ClusterView, key: string): UiDecision {
+  const name = panelNames[Number(key) - 1] ?? ui.focus;
+  if (!hasPanel(view, name)) return refuse(ui, unsupportedText(`the ${name} panel`, view));
+  return updateUi(focusOn(ui, name), {});
+}
+
+/** Applies `decideOn` to the selected node. Does nothing in a cluster without nodes. */
+function onSelectedNode(
+  decideOn: (ui: UiState, node: NodeView, view: ClusterView) => UiDecision,
+): Decide {
+  return (ui, view) => {
+    const node = selectedNode(view, ui);
+    return node ? decideOn(ui, node, view) : updateUi(ui, {});
+  };
+}
+
+/**
+ * Moves the selection in panels with a row per node. Scrolls an open story, and other panels, where up
+ * means back.
+ */
+function move(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
+  const { story } = ui;
+  if (story) return updateUi(ui, { story: { ...story, top: Math.max(0, story.top + step) } });
+  const hasNodeRows = ui.focus === 'nodes' || ui.focus === 'links' || ui.focus === 'log';
+  if (!hasNodeRows) return updateUi(scrollBy(ui, view, -step), {});
+  return updateUi(ui, { selected: neighbour(ui, view, step) });
+}
+
+/** Returns the next node without wrapping, so that a key held down stops at the end of the list. */
+function neighbour(ui: UiState, view: ClusterView, step: 1 | -1): UiState['selected'] {
+  const current = selectedNode(view, ui);
+  const at = view.nodes.findIndex(({ id }) => id === current?.id);
+  return (view.nodes[at + step] ?? current)?.id ?? null;
+}
+
+function askForPeer(type: 'cut' | 'cutOneWay' | 'link'): Decide {
+  return onSelectedNode((ui, { id }, { nodes }) => {
+    const options = nodes.map((node) => node.id).filter((other) => other !== id);
+    if (options.length === 0) return refuse(ui, `${id} is the only node: there is no link to cut`);
+    return updateUi(ui, { prompt: { type, node: id, options, at: 0 } });
+  });
+}
+
+function askForFault(ui: UiState, { id }: NodeView): UiDecision {
+  const options = diskChoices.map(({ fault }) => fault.type);
+  return updateUi(ui, { prompt: { type: 'disk', node: id, options, at: 0 } });
+}
+
+function toggleBackgroundWrites(ui: UiState): UiDecision {
+  const backgroundWrites = ui.backgroundWrites.isOn
+    ? { ...ui.backgroundWrites, isOn: false }
+    : { isOn: true, acknowledged: 0, failed: 0 };
+  return updateUi(ui, { backgroundWrites });
+}
+
+/**
+ * In the inspector the filter is a prefix of the keys. In any other panel it filters the events.
+ */
+function askForFilter(ui: UiState): UiDecision {
+  const isInspector = ui.focus === 'inspector';
+  const text = isInspector ? ui.prefix : ui.filter;
+  const prompt = { ...emptyPrompt, type: isInspector ? 'prefix' : 'filter', text } as const;
+  return updateUi(isInspector ? ui : focusOn(ui, 'events'), { prompt });
+}
+
+function goBack(ui: UiState): Partial<UiState> {
+  if (ui.story) return { story: null };
+  if (ui.isZoomed) return { isZoomed: false };
+  const hasCursor = ui.focus === 'log' && ui.entry !== null;
+  if (hasCursor) return { entry: null };
+  if (ui.scroll[ui.focus]) return { scroll: { ...ui.scroll, [ui.focus]: 0 } };
+  if (ui.focus === 'inspector' && ui.prefix !== '') return { prefix: '' };
+  if (ui.focus === 'events' && ui.filter !== '') return { filter: '' };
+  return { focus: 'nodes', picked: null };
+}

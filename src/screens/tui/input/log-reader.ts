@@ -1,0 +1,31 @@
+/** Keeps the commands of the entries that the log panel shows. */
+
+import type { ClusterView } from '../../../core/control/index.js';
+import { EntryCommands, type LogGrid } from '../../picture/index.js';
+import type { TuiOptions } from '../tui-options.js';
+
+export class LogReader {
+  readonly #known = new Map<string, string>();
+  readonly #commands: EntryCommands;
+  /** The time of the cluster's first event. */
+  #beganAt: string | null = null;
+  #isStopped = false;
+
+  constructor(ask: TuiOptions['ask'], onRead: (commands: ReadonlyMap<string, string>) => void) {
+    this.#commands = new EntryCommands(this.#known, ask, () => onRead(this.#known));
+  }
+
+  follow({ events: [first] }: ClusterView, grid: LogGrid | null): void {
+    // A lesson that goes back starts another cluster, which has other entries under the same indexes and terms.
+    if (first?.order === 1 && first.at !== this.#beganAt) {
+      this.#beganAt = first.at;
+      this.#known.clear();
+    }
+    if (!this.#isStopped) this.#commands.follow(grid);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#commands.follow(null);
+  }
+}

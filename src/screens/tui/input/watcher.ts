@@ -1,0 +1,25 @@
+/** Lets a terminal look at a cluster and change nothing, as with `attach --watch`. */
+
+import type { ClusterView } from '../../../core/control/index.js';
+import type { UiState } from '../scene.js';
+import { decide } from './decide.js';
+import { refuse, type UiDecision } from './ui-decision.js';
+
+/** Returns the decision for a key, or a refusal when it would change the cluster. */
+export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): UiDecision {
+  return asWatcher(decide(key, ui, view), ui);
+}
+
+/** Returns the decision, unless it would change the cluster. `ui` is the state before it. */
+export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
+  if (!changesCluster(decision)) return decision;
+  return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');
+}
+
+function changesCluster(decision: UiDecision): boolean {
+  if (decision.type === 'dispatch' || decision.type === 'sendCommand') return true;
+  if (decision.type !== 'update') return false;
+  const { prompt, backgroundWrites } = decision.ui;
+  const isForView = !prompt || prompt.type === 'filter' || prompt.type === 'prefix';
+  return !isForView || backgroundWrites.isOn;
+}

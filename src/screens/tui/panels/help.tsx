@@ -1,0 +1,162 @@
+/** The help: the keys of the focused panel, all other keys, and a legend. */
+
+import type { ReactNode } from 'react';
+import {
+  isSupported,
+  type KeyBinding,
+  type KeyTopic,
+  keyBindings,
+  type Supporting,
+} from '../../../core/control/index.js';
+import { isViewOnly } from '../input/playback.js';
+import type { PanelName, QuitMode, Scene } from '../scene.js';
+import type { Line } from '../terminal/paint.js';
+import { glyphLegend, headLine } from '../text/format.js';
+import { Lines } from '../text/lines.js';
+import type { Panel, PanelProps } from './panel.js';
+
+export const helpPanel: Panel = {
+  name: 'help',
+  title: 'help',
+  priority: 4,
+  heights: () => [1, Number.POSITIVE_INFINITY],
+  Show: Help,
+};
+
+function Help({ scene, columns, rows }: PanelProps): ReactNode {
+  return <Lines lines={helpLines(scene, columns, rows)} columns={columns} rows={rows} />;
+}
+
+const panelDescriptions: Readonly<Record<PanelName, string>> = {
+  nodes: 'what each node reports; heartbeats refill the bar of its election timer',
+  log: 'one row per node, one cell per entry, coloured by term',
+  links: 'faults and messages per second of each link, by direction',
+  messages: 'messages between nodes; held events while time is stopped',
+  events: 'what has happened, newest last',
+  inspector: 'one node in detail: its state, its keys and its log lines',
+  client: 'the commands that you sent to nodes, and their replies',
+};
+
+/** For nodes that are only asked for their state. */
+const plainDescriptions: Partial<Record<PanelName, string>> = {
+  nodes: 'what each node answers when it is asked for its state',
+  links: 'the faults of each link, by direction',
+  inspector: 'one node in detail',
+};
+
+function descriptionOf(panel: PanelName, view: Supporting): string {
+  return (!isSupported(view, 'messages') && plainDescriptions[panel]) || panelDescriptions[panel];
+}
+
+/** Returns `rows` lines of the help, scrolled down by `helpTop`. */
+export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
+  const { view, ui, playback } = scene;
+  const keys =
+    playback === undefined
+      ? [
+          ...keysInLesson(scene, columns),
+          ...keysOfPanel(ui.focus, view, columns),
+          ...generalKeys(ui.focus, view, columns),
+        ]
+      : keysInPlayback(view, columns);
+  const lines = [...keys, ...legend(view, playback === undefined ? quitTexts[ui.quitMode] : '')];
+  const top = Math.min(ui.helpTop, Math.max(0, lines.length - rows + 1));
+  const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
+  return [headLine(`help${more}`, columns), ...lines.slice(top, top + rows - 1)];
+}
+
+const scrolling: readonly PanelName[] = ['log', 'messages', 'events', 'inspector', 'client'];
+
+/** The panels whose help lists the keys of a topic first. */
+const panelsOfTopics: Readonly<Record<KeyTopic, readonly PanelName[]>> = {
+  selection: ['nodes', ...scrolling],
+  nodes: ['nodes'],
+  links: ['links', 'nodes'],
+  time: ['messages'],
+  clients: ['client'],
+  log: ['log'],
+  scrolling,
+  screen: [],
+};
+
+export function isKeyOfPanel({ topic = 'screen' }: KeyBinding, panel: PanelName): boolean {
+  return panelsOfTopics[topic].includes(panel);
+}
+
+const clusterKeys = (view: Supporting) => keyBindings('cluster', 'terminal', view);
+
+function keysInLesson({ isGuided }: Scene, columns: number): Line[] {
+  if (!isGuided) return [];
+  const keys = inColumns(keyBindings('lesson', 'terminal'), columns);
+  return [[{ text: 'in the lesson:', tone: 'strong' }], ...keys];
+}
+
+function keysOfPanel(panel: PanelName, view: Supporting, columns: number): Line[] {
+  const own = clusterKeys(view).filter((binding) => isKeyOfPanel(binding, panel));
+  return [
+    [{ text: `${panel}: `, tone: 'strong' }, { text: descriptionOf(panel, view) }],
+    ...inColumns(
+      panel === 'messages' ? [...keyBindings('held', 'terminal', view), ...own] : own,
+      columns,
+    ),
+  ];
+}
+
+function generalKeys(panel: PanelName, view: Supporting, columns: number): Line[] {
+  const others = clusterKeys(view).filter((binding) => !isKeyOfPanel(binding, panel));
+  return [[{ text: 'in any panel:', tone: 'strong' }], ...inColumns(others, columns)];
+}
+
+function keysInPlayback(view: Supporting, columns: number): Line[] {
+  const viewing = clusterKeys(view).filter(({ action }) => isViewOnly(action));
+  return [
+    [{ text: 'a recording: ', tone: 'strong' }, { text: 'it can be played but not changed' }],
+    ...inColumns(keyBindings('replay', 'terminal'), columns),
+    [{ text: 'other keys:', tone: 'strong' }],
+    ...inColumns(viewing, columns),
+  ];
+}
+
+const keysColumns = 10;
+const bindingColumns = 37;
+
+/** Lays the bindings out in columns, filling one column after the other. */
+function inColumns(bindings: readonly KeyBinding[], columns: number): Line[] {
+  const count = Math.max(1, Math.floor(columns / bindingColumns));
+  const height = Math.ceil(bindings.length / count);
+  return Array.from({ length: height }, (_, row) =>
+    Array.from({ length: count }, (_column, at) => bindings[at * height + row]).flatMap(
+      (binding) => (binding ? spansOf(binding) : []),
+    ),
+  );
+}
+
+function spansOf({ keys, help }: KeyBinding): Line {
+  const names = keys.length > 2 ? `${keys[0]}-${keys.at(-1)}` : keys.join(' ');
+  return [
+    { text: `  ${names}`.padEnd(keysColumns + 2), tone: 'strong' },
+    { text: help.padEnd(bindingColumns - keysColumns - 2) },
+  ];
+}
+
+const quitTexts: Readonly<Record<QuitMode, string>> = {
+  stop: 'q stops the cluster and keeps its data',
+  delete: 'q stops the cluster and deletes its temporary data',
+  detach: 'q leaves the cluster running',
+};
+
+const legend = (view: Supporting, quit: string): readonly Line[] => [
+  [{ text: quit }],
+  [{ text: '' }],
+  [{ text: glyphLegend(view) }],
+  ...(isSupported(view, 'raft') ? raftTerms : redisTerms).map((text) => [{ text }]),
+];
+
+const raftTerms = [
+  'last, commit, applied: lastLogIndex, commitIndex, lastApplied',
+  'nextIndex: next entry to send; matchIndex: last known match',
+];
+const redisTerms = [
+  "epoch: Sentinel's configuration epoch, which each failover raises",
+  'offset: the bytes of the replication stream that the node has',
+];

@@ -1,0 +1,136 @@
+/**
+ * The part of the inspector that comes from the view: state, ports, election, log, members and
+ * peers.
+ */
+
+import {
+  type ElectionTimer,
+  isOutdated,
+  isSupported,
+  type NodeReport,
+  type NodeView,
+  type PeerReport,
+  type Supporting,
+} from '../../../core/control/index.js';
+import { phaseText, pluralize } from '../../picture/index.js';
+import type { Line } from '../terminal/paint.js';
+import { addressOf, noValue, oneLine, stateWord, tintTerms, wrap } from '../text/format.js';
+import { bytesText, durationText } from '../text/quantities.js';
+
+/** The maximum number of lines per fact. A longer one is cut. */
+const factLinesMax = 3;
+const nameColumns = 9;
+
+type Fact = readonly [name: string, text: string];
+
+/**
+ * Returns the facts about a node, one or more lines each. `nowMs` is on the clock of `startedAtMs`.
+ */
+export function factLines(
+  node: NodeView,
+  nowMs: number,
+  columns: number,
+  view: Supporting = {},
+): Line[] {
+  const facts = factsOf(node, nowMs, view);
+  const width = Math.max(nameColumns, ...facts.map(([name]) => name.length + 1));
+  return facts.flatMap(([name, fact]) => {
+    const texts = wrap(oneLine(fact), columns - width, factLinesMax);
+    return texts.map((text, at): Line => {
+      const first = { text: (at === 0 ? name : '').padEnd(width), tone: 'strong' } as const;
+      return name === errorName
+        ? [first, { text, tone: 'alert' }]
+        : [first, ...(!isOutdated(node) ? tintTerms(text) : [{ text, tone: 'quiet' } as const])];
+    });
+  });
+}
+
+const errorName = 'error';
+
+function factsOf(node: NodeView, nowMs: number, view: Supporting): Fact[] {
+  const { report, error } = node;
+  const hasInternals = isSupported(view, 'internals');
+  const sentinel = node.sentinelPort ? `, Sentinel ${node.sentinelPort}` : '';
+  return [
+    ['state', stateText(node, nowMs, view)],
+    ...(error === null ? [] : [[errorName, error] as const]),
+    ['ports', hasInternals ? portText(node) : `RESP ${addressOf(node)}${sentinel}`],
+    ...(report ? (isSupported(view, 'raft') ? reportFacts : redisFacts)(report, view) : []),
+    ...(hasInternals ? [['folder', node.dataDir] as const] : []),
+  ];
+}
+
+function stateText(
+  { state, startedAtMs, report }: NodeView,
+  nowMs: number,
+  view: Supporting,
+): string {
+  const up = startedAtMs === null ? '' : `, up ${durationText(Math.max(0, nowMs - startedAtMs))}`;
+  const role = isOutdated({ state }) || !report ? '' : `, ${phaseText(report.role, view)}`;
+  const hint = isOutdated({ state }) && report ? '; its last report is below' : '';
+  return stateWord(state) + role + up + hint;
+}
+
+function portText(node: NodeView): string {
+  const { raftPort, httpPort } = node;
+  return `RESP ${addressOf(node)}, Raft ${raftPort ?? noValue}, HTTP ${httpPort ?? noValue}`;
+}
+
+function redisFacts({ term, leader, lastLogIndex }: NodeReport): Fact[] {
+  return [
+    ['master', `${leader ?? 'none'}, epoch ${term}`],
+    ['offset', `${lastLogIndex} bytes of the replication stream`],
+  ];
+}
+
+function reportFacts(report: NodeReport, view: Supporting): Fact[] {
+  const hasInternals = isSupported(view, 'internals');
+  const snapshot = isSupported(view, 'snapshot') ? `, snapshot ${report.snapshotIndex}` : '';
+  const members = `voters ${listOf(report.voters)}; learners ${listOf(report.learners)}`;
+  return [
+    ['election', electionText(report)],
+    ['log', logText(report) + snapshot],
+    ...(isSupported(view, 'guarantees') ? [['members', members] as const] : []),
+    ...(hasInternals ? [['data', dataText(report)] as const] : []),
+    ...(report.electionTimer ? [['timer', timerText(report.electionTimer)] as const] : []),
+    ...report.peers.map(
+      (peer): Fact => [
+        `to ${peer.id}`,
+        peerText(peer, report.lastLogIndex) + (hasInternals ? `, ${peer.mode}` : ''),
+      ],
+    ),
+  ];
+}
+
+function electionText({ term, votedFor, leader, votes }: NodeReport): string {
+  const own = votedFor === null ? 'no vote' : `voted for ${votedFor}`;
+  const vote = votes ? `${own}, has ${votes.granted} of ${votes.needed} votes` : own;
+  return `term ${term}, ${vote}, ${leader === null ? 'no leader' : `leader ${leader}`}`;
+}
+
+function timerText({ leftMs, timeoutMs }: ElectionTimer): string {
+  return `${Math.round(leftMs)} of ${Math.round(timeoutMs)} ms left on the election timer`;
+}
+
+function logText(report: NodeReport): string {
+  const { firstLogIndex, lastLogIndex, commitIndex, lastApplied } = report;
+  const range = firstLogIndex > lastLogIndex ? 'empty' : `${firstLogIndex} to ${lastLogIndex}`;
+  return `${range}; committed ${commitIndex}, applied ${lastApplied}`;
+}
+
+function dataText({ keys, usedBytes, clients, sessions, syncMsP99 }: NodeReport): string {
+  const stored = `${pluralize(keys, 'key')}, ${bytesText(usedBytes)}`;
+  const connected = `${pluralize(clients, 'client')}, ${pluralize(sessions, 'session')}`;
+  const sync = syncMsP99 === null ? '' : `; syncs take ${syncMsP99.toFixed(1)} ms (p99)`;
+  return `${stored}; ${connected}${sync}`;
+}
+
+/** Describes what the leader knows of a peer's log (Figure 3.1). */
+function peerText({ nextIndex, matchIndex }: PeerReport, lastLogIndex: number): string {
+  const behind = Math.max(0, lastLogIndex - matchIndex);
+  return `nextIndex ${nextIndex}, matchIndex ${matchIndex}, ${behind} behind`;
+}
+
+function listOf(ids: readonly string[]): string {
+  return ids.join(' ') || 'none';
+}

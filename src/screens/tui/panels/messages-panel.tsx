@@ -1,0 +1,153 @@
+/** The panel of messages between nodes and, while time is stopped, of the held events. */
+
+import type { ReactNode } from 'react';
+import { type HeldEvent, heldName, type MessageNote } from '../../../core/control/index.js';
+import { hasHeldCursor, heldCursor } from '../input/decide-held.js';
+import type { Scene, UiState } from '../scene.js';
+import type { Line } from '../terminal/paint.js';
+import { asSelectedLine, cut, headLine, oneLine, tintTerms, wrap } from '../text/format.js';
+import { Lines } from '../text/lines.js';
+import { shortNumber } from '../text/quantities.js';
+import { type NoteRun, noteRuns } from './note-runs.js';
+import type { Panel, PanelCell, PanelProps } from './panel.js';
+import { panelHead } from './panel-head.js';
+import { scrollLabel, visibleWholeItems } from './visible-items.js';
+
+export const messagesPanel: Panel = {
+  name: 'messages',
+  title: 'messages',
+  priority: 1,
+  heights: ({ view }) => [view.speed === 0 ? 3 : 1, 6, Number.POSITIVE_INFINITY],
+  Show: MessagesPanel,
+  pick: pickHeld,
+};
+
+function MessagesPanel({ scene, columns, rows }: PanelProps): ReactNode {
+  return <Lines lines={messageLines(scene, columns, rows)} columns={columns} rows={rows} />;
+}
+
+/** The share of rows for held events while time is stopped: more than for past messages. */
+const heldShare = 0.6;
+const heldRowsPreferred = 9;
+
+function heldRows(rows: number): number {
+  return Math.max(Math.ceil(rows * heldShare), Math.min(rows, heldRowsPreferred));
+}
+
+/** The rate above which repeated messages are grouped: nobody can follow more line by line. */
+const perSecondReadableMax = 20;
+
+/**
+ * Returns the lines of the panel: the messages with the newest at the bottom, repeated ones counted
+ * when there are many. While time is stopped, the held events are on top, the next one first.
+ */
+export function messageLines(scene: Scene, columns: number, rows: number): Line[] {
+  const { view, ui } = scene;
+  const back = ui.scroll.messages ?? 0;
+  const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
+  // A lesson steps time itself, so the rate and the held events are only for a user who asks for them.
+  const isPlain = scene.isGuided === true && ui.focus !== 'messages';
+  const isCounted = isPlain || perSecond > perSecondReadableMax;
+  const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
+  const head = panelHead(ui, 'messages', isPlain ? 'messages' : `messages: ${heading}`, columns);
+  const held = view.speed === 0 && !isPlain ? heldLines(scene, columns, heldRows(rows - 1)) : [];
+  const hasRule = held.length > 0 && rows - 1 - held.length > 1;
+  const rule = hasRule ? [headLine('already sent', columns)] : [];
+  const rowsLeft = Math.max(0, rows - 1 - held.length - rule.length);
+  const linesMax = Math.min(linesPerMessageMax, rowsLeft);
+  const feed = isCounted
+    ? noteRuns(view.notes).map((run) => runLines(run, columns, linesMax))
+    : view.notes.map((note) => noteLines(note, '', columns, linesMax));
+  return [head, ...held, ...rule, ...visibleWholeItems(feed, rowsLeft, back)].slice(0, rows);
+}
+
+function headText(perSecond: number, notes: number, isCounted: boolean): string {
+  const sample = perSecond > notes ? 'sample of ' : '';
+  const repeats = isCounted ? ', repeats counted' : '';
+  return `${sample}${shortNumber(perSecond)} per second${repeats}`;
+}
+
+/** Repeated messages and heartbeats get one line only. */
+function runLines({ note, count }: NoteRun, columns: number, linesMax: number): Line[] {
+  const isUsual = count > 1 || note.details.startsWith('heartbeat');
+  const countText = (count > 1 ? `×${count}` : '').padEnd(countColumns);
+  return noteLines(note, countText, columns, isUsual ? 1 : linesMax);
+}
+
+const countColumns = '×200 '.length;
+
+/** The maximum number of lines per message. A longer one is cut. */
+const linesPerMessageMax = 2;
+/** The width from which on the message types are padded to a column. */
+const columnsAligned = 100;
+const typeColumns = 'InstallSnapshotReply'.length;
+
+function noteLines(note: MessageNote, count: string, columns: number, linesMax: number): Line[] {
+  const prefix = `${note.from} → ${note.to}  ${count}`;
+  const texts = wrap(textOf(note, columns), columns - prefix.length, linesMax);
+  return texts.map((text, at): Line => {
+    const start = { text: at === 0 ? prefix : ' '.repeat(prefix.length) };
+    return [start, ...(note.isLost ? [{ text, tone: 'alert' } as const] : tintTerms(text))];
+  });
+}
+
+function textOf({ type, term, details, isLost }: MessageNote, columns: number): string {
+  const typeText = columns < columnsAligned ? type : type.padEnd(typeColumns);
+  const lost = isLost ? '✂ lost  ' : '';
+  return `${lost}${typeText}  term ${term}  ${oneLine(details)}`.trimEnd();
+}
+
+/** The events that `n` will run, in that order. The one under the cursor is highlighted. */
+function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
+  const { held } = view;
+  if (rows < 1) return [];
+  // The next event is worth more than a line with the number of the others.
+  const isTight = rows < 3 && held.length > 1;
+  const these = isTight ? held.length : 'these';
+  const hint = held.length === 0 ? 'nothing is held' : `n runs the first of ${these}`;
+  const title: Line = [{ text: cut(`time is stopped: ${hint}`, columns), tone: 'strong' }];
+  const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : null;
+  const { from, count } = heldRange(held.length, cursor ?? 0, rows);
+  const shown = held.slice(from, from + count);
+  const lines = shown.map((event, at): Line => {
+    const isChosen = from + at === cursor;
+    const label = (isChosen ? '> ' : '  ') + (from + at === 0 ? 'next  ' : '      ');
+    const line: Line = [
+      { text: label, tone: 'strong' },
+      ...heldLine(event, columns - label.length),
+    ];
+    return isChosen ? asSelectedLine(line, columns) : line;
+  });
+  const hidden = held.length - shown.length;
+  const more: Line[] = hidden > 0 && !isTight ? [[{ text: `        and ${hidden} more` }]] : [];
+  return [title, ...lines, ...more].slice(0, rows);
+}
+
+/** Returns which held events are shown below the title, so that the cursor is among them. */
+function heldRange(held: number, cursor: number, rows: number): { from: number; count: number } {
+  const room = rows - 1;
+  const count = held > room ? Math.max(1, room - 1) : room;
+  return { from: Math.max(0, cursor - count + 1), count };
+}
+
+/** The held events begin below the heading and their title. */
+const firstHeldRow = 2;
+
+function pickHeld({ view, ui, isGuided }: Scene, { row, rows }: PanelCell): Partial<UiState> {
+  if (isGuided && ui.focus !== 'messages') return {};
+  const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : 0;
+  const { from, count } = heldRange(view.held.length, cursor, heldRows(rows - 1));
+  const at = row - firstHeldRow;
+  const event = at >= 0 && at < count ? view.held[from + at] : undefined;
+  return event ? { heldEvent: heldName(event) } : {};
+}
+
+function heldLine(event: HeldEvent, columns: number): Line {
+  if (event.type === 'timer') {
+    return [{ text: cut(`${event.node}  timer expires in ${event.inMs} ms`, columns) }];
+  }
+  const { from, to } = event.message;
+  const prefix = `${from} → ${to}  `;
+  const text = cut(textOf(event.message, 0), columns - prefix.length);
+  return [{ text: prefix }, ...tintTerms(text)];
+}

@@ -1,0 +1,119 @@
+/** The line above the hints: the open prompt, or the result of the last action. */
+
+import type { ReactNode } from 'react';
+import { unreachable } from '../../../core/base/index.js';
+import { type ClusterView, namesNode, typedVerb } from '../../../core/control/index.js';
+import { pluralize } from '../../picture/index.js';
+import { completionsOf } from '../input/complete.js';
+import { isForNode } from '../input/decide-command.js';
+import { digitOf, groupsOf } from '../input/decide-prompt.js';
+import {
+  type ChoicePrompt,
+  keysWritten,
+  type Prompt,
+  type Scene,
+  selectedNode,
+  type UiState,
+} from '../scene.js';
+import type { Line, Span } from '../terminal/paint.js';
+import { cutStart, oneLine, wrap } from '../text/format.js';
+import { Lines } from '../text/lines.js';
+import type { Panel, PanelProps } from './panel.js';
+
+const linesMax = 3;
+
+export const statusLine: Panel = {
+  name: 'status',
+  title: 'status',
+  priority: 3,
+  heights: (scene, columns) => [1, Math.max(1, statusLines(scene, columns, linesMax).length)],
+  Show: StatusLine,
+};
+
+function StatusLine({ scene, columns, rows }: PanelProps): ReactNode {
+  return <Lines lines={statusLines(scene, columns, rows)} columns={columns} rows={rows} />;
+}
+
+/** Returns the open prompt, or the result of the last action when there is no prompt. */
+export function statusLines(scene: Scene, columns: number, rows: number): Line[] {
+  const { note, prompt } = scene.ui;
+  if (prompt) return [promptLine(scene, prompt, columns)];
+  if (!note) return [];
+  const lines = wrap(oneLine(note.text), columns, rows);
+  return lines.map((text) => [note.isFailure ? { text, tone: 'alert' } : { text, tone: 'strong' }]);
+}
+
+function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line {
+  switch (prompt.type) {
+    case 'remove': {
+      const text = `remove ${prompt.node} from the cluster? its data is kept (y/N) `;
+      return [{ text, tone: 'strong' }, cursor];
+    }
+    case 'quit': {
+      const keys = pluralize(keysWritten(ui, view), 'key');
+      const text = `stop the cluster? its data is temporary: ${keys} will be lost (y/N) `;
+      return [{ text, tone: 'strong' }, cursor];
+    }
+    case 'cut':
+      return choiceLine(`cut or heal link ${prompt.node} to:`, prompt);
+    case 'cutOneWay':
+      return choiceLine(`lose what ${prompt.node} sends to:`, prompt);
+    case 'link':
+      return choiceLine(`lose or delay messages between ${prompt.node} and:`, prompt);
+    case 'linkFault':
+      return choiceLine(`the link ${prompt.node} to ${prompt.peer}:`, prompt);
+    case 'disk':
+      return choiceLine(`set the disk of ${prompt.node} to:`, prompt);
+    case 'command':
+      return commandLine(view, ui, prompt.text, columns);
+    case 'partition':
+      return partitionLine(view, prompt.text, columns);
+    case 'filter':
+      return typedLine('filter events: ', prompt.text, columns);
+    case 'prefix':
+      return typedLine('keys with prefix: ', prompt.text, columns);
+    default:
+      return unreachable(prompt);
+  }
+}
+
+/** The label says who gets the line, and the words that may follow stand behind the cursor. */
+function commandLine(view: ClusterView, ui: UiState, text: string, columns: number): Line {
+  if (namesNode(text)) return typedLine(':', text.replace(/^:/, ''), columns);
+  if (isForNode(text)) {
+    return typedLine(`${selectedNode(view, ui)?.id ?? ''}> `, text.replace(/^>/, ''), columns);
+  }
+  const typed = typedLine('leto-cluster ', typedVerb(text) ?? text, columns);
+  return [...typed, { text: ` ${completionsOf(text, view).join(' ')}`, tone: 'quiet' }];
+}
+
+/** Shows the groups as they will be. Nodes that are not named form one more. */
+function partitionLine({ nodes }: ClusterView, text: string, columns: number): Line {
+  const groups = groupsOf(text);
+  const named = groups.flat();
+  const others = nodes.flatMap(({ id }) => (named.includes(id) ? [] : id));
+  const all = [...groups, others].filter((group) => group.length > 0);
+  const hint =
+    groups.length === 0 ? 'for example 12 345' : all.map((it) => it.join(',')).join(' | ');
+  return [...typedLine('groups: ', text, columns), { text: `  ${hint}`, tone: 'quiet' }];
+}
+
+const cursor: Span = { text: '_', isHighlighted: true };
+
+/** Shows the end of a long text, where the user types. */
+function typedLine(label: string, text: string, columns: number): Line {
+  const shown = cutStart(text, columns - label.length - 1);
+  return [{ text: label, tone: 'strong' }, { text: shown }, cursor];
+}
+
+/** Puts the chosen option in brackets, so that it does not depend on colour. */
+function choiceLine(question: string, prompt: ChoicePrompt): Line {
+  const options = prompt.options.map((option, at): Span => {
+    const key = digitOf(prompt, option, at);
+    const label = option.endsWith(key) ? option : `${key} ${option}`;
+    return at === prompt.at
+      ? { text: ` [${label}]`, isHighlighted: true }
+      : { text: `  ${label} ` };
+  });
+  return [{ text: question, tone: 'strong' }, ...options];
+}

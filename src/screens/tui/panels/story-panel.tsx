@@ -1,0 +1,67 @@
+/** The panel that tells what happened to one entry, below the log. The story is told by src/core/control. */
+
+import type { ReactNode } from 'react';
+import type { Biography, EntryBiography } from '../../../core/control/index.js';
+import { timeOfDay } from '../../picture/index.js';
+import type { Scene } from '../scene.js';
+import type { Line } from '../terminal/paint.js';
+import { headLine, oneLine, tintTerms, wrap } from '../text/format.js';
+import { Lines } from '../text/lines.js';
+import type { Panel, PanelProps } from './panel.js';
+
+export const storyPanel: Panel = {
+  name: 'story',
+  title: 'entry history',
+  priority: 3,
+  heights: () => [6, Number.POSITIVE_INFINITY],
+  Show: StoryPanel,
+};
+
+function StoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
+  return <Lines lines={storyLines(scene, columns, rows)} columns={columns} rows={rows} />;
+}
+
+/** A longer sentence is cut. */
+const linesPerTextMax = 6;
+
+/** Returns the lines of the panel, scrolled down by the `top` of the story. */
+function storyLines({ ui }: Scene, columns: number, rows: number): Line[] {
+  const { entry, story } = ui;
+  const biography = story?.biography;
+  const lines = biography ? linesOf(biography, columns) : [[{ text: 'asking the nodes ...' }]];
+  const top = Math.min(story?.top ?? 0, Math.max(0, lines.length - rows + 1));
+  const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
+  const head = headLine(`why entry ${entry}${more}`, columns);
+  return [head, ...lines.slice(top, top + rows - 1)];
+}
+
+function linesOf({ entries, note }: Biography, columns: number): Line[] {
+  const notes = note === null ? [] : textLines(note, '', columns);
+  return [...entries.flatMap((entry) => entryLines(entry, columns)), ...notes];
+}
+
+function entryLines({ title, fate, steps, because }: EntryBiography, columns: number): Line[] {
+  const tone = fate === 'dropped' || fate === 'lost' ? 'alert' : 'strong';
+  return [
+    ...wrap(oneLine(title), columns, linesPerTextMax).map((text): Line => [{ text, tone }]),
+    ...textLines(because, '', columns),
+    ...steps.flatMap(({ at, text }) => textLines(text, at === null ? '' : timeOf(at), columns)),
+  ];
+}
+
+/** With milliseconds, since most of a story happens within a few of them. */
+function timeOf(at: string): string {
+  return timeOfDay(at) + at.slice('2026-01-02T03:04:05'.length, -1);
+}
+
+const timeColumns = '03:04:05.678 '.length;
+
+function textLines(text: string, time: string, columns: number): Line[] {
+  const indent = time === '' ? 0 : timeColumns;
+  return wrap(oneLine(text), columns - indent, linesPerTextMax).map(
+    (line, at): Line => [
+      { text: (at === 0 ? time : '').padEnd(indent), tone: 'quiet' },
+      ...tintTerms(line),
+    ],
+  );
+}

@@ -1,0 +1,138 @@
+/**
+ * The top of the screen: who leads, whether clients are served, speed and background writes, what was
+ * done last, and every fault that is switched on.
+ */
+
+import type { ReactNode } from 'react';
+import {
+  type Act,
+  armedFaultTexts,
+  describeLeader,
+  serviceOf,
+  speedText,
+  toStatus,
+} from '../../../core/control/index.js';
+import { asReplayed } from '../../picture/index.js';
+import type { BackgroundWrites, Scene } from '../scene.js';
+import type { Line, Span } from '../terminal/paint.js';
+import { cut, cutLine, lengthOf, oneLine, tintTerms, widthOf, wrap } from '../text/format.js';
+import { Lines } from '../text/lines.js';
+import type { Panel, PanelProps } from './panel.js';
+
+const program = 'leto-cluster ';
+/** The version is shown only if a cluster name of this length fits beside it. */
+const nameColumnsPreferred = 10;
+
+export const titleLine: Panel = {
+  name: 'title',
+  title: 'title',
+  priority: 6,
+  heights: (scene, columns) => [titleLines(scene, columns).length],
+  Show: TitleLine,
+};
+
+function TitleLine({ scene, columns, rows }: PanelProps): ReactNode {
+  return <Lines lines={titleLines(scene, columns)} columns={columns} rows={rows} />;
+}
+
+export function titleLines(scene: Scene, columns: number): Line[] {
+  return [...stateLines(scene, columns), ...harmLines(scene.view.faults.harm, columns)];
+}
+
+const harmLinesMax = 3;
+
+/** A bar across the screen, which stays. */
+function harmLines(harm: string | undefined, columns: number): Line[] {
+  if (harm === undefined) return [];
+  return wrap(oneLine(harm), columns - 2, harmLinesMax).map((line) => [
+    {
+      text: ` ${line}${' '.repeat(columns - 1 - widthOf(line))}`,
+      tone: 'alert',
+      isHighlighted: true,
+    },
+  ]);
+}
+
+/** Returns one line, or two when faults and differing terms do not fit into the first. */
+function stateLines(scene: Scene, columns: number): Line[] {
+  const facts = factsOf(scene);
+  const more = moreOf(scene);
+  const taken = lengthOf(facts) + lengthOf(more);
+  if (program.length + nameColumnsPreferred + taken <= columns) {
+    return [withName(scene, [...facts, ...more], columns)];
+  }
+  const [first, ...rest] = more;
+  const second = first ? [{ ...first, text: first.text.trimStart() }, ...rest] : [];
+  const lines = [withName(scene, facts, columns)];
+  return second.length === 0 ? lines : [...lines, cutLine(second, columns)];
+}
+
+function factsOf({ view, ui, playback, nowMs }: Scene): Line {
+  const status = toStatus(view, nowMs);
+  const { isServing, text } = serviceOf(status, view);
+  const [leader = ''] = describeLeader(status, view).split('; ');
+  return [
+    ...(playback === undefined ? [] : [{ text: `  ${playback}`, tone: 'strong' as const }]),
+    { text: '  ' },
+    ...tintTerms(leader),
+    { text: `  ${text}`, ...(isServing ? {} : { tone: 'alert' as const }) },
+    ...speedSpans(view.speed),
+    ...backgroundWriteSpans(ui.backgroundWrites),
+  ];
+}
+
+/** What is not always there: nodes in other terms, and faults. */
+function moreOf({ view, nowMs, playback }: Scene): Line {
+  const [, ...others] = describeLeader(toStatus(view, nowMs), view).split('; ');
+  const shown = playback === undefined ? view : asReplayed(view);
+  const armed = armedFaultTexts(shown, nowMs).join(' · ');
+  return [
+    ...(others.length === 0 ? [] : [{ text: '  ' }, ...tintTerms(others.join('; '))]),
+    ...(armed === '' ? [] : [{ text: `  ${armed}`, tone: 'alert' as const }]),
+  ];
+}
+
+/** The first line. For a moment the last act stands in place of the cluster's name. */
+function withName(scene: Scene, facts: Line, columns: number): Line {
+  const { view, version, nowMs } = scene;
+  const room = columns - lengthOf(facts);
+  const act = actSpan(view.lastAct, nowMs, room);
+  const wanted = Math.max(program.length + nameColumnsPreferred, act ? act.text.length + 2 : 0);
+  const right = room < wanted + version.length ? '' : `  ${version}`;
+  const name = act ?? { text: nameOf(view.cluster, room - right.length), tone: 'strong' };
+  const space = ' '.repeat(Math.max(0, room - right.length - name.text.length));
+  return [name, ...facts, { text: space }, { text: right, tone: 'quiet' }];
+}
+
+function nameOf(cluster: string, columns: number): string {
+  const isWide = columns >= program.length + Math.min(cluster.length, nameColumnsPreferred);
+  return cut(isWide ? program + cluster : cluster, columns);
+}
+
+/** How long the last act is shown, and how long of that in full strength. */
+const actShownMs = 6000;
+const actStrongMs = 4000;
+
+/** True while the title shows what was done last. `nowMs` is on the clock of `atMs`. */
+export function isActShown(act: Act | null, nowMs: number): boolean {
+  return act !== null && nowMs >= act.atMs && nowMs < act.atMs + actShownMs;
+}
+
+function actSpan(act: Act | null, nowMs: number, columns: number): Span | null {
+  if (!act || !isActShown(act, nowMs)) return null;
+  const ageMs = nowMs - act.atMs;
+  const nodes = act.nodes.length === 0 ? '' : ` (${act.nodes.join(', ')})`;
+  const text = cut(` ${act.verb}${nodes} `, columns);
+  return ageMs < actStrongMs ? { text, isHighlighted: true } : { text, tone: 'quiet' };
+}
+
+function speedSpans(speed: number): Span[] {
+  return speed === 1 || speed === 0 ? [] : [{ text: `  ${speedText(speed)}`, tone: 'alert' }];
+}
+
+/** The counts stay visible after the writes have stopped. */
+function backgroundWriteSpans({ isOn, acknowledged, failed }: BackgroundWrites): Span[] {
+  if (!isOn && acknowledged + failed === 0) return [];
+  const text = `  ${isOn ? 'writing' : 'wrote'} ${acknowledged}`;
+  return failed === 0 ? [{ text }] : [{ text }, { text: ` failed ${failed}`, tone: 'alert' }];
+}

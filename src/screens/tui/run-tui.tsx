@@ -1,0 +1,104 @@
+/** Runs the terminal UI: connects the cluster, the terminal, Controls and the App component. */
+
+import { assert } from '../../core/base/index.js';
+import { endingSignals } from '../../node/platform/index.js';
+import { App } from './app.js';
+import { Controls } from './input/controls.js';
+import { paintFor, paintPlain } from './terminal/paint.js';
+import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.js';
+import { Suspension } from './terminal/suspension.js';
+import { askBackground } from './terminal/terminal-questions.js';
+import { TerminalReader } from './terminal/terminal-reader.js';
+import { TerminalSize } from './terminal/terminal-size.js';
+import { type Theme, themeFor } from './terminal/theme.js';
+import { frameMs, ThrottledView } from './throttled-view.js';
+import type { TuiOptions } from './tui-options.js';
+
+/** The signals that end the UI as `q` does. The caller then stops the rest. */
+const quittingSignals = [...endingSignals, 'SIGQUIT'] as const;
+
+/**
+ * Shows the cluster until the user quits, a signal arrives or the terminal closes.
+ *
+ * The terminal is restored before this resolves or rejects, and when the process exits first. What is
+ * written to stderr meanwhile appears then.
+ * @throws {LetoError} LETO_ASSERTION when stdin or stdout is not a terminal
+ */
+export async function runTui(options: TuiOptions): Promise<void> {
+  const { stdin, stdout } = options;
+  assert(stdin.isTTY && stdout.isTTY, 'the terminal UI needs stdin and stdout to be terminals');
+  const restore = () => restoreScreen(stdout);
+  process.on('exit', restore);
+  const frames = new FrameStream(stdout);
+  acquireScreen(options);
+  const reader = new TerminalReader(stdin);
+  const suspension = new Suspension({
+    leave: restore,
+    comeBack: () => {
+      acquireScreen(options);
+      frames.redraw();
+    },
+  });
+  try {
+    const background = await askBackground(reader, stdout);
+    const theme = options.theme ?? themeFor(background, process.env.COLORFGBG);
+    await runUntilQuit(options, { frames, reader, theme, suspend: suspension.suspend });
+  } finally {
+    suspension.dispose();
+    reader.close();
+    restore();
+    frames.destroy();
+    process.off('exit', restore);
+  }
+}
+
+interface Terminal {
+  readonly frames: FrameStream;
+  readonly reader: TerminalReader;
+  readonly theme: Theme;
+  readonly suspend: () => void;
+}
+
+async function runUntilQuit(
+  options: TuiOptions,
+  { frames, reader, theme, suspend }: Terminal,
+): Promise<void> {
+  const { source, stdout, colour, version, playback } = options;
+  const quit = () => ink.unmount();
+  const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
+  const app = (
+    <App
+      view={playback ? new ThrottledView(source, frameMs) : new ThrottledView(source)}
+      size={new TerminalSize(stdout)}
+      controls={controls}
+      input={reader}
+      paint={colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain}
+      version={version}
+      now={() => ({ nowMs: source.nowMs() })}
+      playback={playback}
+      guide={options.guide}
+      currentStep={options.currentStep}
+    />
+  );
+  const ink = renderOn(frames, app);
+  for (const signal of quittingSignals) process.on(signal, quit);
+  options.signal?.addEventListener('abort', quit);
+  if (options.signal?.aborted) quit();
+  quitWhenTerminalCloses(options, quit);
+  try {
+    await ink.waitUntilExit();
+  } finally {
+    controls.stop();
+    for (const signal of quittingSignals) process.off(signal, quit);
+    options.signal?.removeEventListener('abort', quit);
+  }
+}
+
+/**
+ * Ends the UI when the terminal closes. The error listener is never removed: later errors of the
+ * terminal must not end the process while the cluster is being stopped.
+ */
+function quitWhenTerminalCloses({ stdin }: TuiOptions, quit: () => void): void {
+  stdin.once('end', quit);
+  stdin.on('error', quit);
+}

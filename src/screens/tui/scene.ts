@@ -1,0 +1,226 @@
+/**
+ * The state that the panels draw: the cluster's view and the UI state. decide.ts changes the UI
+ * state.
+ */
+
+import {
+  type Biography,
+  type ClusterView,
+  isSupported,
+  type KeysAnswer,
+  type NodeView,
+  type Supporting,
+} from '../../core/control/index.js';
+
+/** Everything that panels draw from. */
+export interface Scene {
+  readonly view: ClusterView;
+  readonly ui: UiState;
+  readonly version: string;
+  /** The current time, on the clock of the views' `startedAtMs`. */
+  readonly nowMs: number;
+  /** The position in the recording that is played. Absent for a live cluster. */
+  readonly playback?: string | undefined;
+  /** True while a guide is shown, whose keys go before those of the panels. */
+  readonly isGuided?: boolean;
+  /** What the guide is about at present. Null or absent for the logs. */
+  readonly look?: GuideLook | null;
+  /** The answered requests up to this `order` are not the guide's subject. */
+  readonly hiddenOrder?: number | undefined;
+}
+
+export type GuideLook = 'logs' | 'messages' | 'events' | 'keys' | 'nodes';
+
+/** The panels that can have the focus. Their keys are their positions here, from 1. */
+export const panelNames = [
+  'nodes',
+  'log',
+  'links',
+  'messages',
+  'events',
+  'inspector',
+  'client',
+] as const;
+
+export type PanelName = (typeof panelNames)[number];
+
+/** False for a panel in which this cluster has nothing to show. The others keep their numbers. */
+export function hasPanel(view: Supporting, name: PanelName): boolean {
+  if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
+  return (name !== 'log' && name !== 'messages') || isSupported(view, name);
+}
+
+type NodeId = NodeView['id'];
+
+/** What `q` does to the cluster: stop it, stop it and delete its data, or leave it running. */
+export type QuitMode = 'stop' | 'delete' | 'detach';
+
+/** What the user has chosen, and the results of the last actions. */
+export interface UiState {
+  readonly quitMode: QuitMode;
+  /** Null until the user selects a node; `selectedNode` then falls back to the first. */
+  readonly selected: NodeId | null;
+  /** The panel that keys such as `j` act on. */
+  readonly focus: PanelName;
+  /** The panel below nodes and log on a small terminal: the last one that had the focus. */
+  readonly lower: PanelName;
+  /** The panel that the user has chosen in place of what a guide is about, until its next step. */
+  readonly picked: PanelName | null;
+  /** True while the focused panel fills the screen. */
+  readonly isZoomed: boolean;
+  readonly isHelpOpen: boolean;
+  /** The number of help lines scrolled off the top. */
+  readonly helpTop: number;
+  /** The result of the last action. */
+  readonly note: StatusNote | null;
+  /** The open question or text input. Null when there is none. */
+  readonly prompt: Prompt | null;
+  /** The held event under the cursor, by its name in intents. Null for the first one. */
+  readonly heldEvent: string | null;
+  /** The words that shown events contain, in any order. Empty shows all events. */
+  readonly filter: string;
+  /** The prefix of the keys that the inspector shows. */
+  readonly prefix: string;
+  /**
+   * How far each panel is scrolled back, in lines. Absent or 0 follows the newest.
+   */
+  readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
+  /** The index of the entry under the cursor in the log. Null while the log follows its end. */
+  readonly entry: number | null;
+  /** The commands of the entries that the log has shown, by `index term`. */
+  readonly commands: ReadonlyMap<string, string>;
+  /** The story of that entry. Null while it is closed. */
+  readonly story: Story | null;
+  /** The latest `exchangesKeptMax` commands and replies, oldest first. */
+  readonly transcript: readonly ClientExchange[];
+  /** The latest lines that were entered after `:`, oldest first. */
+  readonly history: readonly string[];
+  /** Null until the selected node has answered. */
+  readonly inspection: Inspection | null;
+  readonly backgroundWrites: BackgroundWrites;
+  /** The speed to resume with after time was stopped. */
+  readonly speedBefore: number;
+}
+
+/** The open story of an entry. */
+export interface Story {
+  /** Null until the nodes have answered. */
+  readonly biography: Biography | null;
+  /** The number of lines scrolled off the top. */
+  readonly top: number;
+}
+
+export interface StatusNote {
+  readonly text: string;
+  readonly isFailure: boolean;
+}
+
+export type Prompt = ChoicePrompt | RemovalPrompt | QuitPrompt | TextPrompt;
+
+/** Asks which link of `node` to cut or to break, or which fault to set on it or on its disk. */
+export interface ChoicePrompt {
+  readonly type: 'cut' | 'cutOneWay' | 'link' | 'linkFault' | 'disk';
+  readonly node: NodeId;
+  /** The other end of the link whose fault is chosen. */
+  readonly peer?: NodeId;
+  readonly options: readonly string[];
+  /** The index of the highlighted option. */
+  readonly at: number;
+}
+
+/** Asks whether to remove `node` from the cluster. */
+export interface RemovalPrompt {
+  readonly type: 'remove';
+  readonly node: NodeId;
+}
+
+/** Asks whether to stop a cluster whose data are then deleted. */
+export interface QuitPrompt {
+  readonly type: 'quit';
+}
+
+/**
+ * Takes text: a filter of events, a prefix of keys, the groups of a partition, or a command: a verb, or
+ * one for the selected node.
+ */
+export interface TextPrompt {
+  readonly type: 'filter' | 'prefix' | 'partition' | 'command';
+  readonly text: string;
+  /** The text as typed, to return to from the history. */
+  readonly draft: string;
+  /** The position in the history, counted back from the newest command. 0 is the draft. */
+  readonly historyOffset: number;
+}
+
+export interface ClientExchange {
+  /** The line with its node in front, as in `n2> set a 1`. */
+  readonly command: string;
+  /** The lines of the reply, as redis-cli shows them. Empty until it arrives. */
+  readonly reply: readonly string[];
+  readonly isFailure: boolean;
+}
+
+export const exchangesKeptMax = 100;
+export const historyLinesMax = 100;
+
+/** What a node has answered about itself beyond the view. */
+export interface Inspection {
+  readonly node: NodeId;
+  /** The last log lines of the node, oldest first. */
+  readonly lines: readonly string[];
+  /** The keys that begin with `prefix`. Null when the node did not answer. */
+  readonly keys: KeysAnswer | null;
+  readonly prefix: string;
+}
+
+/** The state and results of the background writes. */
+export interface BackgroundWrites {
+  readonly isOn: boolean;
+  readonly acknowledged: number;
+  readonly failed: number;
+}
+
+export const initialUi: UiState = {
+  quitMode: 'stop',
+  selected: null,
+  focus: 'nodes',
+  lower: 'events',
+  picked: null,
+  isZoomed: false,
+  isHelpOpen: false,
+  helpTop: 0,
+  note: null,
+  prompt: null,
+  heldEvent: null,
+  filter: '',
+  prefix: '',
+  scroll: {},
+  entry: null,
+  commands: new Map(),
+  story: null,
+  transcript: [],
+  history: [],
+  inspection: null,
+  backgroundWrites: { isOn: false, acknowledged: 0, failed: 0 },
+  speedBefore: 1,
+};
+
+/**
+ * Returns the selected node, or the first one when none is selected or the selected one has left.
+ * Null in a cluster without nodes.
+ */
+export function selectedNode({ nodes }: ClusterView, { selected }: UiState): NodeView | null {
+  return nodes.find(({ id }) => id === selected) ?? nodes[0] ?? null;
+}
+
+/** Returns the position of the selected node among all. */
+export function selectedAt({ view, ui }: Scene): number {
+  const selected = selectedNode(view, ui);
+  return selected ? view.nodes.indexOf(selected) : 0;
+}
+
+/** Returns how many keys the cluster holds, without the one of the background writes. */
+export function keysWritten({ backgroundWrites }: UiState, { nodes }: ClusterView): number {
+  const keys = Math.max(0, ...nodes.map(({ report }) => report?.keys ?? 0));
+  return Math.max(0, keys - (backgroundWrites.acknowledged > 0 ? 1 : 0));
+}

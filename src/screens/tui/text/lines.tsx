@@ -1,0 +1,49 @@
+/** The component that all panels draw with. */
+
+import { Box, Text, Transform } from 'ink';
+import { createContext, memo, type ReactNode, use } from 'react';
+import { withoutControls } from '../../../core/base/index.js';
+import { type Line, type Paint, paintPlain } from '../terminal/paint.js';
+import { cutLine } from './format.js';
+
+export const PaintContext = createContext<Paint>(paintPlain);
+
+interface LinesProps {
+  readonly lines: readonly Line[];
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** Draws lines, cut to `columns` and `rows`. */
+export function Lines({ lines, columns, rows }: LinesProps): ReactNode {
+  const paint = use(PaintContext);
+  const painted = lines.slice(0, rows).map((line) => paint(cutLine(asText(line), columns)));
+  return <PaintedLines text={painted.join('\n')} rows={rows} />;
+}
+
+/** A control character would be a command to the terminal, whoever wrote it. */
+function asText(line: Line): Line {
+  return line.map((span) => ({ ...span, text: withoutControls(span.text) }));
+}
+
+interface PaintedLinesProps {
+  readonly text: string;
+  readonly rows: number;
+}
+
+/**
+ * It is memoised because ink draws the whole screen whenever any component changes.
+ *
+ * ink keeps every text that it has measured in a cache without a limit, so numbers that change all
+ * day would leak memory. It therefore measures blank rows, and `Transform` fills them as ink draws.
+ */
+const PaintedLines = memo(({ text, rows }: PaintedLinesProps): ReactNode => {
+  const lines = text.split('\n');
+  return (
+    <Box height={rows} flexShrink={0}>
+      <Transform transform={(_blank, row) => lines[row] ?? ''}>
+        <Text>{Array.from({ length: rows }, () => ' ').join('\n')}</Text>
+      </Transform>
+    </Box>
+  );
+});

@@ -1,0 +1,98 @@
+/**
+ * Sends the changes of a view to all pages. Each batch is encoded once, however many pages look. A page
+ * that reads too slowly misses batches, and gets a full view when it has caught up; the cluster keeps
+ * nothing for it.
+ */
+
+import type { WebSocket } from 'ws';
+import type { Telemetry } from '../../core/control/index.js';
+import type { ServerMessage } from './protocol.js';
+import type { WebSource } from './web-source.js';
+
+/** Changes are sent in batches, at this interval. */
+const batchIntervalMs = 50;
+/** The number of changes at which a batch becomes a full view, which is smaller. */
+const batchMax = 2000;
+/** A page with more unread bytes than this gets nothing more until it has caught up. */
+export const unreadBytesMax = 1024 ** 2;
+
+export class Broadcast {
+  readonly #source: WebSource;
+  /** The pages, and whether each has all changes so far. */
+  readonly #pages = new Map<WebSocket, boolean>();
+  #batch: Telemetry[] = [];
+  #timer: NodeJS.Timeout | null = null;
+  #stopWatching = () => {};
+
+  constructor(source: WebSource) {
+    this.#source = source;
+  }
+
+  /** Sends a full view, and from then on all changes, until the page leaves. */
+  add(page: WebSocket): void {
+    if (this.#pages.size === 0) {
+      this.#stopWatching = this.#source.watch(
+        (telemetry) => this.#take(telemetry),
+        () => this.#beginAgain(),
+      );
+    }
+    this.#pages.set(page, false);
+    page.once('close', () => this.#remove(page));
+    this.#flushSoon();
+  }
+
+  #remove(page: WebSocket): void {
+    this.#pages.delete(page);
+    if (this.#pages.size > 0) return;
+    this.#stopWatching();
+    if (this.#timer) clearTimeout(this.#timer);
+    this.#timer = null;
+    this.#batch = [];
+  }
+
+  #take(telemetry: Telemetry): void {
+    if (this.#batch.length < batchMax) this.#batch.push(telemetry);
+    this.#flushSoon();
+  }
+
+  /** All pages need the full view of another cluster. */
+  #beginAgain(): void {
+    this.#batch = [];
+    for (const page of this.#pages.keys()) this.#pages.set(page, false);
+    this.#flushSoon();
+  }
+
+  #flushSoon(): void {
+    this.#timer ??= setTimeout(() => this.#flush(), batchIntervalMs);
+  }
+
+  #flush(): void {
+    this.#timer = null;
+    const changes = this.#batch;
+    this.#batch = [];
+    const isWhole = changes.length < batchMax;
+    const nowMs = this.#source.nowMs();
+    const batch = once(() => encode({ type: 'changes', changes, nowMs }));
+    const view = once(() =>
+      encode({ type: 'view', view: this.#source.view(), nowMs, dateMs: Date.now() }),
+    );
+    for (const [page, isCurrent] of this.#pages) {
+      const isSlow = page.bufferedAmount > unreadBytesMax;
+      if (!isSlow && (!isCurrent || !isWhole)) page.send(view(), { binary: false });
+      else if (!isSlow && changes.length > 0) page.send(batch(), { binary: false });
+      this.#pages.set(page, !isSlow);
+    }
+  }
+}
+
+export function encode(message: ServerMessage): Buffer {
+  return Buffer.from(JSON.stringify(message));
+}
+
+function once<T extends object>(make: () => T): () => T {
+  let made: T | null = null;
+  return () => {
+    made ??= make();
+    return made;
+  };
+}

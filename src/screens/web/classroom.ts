@@ -1,0 +1,113 @@
+/**
+ * Sends each page what it may see of the lessons, and takes the votes of viewers. Only who may act gets the notes,
+ * the predictions and the tally before the answer is shown.
+ */
+
+import type { WebSocket } from 'ws';
+import { LetoError } from '../../core/base/index.js';
+import type { DeskState, ViewerWish } from '../lesson/index.js';
+import { encode, unreadBytesMax } from './broadcast.js';
+import type { ViewerAddresses } from './viewer-addresses.js';
+import type { WebSource } from './web-source.js';
+
+/** A class that votes together causes one message for each page in this time, not one for each vote. */
+const batchIntervalMs = 50;
+/** The number of wishes that a viewer may send in one window of time. */
+export const viewerWishesMax = 20;
+export const viewerWindowMs = 10_000;
+
+interface Seat {
+  readonly mayAct: boolean;
+  voter: string | null;
+  /** The last message: a vote of somebody else changes nothing for a viewer. */
+  sent: Buffer;
+  windowEndMs: number;
+  wishes: number;
+}
+
+export class Classroom {
+  readonly #lessons: NonNullable<WebSource['lessons']>;
+  readonly #invitation: ViewerAddresses;
+  readonly #seats = new Map<WebSocket, Seat>();
+  readonly #unsubscribe: () => void;
+  #timer: NodeJS.Timeout | null = null;
+
+  constructor(lessons: NonNullable<WebSource['lessons']>, invitation: ViewerAddresses) {
+    this.#lessons = lessons;
+    this.#invitation = invitation;
+    this.#unsubscribe = lessons.subscribe(() => this.#showSoon());
+  }
+
+  /** Shows the lessons to a page until it leaves. */
+  add(page: WebSocket, mayAct: boolean): void {
+    const seat: Seat = { mayAct, voter: null, sent: Buffer.alloc(0), windowEndMs: 0, wishes: 0 };
+    this.#seats.set(page, seat);
+    this.#show(page, seat);
+    page.once('close', () => {
+      this.#seats.delete(page);
+      this.#showSoon();
+    });
+  }
+
+  /** @throws {LetoError} LETO_NODE_STATE, LETO_BAD_OPTION */
+  take(page: WebSocket, wish: ViewerWish): void {
+    const seat = this.#seats.get(page);
+    if (!seat || seat.mayAct) throw refusal('only viewers vote');
+    countWish(seat);
+    if (wish.type === 'join') {
+      if ((seat.voter ?? wish.voter) !== wish.voter) throw refusal('a page votes under one name');
+      seat.voter = wish.voter;
+      this.#showSoon();
+    } else if (seat.voter === null) throw refusal('this page has not joined');
+    else this.#lessons.vote(seat.voter, wish.step, wish.choice);
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    this.#seats.clear();
+  }
+
+  #showSoon(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = null;
+      for (const [page, seat] of this.#seats) this.#show(page, seat);
+    }, batchIntervalMs).unref();
+  }
+
+  #show(page: WebSocket, seat: Seat): void {
+    const message = encode({ type: 'lessons', lessons: this.#stateFor(seat) });
+    if (message.equals(seat.sent)) return;
+    seat.sent = message;
+    // It connects again, and begins with the present.
+    if (page.bufferedAmount > unreadBytesMax) page.terminate();
+    else page.send(message, { binary: false });
+  }
+
+  #stateFor({ mayAct, voter }: Seat): DeskState {
+    if (!mayAct) {
+      return {
+        ...this.#lessons.viewerState(voter),
+        audience: { role: 'viewer', hasJoined: voter !== null },
+      };
+    }
+    const viewers = new Set([...this.#seats.values()].flatMap((seat) => seat.voter ?? [])).size;
+    return {
+      ...this.#lessons.state(),
+      audience: { role: 'presenter', ...this.#invitation, viewers },
+    };
+  }
+}
+
+function countWish(seat: Seat): void {
+  const nowMs = performance.now();
+  if (nowMs >= seat.windowEndMs) {
+    seat.windowEndMs = nowMs + viewerWindowMs;
+    seat.wishes = 0;
+  }
+  seat.wishes += 1;
+  if (seat.wishes > viewerWishesMax) throw refusal('too many votes; wait a few seconds');
+}
+
+function refusal(message: string): LetoError {
+  return new LetoError('LETO_NODE_STATE', message);
+}

@@ -1,0 +1,82 @@
+/** Answers GET with a document, and nothing else. What goes over a WebSocket is in web-server.ts. */
+
+import { once } from 'node:events';
+import type { IncomingMessage, RequestListener, Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { LetoError } from '../../core/base/index.js';
+import { formatAddress, isWildcard } from '../../core/control/index.js';
+import { whyPortIsTaken } from '../../node/platform/index.js';
+import type { PageDocument } from './page-html.js';
+import { isOwnRequest } from './web-guard.js';
+
+interface DocumentAt {
+  readonly document: PageDocument;
+  readonly path: string;
+  /** The documents that it links to, by their relative addresses, which are queries: `?name`. */
+  readonly linked?: Readonly<Record<string, PageDocument>> | undefined;
+  /** The name or address at which the server listens. */
+  readonly host: string;
+}
+
+export function answerWith({ document, path, linked = {}, host }: DocumentAt): RequestListener {
+  const all = Object.entries({ ...linked, '': document });
+  const documents = new Map(all.map(([query, one]) => [path + query, one]));
+  return (request, response) => {
+    const answer = refusalOf(request, host) ?? documents.get(request.url ?? '') ?? notFound;
+    if ('status' in answer) {
+      response.writeHead(answer.status, { 'content-type': 'text/plain', connection: 'close' });
+      response.end(answer.text);
+      return;
+    }
+    const { html, policy } = answer;
+    response.writeHead(200, {
+      'content-type': 'text/html; charset=utf-8',
+      'content-security-policy': `${policy}; frame-ancestors 'none'`,
+      // An idle connection would count against the limit while a whole class arrives.
+      connection: 'close',
+      'cache-control': 'no-store',
+      'referrer-policy': 'no-referrer',
+      'x-content-type-options': 'nosniff',
+      'cross-origin-opener-policy': 'same-origin',
+      'cross-origin-resource-policy': 'same-origin',
+    });
+    response.end(request.method === 'HEAD' ? undefined : html);
+  };
+}
+
+interface Refusal {
+  readonly status: number;
+  readonly text: string;
+}
+
+const notFound: Refusal = { status: 404, text: 'there is nothing at this address' };
+
+function refusalOf(request: IncomingMessage, host: string): Refusal | null {
+  if (!isOwnRequest(request, host)) {
+    return { status: 403, text: 'open the address that leto-cluster printed' };
+  }
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    return { status: 405, text: 'use GET' };
+  return null;
+}
+
+/**
+ * Opens the port, and returns the address for browsers without a path, as in `http://127.0.0.1:8080`.
+ * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION when the host is no address of ours
+ */
+export async function listenOn(http: Server, host: string, port: number): Promise<string> {
+  http.listen(port, host);
+  try {
+    await once(http, 'listening');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const why = whyPortIsTaken(port, code);
+    if (why !== null)
+      throw new LetoError('LETO_PORT_TAKEN', `${why}; choose another one with --web`);
+    const message = `the page cannot listen on ${host}:${port} (${code}); choose another --web-host or --web`;
+    throw new LetoError('LETO_BAD_OPTION', message);
+  }
+  http.on('error', () => {});
+  const own = { host, port: (http.address() as AddressInfo).port };
+  return `http://${formatAddress(isWildcard(own) ? { ...own, host: '127.0.0.1' } : own)}`;
+}

@@ -1,0 +1,7 @@
+/** The public interface of the web page: the servers that show a cluster in browsers, and the documents. */
+export { DocumentServer } from './document-server.js';
+export { baseUrlName } from './lessons-id.js';
+export { liveReport, recordingBytesMax } from './live-report.js';
+export { dataTagOf, documentOf, type PageDocument, pageDocument, pageParts } from './page-html.js';
+export { WebServer } from './web-server.js';
+export type { WebSource } from './web-source.js';

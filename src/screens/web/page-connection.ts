@@ -1,0 +1,141 @@
+/** One page behind a WebSocket: its greeting, and the answers to its requests. */
+
+import type { WebSocket } from 'ws';
+import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
+import { checkSupported, readClientLine } from '../../core/control/index.js';
+import { encode } from './broadcast.js';
+import type { Classroom } from './classroom.js';
+import {
+  badTokenCode,
+  otherVersionCode,
+  type PageRequest,
+  pageProtocolVersion,
+  type ServerMessage,
+} from './protocol.js';
+import { readGreeting, readIntent, readRequest } from './read-request.js';
+import type { WebSource } from './web-source.js';
+import type { WebTokens } from './web-tokens.js';
+
+/** How long a page may take to send its token. */
+const greetingMsMax = 5000;
+/** A phone that sleeps or leaves the room says nothing, and would keep its connection forever. */
+const pingIntervalMs = 30_000;
+/** The number of requests that one page may have without an answer. */
+const requestsMax = 32;
+/** The close code for a message that no page of ours sends. */
+const protocolErrorCode = 1008;
+
+interface PageConnectionOptions {
+  readonly source: WebSource;
+  readonly tokens: WebTokens;
+  /** Null where no lessons are given. */
+  readonly classroom: Classroom | null;
+  /** Called once when the page has given a valid token. */
+  readonly onWelcome: (socket: WebSocket) => void;
+}
+
+export class PageConnection {
+  readonly #socket: WebSocket;
+  readonly #options: PageConnectionOptions;
+  #right: 'act' | 'look' | null = null;
+  #pending = 0;
+  #hasAnsweredPing = true;
+
+  constructor(socket: WebSocket, options: PageConnectionOptions) {
+    this.#socket = socket;
+    this.#options = options;
+    const timer = setTimeout(() => {
+      if (this.#right === null) socket.close(badTokenCode, 'no token was sent');
+    }, greetingMsMax);
+    const pings = setInterval(() => this.#ping(), pingIntervalMs);
+    socket.once('close', () => {
+      clearTimeout(timer);
+      clearInterval(pings);
+    });
+    socket.on('pong', () => {
+      this.#hasAnsweredPing = true;
+    });
+    socket.on('error', () => socket.terminate());
+    socket.on('message', (data) => this.#receive(String(data)));
+  }
+
+  #ping(): void {
+    if (this.#hasAnsweredPing) this.#socket.ping();
+    else this.#socket.terminate();
+    this.#hasAnsweredPing = false;
+  }
+
+  #receive(text: string): void {
+    if (this.#right === null) {
+      this.#greet(text);
+      return;
+    }
+    const request = readRequest(text);
+    if (!request) this.#socket.close(protocolErrorCode, 'this is not a request');
+    else if (this.#pending >= requestsMax) this.#refuse(request, 'too many requests at once');
+    else void this.#answer(request);
+  }
+
+  #greet(text: string): void {
+    const { classroom, tokens, onWelcome } = this.#options;
+    const greeting = readGreeting(text);
+    if (greeting && greeting.version !== pageProtocolVersion) {
+      this.#socket.close(otherVersionCode, `this server speaks version ${pageProtocolVersion}`);
+      return;
+    }
+    this.#right = tokens.rightOf(greeting?.token ?? '');
+    if (this.#right === null) {
+      this.#socket.close(badTokenCode, 'the token is not valid');
+      return;
+    }
+    const mayAct = this.#right === 'act';
+    this.#send({ type: 'welcome', mayAct });
+    classroom?.add(this.#socket, mayAct);
+    onWelcome(this.#socket);
+  }
+
+  async #answer(request: PageRequest): Promise<void> {
+    const { number } = request;
+    this.#pending += 1;
+    try {
+      this.#send({ type: 'answer', number, answer: await this.#carryOut(request) });
+    } catch (error) {
+      this.#send({ type: 'failure', number, error: toErrorData(error) });
+    } finally {
+      this.#pending -= 1;
+    }
+  }
+
+  async #carryOut(request: PageRequest) {
+    const { source, classroom } = this.#options;
+    if (request.type === 'ask') return source.ask(request.question);
+    const wish = request.type === 'lesson' ? request.wish : null;
+    if (classroom && (wish?.type === 'join' || wish?.type === 'vote')) {
+      classroom.take(this.#socket, wish);
+      return [];
+    }
+    if (this.#right !== 'act') throw new LetoError('LETO_NODE_STATE', 'this page only looks');
+    switch (request.type) {
+      case 'act': {
+        const intent = readIntent(request.line);
+        checkSupported(source.view(), intent.type);
+        return source.dispatch(intent);
+      }
+      case 'command':
+        return source.sendCommand(readClientLine(request.line, request.node, source.view()));
+      case 'lesson':
+        source.lessons?.take(request.wish);
+        return [];
+      default:
+        return unreachable(request);
+    }
+  }
+
+  #refuse({ number }: PageRequest, message: string): void {
+    this.#send({ type: 'failure', number, error: { code: 'LETO_NODE_STATE', message } });
+  }
+
+  #send(message: ServerMessage): void {
+    this.#socket.send(encode(message), { binary: false });
+  }
+}

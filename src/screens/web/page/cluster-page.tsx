@@ -1,0 +1,155 @@
+/** One cluster on the page: it arranges the parts, and joins clicks and keys to the world that is shown. */
+
+import type { ReactNode } from 'react';
+import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
+import { asReplayed, withRequestsAfter } from '../../picture/index.js';
+import { type PageControls, useControls } from './input/use-controls.js';
+import { useLogsInView } from './input/use-logs-in-view.js';
+import { useStageInView } from './input/use-stage-in-view.js';
+import { BiographyPanel } from './panels/biography-panel.js';
+import { Header } from './panels/header.js';
+import { Help } from './panels/help.js';
+import { History } from './panels/history.js';
+import { Legend } from './panels/legend.js';
+import { Narration } from './panels/narration.js';
+import { NodePanel } from './panels/node-panel.js';
+import { Toolbar } from './panels/toolbar.js';
+import { Welcome } from './panels/welcome.js';
+import type { ShownWorld, TeachingWorld } from './sources/shown-world.js';
+import { NodeStage } from './stage/node-stage.js';
+
+interface ClusterProps {
+  readonly world: ShownWorld;
+  readonly view: ClusterView;
+  readonly mayAct: boolean;
+  readonly timeline: ReactNode;
+  /** Shows the moment of a date. It must stay the same function, or the whole story is drawn at each change. */
+  readonly onGoBack: (dateMs: number) => void;
+  /** The lesson beside the stage. */
+  readonly lesson?: ReactNode;
+  /** Given while the world is new and nothing was done to it: then the page welcomes its visitor. */
+  readonly newWorld?: TeachingWorld | undefined;
+}
+
+export function ClusterPage(props: ClusterProps): ReactNode {
+  const { world, view, mayAct, timeline, lesson, newWorld } = props;
+  const controls = useControls(world, view, mayAct);
+  useStageInView();
+  const { chosen, set, side, act, press } = controls;
+  const { node, isHelpOpen, note } = chosen;
+  const isRecorded = world.state().playback !== null;
+  const card = world.state().lessons?.card;
+  useLogsInView(card);
+  const openEntry = (index: number) => side.open({ type: 'entry', index });
+  return (
+    <main
+      className="cluster"
+      data-side={side.content?.type ?? 'none'}
+      data-look={card ? (card.look ?? 'logs') : undefined}
+    >
+      <Header
+        view={isRecorded ? asReplayed(view) : view}
+        nowMs={world.nowMs()}
+        press={press}
+        mayAct={mayAct}
+        isPlayed={card?.phase === 'playing'}
+      >
+        <ViewButtons controls={controls} />
+      </Header>
+      {newWorld && !side.wasWanted && (
+        <Welcome world={newWorld} onKillLeader={() => press('killLeader')} />
+      )}
+      {lesson}
+      <NodeStage
+        view={withRequestsAfter(view, card?.hiddenOrder ?? 0)}
+        selected={node?.id ?? null}
+        onSelect={set.node}
+        mayAct={mayAct}
+        act={act}
+        timersRun={world.state().timersRun}
+      />
+      {mayAct && <Toolbar view={view} controls={controls} />}
+      <History view={view} world={world} onOpen={openEntry} mayAct={mayAct} act={act}>
+        <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
+          {note?.text ??
+            (mayAct && isSupported(view, 'partition')
+              ? 'Drag a line between nodes to partition them.'
+              : 'Click a node.')}
+        </p>
+      </History>
+      <SideColumn {...props} controls={controls} />
+      {timeline}
+      {isHelpOpen && (
+        <Help view={view} isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />
+      )}
+    </main>
+  );
+}
+
+function ViewButtons({ controls: { side, set } }: { controls: PageControls }): ReactNode {
+  const toggling = (type: 'details' | 'legend') => ({
+    'aria-expanded': side.content?.type === type,
+    onClick: () => (side.content?.type === type ? side.close() : side.open({ type })),
+  });
+  return (
+    <>
+      <button
+        type="button"
+        className="unfold"
+        title="the selected node, what happened, and the buttons that break and repair"
+        {...toggling('details')}
+      >
+        Details
+      </button>
+      <button type="button" title="what the colours and marks mean" {...toggling('legend')}>
+        Legend
+      </button>
+      <button
+        type="button"
+        className="keys"
+        title={keyTip('help', 'cluster')}
+        onClick={() => set.isHelpOpen(true)}
+      >
+        ?
+      </button>
+    </>
+  );
+}
+
+function SideColumn(props: ClusterProps & { readonly controls: PageControls }): ReactNode {
+  const { world, view, mayAct, onGoBack, controls } = props;
+  const { chosen, side, actOn, actOnNode, press } = controls;
+  const { content } = side;
+  // Replies and histories belong to the course of events in which they were asked for.
+  const { course } = world.state();
+  return (
+    <aside ref={side.ref}>
+      {content?.type === 'entry' && (
+        <BiographyPanel key={course} world={world} index={content.index} onClose={side.close} />
+      )}
+      {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
+      {/* Hidden rather than removed, so that the command line keeps its replies. */}
+      <div className="details" hidden={content !== null && content.type !== 'details'}>
+        {chosen.node && (
+          <NodePanel
+            key={course}
+            view={view}
+            node={chosen.node}
+            world={world}
+            mayAct={mayAct}
+            act={actOnNode}
+            press={press}
+            actOn={actOn}
+          />
+        )}
+        <Narration
+          events={view.events}
+          timeText={world.timeText}
+          foretold={world.state().foretold}
+          onForetell={mayAct ? world.foretell : undefined}
+          onGoBack={onGoBack}
+        />
+      </div>
+    </aside>
+  );
+}

@@ -1,0 +1,13 @@
+/** The components and hooks that the lab's page shares with this one. They run only in a browser. */
+
+export { scrolledByKeys } from './input/scrolled-by-keys.js';
+export { freeKeysAfterClicks, useKeys } from './input/use-keys.js';
+export { CopyLink } from './panels/copy-link.js';
+export { History } from './panels/history.js';
+export { Problem } from './panels/problem.js';
+export { ThemeButton } from './panels/theme-button.js';
+export type { ShownState, ShownWorld } from './sources/shown-world.js';
+export { unpackedText } from './sources/unpacked-text.js';
+export { NodeStage } from './stage/node-stage.js';
+export { useSize } from './use-size.js';
+export { showControlsIn } from './visible-controls.js';

@@ -1,0 +1,32 @@
+/** Decides what a key does on the page. The command line, lessons and replays take their own keys. */
+
+import {
+  actionOf,
+  isDirectAction,
+  type KeyContext,
+  type KeyOutcome,
+  keyOutcomeOf,
+  keyRefusal,
+} from '../../../../core/control/index.js';
+
+export type KeyDecision =
+  | KeyOutcome
+  | { readonly type: 'select'; readonly node: string }
+  | { readonly type: 'help' | 'back' | 'backgroundWrites' };
+
+/** Returns null for a key that means nothing now. */
+export function decideKey(key: string, context: KeyContext, mayAct: boolean): KeyDecision | null {
+  const action = actionOf(key, 'cluster', 'page');
+  if (action === 'help' || action === 'back') return { type: action };
+  if (action === 'up' || action === 'down') return select(context, action === 'up' ? -1 : 1);
+  if (action === null || !mayAct) return null;
+  const why = keyRefusal(action, context.view);
+  if (why !== null) return { type: 'refuse', why };
+  if (action === 'backgroundWrites') return { type: action };
+  return isDirectAction(action) ? keyOutcomeOf(action, context) : null;
+}
+
+function select({ view: { nodes }, node }: KeyContext, step: number): KeyDecision | null {
+  const next = nodes[nodes.findIndex(({ id }) => id === node?.id) + step];
+  return next ? { type: 'select', node: next.id } : null;
+}

@@ -1,0 +1,89 @@
+/** What the user has chosen on the page, and what keys and buttons do to it and to the cluster. */
+
+import { useRef, useState } from 'react';
+import {
+  type ClusterView,
+  type DirectAction,
+  type Intent,
+  keyOutcomeOf,
+  leaderOf,
+  type NodeView,
+} from '../../../../core/control/index.js';
+import type { ShownWorld } from '../sources/shown-world.js';
+import { decideKey, type KeyDecision } from './decide-key.js';
+import { type Deeds, useDeeds } from './use-deeds.js';
+import { useKeys } from './use-keys.js';
+import { type Side, useSide } from './use-side.js';
+import { useWrites } from './use-writes.js';
+
+export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
+  readonly side: Side;
+  readonly chosen: Pick<Deeds, 'note'> & {
+    readonly node: NodeView | null;
+    readonly isHelpOpen: boolean;
+    readonly isWriting: boolean;
+  };
+  readonly set: {
+    readonly node: (id: string) => void;
+    readonly isHelpOpen: (isOpen: boolean) => void;
+    readonly isWriting: (isOn: boolean) => void;
+  };
+  /** Like `act`, and keeps the node selected. */
+  readonly actOnNode: Deeds['act'];
+  /** Does what the key of the action does. */
+  readonly press: (action: DirectAction) => void;
+}
+
+export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): PageControls {
+  const [chosen, setChosen] = useState<string | null>(null);
+  const side = useSide(world.state().lessons);
+  const select = (id: string) => {
+    setChosen(id);
+    side.unfold();
+  };
+  const [isHelpOpen, setHelpOpen] = useState(false);
+  const [isWriting, setWriting] = useState(false);
+  useWrites(world, isWriting && mayAct);
+  const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
+
+  const { act, actOn, refuse, note } = useDeeds(world);
+  // If you break the leader's disk, you want to keep watching that node, not the next leader.
+  const actOnNode = (intent: Intent) => {
+    setChosen(node?.id ?? null);
+    act(intent);
+  };
+  const speedBefore = useRef(1);
+  if (view.speed > 0) speedBefore.current = view.speed;
+  const context = { view, node, speedBefore: speedBefore.current };
+  const closeTopmost = isHelpOpen ? () => setHelpOpen(false) : side.close;
+  const perform = (decision: KeyDecision | null): boolean => {
+    if (decision?.type === 'act') {
+      setChosen(decision.selects ?? chosen);
+      act(decision.intent);
+    } else if (decision?.type === 'refuse') refuse(decision.why);
+    else if (decision?.type === 'select') setChosen(decision.node);
+    else if (decision?.type === 'help') setHelpOpen(!isHelpOpen);
+    else if (decision?.type === 'backgroundWrites') setWriting(!isWriting);
+    else if (decision?.type === 'back') closeTopmost();
+    return decision !== null;
+  };
+  const press = (action: DirectAction) => void perform(keyOutcomeOf(action, context));
+  useKeys((key) => perform(decideKey(key, context, mayAct)));
+
+  return {
+    chosen: { node, isHelpOpen, isWriting, note },
+    set: { node: select, isHelpOpen: setHelpOpen, isWriting: setWriting },
+    side,
+    refuse,
+    act,
+    actOn,
+    actOnNode,
+    press,
+  };
+}
+
+/** Returns the leader, or who led last while there is none: that node is what everybody looks at then. */
+function latestLeader(view: ClusterView): NodeView | null {
+  const led = view.events.findLast(({ event }) => event === 'becameLeader')?.node;
+  return leaderOf(view) ?? view.nodes.find(({ id }) => id === led) ?? view.nodes[0] ?? null;
+}

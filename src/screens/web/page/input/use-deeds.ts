@@ -1,0 +1,54 @@
+/** Carries out what the user wants, and keeps what came of the last deed. */
+
+import { useState } from 'react';
+import { toErrorData } from '../../../../core/base/index.js';
+import {
+  commandLineOf,
+  type Intent,
+  isSupported,
+  parseVerbLine,
+  unsupportedText,
+  verbLineOf,
+} from '../../../../core/control/index.js';
+import type { ShownWorld } from '../sources/shown-world.js';
+
+interface DeedNote {
+  /** The command line that does the same, or what went wrong. */
+  readonly text: string;
+  readonly isFailure: boolean;
+}
+
+export interface Deeds {
+  readonly act: (intent: Intent) => void;
+  /** Carries out a line such as `kill leader`. */
+  readonly actOn: (line: string) => void;
+  /** Shows why a key does nothing. */
+  readonly refuse: (why: string) => void;
+  /** Null until something was done. */
+  readonly note: DeedNote | null;
+}
+
+export function useDeeds(world: ShownWorld): Deeds {
+  const [latest, setLatest] = useState<{ note: DeedNote; course: string } | null>(null);
+  const setNote = (note: DeedNote) => setLatest({ note, course: world.state().course });
+  const note = latest?.course === world.state().course ? latest.note : null;
+  const refuse = (why: string) => setNote({ text: why, isFailure: true });
+  const fail = (error: unknown) => refuse(toErrorData(error).message);
+  const act = (intent: Intent) => {
+    const { view } = world.state();
+    if (!view) return;
+    const text = isSupported(view, 'shell')
+      ? commandLineOf(intent, view.cluster)
+      : verbLineOf(intent);
+    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
+    else world.act(intent).then(() => setNote({ text, isFailure: false }), fail);
+  };
+  const actOn = (line: string) => {
+    try {
+      act(parseVerbLine(line));
+    } catch (error) {
+      fail(error);
+    }
+  };
+  return { act, actOn, refuse, note };
+}

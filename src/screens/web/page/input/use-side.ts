@@ -1,0 +1,61 @@
+/** What the column beside the stage shows. A lesson and the welcome fold it away until somebody asks for it. */
+
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { actionOf } from '../../../../core/control/index.js';
+import type { DeskState } from '../../../lesson/index.js';
+import { useKeys } from './use-keys.js';
+
+export type SideContent =
+  /** The selected node, and what happened. */
+  | { readonly type: 'details' }
+  | { readonly type: 'legend' }
+  /** The history of the entry at an index. */
+  | { readonly type: 'entry'; readonly index: number };
+
+export interface Side {
+  readonly ref: RefObject<HTMLElement | null>;
+  /** Null when nothing was asked for: then the details are shown where there is no lesson. */
+  readonly content: SideContent | null;
+  /** True once the details or an entry were asked for. */
+  readonly wasWanted: boolean;
+  /** Shows it, also on a phone, where the column is further down. */
+  readonly open: (content: SideContent) => void;
+  /** Shows the details, and leaves a phone where it is. */
+  readonly unfold: () => void;
+  readonly close: () => void;
+}
+
+export function useSide(lessons: DeskState | null): Side {
+  const lesson = lessons?.current ?? null;
+  const step = lesson === null ? null : lessons?.step;
+  const ref = useRef<HTMLElement>(null);
+  const [content, setContent] = useState<SideContent | null>(null);
+  const [wasWanted, setWanted] = useState(false);
+  if (!wasWanted && content !== null && content.type !== 'legend') setWanted(true);
+  useEffect(() => {
+    if (lesson !== null) setContent(null);
+  }, [lesson]);
+  // The history of an entry covers the lesson, which must not go on unseen.
+  useEffect(() => {
+    if (step !== null) setContent((shown) => (shown?.type === 'entry' ? null : shown));
+  }, [step]);
+  useKeys((key) => {
+    const isCovered = lesson !== null && content?.type === 'entry';
+    const uncovers = isCovered && actionOf(key, 'lesson', 'page') !== null;
+    if (uncovers) setContent(null);
+    return uncovers;
+  }, 'first');
+  const unfold = () => setContent({ type: 'details' });
+  // The command line can take the focus only once it is visible.
+  useKeys((key) => {
+    const action = actionOf(key, 'cluster', 'page');
+    if (action === 'command' || action === 'nodeCommand') flushSync(unfold);
+    return false;
+  }, 'first');
+  const open = (wanted: SideContent) => {
+    flushSync(() => setContent(wanted));
+    ref.current?.scrollIntoView({ block: 'nearest' });
+  };
+  return { ref, content, wasWanted, open, unfold, close: () => setContent(null) };
+}

@@ -1,0 +1,134 @@
+/** What a presenter has for a class: the number of votes, their tally on request, and the invitation. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { encode } from 'uqr';
+import { actionOf } from '../../../../core/control/index.js';
+import type { Audience, LessonCard } from '../../../lesson/index.js';
+import { useKeys } from '../input/use-keys.js';
+import { votesIn } from './choice-list.js';
+
+type Presenting = Extract<Audience, { role: 'presenter' }>;
+
+interface ClassBarProps {
+  readonly audience: Presenting;
+  readonly card: LessonCard;
+  readonly showsVotes: boolean;
+  readonly onShowVotes: (showsVotes: boolean) => void;
+}
+
+export function ClassBar({ audience, card, showsVotes, onShowVotes }: ClassBarProps): ReactNode {
+  const [isInviting, setInviting] = useState(false);
+  const votes = votesIn(card);
+  // Who has voted and left still counts.
+  const voters = Math.max(votes, audience.viewers);
+  return (
+    <>
+      {card.choices.length > 0 && card.phase !== 'answered' && voters > 0 && (
+        <div className="class-bar">
+          <output>{`${votes} of ${voters} voted`}</output>
+          <button type="button" aria-pressed={showsVotes} onClick={() => onShowVotes(!showsVotes)}>
+            Tally
+          </button>
+        </div>
+      )}
+      <button
+        type="button"
+        title="show the address at which a class votes"
+        onClick={() => setInviting(true)}
+      >
+        Invite
+      </button>
+      {isInviting && <Invitation audience={audience} onClose={() => setInviting(false)} />}
+    </>
+  );
+}
+
+function Invitation({
+  audience,
+  onClose,
+}: {
+  audience: Presenting;
+  onClose: () => void;
+}): ReactNode {
+  const { addresses, isReachable, viewers } = audience;
+  const [address, setAddress] = useState(addresses[0] ?? '');
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    dialog.current?.showModal();
+    // Otherwise the link has the focus, and the Enter that is meant to go on opens it.
+    dialog.current?.querySelector('button')?.focus();
+  }, []);
+  // The page's other keys take Escape from the dialog.
+  useKeys((key) => {
+    const isBack = actionOf(key, 'cluster', 'page') === 'back';
+    if (isBack) onClose();
+    return isBack;
+  });
+  return (
+    <dialog className="invitation" ref={dialog} aria-label="Invitation" onClose={onClose}>
+      {isReachable && <QrCode text={address} />}
+      <form method="dialog">
+        <h2>{isReachable ? 'Scan to watch and vote' : 'Phones cannot reach this page'}</h2>
+        {isReachable ? (
+          <p>Use the same network as this computer. Votes are anonymous.</p>
+        ) : (
+          <LoopbackAdvice />
+        )}
+        <p>
+          <a href={address} target="_blank" rel="noreferrer">
+            {address}
+          </a>
+        </p>
+        {addresses.length > 1 && (
+          <label>
+            If it does not open, try another address:{' '}
+            <select
+              value={address}
+              onChange={({ currentTarget }) => setAddress(currentTarget.value)}
+            >
+              {addresses.map((one) => (
+                <option key={one} value={one}>
+                  {new URL(one).hostname}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <output>{viewers} watching</output>
+        <button type="submit">Close</button>
+      </form>
+    </dialog>
+  );
+}
+
+function LoopbackAdvice(): ReactNode {
+  return (
+    <>
+      <p>
+        It is served to this computer only. To let a class vote, join the network of the class, and
+        start the lesson again with <code>--web-host 0.0.0.0</code>.
+      </p>
+      <p>To try voting on this computer, open:</p>
+    </>
+  );
+}
+
+/** The blank margin that the standard asks for, in modules. */
+const quietZone = 4;
+
+function QrCode({ text }: { text: string }): ReactNode {
+  const { data, size } = encode(text, { ecc: 'M', border: quietZone });
+  const path = data.flatMap((row, y) =>
+    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
+  );
+  return (
+    <svg
+      className="qr-code"
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label="The address as a QR code"
+    >
+      <path d={path.join('')} />
+    </svg>
+  );
+}

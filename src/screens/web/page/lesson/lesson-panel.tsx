@@ -1,0 +1,194 @@
+/** A lesson beside the stage: its card, the buttons that go on, and the notes of a presenter. */
+
+import { type ReactNode, useState, useSyncExternalStore } from 'react';
+import { actionOf, keyTip } from '../../../../core/control/index.js';
+import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.js';
+import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import { useKeys } from '../input/use-keys.js';
+import type { TeachingWorld } from '../sources/shown-world.js';
+import { CardView } from './card-view.js';
+import { ChoiceList } from './choice-list.js';
+import { ClassBar } from './class-bar.js';
+import { ProseView } from './prose-view.js';
+import { useFittedText } from './use-fitted-text.js';
+import { useVoter } from './use-voter.js';
+
+export function LessonPanel({ world }: { world: TeachingWorld }): ReactNode {
+  const lessons = useSyncExternalStore(world.subscribe, () => world.state().lessons);
+  return lessons?.current == null ? null : <Panel lessons={lessons} world={world} />;
+}
+
+function Panel({ lessons, world }: { lessons: DeskState; world: TeachingWorld }): ReactNode {
+  const { card, current, audience } = lessons;
+  const mayAct = useSyncExternalStore(world.subscribe, () => world.state().mayAct);
+  const [hasNotes, setNotes] = useState(false);
+  // The tally of each question stays hidden until it is asked for: this page is on the projector.
+  const [tallied, setTallied] = useState('');
+  const place = `${current} ${card?.number}`;
+  const showsVotes = card?.phase === 'answered' || tallied === place;
+  const vote = useVoter(world, lessons);
+  const actions = mayAct ? (card?.actions ?? []) : [];
+  const take = ({ request }: CardAction) =>
+    world.teach(request === null ? { type: 'leave' } : { type: 'ask', request });
+  const choose = vote ?? ((choice: number) => world.teach({ type: 'predict', choice }));
+  useKeys((key) => {
+    const name = actionOf(key, 'lesson', 'page');
+    const action = actions.find(({ request }) => (request ?? 'leave') === name);
+    if (action) take(action);
+    else if (name === 'notes') setNotes(!hasNotes);
+    else if (name === 'predict' && card?.isOpen && card.choices[Number(key) - 1])
+      choose(Number(key) - 1);
+    // A key that has nothing to do now, as while time runs, must not go to the timeline instead.
+    return name !== null && (mayAct || name === 'predict');
+  });
+  const notes = untoldNotes(lessons);
+  const box = useFittedText(scaleOf(card), JSON.stringify([card, hasNotes, showsVotes]));
+  return (
+    <section
+      className="lesson"
+      aria-label="Lesson"
+      data-phase={card?.phase}
+      data-voting={vote && card?.isOpen ? '' : undefined}
+    >
+      <Title
+        lessons={lessons}
+        way={actions.find(({ request }) => request === null)}
+        onTake={take}
+      />
+      <div className="lesson-card" ref={box} {...scrolledByKeys}>
+        <CardView card={card}>
+          {card && <ChoiceList card={card} showsVotes={showsVotes} onChoose={choose} />}
+        </CardView>
+        {hasNotes && notes.length > 0 && <Notes notes={notes} />}
+      </div>
+      <div className="lesson-actions">
+        <Buttons card={card} actions={actions} onTake={take} />
+        {notes.length > 0 && (
+          <button
+            type="button"
+            title={keyTip('notes', 'lesson')}
+            aria-pressed={hasNotes}
+            onClick={() => setNotes(!hasNotes)}
+          >
+            Notes
+          </button>
+        )}
+        {lessons.report !== null && <ReportButton name={`${current}.md`} text={lessons.report} />}
+        {audience?.role === 'presenter' && card && (
+          <ClassBar
+            audience={audience}
+            card={card}
+            showsVotes={showsVotes}
+            onShowVotes={(is) => setTallied(is ? place : '')}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** The length up to which a text without choices is one statement, which is shown large. */
+const statementLengthMax = 200;
+
+function scaleOf(card: LessonCard | null): number {
+  const isStatement =
+    card &&
+    card.choices.length === 0 &&
+    card.text.length + card.question.length <= statementLengthMax;
+  return isStatement ? 1.45 : 1.1;
+}
+
+/** The question of a step is on its card anyway, and later its answer too. */
+function untoldNotes({ card, notes }: DeskState): DeskState['notes'] {
+  const told = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
+  const isAnswered = card?.phase === 'answered';
+  return isAnswered ? [] : notes.filter((note) => !told.some((text) => text.includes(note.text)));
+}
+
+function Notes({ notes }: Pick<DeskState, 'notes'>): ReactNode {
+  return (
+    <dl className="presenter" aria-label="Presenter's notes">
+      {notes.map(({ label, text }) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>
+            <ProseView text={text} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface TitleProps {
+  readonly lessons: DeskState;
+  readonly way: CardAction | undefined;
+  readonly onTake: (action: CardAction) => void;
+}
+
+function Title({ lessons: { lessons, current, card }, way, onTake }: TitleProps): ReactNode {
+  const title = lessons.find(({ name }) => name === current)?.title;
+  return (
+    <>
+      <p className="lesson-title">
+        <span title={title}>{title}</span>
+        {way && (
+          <button type="button" aria-label="Leave" title={way.key} onClick={() => onTake(way)}>
+            ×
+          </button>
+        )}
+      </p>
+      {card?.step && <h2>{card.step}</h2>}
+    </>
+  );
+}
+
+interface ButtonsProps {
+  readonly card: LessonCard | null;
+  readonly actions: readonly CardAction[];
+  readonly onTake: (action: CardAction) => void;
+}
+
+function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
+  // Until something is chosen, the choices are what to click.
+  const isUndecided =
+    card?.isOpen && card.choices.every(({ isChosen, votes }) => !isChosen && votes === null);
+  const goClass = isUndecided ? 'go' : 'go primary';
+  const buttons = actions.filter(({ request }) => request !== null);
+  return (
+    <>
+      {card?.phase === 'playing' && (
+        <p className="playing" role="status">
+          Time runs: watch the cluster …
+        </p>
+      )}
+      {buttons.map((action) => (
+        <button
+          key={action.key}
+          type="button"
+          className={action.request === 'go' ? goClass : undefined}
+          title={action.key}
+          onClick={() => onTake(action)}
+        >
+          {action.text.charAt(0).toUpperCase() + action.text.slice(1)}
+        </button>
+      ))}
+    </>
+  );
+}
+
+/** How long a browser may take to begin a download. */
+const downloadMsMax = 60_000;
+
+function ReportButton({ name, text }: { name: string; text: string }): ReactNode {
+  const download = () => {
+    const href = URL.createObjectURL(new Blob([text], { type: 'text/markdown' }));
+    Object.assign(document.createElement('a'), { href, download: name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), downloadMsMax);
+  };
+  return (
+    <button type="button" onClick={download}>
+      Download the report
+    </button>
+  );
+}

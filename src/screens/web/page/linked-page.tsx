@@ -1,0 +1,81 @@
+/** Opens the simulated world that an address asks for, and shows the progress while a link is replayed. */
+
+import { type ReactNode, useEffect, useState } from 'react';
+import { thrownMessage } from '../../../core/base/index.js';
+import type { Lesson } from '../../lesson/index.js';
+import { damagedLinkError, fieldsOfLink } from '../../picture/index.js';
+import { SimulatedPage } from './panels/simulation.js';
+import { fromLessonLink } from './sources/lesson-link.js';
+import { SimulatedWorld } from './sources/simulated-world.js';
+import { SlicedReplay } from './sources/sliced-replay.js';
+import { fromWorldLink, replayOfLink } from './sources/world-link.js';
+
+interface LinkedPageProps {
+  readonly fragment: string;
+  readonly lessons: readonly Lesson[];
+}
+
+interface Replaying {
+  readonly replay: SlicedReplay;
+  /** The moment to show once the whole run is there. */
+  readonly atMs: number | null;
+}
+
+type Opening = { readonly world: SimulatedWorld; readonly problem: string | null } | Replaying;
+
+export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
+  const [opening, setOpening] = useState<Opening | null>(null);
+  useEffect(() => {
+    if (opening && 'world' in opening) return undefined;
+    let isWanted = true;
+    const next = async () => (opening ? proceed(opening, lessons) : open(fragment, lessons));
+    const timer = setTimeout(async () => {
+      const reached = await next().catch((error) => newWorldAfter(error, lessons));
+      if (isWanted) setOpening(reached);
+    });
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [opening, fragment, lessons]);
+  if (!opening) return null;
+  if ('world' in opening) return <SimulatedPage {...opening} />;
+  const { reachedMs, untilMs } = opening.replay;
+  const cancel = () => setOpening({ world: new SimulatedWorld(null, lessons), problem: null });
+  return (
+    <p className="waiting replaying">
+      Replaying this link …
+      <progress aria-label="Replayed" value={reachedMs} max={untilMs} />
+      <button type="button" onClick={cancel}>
+        Start a new world instead
+      </button>
+    </p>
+  );
+}
+
+async function open(fragment: string, lessons: readonly Lesson[]): Promise<Opening> {
+  const linked = await fromWorldLink(fragment);
+  if (linked) {
+    const { recipe, atMs } = linked;
+    return proceed({ replay: new SlicedReplay(replayOfLink(recipe), recipe.nowMs), atMs }, lessons);
+  }
+  const lesson = fromLessonLink(fragment, lessons);
+  const fields = fieldsOfLink(fragment);
+  if (!lesson && fields.size > 0 && !fields.has('world')) throw damagedLinkError();
+  const world = new SimulatedWorld(null, lessons);
+  if (lesson) world.teach({ type: 'begin', ...lesson.bookmark });
+  return { world, problem: lesson?.problem ?? null };
+}
+
+function proceed({ replay, atMs }: Replaying, lessons: readonly Lesson[]): Opening {
+  const replayed = replay.proceed();
+  if (!replayed) return { replay, atMs };
+  const world = new SimulatedWorld(replayed, lessons);
+  if (atMs !== null) world.seek(atMs);
+  return { world, problem: null };
+}
+
+function newWorldAfter(error: unknown, lessons: readonly Lesson[]): Opening {
+  const problem = `This link does not work: ${thrownMessage(error)}. Here is a new world instead.`;
+  return { world: new SimulatedWorld(null, lessons), problem };
+}

@@ -1,0 +1,123 @@
+/** A line that speaks Redis to one node, as a client would, and takes verbs such as `kill leader`. */
+
+import { type FormEvent, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import {
+  actionOf,
+  completeWith,
+  namesNode,
+  typedVerb,
+  verbCompletions,
+} from '../../../../core/control/index.js';
+import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import { useKeys } from '../input/use-keys.js';
+import type { ShownWorld } from '../sources/shown-world.js';
+
+interface Exchange {
+  readonly number: number;
+  /** The line with its node in front. */
+  readonly command: string;
+  /** Null while the node has not answered. */
+  readonly lines: readonly string[] | null;
+  readonly isFailure: boolean;
+}
+
+const exchangesShownMax = 3;
+
+interface CommandLineProps {
+  readonly node: string;
+  readonly world: ShownWorld;
+  /** Carries out a verb line. */
+  readonly actOn: (line: string) => void;
+}
+
+export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode {
+  const [line, setLine] = useState('');
+  const [exchanges, setExchanges] = useState<readonly Exchange[]>([]);
+  const settle = (number: number, change: Pick<Exchange, 'lines' | 'isFailure'>) => {
+    setExchanges((all) => all.map((one) => (one.number === number ? { ...one, ...change } : one)));
+  };
+  const field = useRef<HTMLInputElement>(null);
+  // As in the terminal, a key opens it for one line. Who clicked it may write many.
+  const isForOneLine = useRef(false);
+  useKeys((key) => {
+    const action = actionOf(key, 'cluster', 'page');
+    if (action !== 'command' && action !== 'nodeCommand') return false;
+    field.current?.focus();
+    isForOneLine.current = true;
+    return true;
+  });
+  const onKey = (event: KeyboardEvent<HTMLInputElement>) => {
+    const { key, currentTarget } = event;
+    if (key === 'Escape' || (key === 'Enter' && line === '')) currentTarget.blur();
+    if (key === 'Tab') setLine(afterTab(event, line, world));
+  };
+  const send = (event: FormEvent) => {
+    event.preventDefault();
+    const command = line.replace(/^\s*:/, '').trim();
+    if (command === '') return;
+    if (isForOneLine.current) field.current?.blur();
+    const verb = typedVerb(command);
+    if (verb !== null) {
+      setLine('');
+      actOn(verb);
+      return;
+    }
+    const number = (exchanges.at(-1)?.number ?? 0) + 1;
+    const shown = namesNode(command) ? command : `${node}> ${command}`;
+    const asked = { number, command: shown, lines: null, isFailure: false };
+    setExchanges([...exchanges, asked].slice(-exchangesShownMax));
+    setLine('');
+    world.send(node, command).then(
+      (reply) => settle(number, reply),
+      (error: Error) => settle(number, { lines: [error.message], isFailure: true }),
+    );
+  };
+  return (
+    <form className="command-line" onSubmit={send}>
+      <div className="exchanges" role="log" aria-label="Replies" {...scrolledByKeys}>
+        <div>
+          {exchanges.map((one) => (
+            <p key={one.number}>
+              <b>{one.command}</b>
+              <ReplyText exchange={one} />
+            </p>
+          ))}
+        </div>
+      </div>
+      <label>
+        <span>{namesNode(line) || typedVerb(line) !== null ? ':' : `${node}>`}</span>
+        <input
+          ref={field}
+          value={line}
+          placeholder="set greeting hello"
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+          aria-label={`Redis command for ${node}`}
+          onChange={({ currentTarget }) => setLine(currentTarget.value)}
+          onKeyDown={onKey}
+          onBlur={() => {
+            isForOneLine.current = false;
+          }}
+        />
+      </label>
+    </form>
+  );
+}
+
+/** Tab completes a verb line. When there is nothing to add, it moves the focus as usual. */
+function afterTab(event: KeyboardEvent, line: string, world: ShownWorld): string {
+  const { view } = world.state();
+  const completed =
+    view && !event.shiftKey ? completeWith(line, verbCompletions(line, view)) : line;
+  if (completed !== line) event.preventDefault();
+  return completed;
+}
+
+/** An answer that nobody can be sure of is neither a success nor a failure. */
+function ReplyText({ exchange: { lines, isFailure } }: { exchange: Exchange }): ReactNode {
+  if (!lines) return <span className="pending">waiting for an answer …</span>;
+  const isUncertain = lines.some((text) => text.startsWith('(error) UNCERTAIN'));
+  const kind = isUncertain ? 'uncertain' : isFailure ? 'failure' : 'success';
+  return <span className={kind}>{lines.join('\n')}</span>;
+}

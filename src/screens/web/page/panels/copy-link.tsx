@@ -1,0 +1,106 @@
+/** Copies a link to what the page shows, and says so when that link would not reach other people. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { thrownMessage } from '../../../../core/base/index.js';
+import { linkLimits } from '../../../picture/index.js';
+import { baseUrlName } from '../../lessons-id.js';
+import { linkBaseOf } from '../sources/link-base.js';
+
+interface CopyLinkProps {
+  readonly title: string;
+  /** Resolves with the end of the address, from `#` on. */
+  readonly fragment: () => Promise<string>;
+  readonly onProblem: (text: string) => void;
+}
+
+interface MadeLink {
+  readonly link: string;
+  readonly isCopied: boolean;
+  readonly isLocal: boolean;
+  readonly isLong: boolean;
+}
+
+/** How long to say that the link was copied. Then another moment can be. */
+const copiedMs = 2000;
+
+export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNode {
+  const [isDone, setDone] = useState(false);
+  const [doubtful, setDoubtful] = useState<MadeLink | null>(null);
+  const tell = (made: MadeLink) => {
+    if (!made.isCopied || made.isLocal || made.isLong) setDoubtful(made);
+    else {
+      setDone(true);
+      setTimeout(() => setDone(false), copiedMs);
+    }
+  };
+  const refuse = (error: unknown) =>
+    onProblem(`No link was copied: ${thrownMessage(error)}. Continue from an earlier moment.`);
+  return (
+    <>
+      <button
+        type="button"
+        title={title}
+        onClick={() => void copyLink(fragment()).then(tell, refuse)}
+      >
+        {isDone ? 'Copied' : 'Copy link'}
+      </button>
+      {doubtful && <LinkAdvice {...doubtful} onClose={() => setDoubtful(null)} />}
+    </>
+  );
+}
+
+async function copyLink(fragment: Promise<string>): Promise<MadeLink> {
+  const baseUrl = document.querySelector<HTMLMetaElement>(`meta[name=${baseUrlName}]`)?.content;
+  const { address, isLocal } = linkBaseOf(location.href, baseUrl ?? null);
+  const making = fragment.then((end) => address + end);
+  const [link, isCopied] = await Promise.all([making, toClipboard(making)]);
+  return { link, isCopied, isLocal, isLong: link.length > linkLimits.mailedLengthMax };
+}
+
+/** Safari opens the clipboard only during the click, so it gets the promise. Plain HTTP has no clipboard. */
+async function toClipboard(text: Promise<string>): Promise<boolean> {
+  const type = 'text/plain';
+  const blob = text.then((link) => new Blob([link], { type }));
+  // The caller reports why there is no link.
+  blob.catch(() => {});
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ [type]: blob })]);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function LinkAdvice(props: MadeLink & { readonly onClose: () => void }): ReactNode {
+  const { link, isCopied, isLocal, isLong, onClose } = props;
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog
+      ref={dialog}
+      className="link-advice"
+      aria-label="Link"
+      onClose={onClose}
+      onKeyDown={(event) => event.stopPropagation()}
+    >
+      <h2>{isCopied ? 'Link copied' : 'Copy this link'}</h2>
+      <input readOnly aria-label="Address" value={link} onFocus={({ target }) => target.select()} />
+      {isLocal && (
+        <p>
+          <b>It works only on this device.</b> For links that others can open, write the page with{' '}
+          <code>leto-cluster world --out index.html</code>, put that file on a web site, and copy
+          links there. <code>--base-url</code> makes the links of this page point to that site.
+        </p>
+      )}
+      {isLong && (
+        <p>
+          <b>It has {link.length.toLocaleString('en')} characters,</b> and some mail programs cut
+          such links. Attach it as a text file.
+        </p>
+      )}
+      <button type="button" className="primary" onClick={() => dialog.current?.close()}>
+        Close
+      </button>
+    </dialog>
+  );
+}

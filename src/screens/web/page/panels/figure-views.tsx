@@ -1,0 +1,109 @@
+/** The space-time diagram and the timeline of roles. src/screens/picture draws both, for the report too. */
+
+import { createElement, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  type Drawing,
+  type Figure,
+  roleHistoryOf,
+  roleTimeline,
+  type SvgPart,
+  spaceTimeFigure,
+  termColour,
+} from '../../../picture/index.js';
+import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import type { ShownWorld } from '../sources/shown-world.js';
+import { useSize } from '../use-size.js';
+
+const columnsMax = 150;
+/** A drawing has its own size at this size of the page's font, and grows with it for a projector. */
+const fontPx = 14;
+/** The timeline of roles is drawn again when it has grown by this share, or by this time if that is shorter. */
+const growth = { share: 0.004, msMax: 1000 };
+
+interface FigureViewProps {
+  readonly view: ClusterView;
+  readonly world: ShownWorld;
+}
+
+export function SpaceTimeView({ view, world: { timeText } }: FigureViewProps): ReactNode {
+  const { events } = view;
+  const ids = view.nodes.map(({ id }) => id).join(' ');
+  return useMemo(
+    () => <FigureView {...spaceTimeFigure(ids.split(' '), events, { columnsMax, timeText })} />,
+    [ids, events, timeText],
+  );
+}
+
+export function RolesView({ view, world }: FigureViewProps): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const nowMs = world.dateMs();
+  const fromMs = view.events[0] ? Date.parse(view.events[0].at) : nowMs;
+  const stepMs = 2 ** Math.floor(Math.log2(Math.max(1, (nowMs - fromMs) * growth.share)));
+  const untilMs = nowMs - (nowMs % Math.min(growth.msMax, stepMs));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the rest of a view changes with each heartbeat.
+  const figure = useMemo(() => {
+    if (!ref.current || size.width === 0) return null;
+    const history = roleHistoryOf(view, untilMs);
+    const zoom = Number.parseFloat(getComputedStyle(ref.current).fontSize) / fontPx;
+    const timeText = (ms: number) => world.timeText(new Date(ms).toISOString());
+    const toMs = history.terms.at(-1)?.toMs ?? untilMs;
+    // A scroll bar may take some of the width.
+    const width = Math.floor(size.width / zoom) - 12;
+    return <FigureView {...roleTimeline(history, { fromMs, toMs, width, timeText })} />;
+  }, [view.events, world, untilMs, size]);
+  return <div ref={ref}>{figure}</div>;
+}
+
+/** Follows the end of a drawing that is wider than the page, unless somebody looks at an earlier part. */
+function FigureView({ label, names, drawing, legend }: Figure): ReactNode {
+  const ref = useRef<HTMLDivElement>(null);
+  const isAtEnd = useRef(true);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new drawing has a new end.
+  useLayoutEffect(() => {
+    if (ref.current && isAtEnd.current) ref.current.scrollLeft = ref.current.scrollWidth;
+  }, [drawing]);
+  return (
+    <figure className="figure">
+      <div
+        className="figure-rows"
+        ref={ref}
+        role="img"
+        aria-label={label}
+        onScroll={({ currentTarget: { scrollLeft, scrollWidth, clientWidth } }) => {
+          isAtEnd.current = scrollWidth - scrollLeft - clientWidth < fontPx;
+        }}
+        {...scrolledByKeys}
+      >
+        <DrawingView {...names} />
+        <DrawingView {...drawing} />
+      </div>
+      <figcaption>
+        {legend.map(({ sample, text }) => (
+          <span key={text}>
+            {sample && <DrawingView {...sample} />}
+            {text}
+          </span>
+        ))}
+      </figcaption>
+    </figure>
+  );
+}
+
+function DrawingView({ width, height, parts }: Drawing): ReactNode {
+  const style = { width: `${width / fontPx}rem`, height: `${height / fontPx}rem` };
+  return (
+    <svg className="drawing" style={style} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+      {parts.map(toElement)}
+    </svg>
+  );
+}
+
+function toElement({ tag, kind, term, attributes, title, text }: SvgPart, at: number): ReactNode {
+  return createElement(
+    tag,
+    { key: at, className: kind, 'data-term': termColour(term), ...attributes },
+    title && <title>{title}</title>,
+    text,
+  );
+}

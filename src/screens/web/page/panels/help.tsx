@@ -1,0 +1,93 @@
+/** The keys and the signs of the page, in a dialog. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import {
+  isSupported,
+  type KeyBinding,
+  keyBindings,
+  keyTopicTitles,
+  type Supporting,
+} from '../../../../core/control/index.js';
+
+interface HelpProps {
+  readonly view: Supporting;
+  readonly isReplay: boolean;
+  readonly onClose: () => void;
+}
+
+/** Returns the keys that apply, under their headings. */
+function sectionsOf(view: Supporting, isReplay: boolean): KeysProps[] {
+  const all = keyBindings('cluster', 'page', view);
+  const topics = Object.entries(keyTopicTitles).map(([topic, title]) => ({
+    title,
+    bindings: all.filter((binding) => binding.topic === topic),
+  }));
+  if (isReplay) {
+    const general = all.filter(({ action }) => ['up', 'down', 'help', 'back'].includes(action));
+    return [
+      { title: 'Replay', bindings: keyBindings('replay', 'page') },
+      { title: keyTopicTitles.screen, bindings: general },
+    ];
+  }
+  return [
+    ...topics,
+    { title: 'A held message with the focus', bindings: keyBindings('held', 'page', view) },
+    { title: 'Lessons', bindings: keyBindings('lesson', 'page', view) },
+  ].filter(({ bindings }) => bindings.length > 0);
+}
+
+const messagesHelp =
+  'Messages travel on the right side of their link. A message that ends in a cross was lost. The arc around a node is ' +
+  'its election timer: heartbeats refill it, and when it runs out the node campaigns. ';
+
+export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    dialog.current?.showModal();
+    // The button at the end gets the focus, which would scroll a low window down.
+    dialog.current?.scrollTo(0, 0);
+  }, []);
+  return (
+    <dialog ref={dialog} className="help" onClose={onClose} aria-label="Help">
+      <h2>Keys</h2>
+      <div className="columns">
+        {sectionsOf(view, isReplay).map((section) => (
+          <Keys key={section.title} {...section} />
+        ))}
+      </div>
+      <p>
+        {isSupported(view, 'messages') && messagesHelp}Click the time of an event to see the moment
+        before it.
+      </p>
+      <form method="dialog">
+        <button type="submit">Close</button>
+      </form>
+    </dialog>
+  );
+}
+
+interface KeysProps {
+  /** What the keys act on. */
+  readonly title: string;
+  readonly bindings: readonly KeyBinding[];
+}
+
+function Keys({ title, bindings }: KeysProps): ReactNode {
+  return (
+    <section>
+      <h3>{title}</h3>
+      <dl>
+        {bindings.map(({ keys, help, detail = help }) => (
+          <div key={keys[0]}>
+            <dt>
+              {keys.map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </dt>
+            <dd>{detail}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}

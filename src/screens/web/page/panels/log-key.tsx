@@ -1,0 +1,62 @@
+/** The line below the logs: it names what the picture shows at the moment, and nothing else. */
+
+import type { ReactNode } from 'react';
+import { joinNames } from '../../../../core/base/index.js';
+import type { CommandOf, LogGrid } from '../../../picture/index.js';
+
+interface LogKeyProps {
+  readonly grid: LogGrid;
+  readonly commandOf: CommandOf;
+  readonly onOpen: ((index: number) => void) | null;
+  /** Goes back to the ends of the logs. Null while they are followed. */
+  readonly onFollow: (() => void) | null;
+}
+
+export function LogKey({ grid, commandOf, onOpen, onFollow }: LogKeyProps): ReactNode {
+  const { rows, divergence } = grid;
+  const hasProgress = rows.some(({ progress }) => progress);
+  return (
+    <p className="log-key">
+      {onFollow && (
+        <button type="button" className="follow" onClick={onFollow}>
+          Back to the newest
+        </button>
+      )}
+      <span className="committed">committed</span>
+      <span className="uncommitted" title="This node does not know that the entry is committed">
+        maybe not
+      </span>
+      {hasProgress && <span className="matchIndex">matchIndex</span>}
+      {hasProgress && <span className="nextIndex">nextIndex</span>}
+      {rows.some(({ node }) => node.report?.snapshotIndex) && (
+        <span className="in-snapshot">in snapshot</span>
+      )}
+      {divergence !== null && <span className="diverges">logs differ</span>}
+      <LatestDrop grid={grid} commandOf={commandOf} onOpen={onOpen} />
+    </p>
+  );
+}
+
+function LatestDrop({ grid, commandOf, onOpen }: Omit<LogKeyProps, 'onFollow'>): ReactNode {
+  const latest = grid.drops.at(-1);
+  if (!latest) return null;
+  const { from, to, terms } = latest;
+  const same = grid.drops.filter(
+    (drop) => `${[drop.from, drop.to, drop.terms]}` === `${[from, to, terms]}`,
+  );
+  const command = commandOf(from, terms[0] ?? 0);
+  return (
+    <button
+      type="button"
+      className="dropped"
+      disabled={!onOpen}
+      title={onOpen ? 'Show why' : undefined}
+      onClick={() => onOpen?.(from)}
+    >
+      <i className="drop-mark" />
+      {joinNames(same.map(({ node }) => node).sort())} dropped{' '}
+      {from < to ? `${from} to ${to}` : from}
+      {command && from === to && <s>{command}</s>}
+    </button>
+  );
+}

@@ -1,0 +1,104 @@
+/** Shares the width of the table of logs among its columns. All widths are in em. */
+
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  type CommandOf,
+  type LogGrid,
+  type LogRow,
+  logGrid,
+  logLabels,
+  termDigitsOf,
+} from '../../../picture/index.js';
+
+/** A column includes the gap in which its marks stand. `digit` and `char` follow from the fonts in logs.css. */
+export const logWidths = {
+  name: 2.8,
+  numbers: 12.6,
+  column: 1.5,
+  roomyColumn: 2.9,
+  digit: 0.65,
+  char: 0.53,
+};
+/** The gap before a cell grows by `wider` before commands get any room, so that its marks can be seen. */
+const gaps = { least: 0.4, wider: 0.35 };
+/** The characters of a usual command. */
+const commandChars = 12;
+const columnCounts = { min: 6, max: 48 };
+/** From this width on matchIndex and nextIndex always have columns. Below it they get what the cells leave. */
+const numbersAlwaysWidthMin = 52;
+
+interface LogTableLayout {
+  readonly grid: LogGrid;
+  readonly texts: readonly (readonly string[])[];
+  readonly columnWidths: readonly number[];
+  readonly gap: number;
+  readonly hasNumbers: boolean;
+}
+
+export function logTableLayout(
+  view: ClusterView,
+  width: number,
+  focus: number | null,
+  commandOf: CommandOf,
+): LogTableLayout {
+  const name = nameWidthOf(view);
+  const { numbers, column, roomyColumn, digit, char } = logWidths;
+  const last = Math.max(0, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
+  const narrowest = Math.max(
+    column + (termDigitsOf(view) - 1) * digit,
+    String(last + 1).length * digit,
+  );
+  const hasPeers = view.nodes.length > 1;
+  const isWide = hasPeers && width >= numbersAlwaysWidthMin;
+  const room = Math.max(width - name - (isWide ? numbers : 0), columnCounts.min * narrowest);
+  const countOf = (each: number) => Math.min(columnCounts.max, Math.floor(room / each));
+  const counts = { narrow: countOf(narrowest), wide: countOf(narrowest + commandChars * char) };
+  const grid = logGrid(view, counts, focus);
+  const count = grid.columns.length;
+  const { chars, texts } = logLabels(
+    grid,
+    commandOf,
+    Math.max(0, room - count * (narrowest + gaps.wider)) / char,
+  );
+  const spare = room - count * narrowest - chars.reduce((a, b) => a + b, 0) * char;
+  const isSqueezedIn = hasPeers && !isWide && spare >= numbers + count * gaps.wider;
+  const extra = Math.max(
+    0,
+    Math.min(roomyColumn - narrowest, (spare - (isSqueezedIn ? numbers : 0)) / count),
+  );
+  return {
+    grid,
+    texts,
+    columnWidths: chars.map((length) => narrowest + extra + length * char),
+    gap: gaps.least + Math.min(gaps.wider, extra),
+    hasNumbers: (isWide || isSqueezedIn) && grid.rows.some(({ progress }) => progress),
+  };
+}
+
+/** The columns of a row that are drawn as one cell. */
+export interface LogBlock {
+  readonly at: number;
+  readonly span: number;
+  /** True for the block that says "snapshot". */
+  readonly isNamed: boolean;
+}
+
+/** One block stands for the entries that a snapshot has replaced. It is parted where a mark needs an edge to point at. */
+export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): LogBlock[] {
+  const isCompacted = (at: number) => cells[at]?.type === 'compacted';
+  const isJoined = (at: number) =>
+    at > 0 &&
+    isCompacted(at) &&
+    !marks[at]?.includes('nextIndex') &&
+    !marks[at - 1]?.includes('matchIndex') &&
+    marks[at]?.includes('dropped') === marks[at - 1]?.includes('dropped');
+  const starts = [...cells.keys()].filter((at) => !isJoined(at));
+  const blocks = starts.map((at, nth) => ({ at, span: (starts[nth + 1] ?? cells.length) - at }));
+  const [widest] = blocks.filter(({ at }) => isCompacted(at)).sort((a, b) => b.span - a.span);
+  return blocks.map((block) => ({ ...block, isNamed: block === widest }));
+}
+
+/** The first column has room for `n1`, and grows for an id such as `leto-0`. */
+export function nameWidthOf({ nodes }: ClusterView): number {
+  return logWidths.name + logWidths.digit * Math.max(0, ...nodes.map(({ id }) => id.length - 2));
+}

@@ -1,0 +1,144 @@
+/** The selected node: what it says of itself, and everything that can be done to it. */
+
+import { type ReactNode, useState } from 'react';
+import {
+  type ClusterView,
+  type DirectAction,
+  type Intent,
+  inEngineWords,
+  isIsolated,
+  isOutdated,
+  isSupported,
+  keyTip,
+  type NodeView,
+} from '../../../../core/control/index.js';
+import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
+import { nodeButtons } from '../input/node-buttons.js';
+import type { ShownWorld } from '../sources/shown-world.js';
+import { reconnectIntents } from '../stage/walls.js';
+import { CommandLine } from './command-line.js';
+
+interface NodePanelProps {
+  readonly view: ClusterView;
+  readonly node: NodeView;
+  readonly world: ShownWorld;
+  readonly mayAct: boolean;
+  readonly act: (intent: Intent) => void;
+  /** Does what the key of the action does. */
+  readonly press: (action: DirectAction) => void;
+  /** Carries out a line such as `kill leader`. */
+  readonly actOn: (line: string) => void;
+}
+
+export function NodePanel(props: NodePanelProps): ReactNode {
+  const { view, node, world, mayAct, act, press, actOn } = props;
+  const { report } = node;
+  const hasRaft = isSupported(view, 'raft');
+  return (
+    <section className="node-panel" aria-label={`Node ${node.id}`}>
+      <h2 data-term={termColour(report?.term ?? 0)}>
+        {node.id}
+        <small data-state={node.state}>{phaseText(phaseOf(node), view)}</small>
+      </h2>
+      {node.error !== null && <p className="fault">{node.error}</p>}
+      {report && (
+        <dl>
+          {hasRaft && <Fact name="voted for" value={report.votedFor ?? 'nobody'} />}
+          <Fact name={hasRaft ? 'last entry' : 'offset'} value={report.lastLogIndex} />
+          {!isOutdated(node) && (
+            <>
+              {hasRaft && <Fact name="committed" value={report.commitIndex} />}
+              <Fact name="keys" value={report.keys} />
+            </>
+          )}
+        </dl>
+      )}
+      {mayAct && (
+        <div className="actions">
+          {nodeButtons(view, node).map(([label, action]) => (
+            <button
+              key={label}
+              type="button"
+              title={inEngineWords(view, keyTip(action, 'cluster'))}
+              onClick={() => press(action)}
+            >
+              {inEngineWords(view, label)}
+            </button>
+          ))}
+          {isIsolated(view, node.id) && <ReconnectButton view={view} node={node} act={act} />}
+          {view.nodes.length > 1 && isSupported(view, 'remove') && (
+            <RemoveButton key={node.id} node={node} act={act} />
+          )}
+          {node.state !== 'dead' && isSupported(view, 'disk') && (
+            <DiskChoice view={view} node={node} act={act} />
+          )}
+        </div>
+      )}
+      {mayAct && isSupported(view, 'getAndSet') && (
+        <CommandLine node={node.id} world={world} actOn={actOn} />
+      )}
+    </section>
+  );
+}
+
+function Fact({ name, value }: { name: string; value: string | number }): ReactNode {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}
+
+type ButtonProps = Pick<NodePanelProps, 'view' | 'node' | 'act'>;
+
+function ReconnectButton({ view, node, act }: ButtonProps): ReactNode {
+  const reconnect = () => {
+    for (const intent of reconnectIntents(view, node.id)) act(intent);
+  };
+  return (
+    <button type="button" title={`Heal the links of ${node.id}`} onClick={reconnect}>
+      Reconnect
+    </button>
+  );
+}
+
+/** It asks first, because Undo does not bring a member back. */
+function RemoveButton({ node: { id }, act }: Omit<ButtonProps, 'view'>): ReactNode {
+  const [isAsking, setAsking] = useState(false);
+  const press = () => {
+    if (isAsking) act({ type: 'remove', target: id });
+    setAsking(!isAsking);
+  };
+  return (
+    <button
+      type="button"
+      title={`Remove ${id} from the members of the cluster`}
+      aria-pressed={isAsking}
+      onClick={press}
+    >
+      {isAsking ? `Remove ${id}?` : 'Remove'}
+    </button>
+  );
+}
+
+function DiskChoice({ view, node, act }: ButtonProps): ReactNode {
+  const current = view.faults.disks.find((disk) => disk.node === node.id)?.type ?? 'ok';
+  const choose = (type: string) => {
+    const fault = diskChoices.find((choice) => choice.fault.type === type)?.fault;
+    if (fault) act({ type: 'disk', target: node.id, fault });
+  };
+  return (
+    <select
+      aria-label="Disk"
+      value={current}
+      onChange={({ currentTarget }) => choose(currentTarget.value)}
+    >
+      {diskChoices.map(({ label, fault: { type } }) => (
+        <option key={type} value={type}>
+          {label}
+        </option>
+      ))}
+    </select>
+  );
+}

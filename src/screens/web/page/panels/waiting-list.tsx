@@ -1,0 +1,100 @@
+/**
+ * What waits while time stands still, in the order in which it would happen. It is one line beside the tabs, so that it
+ * takes no room from the logs. Unfolded, it lets each event happen out of its turn.
+ */
+
+import type { ReactNode } from 'react';
+import {
+  type ClusterView,
+  type HeldEvent,
+  type HeldIntent,
+  heldName,
+  isSupported,
+  type MessageNote,
+} from '../../../../core/control/index.js';
+import { messageWords, termColour } from '../../../picture/index.js';
+import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+
+interface WaitingListProps {
+  readonly view: Pick<ClusterView, 'held' | 'speed' | 'supports'>;
+  readonly mayAct: boolean;
+  readonly act: (intent: HeldIntent) => void;
+}
+
+export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode {
+  const { held, speed } = view;
+  // It stays in the document while time runs, so that it stays folded or unfolded.
+  return (
+    <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
+      <summary title="the messages and timers that wait, the next one first">
+        <b>Waiting</b>
+        <span>
+          {held.map((event) => (
+            <Chip key={heldName(event)} event={event} />
+          ))}
+        </span>
+      </summary>
+      <ol aria-label="Waiting" {...scrolledByKeys}>
+        {held.map((event) => (
+          <li key={heldName(event)}>
+            <span>{textOf(event)}</span>
+            {mayAct && <Choices view={view} event={event} act={act} />}
+            {event.type === 'message' && <small>{detailsOf(event.message)}</small>}
+          </li>
+        ))}
+        {held.length === 0 && (
+          <li>{speed > 0 ? 'Nothing waits while time runs.' : 'Nothing is waiting.'}</li>
+        )}
+      </ol>
+    </details>
+  );
+}
+
+function Chip({ event }: { event: HeldEvent }): ReactNode {
+  if (event.type === 'timer') return <i>{`${event.node}'s timer`}</i>;
+  const { from, to, term } = event.message;
+  return <i data-term={termColour(term)}>{`${from}→${to} ${messageWords(event.message).label}`}</i>;
+}
+
+function textOf(event: HeldEvent): ReactNode {
+  if (event.type === 'timer') return `The timer of ${event.node} expires in ${event.inMs} ms`;
+  const { from, to, type } = event.message;
+  return (
+    <>
+      <b>{`${from}→${to}`}</b> {type}
+    </>
+  );
+}
+
+function detailsOf({ term, details }: MessageNote): string {
+  return details === '' ? `term ${term}` : `term ${term}, ${details}`;
+}
+
+type ChoicesProps = Omit<WaitingListProps, 'mayAct'> & { readonly event: HeldEvent };
+
+/** A timer can only be run. */
+function Choices({ view, event, act }: ChoicesProps): ReactNode {
+  const change = (type: HeldIntent['type']) => () => act({ type, event: heldName(event) });
+  if (event.type === 'timer') {
+    return (
+      <button type="button" onClick={change('run')}>
+        Let it expire
+      </button>
+    );
+  }
+  return (
+    <>
+      <button type="button" onClick={change('run')}>
+        Deliver
+      </button>
+      <button type="button" onClick={change('lose')}>
+        Lose
+      </button>
+      {isSupported(view, 'delay') && (
+        <button type="button" title="puts it behind all others" onClick={change('delay')}>
+          Delay
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,256 @@
+/** A cluster behind the WebSocket of the server that served this page. */
+
+import { fromErrorData, LetoError } from '../../../../core/base/index.js';
+import {
+  type AnswerTo,
+  biographyInView,
+  type ClusterView,
+  foldTelemetry,
+  type Intent,
+  isEndOfCluster,
+  type Question,
+  type Telemetry,
+  verbLineOf,
+} from '../../../../core/control/index.js';
+import type { LessonWish } from '../../../lesson/index.js';
+import { timeOfDay } from '../../../picture/index.js';
+import {
+  badTokenCode,
+  type CommandReply,
+  type Greeting,
+  otherVersionCode,
+  type PageRequest,
+  pageProtocolVersion,
+  type ServerMessage,
+} from '../../protocol.js';
+import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import { hideToken } from './tab-token.js';
+import { Tape } from './tape.js';
+
+/** How long to wait before the page connects again. */
+const reconnectMs = 1000;
+
+/** Why the server will not have this page, by the code with which it closes. */
+const refusals: Readonly<Partial<Record<number, string>>> = {
+  [badTokenCode]: 'This address is incomplete or no longer valid.',
+  [otherVersionCode]: 'This address belongs to another version of leto-cluster.',
+};
+
+const endedText = 'The cluster has ended. The timeline still shows its past.';
+const silentText = 'The cluster has ended or cannot be reached. This page retries every second.';
+
+interface Pending {
+  readonly resolve: (answer: unknown) => void;
+  readonly reject: (error: LetoError) => void;
+}
+
+/** A request before it has its number. */
+type Numberless<T> = T extends unknown ? Omit<T, 'number'> : never;
+
+export class LiveWorld implements ShownWorld, TeachingWorld {
+  commands = new Map<string, string>();
+  readonly #token: string;
+  readonly #listeners = new Set<() => void>();
+  readonly #watchers = new Set<(telemetry: Telemetry) => void>();
+  readonly #pending = new Map<number, Pending>();
+  #socket: WebSocket | null = null;
+  #requests = 0;
+  #frame: number | null = null;
+  /** What the cluster's clock is ahead of this page's. */
+  #aheadMs = 0;
+  /** What the cluster's date is ahead of this page's. */
+  #dateAheadMs = 0;
+  /** The time of this page at which the cluster was lost. Its clocks stand still from then on. */
+  #lostAt: { readonly nowMs: number; readonly dateMs: number } | null = null;
+  #isPresenter = false;
+  #clusters = 0;
+  #tape: Tape | null = null;
+  #state: ShownState = {
+    view: null,
+    mayAct: false,
+    trouble: null,
+    timersRun: true,
+    course: 'live 0',
+    playback: null,
+    lessons: null,
+    foretold: null,
+  };
+
+  constructor(token: string) {
+    this.#token = token;
+    this.#connect();
+  }
+
+  readonly state = () => this.#state;
+
+  readonly subscribe = (listener: () => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  readonly nowMs = () => (this.#lostAt?.nowMs ?? performance.now()) + this.#aheadMs;
+
+  readonly timeText = timeOfDay;
+  readonly dateMs = () => (this.#lostAt?.dateMs ?? Date.now()) + this.#dateAheadMs;
+
+  /** Null until the first view has arrived. */
+  get tape(): Tape | null {
+    return this.#tape;
+  }
+
+  act(intent: Intent): Promise<readonly string[]> {
+    return this.#request({ type: 'act', line: verbLineOf(intent) });
+  }
+
+  /** Once the cluster is lost, its last view still tells something about entries. */
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    const { view } = this.#state;
+    if (this.#lostAt && view && question.type === 'why') {
+      return biographyInView(view, question.index) as AnswerTo<Q>;
+    }
+    return this.#request({ type: 'ask', question });
+  }
+
+  send(node: string, line: string): Promise<CommandReply> {
+    return this.#request({ type: 'command', node, line });
+  }
+
+  /** What fails is a lost connection, which the page shows anyway. */
+  teach(wish: LessonWish): void {
+    this.#request({ type: 'lesson', wish }).catch(() => {});
+  }
+
+  #connect(): void {
+    const socket = new WebSocket(`${location.origin.replace(/^http/, 'ws')}/`);
+    this.#socket = socket;
+    const greeting: Greeting = { type: 'hello', version: pageProtocolVersion, token: this.#token };
+    socket.onopen = () => socket.send(JSON.stringify(greeting));
+    socket.onmessage = ({ data }) => this.#receive(JSON.parse(String(data)) as ServerMessage);
+    socket.onclose = ({ code }) => this.#handleClose(code);
+  }
+
+  #handleClose(code: number): void {
+    const refusal = refusals[code];
+    const silence = this.#hasEnded() ? endedText : silentText;
+    this.#lose(refusal ? `${refusal} Open the one that leto-cluster printed last.` : silence);
+    const error = new LetoError('LETO_CLUSTER_GONE', 'the connection to the cluster was closed');
+    for (const { reject } of this.#pending.values()) reject(error);
+    this.#pending.clear();
+    if (!refusal) setTimeout(() => this.#connect(), reconnectMs);
+  }
+
+  #hasEnded(): boolean {
+    return this.#state.view?.events.some(isEndOfCluster) ?? false;
+  }
+
+  /** Stops all that moves or invites a click. */
+  #lose(trouble: string): void {
+    this.#lostAt ??= { nowMs: performance.now(), dateMs: Date.now() };
+    this.#tape?.stop();
+    const view = this.#state.view && { ...this.#state.view, held: [], rates: [] };
+    const desk = this.#state.lessons;
+    const lessons = desk?.card ? { ...desk, card: { ...desk.card, isOpen: false } } : desk;
+    this.#change({ view, lessons, trouble, mayAct: false, timersRun: false });
+  }
+
+  #receive(message: ServerMessage): void {
+    switch (message.type) {
+      case 'welcome':
+        this.#isPresenter = message.mayAct;
+        // A viewer's address stays whole, so that it can be passed on.
+        if (message.mayAct) hideToken(this.#token);
+        return;
+      case 'view':
+        this.#dateAheadMs = message.dateMs - Date.now();
+        this.#lostAt = null;
+        this.#showAfresh(message.view, message.nowMs);
+        this.#record(message.view);
+        this.#noticeEnd();
+        return;
+      case 'lessons':
+        this.#change({ lessons: message.lessons });
+        return;
+      case 'changes':
+        if (!this.#state.view) return;
+        this.#showSoon(message.changes.reduce(foldTelemetry, this.#state.view), message.nowMs);
+        for (const watch of this.#watchers) message.changes.forEach(watch);
+        this.#noticeEnd();
+        return;
+      case 'answer':
+        this.#take(message.number)?.resolve(message.answer);
+        return;
+      case 'failure':
+        this.#take(message.number)?.reject(fromErrorData(message.error));
+        return;
+    }
+  }
+
+  /** Another cluster has other entries, and the past of the one before is not its past. */
+  #showAfresh(view: ClusterView, nowMs: number): void {
+    const latest = this.#state.view?.events.at(-1);
+    if (
+      latest &&
+      !view.events.some(({ order, at }) => order === latest.order && at === latest.at)
+    ) {
+      this.#clusters += 1;
+      this.commands = new Map();
+      this.#tape?.stop();
+      this.#tape = null;
+    }
+    const course = `live ${this.#clusters}`;
+    this.#aheadMs = nowMs - performance.now();
+    this.#change({ view, course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
+  }
+
+  /** Draws once per frame. A slow device that drew every batch would fall further and further behind. */
+  #showSoon(view: ClusterView, nowMs: number): void {
+    this.#aheadMs = nowMs - performance.now();
+    this.#state = { ...this.#state, view };
+    this.#frame ??= requestAnimationFrame(() => {
+      this.#frame = null;
+      this.#change({});
+    });
+  }
+
+  /** Where lessons are given, the end of one cluster is the start of the next. */
+  #noticeEnd(): void {
+    if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
+  }
+
+  /** A full view comes where changes are missing. */
+  #record(first: ClusterView): void {
+    this.#tape ??= new Tape({
+      view: () => this.#state.view ?? first,
+      nowMs: this.nowMs,
+      watch: (listener) => {
+        this.#watchers.add(listener);
+        return () => this.#watchers.delete(listener);
+      },
+    });
+    this.#tape.cut();
+  }
+
+  #take(number: number): Pending | undefined {
+    const pending = this.#pending.get(number);
+    this.#pending.delete(number);
+    return pending;
+  }
+
+  #request<T>(request: Numberless<PageRequest>): Promise<T> {
+    this.#requests += 1;
+    const number = this.#requests;
+    return new Promise((resolve, reject) => {
+      if (this.#socket?.readyState !== WebSocket.OPEN) {
+        reject(new LetoError('LETO_CLUSTER_GONE', 'the cluster does not answer'));
+        return;
+      }
+      this.#pending.set(number, { resolve: resolve as Pending['resolve'], reject });
+      this.#socket.send(JSON.stringify({ ...request, number }));
+    });
+  }
+
+  #change(change: Partial<ShownState>): void {
+    this.#state = { ...this.#state, ...change };
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,300 @@
+/**
+ * A cluster inside this tab, in simulated time. Any earlier moment can be shown again, and what is then done
+ * begins another branch.
+ */
+
+import {
+  type AnswerTo,
+  type ClusterView,
+  commandLineOf,
+  type Intent,
+  type Question,
+  readClientLine,
+} from '../../../../core/control/index.js';
+import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.js';
+import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
+import { lastReplyText, lineReplyOf } from '../../../picture/index.js';
+import type { CommandReply } from '../../protocol.js';
+import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
+import { Foresight } from './foresight.js';
+import type { LessonBookmark } from './lesson-link.js';
+import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import { SlicedReplay } from './sliced-replay.js';
+import { requestAll } from './world-client.js';
+
+/** How often the page moves on, and the longest step: a hidden tab does not catch up. */
+const frameMs = 40;
+const stepMsMax = 200;
+
+/** A new world has elected its leader before one looks, and is then slow enough to be seen. */
+const introductionMs = 2000;
+const firstSpeed = 0.1;
+
+/** How often a lesson looks at the world while something happens, and while a student reads. */
+const lookIntervalMs = { busy: 50, quiet: 200 };
+/** The number of deeds that wait for the lesson to look at them. */
+const deedsMax = 1000;
+
+/** One course of events. The first begins with the world, and each other at a moment of another one. */
+interface Branch {
+  readonly world: World;
+  readonly fromMs: number;
+}
+
+export class SimulatedWorld implements ShownWorld, TeachingWorld {
+  readonly commands = new Map<string, string>();
+  readonly #listeners = new Set<() => void>();
+  #branches: readonly Branch[];
+  #branch: Branch;
+  /** An earlier moment of the branch. Null while its end is shown. */
+  #past: World | null = null;
+  /** The earlier moment that is being rebuilt, to be shown next. */
+  #sought: SlicedReplay | null = null;
+  #timer: ReturnType<typeof setInterval> | null = null;
+  /** How often another moment or branch was shown. */
+  #jumps = 0;
+  readonly #foresight = new Foresight();
+  readonly #desk: LessonDesk | null;
+  #deeds: Deed[] = [];
+  /** The act with which a new world begins. Null for the world of a link. */
+  readonly #firstAct: ClusterView['lastAct'];
+  #state: ShownState;
+
+  /** `shared` is the world of a link, or null for a new one. `lessons` are those that can be given. */
+  constructor(shared: World | null, lessons: readonly Lesson[]) {
+    this.#desk = lessons.length === 0 ? null : this.#newDesk(lessons);
+    this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
+    this.#branches = [this.#branch];
+    this.#firstAct = shared ? null : this.#branch.world.view.lastAct;
+    this.#state = this.#current();
+  }
+
+  readonly state = () => this.#state;
+  readonly nowMs = () => this.#shown.nowMs;
+  readonly timeText = (at: string) => `${(Date.parse(at) / 1000).toFixed(3)} s`;
+  readonly dateMs = () => this.#shown.nowMs;
+
+  readonly subscribe = (listener: () => void) => {
+    this.#listeners.add(listener);
+    let lastMs = performance.now();
+    this.#timer ??= setInterval(() => {
+      const nowMs = performance.now();
+      if (this.#sought) this.#keepSeeking();
+      else if (!this.#past) this.#advance(Math.min(stepMsMax, nowMs - lastMs));
+      lastMs = nowMs;
+      this.#changed();
+    }, frameMs);
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size > 0 || !this.#timer) return;
+      clearInterval(this.#timer);
+      this.#timer = null;
+    };
+  };
+
+  get branches(): readonly Branch[] {
+    return this.#branches;
+  }
+
+  get branch(): Branch {
+    return this.#branch;
+  }
+
+  /** True for a new world, until something is done to it or a lesson is chosen. */
+  get isUntouched(): boolean {
+    const isAsNew = this.#firstAct !== null && this.#branch.world.view.lastAct === this.#firstAct;
+    return isAsNew && this.#branches.length === 1 && this.#desk?.state().current == null;
+  }
+
+  get isPast(): boolean {
+    return this.#past !== null;
+  }
+
+  /** Null unless an earlier moment is still being rebuilt. */
+  get sought(): Pick<SlicedReplay, 'reachedMs' | 'untilMs'> | null {
+    return this.#sought;
+  }
+
+  /** Where the student is in a lesson, until it is left. Null without a lesson. */
+  get bookmark(): LessonBookmark | null {
+    const lessons = this.#desk?.state();
+    if (lessons?.current == null) return null;
+    return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
+  }
+
+  /** True while a lesson is given: it goes on at the end of its branch, whatever is shown. */
+  get isTaught(): boolean {
+    const lessons = this.#desk?.state();
+    return lessons?.current != null && !lessons.isOver;
+  }
+
+  readonly foretell = () => {
+    this.goOn();
+    this.#foresight.setOut(this.#branch.world);
+    this.#changed();
+  };
+
+  teach(wish: LessonWish): void {
+    this.#desk?.take(wish);
+  }
+
+  /** Shows an earlier moment of the branch, in simulated milliseconds. */
+  readonly seek = (ms: number) => {
+    const { world } = this.#branch;
+    this.#sought = ms < world.nowMs ? new SlicedReplay(forkInSteps(world, ms), ms) : null;
+    if (this.#sought) this.#keepSeeking();
+    else this.#past = null;
+    this.#changed();
+  };
+
+  #keepSeeking(): void {
+    const past = this.#sought?.proceed();
+    if (!past) return;
+    this.#past = past;
+    this.#jumps += 1;
+    this.#sought = null;
+  }
+
+  /** Goes on from the shown moment, in a branch of its own if it is an earlier one. */
+  goOn(): void {
+    this.#sought = null;
+    if (!this.#past) return;
+    this.#branch = { world: this.#past, fromMs: this.#past.nowMs };
+    this.#branches = [...this.#branches, this.#branch];
+    this.#past = null;
+    // Another branch may have another entry with the same index and term.
+    this.commands.clear();
+    this.#changed();
+  }
+
+  /** Shows the end of a branch. */
+  show(branch: Branch): void {
+    if (branch !== this.#branch) this.commands.clear();
+    this.#jumps += 1;
+    this.#branch = branch;
+    this.#past = null;
+    this.#sought = null;
+    this.#changed();
+  }
+
+  async act(intent: Intent): Promise<readonly string[]> {
+    // What cannot be done begins no branch.
+    const nodes = this.#shown.act(intent);
+    this.goOn();
+    this.#addDeed(commandLineOf(intent, this.#shown.view.cluster), null);
+    this.#changed();
+    return nodes;
+  }
+
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.#shown.ask(question);
+  }
+
+  /** Resolves once simulated time has brought the reply. */
+  async send(node: string, line: string): Promise<CommandReply> {
+    const world = this.#shown;
+    const { node: to, text, commands } = readClientLine(line, node, world.view);
+    const arrived = requestAll(world, to, commands);
+    this.goOn();
+    this.#addDeed(text, null);
+    for (;;) {
+      const replies = arrived();
+      if (replies) {
+        this.#addDeed(text, lastReplyText(replies));
+        return lineReplyOf(replies);
+      }
+      if (!this.#branches.some((branch) => branch.world === world)) {
+        return { lines: ['a new cluster has taken the place of this one'], isFailure: true };
+      }
+      await this.#nextChange();
+    }
+  }
+
+  #newDesk(lessons: readonly Lesson[]): LessonDesk {
+    const cluster = new SimulatedLessonCluster({
+      world: () => this.#branch.world,
+      replaceWorld: (world) => this.#replace(world),
+      untilChange: (isExpected) => {
+        const { busy, quiet } = lookIntervalMs;
+        return new Promise((resolve) => setTimeout(resolve, isExpected ? busy : quiet));
+      },
+      takeDeeds: () => this.#takeDeeds(),
+    });
+    const desk = new LessonDesk({ lessons, cluster, pace: null });
+    desk.subscribe(() => this.#changed());
+    return desk;
+  }
+
+  #replace(world: World): void {
+    const branch = { world, fromMs: 0 };
+    this.#branches = [branch];
+    this.#deeds = [];
+    this.show(branch);
+  }
+
+  #addDeed(command: string, reply: string | null): void {
+    if (this.isTaught && this.#deeds.length < deedsMax) this.#deeds.push({ command, reply });
+  }
+
+  #takeDeeds(): readonly Deed[] {
+    const deeds = this.#deeds;
+    this.#deeds = [];
+    return deeds;
+  }
+
+  #advance(ms: number): void {
+    const { world } = this.#branch;
+    if (this.#foresight.isUnderWayIn(world)) this.#foresight.advance(ms);
+    else if (world.view.speed > 0) world.advance(ms);
+  }
+
+  get #shown(): World {
+    return this.#past ?? this.#branch.world;
+  }
+
+  #nextChange(): Promise<void> {
+    return new Promise((resolve) => {
+      const stop = this.subscribe(() => {
+        stop();
+        resolve();
+      });
+    });
+  }
+
+  #changed(): void {
+    this.#state = this.#current();
+    for (const listener of [...this.#listeners]) listener();
+  }
+
+  #current(): ShownState {
+    const lessons = this.#desk?.state() ?? null;
+    // What is changed in the past begins another branch, where the lesson would not be.
+    const mayAct = !this.#past || !this.isTaught;
+    const foretold = this.#foresight.forecastFor(this.#shown);
+    return {
+      view: this.#shown.view,
+      mayAct,
+      trouble: null,
+      timersRun: !this.#past,
+      course: `simulated ${this.#jumps}`,
+      playback: null,
+      lessons,
+      foretold,
+    };
+  }
+}
+
+/** Who opens a link sees the very moment that was sent, until time goes on. */
+function stopped(world: World): World {
+  const mayAct = world.recipe.acts.length < actsMax;
+  if (mayAct && world.view.speed > 0) world.act({ type: 'speed', factor: 0 });
+  return world;
+}
+
+function newWorld(): World {
+  const seed = crypto.getRandomValues(new Uint32Array(1))[0] ?? 1;
+  const world = createWorld({ seed });
+  world.advance(introductionMs);
+  world.act({ type: 'speed', factor: firstSpeed });
+  return world;
+}

@@ -1,0 +1,33 @@
+/** Rebuilds a simulated world a slice at a time, so that the tab keeps responding however long that takes. */
+
+import type { World, WorldReplay } from '../../../../engines/world/index.js';
+
+const sliceMs = 30;
+
+export class SlicedReplay {
+  /** The simulated time that the replay has reached. */
+  reachedMs = 0;
+  readonly #work: WorldReplay;
+  #world: World | null = null;
+
+  constructor(
+    work: WorldReplay,
+    readonly untilMs: number,
+  ) {
+    this.#work = work;
+  }
+
+  /**
+   * Works for one slice. Returns the world once it is complete, and null before.
+   * @throws {LetoError} when an act of the recipe fails
+   */
+  proceed(): World | null {
+    const endMs = performance.now() + sliceMs;
+    while (!this.#world && performance.now() < endMs) {
+      const step = this.#work.next();
+      if (step.done) this.#world = step.value;
+      else this.reachedMs = step.value;
+    }
+    return this.#world;
+  }
+}

@@ -1,0 +1,44 @@
+/** A client of a simulated node: sends several commands as one connection to a real node would. */
+
+import type { ByteString } from '../../../../core/base/index.js';
+import type { RequestOptions, World, WorldRequest } from '../../../../engines/world/index.js';
+
+type Request = Pick<WorldRequest, 'reply'>;
+
+/**
+ * Sends the commands, and returns a function for their replies, which are null until all have arrived.
+ * RAFT READS and RAFT SESSION concern the connection, and are options in a world.
+ * @throws {LetoError} as `World.request` does
+ */
+export function requestAll(
+  world: World,
+  node: string,
+  commands: readonly (readonly ByteString[])[],
+): () => NonNullable<Request['reply']>[] | null {
+  let reads: RequestOptions = {};
+  let session: RequestOptions = {};
+  const requests = commands.map((words): Request => {
+    const [, , first = '', serial] = words;
+    const name = words.slice(0, 2).join(' ').toLowerCase();
+    if (name === 'raft reads' && words.length === 3) {
+      reads = { reads: first.toLowerCase() as NonNullable<RequestOptions['reads']> };
+    } else if (name === 'raft session' && words.length === 4) {
+      session = { session: { id: first, serial: Number(serial) } };
+    } else {
+      const options = { ...reads, ...session };
+      session = {};
+      return world.request(node, words.map(quoted).join(' '), options);
+    }
+    return { reply: { type: 'simple', text: 'OK' } };
+  });
+  return () => {
+    const replies = requests.flatMap(({ reply }) => reply ?? []);
+    return replies.length === requests.length ? replies : null;
+  };
+}
+
+/** A world takes single words as text, and only a quoted line has room for any byte. */
+function quoted(word: ByteString): string {
+  const hex = (byte: string) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+  return `"${word.replace(/[^ -~]|["\\]/g, hex)}"`;
+}

@@ -1,0 +1,120 @@
+/**
+ * A simulated world as the fragment of an address: all that is needed to make it again.
+ * Version 1 is `#world=<recipe>`, with the JSON in base64url. Version 2 is `#world=2.<recipe>&at=<ms>`, with the
+ * JSON in zlib's format, whose checksum reveals damage.
+ */
+
+import { badOption, checkFormatVersion, LetoError, toUtf8 } from '../../../../core/base/index.js';
+import {
+  replayInSteps,
+  type WorldRecipe,
+  type WorldReplay,
+} from '../../../../engines/world/index.js';
+import {
+  checkLinkLength,
+  damagedLinkError,
+  fieldsOfLink,
+  linkLimits,
+} from '../../../picture/index.js';
+
+const worldLinkVersion = 2;
+
+interface LinkedWorld {
+  /** `replayOfLink` checks it. */
+  readonly recipe: WorldRecipe;
+  /** The moment to show. Null for the end of the recipe. */
+  readonly atMs: number | null;
+}
+
+/** Returns a link of version 1, which a browser without compression can make too. */
+export function toWorldLink(recipe: WorldRecipe): string {
+  return `#world=${toBase64Url(toUtf8(JSON.stringify(recipe)))}`;
+}
+
+/**
+ * Returns a link to a run, which shows its moment `atMs`.
+ * @throws {LetoError} LETO_BAD_OPTION when the link would not open
+ */
+export async function linkToShare(recipe: WorldRecipe, atMs = recipe.nowMs): Promise<string> {
+  // This checks the recipe, and replays nothing until it is iterated.
+  replayOfLink(recipe);
+  const start = 'CompressionStream' in globalThis ? await packedLink(recipe) : toWorldLink(recipe);
+  const link = `${start}&at=${atMs}`;
+  checkLinkLength(link.length, linkLimits.madeLengthMax);
+  return link;
+}
+
+/**
+ * Returns null for a fragment without a recipe.
+ * @throws {LetoError} LETO_BAD_OPTION for a link that is too long, or was damaged on its way;
+ * LETO_DATA_FOREIGN when a newer build made it
+ */
+export async function fromWorldLink(fragment: string): Promise<LinkedWorld | null> {
+  const fields = fieldsOfLink(fragment);
+  const value = fields.get('world');
+  if (value == null) return null;
+  const [mark = '', version = '1'] = /^(\d+)\./.exec(value) ?? [];
+  checkFormatVersion('it', Number(version), worldLinkVersion);
+  const atMs = Number.parseFloat(fields.get('at') ?? '');
+  try {
+    const bytes = fromBase64Url(value.slice(mark.length));
+    const json = version === '1' ? new TextDecoder().decode(bytes) : await unpacked(bytes);
+    return { recipe: JSON.parse(json) as WorldRecipe, atMs: atMs >= 0 ? atMs : null };
+  } catch (error) {
+    throw error instanceof LetoError ? error : damagedLinkError();
+  }
+}
+
+/** @throws {LetoError} as `replayWorld` does */
+export function replayOfLink(recipe: WorldRecipe): WorldReplay {
+  return replayInSteps(recipe, { msMax: linkLimits.replayMsMax });
+}
+
+async function packedLink(recipe: WorldRecipe): Promise<string> {
+  const json = new Blob([JSON.stringify(recipe)]);
+  checkRecipeSize(json.size);
+  const packed = new Response(json.stream().pipeThrough(new CompressionStream('deflate')));
+  const bytes = new Uint8Array(await packed.arrayBuffer());
+  const chars = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return `#world=${worldLinkVersion}.${toBase64Url(chars)}`;
+}
+
+/** A browser unpacks each piece in one go, to at most a thousand times its size. */
+const pieceBytes = 4096;
+
+async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
+  if (!('DecompressionStream' in globalThis)) throw badOption('it needs a newer browser');
+  let at = 0;
+  const pieces = new ReadableStream({
+    pull: (stream) => {
+      if (at < bytes.length) stream.enqueue(bytes.subarray(at, at + pieceBytes));
+      else stream.close();
+      at += pieceBytes;
+    },
+  });
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  let size = 0;
+  const write = (part: Uint8Array<ArrayBuffer>) => {
+    size += part.length;
+    checkRecipeSize(size);
+    parts.push(part);
+  };
+  const output = pieces.pipeThrough(new DecompressionStream('deflate'));
+  await output.pipeTo(new WritableStream({ write }));
+  return new Blob(parts).text();
+}
+
+function checkRecipeSize(bytes: number): void {
+  const { openedLengthMax } = linkLimits;
+  if (bytes <= openedLengthMax) return;
+  throw badOption(`the run holds too much data: the limit is ${openedLengthMax} bytes`);
+}
+
+function toBase64Url(chars: string): string {
+  return btoa(chars).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+function fromBase64Url(code: string): Uint8Array<ArrayBuffer> {
+  const chars = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
+  return new Uint8Array(chars.length).map((_, at) => chars.charCodeAt(at));
+}

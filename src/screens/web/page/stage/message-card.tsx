@@ -1,0 +1,67 @@
+/** The fields of one message. While it waits, it can be delivered or lost from here. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { HeldIntent, MessageNote } from '../../../../core/control/index.js';
+import { fieldRows, messageTitle, termColour } from '../../../picture/index.js';
+import { messageName } from './travelling-message.js';
+
+interface MessageCardProps {
+  readonly note: MessageNote;
+  /** The side of the stage on which it stands. */
+  readonly side: 'left' | 'right';
+  /** Null unless the message waits and may be acted on. */
+  readonly onChange: ((type: HeldIntent['type']) => void) | null;
+  readonly onClose: () => void;
+}
+
+export function MessageCard({ note, side, onChange, onClose }: MessageCardProps): ReactNode {
+  const ref = useRef<HTMLElement>(null);
+  // One who opened it with the keyboard goes on in it, and afterwards where they were.
+  useEffect(() => {
+    const opener = document.activeElement;
+    if (!(opener instanceof HTMLElement) || !opener.matches('.message:focus-visible')) return;
+    ref.current?.querySelector('button')?.focus();
+    return () => opener.focus();
+  }, []);
+  const rows = fieldRows(note);
+  const hasMoreToSay = rows.length === 1 || !note.fields || note.fields.success === false;
+  return (
+    <section
+      ref={ref}
+      className={`message-card ${side}`}
+      aria-label={`Fields of ${messageName(note)}`}
+    >
+      <h2 data-term={termColour(note.term)}>
+        {messageTitle(note.type)}{' '}
+        <small>
+          {note.from} → {note.to}
+        </small>
+      </h2>
+      <dl>
+        {rows.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {hasMoreToSay && <p>{note.details}</p>}
+      {note.isLost && <p className="lost">This message was lost.</p>}
+      <div className="actions">
+        {onChange && (
+          <>
+            <button type="button" onClick={() => onChange('run')}>
+              Deliver
+            </button>
+            <button type="button" onClick={() => onChange('lose')}>
+              Lose
+            </button>
+          </>
+        )}
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+      </div>
+    </section>
+  );
+}

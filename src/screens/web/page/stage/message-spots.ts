@@ -1,0 +1,54 @@
+/** Where the messages wait while time is stopped: on their links, covering neither each other nor a node. */
+
+import type { HeldEvent } from '../../../../core/control/index.js';
+import { messageWords } from '../../../picture/index.js';
+import { type Box, boxesMeet, distanceToBox, pointOn, shifted } from './geometry.js';
+import { laneBetween, type StageLayout } from './stage-layout.js';
+
+export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
+
+export interface Spot extends Box {
+  /** As much of the message's label as there is room for. */
+  readonly label: string;
+}
+
+/** The places on a lane that are tried, and how far beside it, in em. */
+const shares = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1];
+const sideways = [0, 0.7, -0.7];
+/** The end of a lane stays free, because its arrow tells where the message goes. */
+const arrowEms = 0.5;
+/** These agree with stage.css, in em. */
+const markEms = { char: 0.5, labelled: 1.9, bare: 1.1, height: 1.45 } as const;
+
+/** Returns the spots by the numbers of the messages. A message that has one in `before` keeps it. */
+export function spotsOf(
+  layout: StageLayout,
+  waiting: readonly MessageOnHold[],
+  before: ReadonlyMap<number, Spot>,
+): Map<number, Spot> {
+  const spots = new Map(
+    [...before].filter(([kept]) => waiting.some(({ number }) => number === kept)),
+  );
+  for (const { number, message } of waiting) {
+    const lane = laneBetween(layout, message.from, message.to);
+    if (spots.has(number) || !lane) continue;
+    const { em, places, labels, radius } = layout;
+    const { label, short } = messageWords(message);
+    const points = sideways.flatMap((by) =>
+      shares.map((share) => pointOn(shifted(lane, by * em), share)),
+    );
+    const tried = [label, short, ''].flatMap((text) => {
+      const width =
+        em * (text === '' ? markEms.bare : markEms.labelled + markEms.char * text.length);
+      return points.map((point) => ({ ...point, width, height: em * markEms.height, label: text }));
+    });
+    const taken = [...spots.values(), ...labels.values()];
+    const isFree = (spot: Spot) =>
+      distanceToBox(lane.to, spot) > arrowEms * em &&
+      taken.every((box) => !boxesMeet(spot, box)) &&
+      [...places.values()].every((place) => distanceToBox(place, spot) > radius);
+    const spot = tried.find(isFree) ?? tried.at(-1 - (number % points.length));
+    if (spot) spots.set(number, spot);
+  }
+  return spots;
+}

@@ -1,0 +1,92 @@
+/** The stage: the nodes in a ring with their keys, their links and messages, and the client. */
+
+import { type ReactNode, useMemo, useRef } from 'react';
+import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
+import { useSize } from '../use-size.js';
+import { NodeLabel } from './node-label.js';
+import { PartitionLine } from './partition-line.js';
+import { type Seats, seatsAfter } from './seats.js';
+import { StageClient } from './stage-client.js';
+import { layoutStage, type PixelSize } from './stage-layout.js';
+import { StageLinks } from './stage-links.js';
+import { StageMessages } from './stage-messages.js';
+import { StageNode } from './stage-node.js';
+import { healIntents, type NodePair, separatedPairs, wallPieces } from './walls.js';
+
+interface NodeStageProps {
+  readonly view: ClusterView;
+  readonly selected: string | null;
+  readonly onSelect: (id: string) => void;
+  readonly timersRun: boolean;
+  readonly mayAct: boolean;
+  readonly act: (intent: Intent) => void;
+}
+
+export function NodeStage(props: NodeStageProps): ReactNode {
+  const [ref, size] = useSize<HTMLElement>();
+  const run = useRun(props.view);
+  return (
+    <section className="stage" ref={ref} aria-label="Nodes and messages">
+      {size.width > 0 && <Scene key={run} {...props} size={size} />}
+    </section>
+  );
+}
+
+/** Returns a number that changes when the view goes back in time or is another cluster's: nothing may stay then. */
+function useRun({ events }: ClusterView): number {
+  const seen = useRef({ order: 0, run: 0 });
+  const order = events.at(-1)?.order ?? 0;
+  seen.current = { order, run: seen.current.run + (order < seen.current.order ? 1 : 0) };
+  return seen.current.run;
+}
+
+function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode {
+  const { view, size, selected, onSelect, timersRun, mayAct, act } = props;
+  const seated = useRef<Seats>([]);
+  const seats = seatsAfter(
+    seated.current,
+    view.nodes.map(({ id }) => id),
+  );
+  seated.current = seats;
+  const layout = useMemo(() => layoutStage(seats, size), [seats, size]);
+  const separated = separatedPairs(view);
+  const wall = wallPieces(layout, separated);
+  const heal = (pairs: readonly NodePair[]) => {
+    for (const intent of healIntents(view, pairs)) act(intent);
+  };
+  const timerSpeed = timersRun ? view.speed : 0;
+  return (
+    <div className={view.speed > 0 ? 'scene running' : 'scene'} style={{ fontSize: layout.em }}>
+      {mayAct && isSupported(view, 'partition') && (
+        <PartitionLine
+          layout={layout}
+          onPartition={(groups) => act({ type: 'partition', groups })}
+        />
+      )}
+      <svg className="nodes" width={size.width} height={size.height}>
+        <title>The nodes of the cluster</title>
+        <StageLinks {...{ view, layout, separated, wall }} onHeal={mayAct ? heal : null} />
+        {view.nodes.map((node) => (
+          <StageNode
+            key={node.id}
+            {...{ view, node, layout, timerSpeed, onSelect }}
+            place={layout.places.get(node.id) ?? layout.middle}
+            isSelected={node.id === selected}
+          />
+        ))}
+      </svg>
+      {view.nodes.map((node) => (
+        <NodeLabel key={node.id} view={view} node={node} layout={layout} />
+      ))}
+      {(isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (
+        <StageClient view={view} layout={layout} />
+      )}
+      <StageMessages
+        key={String(timersRun)}
+        {...{ view, layout, wall }}
+        isPresent={timersRun}
+        act={mayAct ? act : null}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+/** What the marks on the stage mean. It draws them with the stage's own parts. */
+
+import type { ReactNode } from 'react';
+import {
+  type Capability,
+  inEngineWords,
+  isSupported,
+  type Supporting,
+} from '../../../../core/control/index.js';
+import { type NodePhase, termColour } from '../../../picture/index.js';
+import { MessageMark } from './message-mark.js';
+import { KeyValues } from './node-label.js';
+import { ClientReply } from './stage-client.js';
+import { BrokenLink, WallPiece } from './stage-links.js';
+import { NodeOutline } from './stage-node.js';
+import { TimerArc } from './timer-arc.js';
+
+const line = { from: { x: -22, y: 0 }, to: { x: 22, y: 0 } };
+
+function drawing(parts: ReactNode): ReactNode {
+  return (
+    <svg className="drawing" viewBox="-24 -13 48 26" aria-hidden="true">
+      {parts}
+    </svg>
+  );
+}
+
+function node(phase: NodePhase): ReactNode {
+  return drawing(<NodeOutline phase={phase} radius={10} />);
+}
+
+const terms = [1, 2, 3].map((term) => (
+  <circle key={term} data-term={termColour(term)} cx={16 * (term - 2)} r={7} fill="var(--term)" />
+));
+const stale = { key: 'x', value: '1', isStale: true };
+
+const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Capability])[] = [
+  ['each term has a colour', drawing(terms)],
+  ['leader', node('leader')],
+  ['follower', node('follower')],
+  ['candidate', node('candidate')],
+  ['dead', node('dead')],
+  [
+    'election timer',
+    drawing(<TimerArc timer={{ leftMs: 2, timeoutMs: 3 }} radius={10} speed={0} />),
+    'messages',
+  ],
+  ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />, 'messages'],
+  ['AppendEntries', <MessageMark key="" kind="entries" label="" />, 'messages'],
+  ['RequestVote', <MessageMark key="" kind="vote" label="" />, 'messages'],
+  ['ok, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
+  ['rejected, or no vote', <MessageMark key="" kind="no" label="" />, 'messages'],
+  ['lost message', <MessageMark key="" kind="lost" label="" />, 'messages'],
+  ['partition', drawing(<WallPiece line={line} />), 'isolate'],
+  ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />), 'cut'],
+  [
+    'slow or lossy link',
+    drawing(<BrokenLink line={line} kind="faulty" isOneWay={false} words="" />),
+    'link',
+  ],
+  [
+    'out-of-date value',
+    <KeyValues key="" keys={[stale]} moreCount={0} hasMoreLine={false} />,
+    'keys',
+  ],
+  ['reply to the client', <ClientReply key="" state="done" reply="OK" />, 'messages'],
+];
+
+const unreachable = ['unreachable', node('unreachable')] as const;
+
+export function StageLegend({ view }: { readonly view: Supporting }): ReactNode {
+  const knowsDeath = isSupported(view, 'kill') || isSupported(view, 'messages');
+  const shown = meanings
+    .filter(([, , needs]) => !needs || isSupported(view, needs))
+    .map((one) => (one[0] === 'dead' && !knowsDeath ? unreachable : one));
+  return (
+    <ul className="stage-legend" data-term={termColour(1)} aria-label="The marks on the stage">
+      {shown.map(([meaning, mark]) => (
+        <li key={meaning}>
+          <div className="sample">{mark}</div>
+          {inEngineWords(view, meaning)}
+        </li>
+      ))}
+    </ul>
+  );
+}

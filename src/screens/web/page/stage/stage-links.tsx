@@ -1,0 +1,136 @@
+/** The links between the nodes on the stage, what is wrong with them, and the wall of a partition. */
+
+import type { ReactNode } from 'react';
+import type { ClusterView, LinkFault } from '../../../../core/control/index.js';
+import { endsOf, pointOn, type Segment, shifted, towards } from './geometry.js';
+import { pressable } from './pressable.js';
+import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
+import { hasPair, type NodePair } from './walls.js';
+
+interface ShownLink {
+  readonly ends: NodePair;
+  readonly line: Segment;
+  readonly kind: 'healthy' | 'cut' | 'faulty';
+  readonly isOneWay: boolean;
+  /** Says what is wrong, where the line alone does not. */
+  readonly words: string;
+}
+
+interface StageLinksProps {
+  readonly view: ClusterView;
+  readonly layout: StageLayout;
+  /** The wall stands for the links between these nodes. */
+  readonly separated: readonly NodePair[];
+  readonly wall: readonly Segment[];
+  /** Null for one who only looks. */
+  readonly onHeal: ((pairs: readonly NodePair[]) => void) | null;
+}
+
+export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinksProps): ReactNode {
+  const links = linksOf(view, layout).filter(({ ends }) => !hasPair(separated, ...ends));
+  const healing = (label: string, pairs: readonly NodePair[]) =>
+    onHeal ? pressable(label, () => onHeal(pairs)) : {};
+  const hint = onHeal ? '. Click to heal it.' : '';
+  return (
+    <>
+      {links.map((link) => {
+        const [from, to] = link.ends;
+        const key = `${from} ${to}`;
+        if (link.kind === 'healthy')
+          return <line key={key} className="link" {...endsOf(link.line)} />;
+        const name = link.isOneWay
+          ? `link from ${from} to ${to}`
+          : `link between ${from} and ${to}`;
+        return (
+          <g key={key} className="broken" {...healing(`Heal the ${name}`, [link.ends])}>
+            <title>{`The ${name}: ${link.words || 'cut'}${hint}`}</title>
+            <BrokenLink {...link} />
+          </g>
+        );
+      })}
+      {wall.length > 0 && (
+        <g className="broken" {...healing('Heal the partition', separated)}>
+          <title>{`A partition: no message crosses this wall${hint}`}</title>
+          {wall.map((piece) => (
+            <WallPiece key={Object.values(endsOf(piece)).join()} line={piece} />
+          ))}
+        </g>
+      )}
+    </>
+  );
+}
+
+/** Two rows of bricks. */
+export function WallPiece({ line }: { readonly line: Segment }): ReactNode {
+  return (
+    <>
+      <line className="target" {...endsOf(line)} />
+      <line className="wall" {...endsOf(shifted(line, 2.75))} />
+      <line className="wall" {...endsOf(shifted(line, -2.75))} strokeDashoffset={8} />
+    </>
+  );
+}
+
+/** A cut link has a short wall across it. A fault in one direction has an arrow. */
+export function BrokenLink({ line, kind, isOneWay, words }: Omit<ShownLink, 'ends'>): ReactNode {
+  const middle = pointOn(line, 0.5);
+  const across = { from: pointOn(shifted(line, 9), 0.5), to: pointOn(shifted(line, -9), 0.5) };
+  return (
+    <>
+      <line className="target" {...endsOf(line)} />
+      <line className={`link ${kind}`} {...endsOf(line)} />
+      {isOneWay && <ArrowHead line={line} />}
+      {kind === 'cut' && <line className="cut-bar" {...endsOf(across)} />}
+      {words !== '' && (
+        <text className="link-words" x={middle.x} y={middle.y}>
+          {words}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** The head of an arrow at the end of a line. */
+export function ArrowHead({
+  line,
+  size = 9,
+}: {
+  readonly line: Segment;
+  readonly size?: number;
+}): ReactNode {
+  const shaft = { from: towards(line.to, line.from, size), to: line.to };
+  const corners = [line.to, shifted(shaft, size / 2).from, shifted(shaft, -size / 2).from];
+  return (
+    <polygon className="arrow-head" points={corners.map(({ x, y }) => `${x},${y}`).join(' ')} />
+  );
+}
+
+/** A link is one line, unless its directions differ. Then each has its own, as its messages do. */
+function linksOf(view: ClusterView, layout: StageLayout): readonly ShownLink[] {
+  const ids = [...layout.places.keys()];
+  const pairs = ids.flatMap((from) => ids.map((to): NodePair => [from, to]));
+  return pairs.flatMap((ends) => {
+    const [from, to] = ends;
+    const [state, back] = [stateOf(view, from, to), stateOf(view, to, from)];
+    const isOneWay = state.kind !== back.kind || state.words !== back.words;
+    const line = (isOneWay ? laneBetween : linkBetween)(layout, from, to);
+    return line && (isOneWay || from < to) ? [{ ends, line, isOneWay, ...state }] : [];
+  });
+}
+
+function stateOf(
+  { links }: ClusterView,
+  from: string,
+  to: string,
+): Pick<ShownLink, 'kind' | 'words'> {
+  const fault = links.find((link) => link.from === from && link.to === to);
+  if (!fault) return { kind: 'healthy', words: '' };
+  return fault.cut ? { kind: 'cut', words: '' } : { kind: 'faulty', words: faultText(fault) };
+}
+
+/** The link says between whom, so a few words do. */
+function faultText({ drop, delayMs, jitterMs }: LinkFault): string {
+  const loss = drop > 0 ? [`loses ${Math.round(drop * 100)}%`] : [];
+  const delay = delayMs + jitterMs > 0 ? [`+${delayMs + jitterMs} ms`] : [];
+  return [...loss, ...delay].join(', ');
+}

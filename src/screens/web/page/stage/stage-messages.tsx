@@ -1,0 +1,222 @@
+/** The messages on the stage: those that wait while time is stopped, those that travel, and the one that is open. */
+
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import {
+  actionOf,
+  type ClusterView,
+  type HeldIntent,
+  isSupported,
+  type MessageNote,
+  verbLineOf,
+} from '../../../../core/control/index.js';
+import { messageWords, termColour } from '../../../picture/index.js';
+import { useKeys } from '../input/use-keys.js';
+import { type Flight, isDetailed } from './flights.js';
+import {
+  crossingShare,
+  distance,
+  endsOf,
+  type Point,
+  pointOn,
+  type Segment,
+  towards,
+} from './geometry.js';
+import { MessageCard } from './message-card.js';
+import { MessageMark } from './message-mark.js';
+import type { Spot } from './message-spots.js';
+import { laneBetween, type StageLayout } from './stage-layout.js';
+import { ArrowHead } from './stage-links.js';
+import { messageName, TravellingMessage, translation } from './travelling-message.js';
+import { hopMs, isDead, prefersStillness, useFlights } from './use-flights.js';
+
+/** How long a cross marks where a message was lost. */
+const crossMs = { running: 350, stopped: 2200 } as const;
+
+interface StageMessagesProps {
+  readonly view: ClusterView;
+  readonly layout: StageLayout;
+  readonly wall: readonly Segment[];
+  readonly isPresent: boolean;
+  /** Null for one who only looks. */
+  readonly act: ((intent: HeldIntent) => void) | null;
+}
+
+export function StageMessages({
+  view,
+  layout,
+  wall,
+  isPresent,
+  act,
+}: StageMessagesProps): ReactNode {
+  const { waiting, flights, land } = useFlights(view, layout, isPresent);
+  const [open, setOpen] = useState<{ note: MessageNote; number: number | null } | null>(null);
+  useKeys((key) => {
+    if (key === 'Escape') setOpen(null);
+    return false;
+  });
+  const changeOf = (number: number) => (type: HeldIntent['type']) => {
+    act?.({ type, event: String(number) });
+    setOpen(null);
+  };
+  const openWaiting = waiting.find(({ number }) => number === open?.number);
+  const [next] = view.held;
+  const courses = flights.map((flight) => ({ flight, ...courseOf(flight, view, layout, wall) }));
+  const lost = courses.filter(({ crossMs }) => crossMs !== null && view.speed === 0);
+  const arrows = [
+    ...lost.map(({ flight, way }) => ({ note: flight.note, end: way.to })),
+    ...waiting.map(({ message }) => ({ note: message, end: null })),
+  ];
+  return (
+    <>
+      <Lanes layout={layout} arrows={arrows} />
+      {waiting.map(({ number, message, spot }) => (
+        <WaitingMark
+          key={number}
+          {...{ number, message, spot }}
+          start={laneBetween(layout, message.from, message.to)?.from ?? spot}
+          isNext={isSupported(view, 'step') && next?.type === 'message' && next.number === number}
+          isOpen={number === open?.number}
+          onOpen={() => setOpen({ note: message, number })}
+          onChange={changeOf(number)}
+        />
+      ))}
+      {/* The newest comes first, so that Tab leaves them behind instead of chasing new ones. */}
+      {[...courses].reverse().map((course) => (
+        <TravellingMessage
+          key={course.flight.key}
+          {...course}
+          onOpen={() => setOpen({ note: course.flight.note, number: null })}
+          onLanded={() => land(course.flight.key)}
+        />
+      ))}
+      {open && (
+        <MessageCard
+          key={open.number}
+          note={open.note}
+          side={sideAwayFrom(layout, open.note)}
+          onChange={act && openWaiting ? changeOf(openWaiting.number) : null}
+          onClose={() => setOpen(null)}
+        />
+      )}
+    </>
+  );
+}
+
+/** Returns how a flight is drawn. A lost message gets as far as the wall, the cut or the dead node. */
+function courseOf(
+  { note, waited }: Flight,
+  view: ClusterView,
+  layout: StageLayout,
+  wall: readonly Segment[],
+) {
+  const lane = laneBetween(layout, note.from, note.to) ?? {
+    from: layout.middle,
+    to: layout.middle,
+  };
+  const isDropped =
+    waited && view.lastAct?.verb === verbLineOf({ type: 'lose', event: String(waited.number) });
+  const crossings = wall.flatMap((piece) => crossingShare(lane, piece) ?? []);
+  // The cross is red as the wall is, so it keeps clear of it.
+  const clearance = (1.2 * layout.em) / (distance(lane.from, lane.to) || 1);
+  const cut = pointOn(
+    lane,
+    crossings.length > 0 ? Math.max(0, Math.min(...crossings) - clearance) : 0.5,
+  );
+  const end = isDropped ? waited.spot : note.isLost ? cut : lane.to;
+  const isLost = isDropped || note.isLost || isDead(view, note.to);
+  return {
+    way: { from: waited?.spot ?? lane.from, to: end },
+    kind: messageWords(note).kind,
+    label: waited?.spot.label ?? (layout.isCrowded ? '' : flightLabel(note, view.speed)),
+    crossMs: isLost ? crossMs[view.speed === 0 ? 'stopped' : 'running'] : null,
+  };
+}
+
+/** Words can be read only in slow motion and among few nodes, and heartbeats are too many for them. */
+function flightLabel(note: MessageNote, speed: number): string {
+  const { kind, short } = messageWords(note);
+  const isRoutine = kind === 'yes' && note.type === 'AppendEntriesReply';
+  return isDetailed(speed) && !isRoutine ? short : '';
+}
+
+function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 'right' {
+  const lane = laneBetween(layout, from, to);
+  return lane && pointOn(lane, 0.5).x < layout.size.width / 2 ? 'right' : 'left';
+}
+
+interface LanesProps {
+  readonly layout: StageLayout;
+  /** `end` is where the message is lost, and null for one that waits. */
+  readonly arrows: readonly { readonly note: MessageNote; readonly end: Point | null }[];
+}
+
+/** While time is stopped, an arrow on each link with a message tells where it is going, and how far it gets. */
+function Lanes({ layout, arrows }: LanesProps): ReactNode {
+  const byLink = new Map(arrows.map((arrow) => [`${arrow.note.from} ${arrow.note.to}`, arrow]));
+  return (
+    <svg className="lanes" width={layout.size.width} height={layout.size.height} aria-hidden="true">
+      {[...byLink].map(([key, { note, end }]) => {
+        const whole = laneBetween(layout, note.from, note.to);
+        const lane =
+          whole && end ? { ...whole, to: towards(end, whole.from, layout.em / 2) } : whole;
+        return (
+          lane && (
+            <g key={key} data-term={termColour(note.term)}>
+              <line {...endsOf(lane)} />
+              <ArrowHead line={lane} />
+            </g>
+          )
+        );
+      })}
+    </svg>
+  );
+}
+
+interface WaitingMarkProps {
+  readonly number: number;
+  readonly message: MessageNote;
+  readonly start: Point;
+  readonly spot: Spot;
+  readonly isNext: boolean;
+  readonly isOpen: boolean;
+  readonly onOpen: () => void;
+  readonly onChange: (type: HeldIntent['type']) => void;
+}
+
+function WaitingMark(props: WaitingMarkProps): ReactNode {
+  const { number, message, start, spot, isNext, isOpen, onOpen, onChange } = props;
+  const ref = useRef<HTMLButtonElement>(null);
+  const first = useRef({ translate: translation(start), opacity: 0, offset: 0 });
+  // It leaves its sender when the message that caused it has nearly arrived.
+  useLayoutEffect(() => {
+    if (prefersStillness()) return;
+    const timing = {
+      delay: hopMs / 2,
+      duration: hopMs,
+      easing: 'ease-out',
+      fill: 'backwards',
+    } as const;
+    ref.current?.animate([first.current], timing);
+  }, []);
+  const handleKey = ({ key }: KeyboardEvent) => {
+    const type = key === 'Enter' ? null : actionOf(key, 'held', 'page');
+    if (type) onChange(type);
+  };
+  return (
+    <button
+      ref={ref}
+      type="button"
+      className={isNext ? 'message next' : 'message'}
+      data-held={number}
+      data-term={termColour(message.term)}
+      style={{ translate: translation(spot) }}
+      aria-label={`${messageName(message)}: ${message.details}`}
+      aria-expanded={isOpen}
+      title={`${messageName(message)}. Click to see its fields.`}
+      onClick={({ shiftKey }) => (shiftKey ? onChange('lose') : onOpen())}
+      onKeyDown={handleKey}
+    >
+      <MessageMark kind={messageWords(message).kind} label={spot.label} />
+    </button>
+  );
+}

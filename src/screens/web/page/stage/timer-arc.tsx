@@ -1,0 +1,37 @@
+/** The election timer of a node as an arc around it, which runs out unless a heartbeat refills it. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { NodeReport } from '../../../../core/control/index.js';
+
+interface TimerArcProps {
+  readonly timer: NonNullable<NodeReport['electionTimer']>;
+  readonly radius: number;
+  readonly speed: number;
+}
+
+/** The shares are of the whole way round. The browser moves the arc between two reports. */
+export function TimerArc({ timer, radius, speed }: TimerArcProps): ReactNode {
+  const ref = useRef<SVGCircleElement>(null);
+  const share = Math.max(0, Math.min(1, timer.leftMs / timer.timeoutMs));
+  useEffect(() => {
+    if (speed === 0) return;
+    const running = ref.current?.animate(
+      [{ strokeDashoffset: 1 - share }, { strokeDashoffset: 1 }],
+      { duration: timer.leftMs / speed, fill: 'forwards' },
+    );
+    return () => running?.cancel();
+  }, [timer, share, speed]);
+  return (
+    <g transform="rotate(-90)">
+      <circle className="timer-track" r={radius} />
+      <circle
+        ref={ref}
+        className="timer"
+        r={radius}
+        pathLength={1}
+        strokeDasharray="1 1"
+        strokeDashoffset={1 - share}
+      />
+    </g>
+  );
+}

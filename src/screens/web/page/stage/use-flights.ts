@@ -1,0 +1,110 @@
+/** Follows the messages from one view to the next: which of them wait, and which have begun to travel. */
+
+import { useLayoutEffect, useRef, useState } from 'react';
+import { type ClusterView, isCutFrom, type MessageNote } from '../../../../core/control/index.js';
+import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
+import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
+import type { StageLayout } from './stage-layout.js';
+
+/** How long a message takes to or from the place where it waits. Lessons step a few times a second. */
+export const hopMs = 380;
+
+export interface NumberedFlight extends Flight {
+  readonly key: number;
+}
+
+interface Traffic {
+  readonly waiting: readonly (MessageOnHold & { readonly spot: Spot })[];
+  readonly flights: readonly NumberedFlight[];
+  /** Must be called when a flight is no longer to be seen. */
+  readonly land: (key: number) => void;
+}
+
+/** `isPresent` is false where the view may jump: at an earlier moment, and in a recording. */
+export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
+  const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
+  const last = useRef({ view, layout, spots: new Map<number, Spot>() });
+  const begun = useRef<readonly NumberedFlight[]>([]);
+  const held = waitingIn(view);
+  const spots = spotsOf(
+    layout,
+    held,
+    last.current.layout === layout ? last.current.spots : new Map(),
+  );
+  useLayoutEffect(() => {
+    const before = last.current;
+    last.current = { view, layout, spots };
+    if (before.view === view || prefersStillness()) return;
+    const nowMs = performance.now();
+    const notes = newNotes(before.view.notes, view.notes) ?? (isPresent ? view.notes : []);
+    const released = releasedFlights(before.view, before.spots, view, nowMs);
+    const unshown = notes.filter((note) => !released.some((one) => isSameNote(note, one.note)));
+    const sent =
+      view.speed > 0
+        ? flightsFor(begun.current, notes, nowMs, view.speed)
+        : lostFlights(view, unshown, nowMs + (released.length > 0 ? hopMs : 0));
+    const firstKey = (begun.current.at(-1)?.key ?? 0) + 1;
+    const added = [...released, ...sent].map((flight, at) => ({ ...flight, key: firstKey + at }));
+    if (added.length === 0) return;
+    begun.current = [...begun.current, ...added].slice(-flightsMax);
+    setFlights((shown) => [...shown, ...added].slice(-flightsMax));
+  });
+  return {
+    waiting: held.flatMap((event) => {
+      const spot = spots.get(event.number);
+      return spot ? [{ ...event, spot }] : [];
+    }),
+    flights,
+    land: (key) => setFlights((shown) => shown.filter((flight) => flight.key !== key)),
+  };
+}
+
+export function prefersStillness(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
+function waitingIn({ held }: ClusterView): MessageOnHold[] {
+  return held.filter((event) => event.type === 'message');
+}
+
+/** Returns the rest of the way of the messages that have stopped waiting. */
+function releasedFlights(
+  before: ClusterView,
+  spots: ReadonlyMap<number, Spot>,
+  view: ClusterView,
+  nowMs: number,
+): Flight[] {
+  const still = new Set(waitingIn(view).map(({ number }) => number));
+  const lost = lostCount(view) > lostCount(before) ? view.notes.at(-1) : undefined;
+  return waitingIn(before).flatMap(({ number, message }) => {
+    const spot = spots.get(number);
+    const { from, to } = message;
+    const isPaused = view.nodes.some(({ id, state }) => id === to && state === 'paused');
+    if (still.has(number) || !spot || isPaused) return [];
+    const isLost =
+      (isCutFrom(view, from, to) && !isCutFrom(before, from, to)) || isSameNote(lost, message);
+    const note = { ...message, isLost };
+    return [{ note, startMs: nowMs, endMs: nowMs + hopMs, waited: { spot, number } }];
+  });
+}
+
+function lostCount({ notes }: ClusterView): number {
+  return notes.filter(({ isLost }) => isLost).length;
+}
+
+/** The lab notes a waiting message again when it is lost. */
+function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
+  const fields = ['from', 'to', 'type', 'term', 'details'] as const;
+  return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
+}
+
+/** While time is stopped, a message that will not arrive does not wait either. One is shown for each link. */
+function lostFlights(view: ClusterView, notes: readonly MessageNote[], startMs: number): Flight[] {
+  const lost = notes.filter(({ isLost, to }) => isLost || isDead(view, to));
+  const byLink = new Map(lost.map((note) => [`${note.from} ${note.to}`, note]));
+  return [...byLink.values()].map((note) => ({ note, startMs, endMs: startMs + 2 * hopMs }));
+}
+
+export function isDead({ nodes }: ClusterView, node: string): boolean {
+  return nodes.some(({ id, state }) => id === node && state === 'dead');
+}

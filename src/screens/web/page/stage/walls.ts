@@ -1,0 +1,138 @@
+/** A partition as a wall: it runs halfway between the nodes that cannot reach each other. */
+
+import {
+  type ClusterView,
+  type Intent,
+  isCutFrom,
+  isIsolated,
+  type NodeView,
+} from '../../../../core/control/index.js';
+import {
+  distance,
+  grown,
+  type Point,
+  pointOn,
+  type Segment,
+  sharesIn,
+  sharesWhere,
+} from './geometry.js';
+import type { StageLayout } from './stage-layout.js';
+
+const wallWidth = 10;
+/** In how many directions a straight wall is tried. */
+const directionCount = 72;
+
+export type NodePair = readonly [string, string];
+
+/** Returns the pairs of nodes between which no message gets through, not even by way of others. */
+export function separatedPairs(view: ClusterView): NodePair[] {
+  const ids = view.nodes.map(({ id }) => id);
+  return ids.flatMap((one, at) => {
+    const reached = new Set([one]);
+    for (const from of reached) {
+      for (const to of ids) {
+        if (!isCutFrom(view, from, to) || !isCutFrom(view, to, from)) reached.add(to);
+      }
+    }
+    const others = ids.slice(at + 1).filter((other) => !reached.has(other));
+    return others.map((other): NodePair => [one, other]);
+  });
+}
+
+export function hasPair(pairs: readonly NodePair[], from: string, to: string): boolean {
+  return pairs.some((pair) => pair.includes(from) && pair.includes(to));
+}
+
+/** Returns the intents that heal these links, and leave the faults of all others. */
+export function healIntents({ links }: ClusterView, pairs: readonly NodePair[]): Intent[] {
+  const isEverything = links.every(({ from, to }) => hasPair(pairs, from, to));
+  return isEverything ? [{ type: 'heal' }] : pairs.map((between) => ({ type: 'heal', between }));
+}
+
+/** Returns the intents that end the isolation of one node. Other isolated nodes stay so, unless all are. */
+export function reconnectIntents(view: ClusterView, node: NodeView['id']): Intent[] {
+  const others = view.nodes.map(({ id }) => id).filter((id) => id !== node);
+  const connected = others.filter((id) => !isIsolated(view, id));
+  const peers = connected.length > 0 ? connected : others;
+  return healIntents(
+    view,
+    peers.map((peer) => [node, peer]),
+  );
+}
+
+/** Returns the straight pieces of the wall: one if that can do it, and otherwise the borders of Voronoi cells. */
+export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Segment[] {
+  const points = [...layout.places.values()];
+  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
+  const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
+  const ring = {
+    x: (left + right) / 2,
+    y: (top + bottom) / 2,
+    width: right - left,
+    height: bottom - top,
+  };
+  const straight = straightWall(layout, pairs);
+  return (straight ? [straight] : cellBorders(layout, pairs)).flatMap((line) => {
+    const piece = part(line, sharesIn(line, grown(ring, layout.radius)));
+    return piece && distance(piece.from, piece.to) > 1 ? [beforeLabels(layout, piece)] : [];
+  });
+}
+
+/** Returns the line with the most room between two groups. Null for more groups, or when it would touch a node. */
+function straightWall(
+  { places, reach, size }: StageLayout,
+  pairs: readonly NodePair[],
+): Segment | null {
+  const [first = ''] = pairs[0] ?? [];
+  const isBeyond = (id: string) => id !== first && hasPair(pairs, first, id);
+  const [near = [], far = []] = [false, true].map((side) =>
+    [...places].filter(([id]) => isBeyond(id) === side).map(([, place]) => place),
+  );
+  if (pairs.length === 0 || near.length * far.length !== pairs.length) return null;
+  const gaps = Array.from({ length: directionCount }, (_, at) => {
+    const angle = (2 * Math.PI * at) / directionCount;
+    const [x, y] = [Math.cos(angle), Math.sin(angle)];
+    const along = (point: Point) => point.x * x + point.y * y;
+    return { x, y, from: Math.max(...near.map(along)), to: Math.min(...far.map(along)) };
+  });
+  const { x, y, from, to } = gaps.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a));
+  if (to - from < 2 * reach + wallWidth) return null;
+  return bisector({ x: x * from, y: y * from }, { x: x * to, y: y * to }, size.width + size.height);
+}
+
+function cellBorders({ places, size }: StageLayout, pairs: readonly NodePair[]): Segment[] {
+  return pairs.flatMap((pair) => {
+    const [a, b] = pair.map((id) => places.get(id));
+    if (!a || !b) return [];
+    const whole = bisector(a, b, size.width + size.height);
+    const isNearer = (other: Point) => (point: Point) =>
+      distance(point, a) ** 2 - distance(point, other) ** 2;
+    const others = [...places.values()].filter((point) => point !== a && point !== b);
+    return part(whole, sharesWhere(whole, others.map(isNearer))) ?? [];
+  });
+}
+
+function bisector(a: Point, b: Point, length: number): Segment {
+  const { x, y } = pointOn({ from: a, to: b }, 0.5);
+  const scale = length / (distance(a, b) || 1);
+  const [alongX, alongY] = [(a.y - b.y) * scale, (b.x - a.x) * scale];
+  return { from: { x: x - alongX, y: y - alongY }, to: { x: x + alongX, y: y + alongY } };
+}
+
+function part(line: Segment, shares: readonly [number, number] | null): Segment | null {
+  return shares && { from: pointOn(line, shares[0]), to: pointOn(line, shares[1]) };
+}
+
+/** On its way out of the ring, a wall ends at the first label. */
+function beforeLabels({ labels, middle }: StageLayout, piece: Segment): Segment {
+  let line = piece;
+  for (const label of labels.values()) {
+    const shares = sharesIn(line, grown(label, 4));
+    if (!shares) continue;
+    const [before, after] = [pointOn(line, shares[0]), pointOn(line, shares[1])];
+    const isOutwards = distance(before, middle) < distance(after, middle);
+    line = isOutwards ? { from: line.from, to: before } : { from: after, to: line.to };
+  }
+  return line;
+}

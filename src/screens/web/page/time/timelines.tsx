@@ -1,0 +1,91 @@
+/** The timeline of a running cluster, and that of a recording with its controls. */
+
+import type { ReactNode } from 'react';
+import type { ClusterEvent } from '../../../../core/control/index.js';
+import { actionOf, keyTip, speedText } from '../../../../core/control/index.js';
+import { controlReplay } from '../../../picture/index.js';
+import { useKeys } from '../input/use-keys.js';
+import { LessonPicker } from '../lesson/lesson-picker.js';
+import type { LiveWorld } from '../sources/live-world.js';
+import type { RecordedWorld } from '../sources/recorded-world.js';
+import type { PlaybackState } from '../sources/shown-world.js';
+import { Timeline } from './timeline.js';
+
+interface LiveTimelineProps {
+  readonly world: LiveWorld;
+  readonly events: readonly ClusterEvent[];
+  /** Called with a recording of what happened so far, and the time to go to. */
+  readonly onGoBack: (recording: string, t: number) => void;
+}
+
+export function LiveTimeline({ world, events, onGoBack }: LiveTimelineProps): ReactNode {
+  const { tape } = world;
+  if (!tape) return null;
+  return (
+    <Timeline
+      positionMs={tape.durationMs}
+      durationMs={tape.durationMs}
+      startDateMs={tape.startDateMs}
+      events={events}
+      onSeek={(t) => onGoBack(tape.text(), t)}
+    >
+      {world.state().trouble ? <b className="ended">ended</b> : <b className="live">live</b>}
+      <LessonPicker world={world} />
+    </Timeline>
+  );
+}
+
+interface PlaybackTimelineProps {
+  readonly world: RecordedWorld;
+  readonly playback: PlaybackState;
+  readonly leaveText: string;
+  readonly onLeave: () => void;
+}
+
+export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
+  const { world, playback, leaveText, onLeave } = props;
+  const { player } = world;
+  const { positionMs, durationMs, isPlaying, speed } = playback;
+  useKeys((key) => {
+    const action = actionOf(key, 'replay', 'page');
+    if (action) controlReplay(player, action);
+    return action !== null;
+  }, 'first');
+  return (
+    <Timeline
+      positionMs={positionMs}
+      durationMs={durationMs}
+      startDateMs={player.dateMs() - positionMs}
+      events={player.view().events}
+      onSeek={(t) => player.pauseAt(t)}
+    >
+      <button
+        type="button"
+        title={keyTip('playOrPause', 'replay')}
+        onClick={() => player.playOrPause()}
+      >
+        {isPlaying ? 'Pause' : 'Play'}
+      </button>
+      <button
+        type="button"
+        title={keyTip('playSlower', 'replay')}
+        aria-label="Play slower"
+        onClick={() => player.slower()}
+      >
+        −
+      </button>
+      <output aria-label="Speed of the recording">{speedText(speed)}</output>
+      <button
+        type="button"
+        title={keyTip('playFaster', 'replay')}
+        aria-label="Play faster"
+        onClick={() => player.faster()}
+      >
+        +
+      </button>
+      <button type="button" className="primary" onClick={onLeave}>
+        {leaveText}
+      </button>
+    </Timeline>
+  );
+}

@@ -1,0 +1,72 @@
+/** Checks what a page sends before anything acts on it: it may come from anybody. */
+
+import * as v from 'valibot';
+import { badOption } from '../../core/base/index.js';
+import { type Intent, parseVerbLine } from '../../core/control/index.js';
+import type { Greeting, PageRequest } from './protocol.js';
+
+const whole = v.pipe(v.number(), v.safeInteger());
+const bound = v.nullish(whole, null);
+const node = v.string();
+const line = v.string();
+
+const greeting = v.object({
+  type: v.literal('hello'),
+  version: v.optional(v.number(), 1),
+  token: v.fallback(v.string(), ''),
+});
+
+const question = v.variant('type', [
+  v.object({ type: v.literal('why'), node: v.nullable(node), index: whole }),
+  v.object({ type: v.literal('lines'), node }),
+  v.object({ type: v.literal('log'), node, from: bound, to: bound }),
+  v.object({ type: v.literal('keys'), node, prefix: v.string(), max: whole }),
+]);
+
+const wish = v.variant('type', [
+  v.object({ type: v.literal('leave') }),
+  v.object({ type: v.literal('predict'), choice: whole }),
+  v.object({ type: v.literal('join'), voter: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)) }),
+  v.object({ type: v.literal('vote'), step: whole, choice: whole }),
+  v.object({
+    type: v.literal('begin'),
+    name: v.string(),
+    step: v.optional(whole),
+    predictions: v.optional(v.record(v.string(), whole)),
+  }),
+  v.object({ type: v.literal('ask'), request: v.picklist(['go', 'hint', 'repeat', 'back']) }),
+]);
+
+const request = v.variant('type', [
+  v.object({ type: v.literal('act'), number: whole, line }),
+  v.object({ type: v.literal('ask'), number: whole, question }),
+  v.object({ type: v.literal('command'), number: whole, node, line }),
+  v.object({ type: v.literal('lesson'), number: whole, wish }),
+]);
+
+/** Returns null for anything that is not a greeting. One of another version may have no token. */
+export function readGreeting(text: string): Required<Greeting> | null {
+  return read(greeting, text);
+}
+
+/** Returns null for anything that our page does not send. Whoever answers checks the bounds. */
+export function readRequest(text: string): PageRequest | null {
+  return read(request, text);
+}
+
+/** Unknown fields are dropped. */
+function read<S extends v.GenericSchema>(schema: S, text: string): v.InferOutput<S> | null {
+  const json = v.pipe(v.string(), v.parseJson(), schema);
+  const result = v.safeParse(json, text, { abortEarly: true });
+  return result.success ? result.output : null;
+}
+
+/**
+ * Returns what a verb line asks for.
+ * @throws {LetoError} LETO_BAD_OPTION, also for a line that would choose a file on this machine
+ */
+export function readIntent(line: string): Intent {
+  const intent = parseVerbLine(line);
+  if (intent.type !== 'record' || intent.file === undefined) return intent;
+  throw badOption('the page cannot choose a file; write `record`, and the file gets a name');
+}

@@ -1,0 +1,42 @@
+/** Finds the addresses at which other devices reach the page. */
+
+import { networkInterfaces } from 'node:os';
+import { type Address, formatAddress, isLoopback, isWildcard } from '../../core/control/index.js';
+
+export interface ViewerAddresses {
+  /** The most likely one first. */
+  readonly addresses: readonly string[];
+  /** False when only this computer can open them. */
+  readonly isReachable: boolean;
+}
+
+/** The interfaces of containers, virtual machines and VPNs, which the phones in a room are not on. */
+const virtualInterface =
+  /^(?:docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
+
+/** `host` is the one that the user gave, and `bound` the address that the server listens on. */
+export function viewerAddresses(
+  host: string,
+  bound: Address,
+  token: string,
+  interfaces = networkInterfaces,
+): ViewerAddresses {
+  const outward = isWildcard(bound) ? outwardHosts(interfaces()) : [host];
+  const hosts = outward.length > 0 ? outward : ['127.0.0.1'];
+  return {
+    addresses: hosts.map((host) => `http://${formatAddress({ ...bound, host })}/#${token}`),
+    isReachable: outward.length > 0 && !isLoopback(bound),
+  };
+}
+
+function outwardHosts(interfaces: ReturnType<typeof networkInterfaces>): string[] {
+  const rankOf = (name: string) => Number(virtualInterface.test(name));
+  return Object.entries(interfaces)
+    .sort(([one], [other]) => rankOf(one) - rankOf(other))
+    .flatMap(([, addresses = []]) => addresses)
+    .filter(
+      ({ family, internal, address }) =>
+        family === 'IPv4' && !internal && !address.startsWith('169.254.'),
+    )
+    .map(({ address }) => address);
+}

@@ -1,0 +1,45 @@
+/** Tests how long text and control characters are shown. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  badOption,
+  shortened,
+  shownLimits,
+  withEscapedControls,
+  withVisibleControls,
+} from '../../../src/core/base/index.js';
+
+test('a text that fits stays whole, and a longer one keeps both ends', () => {
+  assert.equal(shortened('abcdefghi', 9), 'abcdefghi');
+  assert.equal(shortened('abcdefghijkl', 9), 'abc...jkl');
+  assert.equal(shortened('😀'.repeat(20), 9), '😀...😀');
+});
+
+test('an error keeps a long path whole', () => {
+  const message = `can't read ${'p'.repeat(shownLimits.wordLengthMax)} (ENOENT); check the path`;
+  assert.equal(badOption(message).message, message);
+});
+
+test('an error that quotes a megabyte is short, and keeps its advice', () => {
+  for (const unit of ['x', 'x ', ' ', '\n']) {
+    const { message } = badOption(`unknown verb "${unit.repeat(2 ** 20)}"; try kill`);
+    assert.match(message, /^unknown verb ".*\.\.\..*"; try kill$/s);
+    assert.ok(message.length <= 600);
+  }
+});
+
+const text = 'a\x00\x07\x1b[2J\x7f\x9b\r\n\u2028\u202e\u2066\u200fé日👩‍💻';
+
+test('control characters are spelled out, and other characters stay', () => {
+  assert.equal(
+    withVisibleControls(text, '\n'),
+    'a\\x00\\x07\\x1b[2J\\x7f\\x9b\\x0d\n\\u2028\\u202e\\u2066\u200fé日👩‍💻',
+  );
+});
+
+test('JSON with escaped control characters keeps its value', () => {
+  const json = withEscapedControls(JSON.stringify({ text }, null, 2));
+  assert.equal(withVisibleControls(json, '\n'), json);
+  assert.deepEqual(JSON.parse(json), { text });
+});

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  ClusterRows,
+  foldTelemetry,
+  type NodeRow,
+  nodeId,
+} from '../../../src/core/control/index.js';
+import {
+  decodeRow,
+  encodeRow,
+  rowLengthOf,
+  termRunsMax,
+} from '../../../src/core/control/shared/node-row.js';
+import type { LogIndex, Term } from '../../../src/core/raft/index.js';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+
+const [n1, n2] = [nodeId('n1'), nodeId('n2')];
+
+/** Returns only the row of a report. */
+function rowOf(change: Partial<NodeRow>): NodeRow {
+  return decodeRow(encodeRow(report(change)));
+}
+
+for (const [name, row] of Object.entries({
+  'a follower': rowOf({}),
+  'a leader': rowOf({ role: 'leader', termStartIndex: 5 as LogIndex }),
+  'a candidate': rowOf({ role: 'candidate', leader: null, votes: { granted: 1, needed: 2 } }),
+  'a node without vote and log': rowOf({
+    votedFor: null,
+    lastLogIndex: 0 as LogIndex,
+    logTerms: [],
+  }),
+  'indexes beyond 32 bits': rowOf({ lastLogIndex: (2 ** 40) as LogIndex }),
+})) {
+  test(`${name} is the same row after a way through numbers`, () => {
+    const { role, votes, termStartIndex, logTerms, lastLogIndex } = row;
+    const again = decodeRow([...encodeRow(row), 9, 9, 9]);
+    assert.deepEqual(again, row);
+    assert.deepEqual(
+      [role, votes, termStartIndex, logTerms, lastLogIndex],
+      [again.role, again.votes, again.termStartIndex, again.logTerms, again.lastLogIndex],
+    );
+    assert.equal(rowLengthOf(encodeRow(row)), encodeRow(row).length);
+  });
+}
+
+test('a row from a damaged recording never has more runs than a row can hold', () => {
+  const numbers = encodeRow(rowOf({}));
+  numbers[13] = 4e9;
+  assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
+});
+
+test('the rows that have changed are returned once, with their nodes', () => {
+  const rows = new ClusterRows();
+  const others = new ClusterRows(rows.memory);
+  assert.deepEqual(rows.takeChanges(), []);
+  assert.equal(rows.latest(n1), null);
+  others.write(n2, rowOf({}));
+  assert.deepEqual(rows.takeChanges(), [{ id: n2, numbers: encodeRow(rowOf({})) }]);
+  assert.deepEqual(rows.takeChanges(), []);
+  assert.deepEqual(rows.latest(n2), rowOf({}));
+  assert.equal(rows.latest(n1), null);
+});
+
+test('a row replaces the numbers of a report, and what it contradicts', () => {
+  const row = rowOf({ term: 3 as Term, lastLogIndex: 12 as LogIndex });
+  const rows = [{ id: n1, numbers: encodeRow(row) }];
+  const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
+  assert.deepEqual(nodes[0]?.report, { ...leaderReport(), ...row, peers: [], voter: true });
+  assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
+});
+
+test('a leader keeps the progress of its peers when its row changes', () => {
+  const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
+  const rows = [{ id: n1, numbers: encodeRow(row) }];
+  const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
+  assert.deepEqual(nodes[0]?.report?.peers, leaderReport().peers);
+});
+
+test('a node that has not reported in this life stays without a report', () => {
+  const view = clusterView(nodeView('n1', { report: null }));
+  const rows = [{ id: n1, numbers: encodeRow(rowOf({})) }];
+  assert.deepEqual(foldTelemetry(view, { type: 'rows', rows }), view);
+});

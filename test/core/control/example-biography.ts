@@ -1,0 +1,26 @@
+/** The biography of an entry that n1 alone held and dropped, as a ledger tells it. */
+
+import {
+  type Biography,
+  biographyOf,
+  Ledger,
+  nodeAccountOf,
+} from '../../../src/core/control/index.js';
+import { nodeView } from './fixtures.js';
+
+/** Its steps begin at `startedAt`, an ISO time, and are a second apart. */
+export function droppedBiography(index: number, command: string, startedAt: string): Biography {
+  const [own, others] = [new Ledger(), new Ledger()];
+  own.mark('proposed', index, index, 0, 1, 0b111);
+  own.mark('synced', index, index, 1000);
+  own.mark('dropped', index, index, 3000, 1);
+  own.keepDropped(index, 1, command);
+  others.mark('proposed', index, index, 2000, 2, 0b111);
+  others.mark('committed', index, index, 2000, 2, 0b110);
+  const accounts = [
+    nodeAccountOf(nodeView('n1'), index, own.read(index), null),
+    nodeAccountOf(nodeView('n2'), index, others.read(index), null),
+  ];
+  const toDate = (atMs: number) => new Date(Date.parse(startedAt) + atMs).toISOString();
+  return biographyOf(index, accounts, toDate);
+}

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  armedFaultTexts,
+  type ClusterView,
+  faultyLinksAfter,
+  nodeFaultTexts,
+} from '../../../src/core/control/index.js';
+import { nodeId } from '../../../src/core/raft/index.js';
+import { clusterView } from './fixtures.js';
+
+const groups = [['n1', 'n2'], ['n3']];
+const view: ClusterView = {
+  ...clusterView(),
+  links: faultyLinksAfter(clusterView(), { type: 'partition', groups }),
+  faults: {
+    disks: [{ node: nodeId('n2'), type: 'lying' }],
+    alignArmed: true,
+    recording: { file: '/run.jsonl', startedAtMs: 1000 },
+  },
+};
+
+test('every fault that stays has a few words, and a link counts once for both directions', () => {
+  assert.deepEqual(armedFaultTexts(clusterView(), 0), []);
+  assert.deepEqual(armedFaultTexts(view, 218_000), [
+    ...['2 links cut', 'disk n2 lying', 'votes will split', 'REC 3:37'],
+  ]);
+  const slow = { type: 'link', from: 'n1', to: 'n2', oneWay: true, drop: 0.5, delayMs: 9 } as const;
+  const links = faultyLinksAfter(clusterView(), { ...slow, jitterMs: 0 });
+  assert.deepEqual(armedFaultTexts({ ...clusterView(), links }, 0), [
+    '1 link lossy',
+    '1 link slow',
+  ]);
+});
+
+test('the faults of one node are those of its disk and of its own links', () => {
+  assert.deepEqual(nodeFaultTexts(view, nodeId('n1')), ['1 cut']);
+  assert.deepEqual(nodeFaultTexts(view, nodeId('n2')), ['lying disk', '1 cut']);
+  assert.deepEqual(nodeFaultTexts(view, nodeId('n3')), ['2 cut']);
+});

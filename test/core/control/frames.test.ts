@@ -1,0 +1,110 @@
+/** The checker of frames finds what it is for. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClusterView, NodeReport } from '../../../src/core/control/index.js';
+import { type LogCell, logGrid } from '../../../src/screens/picture/index.js';
+import { findImpossible, findImpossibleInGrid } from '../../helpers/frames.js';
+import { exampleClusterEvent } from './example-events.js';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+
+/** A view in which the follower n2 shows these numbers, given as plain ones. */
+function followerShows(change: object): ClusterView {
+  return clusterView(nodeView('n2', { report: report(change as Partial<NodeReport>) }));
+}
+
+function withEvents(...events: readonly [node: string, event: never, details?: object][]) {
+  const all = events.map(([node, event, details], at) =>
+    exampleClusterEvent(at + 1, node, event, details),
+  );
+  return { ...clusterView(), events: all };
+}
+
+const voted = ['n2', 'votedFor' as never, { candidate: 'n1' }] as const;
+const campaigned = ['n1', 'becameCandidate' as never] as const;
+const won = ['n1', 'becameLeader' as never] as const;
+
+const possible: Readonly<Record<string, ClusterView>> = {
+  'all is equal': clusterView(),
+  'a follower is behind': followerShows({ lastLogIndex: 7, commitIndex: 6, lastApplied: 5 }),
+  'a follower has entries of an older term that its leader lacks': followerShows({
+    lastLogIndex: 12,
+    lastLogTerm: 1,
+    logTerms: [{ from: 1, term: 1 }],
+  }),
+  'a cause comes first': withEvents([...campaigned], [...voted], [...won]),
+};
+
+const impossible: Readonly<Record<string, ClusterView>> = {
+  'n2 ends at 10, its leader n1 at 9': followerShows({ lastLogIndex: 10 }),
+  'n2 has committed 9, its leader n1 8': clusterView(
+    nodeView('n1', { report: leaderReport({ commitIndex: 8 as never, lastApplied: 8 as never }) }),
+  ),
+  'n2 follows n1 in term 3, which is ahead of it': followerShows({ term: 3 }),
+  'n2 shows last 9, commit 9, applied 10': followerShows({ lastApplied: 10 }),
+  'n2 shows an entry at 5, and last 4': followerShows({
+    lastLogIndex: 4,
+    commitIndex: 4,
+    lastApplied: 4,
+  }),
+  'n2 ends with term 2 and with term 1': followerShows({ lastLogTerm: 1 }),
+  'n1 and n2 are drawn different at 5 and equal at 7': followerShows({
+    logTerms: [
+      { from: 1, term: 1 },
+      { from: 7, term: 2 },
+    ],
+  }),
+  'n2 is a follower with peers': followerShows({ peers: leaderReport().peers }),
+  "no becameCandidate of n1 before: n2 voted for n1 in term 2: n1's log ends at 9, its own at 7":
+    withEvents(['n3', 'started' as never], [...voted], [...campaigned]),
+};
+
+for (const [name, view] of Object.entries(possible)) {
+  test(`a frame is possible: ${name}`, () => {
+    assert.equal(findImpossible(view), null);
+  });
+}
+
+for (const [found, view] of Object.entries(impossible)) {
+  test(`a frame is impossible: ${found}`, () => {
+    assert.equal(findImpossible(view), found);
+  });
+}
+
+test('a frame is impossible: its events are out of order', () => {
+  const view = withEvents([...campaigned], [...won]);
+  const events = [...view.events].reverse();
+  assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');
+});
+
+/** Checks a right picture of equal logs, in which some cells of n2 are drawn as `cell`. */
+function findInRedrawn(from: number, to: number, cell: LogCell): string | null {
+  const grid = logGrid(clusterView(), { narrow: 10, wide: 10 }, null);
+  const rows = grid.rows.map((row) =>
+    row.node.id === 'n2'
+      ? {
+          ...row,
+          cells: row.cells.toSpliced(from - 1, to - from + 1, ...Array(to - from + 1).fill(cell)),
+        }
+      : row,
+  );
+  return findImpossibleInGrid({ ...grid, rows });
+}
+
+test('a picture is impossible: it shows a drop in place of the entries that have replaced it', () => {
+  assert.equal(findInRedrawn(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
+  assert.equal(findInRedrawn(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
+  const old = {
+    type: 'held',
+    lastIndex: 5,
+    term: 1,
+    isCommitted: true,
+    isInSnapshot: false,
+  } as const;
+  assert.equal(findInRedrawn(5, 5, old), 'n1 and n2 are drawn different at 5 and equal at 6');
+  const waiting = { ...old, term: 2, isCommitted: false };
+  assert.equal(
+    findInRedrawn(5, 5, waiting),
+    'n2 is drawn with 6 committed after uncommitted entries',
+  );
+});

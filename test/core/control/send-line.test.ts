@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { toUtf8 } from '../../../src/core/base/index.js';
+import { readSendLine, writeSendLine } from '../../../src/core/control/verbs/send-line.js';
+import { fc } from '../../helpers/fast-check.js';
+
+test('a line has commands, quoted words and values of a size', () => {
+  assert.deepEqual(readSendLine(`set a 'b; c';get "a" ; set z <3 bytes>;`), [
+    ['set', 'a', 'b; c'],
+    ['get', 'a'],
+    ['set', 'z', '000'],
+  ]);
+  assert.throws(() => readSendLine(' ; '), /give a Redis command/);
+  assert.throws(() => readSendLine('set a "b'), /a quote is not closed/);
+  assert.throws(() => readSendLine('set a <99999999 bytes>'), /at most 10000000 bytes/);
+});
+
+test('quoted words have the escapes of redis-cli', () => {
+  assert.deepEqual(readSendLine(String.raw`mset "a \"b\"; c" "\n\xffé" 'it\'s' '\n'`), [
+    ['mset', 'a "b"; c', '\n\xff\xc3\xa9', "it's", '\\n'],
+  ]);
+  assert.throws(() => readSendLine(String.raw`set a "b\"`), /a quote is not closed/);
+});
+
+test('a written line reads back, and has nothing that a shell expands between double quotes', () => {
+  const unit = fc.oneof(fc.constantFrom(...'$`"\'\\%!;&|<>^u0“'), fc.string({ unit: 'binary' }));
+  const word = fc.string({ unit, minLength: 1 }).filter((text) => text !== '');
+  const commands = fc.array(fc.array(word, { minLength: 1, maxLength: 3 }), { minLength: 1 });
+  fc.assert(
+    fc.property(commands, (given) => {
+      const line = writeSendLine(given);
+      assert.doesNotMatch(line, /[$`"%!&|<>^“”„\p{Cc}]|\\(?!u)/u);
+      assert.deepEqual(
+        readSendLine(line),
+        given.map((words) => words.map(toUtf8)),
+      );
+    }),
+    { numRuns: 30 },
+  );
+});

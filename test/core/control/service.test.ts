@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type ClusterView,
+  describeLeader,
+  faultyLinksAfter,
+  serviceOf,
+  toStatus,
+} from '../../../src/core/control/index.js';
+import type { Term } from '../../../src/core/raft/index.js';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+
+const leaderIn = (view: ClusterView) => describeLeader(toStatus(view, 0));
+const serviceIn = (view: ClusterView) => serviceOf(toStatus(view, 0)).text;
+
+test('each term stands beside the node that is in it', () => {
+  assert.equal(leaderIn(clusterView()), 'leader n1 in term 2');
+  const candidate = report({ role: 'candidate', term: 4 as Term, leader: null });
+  const view = clusterView(nodeView('n3', { report: candidate }));
+  assert.equal(leaderIn(view), 'leader n1 in term 2; n3 is a candidate in term 4');
+  assert.equal(toStatus(view, 0).term, 2);
+});
+
+test('a deposed leader that has not noticed is named after the new one', () => {
+  const next = leaderReport({ term: 3 as Term });
+  const view = clusterView(nodeView('n2', { report: next }));
+  assert.equal(leaderIn(view), 'leader n2 in term 3; n1 still leads in term 2');
+});
+
+test('without a leader the highest term is shown', () => {
+  const view = clusterView(nodeView('n1', { state: 'dead' }));
+  assert.equal(leaderIn(view), 'no leader in term 2');
+  assert.equal(serviceIn(view), 'writes fail');
+});
+
+test('the cluster serves as long as the leader reaches a majority', () => {
+  const view = clusterView();
+  const cut = (from: string, to: string) => ({ type: 'cut', from, to, oneWay: true }) as const;
+  assert.equal(serviceIn(view), 'serving, 3 of 3 nodes');
+  assert.equal(
+    serviceIn(clusterView(nodeView('n3', { state: 'paused' }))),
+    'serving, 2 of 3 nodes',
+  );
+  const one = { ...view, links: faultyLinksAfter(view, cut('n2', 'n1')) };
+  assert.equal(serviceIn(one), 'serving, 2 of 3 nodes');
+  const both = { ...one, links: faultyLinksAfter(one, cut('n1', 'n3')) };
+  assert.equal(serviceIn(both), 'no quorum: writes wait');
+  const others = { ...view, links: faultyLinksAfter(view, cut('n2', 'n3')) };
+  assert.equal(serviceIn(others), 'serving, 3 of 3 nodes');
+});
+
+test('writes wait while time is stopped, and fail while too few nodes run', () => {
+  assert.equal(serviceIn({ ...clusterView(), speed: 0 }), 'time is stopped: writes wait');
+  const dead = (id: string) => nodeView(id, { state: 'dead' });
+  assert.equal(serviceIn(clusterView(dead('n1'), dead('n2'))), 'no quorum: writes fail');
+});

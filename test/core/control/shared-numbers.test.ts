@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Worker } from 'node:worker_threads';
+import { SharedNumbers } from '../../../src/core/control/shared/shared-numbers.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+function numbersOf(count: number) {
+  const memory = new SharedArrayBuffer(8 + SharedNumbers.bytesOf(count));
+  return { memory, numbers: new SharedNumbers(memory, 8, count), into: new Float64Array(count) };
+}
+
+test('numbers are read as they were written, and each write has another version', () => {
+  const { numbers, into } = numbersOf(3);
+  const versions = [[1, 2, 3], [0.5, -2, 2 ** 53 - 1], [7]].map((written) => {
+    numbers.write(written);
+    const version = numbers.read(into);
+    assert.deepEqual([...into.subarray(0, written.length)], written);
+    assert.equal(version, numbers.version);
+    return version;
+  });
+  assert.equal(new Set(versions).size, 3);
+});
+
+const writerCode = `
+  const { workerData: { url, memory, count } } = require('node:worker_threads');
+  import(url).then(({ SharedNumbers }) => {
+    const numbers = new SharedNumbers(memory, 8, count);
+    for (let value = 1; ; value += 1) numbers.write(Array(count).fill(value));
+  });
+`;
+
+test('a reader never sees half a write, not even of a thread that is killed in the middle', async (t) => {
+  const count = 50;
+  const { memory, numbers, into } = numbersOf(count);
+  const url = new URL('../../../src/core/control/shared/shared-numbers.js', import.meta.url).href;
+  for (let life = 0; life < 3; life += 1) {
+    const before = numbers.version;
+    const workerData = { url, memory, count };
+    const writer = endWithTest(t, new Worker(writerCode, { eval: true, workerData }));
+    while (numbers.version === before) await new Promise(setImmediate);
+    for (let reads = 0; reads < 20_000; reads += 1) {
+      if (numbers.read(into) !== null) assert.equal(new Set(into).size, 1);
+    }
+    await writer.terminate();
+    assert.equal(numbers.read(into), numbers.version);
+    assert.equal(new Set(into).size, 1);
+  }
+});

@@ -1,0 +1,102 @@
+/** The table of verbs, and what is derived from it. test/programs/cli/verb-words.test.ts has the syntax of lines. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type Intent,
+  intentVerbs,
+  nodeNamesOf,
+  parseVerbLine,
+  usageOfVerb,
+  verbGroups,
+  verbLineOf,
+  verbs,
+  withNodesReplaced,
+} from '../../../src/core/control/index.js';
+import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
+import { fc } from '../../helpers/fast-check.js';
+
+test('names are unique, and the table is in the order of its groups', () => {
+  assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);
+  const groups = verbs.map(({ group }) => group).filter((group, at, all) => group !== all[at - 1]);
+  assert.deepEqual(groups, Object.keys(verbGroups));
+});
+
+test('an example is read as an intent that is written as a line with the same words', () => {
+  for (const { name, examples } of intentVerbs) {
+    assert.ok(examples.length > 0, name);
+    for (const example of examples) {
+      const intent = parseVerbLine(example);
+      assert.equal(intent.type, name);
+      assert.deepEqual(verbLineOf(intent).split(' ').sort(), example.split(' ').sort());
+    }
+  }
+});
+
+test('the line of an intent is read back as that intent, whatever characters its words have', () => {
+  const text = fc.string({ unit: fc.constantFrom(...`a1 -'"\\$;=é\n`), minLength: 1 });
+  fc.assert(
+    fc.property(text, fc.boolean(), (word, oneWay) => {
+      const intents: Intent[] = [
+        { type: 'record', isOn: true, file: word },
+        { type: 'cut', from: word, to: 'n2', oneWay },
+      ];
+      for (const intent of intents) assert.deepEqual(parseVerbLine(verbLineOf(intent)), intent);
+    }),
+    { numRuns: 300 },
+  );
+  const file = '/tmp/my run.jsonl';
+  assert.equal(verbLineOf({ type: 'record', isOn: true, file }), `record '${file}'`);
+});
+
+test('a usage shows arguments, fixed values and options', () => {
+  const usages = intentVerbs.map(usageOfVerb);
+  for (const usage of [
+    'kill <node|leader|all>',
+    'heal [a] [b]',
+    'partition <groups...>',
+    'disk <node> <ok|slow|full|failing|lying> [ms]',
+    'link <a> <b> [--one-way] [--drop <share>] [--delay <ms>] [--jitter <ms>]',
+  ]) {
+    assert.ok(usages.includes(usage), usage);
+  }
+});
+
+test('names are replaced only where a verb takes nodes, with one intent for each node', () => {
+  const nodes: Record<string, string[]> = { leader: ['n1'], followers: ['n2', 'n3'], slow: ['n2'] };
+  for (const [line, names, lines] of [
+    ['kill leader', ['leader'], ['kill leader']],
+    ['kill all', [], ['kill all']],
+    ['pause followers', ['followers'], ['pause n2', 'pause n3']],
+    ['disk leader ok', ['leader'], ['disk n1 ok']],
+    ['disk slow slow 5', ['slow'], ['disk n2 slow 5']],
+    ['heal', [], ['heal']],
+    ['heal leader slow', ['leader', 'slow'], ['heal n1 n2']],
+    ['partition leader followers', ['leader', 'followers'], ['partition n1 n2,n3']],
+    ['run 7', [], ['run 7']],
+    [
+      'link --drop=0.5 leader followers',
+      ['leader', 'followers'],
+      ['link n1 n2 --drop 0.5', 'link n1 n3 --drop 0.5'],
+    ],
+  ] as const) {
+    const intent = parseVerbLine(line);
+    assert.deepEqual(nodeNamesOf(intent), names, line);
+    assert.deepEqual(withNodesReplaced(intent, (name) => nodes[name] ?? []).map(verbLineOf), lines);
+  }
+});
+
+test('a guess is made for a near word only, and lists the nearest ones', () => {
+  const words = ['kill', 'log', 'logs', 'restart', '--one-way'];
+  for (const [typed, guess] of [
+    ['kil', ' (Did you mean kill?)'],
+    ['KILL', ' (Did you mean kill?)'],
+    ['rsetrat', ' (Did you mean restart?)'],
+    ['logg', ' (Did you mean one of log, logs?)'],
+    ['-oneway', ' (Did you mean --one-way?)'],
+    ['explode', ''],
+    ['', ''],
+  ] as const) {
+    assert.equal(didYouMean(typed, words), guess, typed);
+  }
+});

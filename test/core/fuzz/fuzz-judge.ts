@@ -1,0 +1,103 @@
+/**
+ * Runs the cases of the fuzzer on state machines. No command may throw, under any rule set. Under the latest one, none
+ * may take far more CPU time than it was charged; only run-fuzz.ts asks that, because tests assert no speed.
+ */
+
+import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { findRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { dated, run } from '../kv/transcript.js';
+import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
+
+/** What one command took, and what it may take. */
+export interface Cost {
+  readonly words: Words;
+  readonly cpuUs: number;
+  /** The steps that the state machine counted, and those that the size of the command itself explains. */
+  readonly steps: number;
+}
+
+export const latestRuleSet = allRuleSets.length;
+
+/** Reading a command takes time in proportion to its size, which the limits of requests bound. */
+const stepsPerWord = 40;
+const stepsPerByte = 1;
+/** Any command may take so long. It covers a first call of code, and a collection of garbage. */
+const baseSteps = 100_000;
+
+/**
+ * Runs commands on a new state machine, and returns what each cost.
+ * @throws {Error} when a command throws, with that command in the message
+ */
+export function runCase(
+  commands: readonly Words[],
+  ruleSet: number,
+  scriptStepsMax = Number.POSITIVE_INFINITY,
+): Cost[] {
+  const ruleSets = allRuleSets.map((rules) => {
+    const steps = Math.min(rules.scriptLimits.steps, scriptStepsMax);
+    return { ...rules, scriptLimits: { ...rules.scriptLimits, steps } };
+  });
+  const machine = new StateMachine(undefined, undefined, undefined, ruleSets);
+  machine.keyspace.rules = findRuleSet(ruleSets, ruleSet);
+  return commands.map((words, at) => {
+    const metadata = { logTimeMs: at, session: null, dateMs: dated.dateMs + at };
+    const before = process.cpuUsage();
+    try {
+      if (findCommand(words[0] ?? '')) run(machine, words, metadata);
+    } catch (cause) {
+      const where = `command ${at + 1} threw under rule set ${ruleSet}`;
+      throw new Error(`${where}: ${describeWords(words)}`, { cause });
+    }
+    const { user, system } = process.cpuUsage(before);
+    const ownSteps = words.reduce(
+      (sum, word) => sum + stepsPerWord + stepsPerByte * word.length,
+      0,
+    );
+    return { words, cpuUs: user + system, steps: machine.takeSteps() + ownSteps + baseSteps };
+  });
+}
+
+/** Runs the cases from `firstSeed` on under every rule set, and throws at the first exception. */
+export function runSeeds(target: FuzzTarget, firstSeed: number, count: number): void {
+  for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
+    const commands = target.draw(seed);
+    try {
+      for (const { number } of allRuleSets)
+        runCase(commands, number, target.scriptStepsMax?.(seed));
+    } catch (cause) {
+      throw new Error(`repeat it with: ${repeatCommand(target, seed)}`, { cause });
+    }
+  }
+}
+
+export function repeatCommand({ name }: FuzzTarget, seed: number): string {
+  return `npm run tool -- fuzz --target ${name} --seed ${seed} --cases 1`;
+}
+
+/** An ordinary script: it calls functions and commands, and makes tables and strings. */
+const calibrationScript = `
+  local function name(i) return 'job:' .. i % 500 end
+  for i = 1, 20000 do
+    local job = {id = i, name = name(i)}
+    redis.call('set', job.name, string.sub(job.name, 2))
+  end`;
+
+/** Returns the CPU time of one step of an ordinary script on this machine now, in microseconds. */
+export function calibrate(): number {
+  const commands = Array.from({ length: 5 }, () => ['eval', calibrationScript, '0']);
+  return Math.min(...runCase(commands, latestRuleSet).map(({ cpuUs, steps }) => cpuUs / steps));
+}
+
+/** Returns how many times longer a command took than an ordinary script with as many steps. */
+export function ratioOf({ cpuUs, steps }: Cost, stepUs: number): number {
+  return cpuUs / (steps * stepUs);
+}
+
+/** Runs a case again, and returns the lowest cost of each command: noise only ever adds time. */
+export function remeasure(costs: readonly Cost[], scriptStepsMax?: number): Cost[] {
+  const commands = costs.map(({ words }) => words);
+  return runCase(commands, latestRuleSet, scriptStepsMax).map((cost, at) => {
+    const earlier = costs[at] ?? cost;
+    return earlier.cpuUs < cost.cpuUs ? earlier : cost;
+  });
+}

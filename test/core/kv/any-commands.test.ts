@@ -1,0 +1,132 @@
+/** Whatever commands are accepted, a snapshot restores the same state, which then behaves as the original does. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import {
+  allCommands,
+  allRuleSets,
+  type CommandMetadata,
+  findCommand,
+  type Reply,
+  StateMachine,
+  StateMachineRestorer,
+} from '../../../src/core/kv/index.js';
+import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
+import { CommandDrawer, firstCommands, inTransaction } from '../fuzz/command-drawer.js';
+import { formsByName } from '../fuzz/command-forms.js';
+import { describeWords, type Words } from '../fuzz/fuzz-target.js';
+import { slicesOf, stateOf } from './machine-state.js';
+import { dated, run } from './transcript.js';
+
+const firstSeed = Number(process.env.SEED ?? 1);
+const casesEach = Number(process.env.CASES ?? 12);
+const commandsPerPhase = 150;
+const names = [...allCommands()].map(({ name }) => name);
+
+/** With so few keys in one map, a store is spread and packs its short strings. */
+const stores = { 'one map': 4096, 'packed keys': 2 };
+
+interface Call {
+  readonly words: Words;
+  readonly metadata: CommandMetadata;
+  readonly database: number;
+}
+
+function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
+  const prng = new Prng(seed);
+  const drawer = new CommandDrawer(prng);
+  for (const words of firstCommands(prng))
+    yield { words, metadata: { ...dated, ruleSet }, database: 0 };
+  for (let [serial, logTimeMs] = [1, 0]; ; serial += 1) {
+    logTimeMs += prng.below(5);
+    const id = prng.pick(['a', ' ', '\0\u00ff']) + prng.below(20);
+    // A low serial repeats a command, and gets the reply that its session has kept.
+    const session = prng.chance(0.5) ? { id, serial: prng.chance(0.9) ? serial : 1 } : null;
+    const name = prng.pick(names);
+    // Most of a case would otherwise find no keys.
+    if (/^(flush|swapdb)/.test(name) && prng.chance(0.7)) continue;
+    const words = drawer.draw(name);
+    const isWrapped = !name.startsWith('transaction') && prng.chance(0.3);
+    yield {
+      words: isWrapped ? inTransaction([words]) : words,
+      metadata: { logTimeMs, session, dateMs: dated.dateMs + logTimeMs },
+      database: prng.chance(0.9) ? 0 : 1,
+    };
+  }
+}
+
+/** Returns what a client receives, which a follower must be able to read when it forwards the command. */
+function sent(reply: Reply): string {
+  const text = encodeReply(reply, 3);
+  assert.equal(new ReplyDecoder().decode(Buffer.from(text, 'latin1')).length, 1);
+  return text;
+}
+
+function outcomeOf(machine: StateMachine, { words, metadata, database }: Call) {
+  const reply = sent(run(machine, words, metadata, database));
+  return { command: describeWords(words), reply, steps: machine.takeSteps() };
+}
+
+/** A kept reply is compared as it is sent: that of a BLPOP in a transaction also says what it would wait for. */
+function comparable(machine: StateMachine) {
+  const state = stateOf(machine);
+  return {
+    ...state,
+    sessions: state.sessions.map((each) => ({ ...each, reply: sent(each.reply) })),
+  };
+}
+
+/** Runs one case, and adds the names of the commands that were accepted. */
+function runCase(seed: number, ruleSet: number, keysInOneMapMax: number, accepted: Set<string>) {
+  const calls = callsOf(seed, ruleSet);
+  const take = () => Array.from({ length: commandsPerPhase }, () => calls.next().value);
+  const original = new StateMachine(new Keyspace(keysInOneMapMax));
+  // Each machine counts its own reads, to draw random elements for them.
+  for (const call of take())
+    if (findCommand(call.words[0] ?? '')?.kind === 'write') outcomeOf(original, call);
+  const saved = comparable(original);
+  const snapshot = original.beginSnapshot();
+  const further = take();
+  const outcomes = further.map((call) => outcomeOf(original, call));
+
+  const restorer = new StateMachineRestorer(undefined, undefined, keysInOneMapMax);
+  for (const slice of slicesOf(snapshot, 1000))
+    restorer.take(Buffer.from(slice, 'latin1').toString('latin1'));
+  const restored = restorer.finish();
+  assert.deepEqual(comparable(restored), saved);
+  further.forEach((call, at) => {
+    const outcome = outcomeOf(restored, call);
+    assert.deepEqual(outcome, outcomes[at]);
+    if (!outcome.reply.startsWith('-')) accepted.add(call.words[0] ?? '');
+  });
+  assert.deepEqual(comparable(restored), comparable(original));
+}
+
+test('every command has a form from which its calls are drawn', () => {
+  assert.deepEqual([...formsByName.keys()].sort(), names.toSorted());
+});
+
+for (const { number } of allRuleSets)
+  test(`under rule set ${number} any commands leave a state that a snapshot restores`, () => {
+    const accepted = new Set<string>();
+    let seed = firstSeed;
+    // Some commands are seldom accepted, so it goes on until all were, but not forever.
+    for (let round = 0; round < 10 * casesEach; round += 1) {
+      if (round >= casesEach && accepted.size === names.length) break;
+      for (const [store, keysInOneMapMax] of Object.entries(stores)) {
+        try {
+          runCase(seed, number, keysInOneMapMax, accepted);
+        } catch (cause) {
+          throw new Error(`seed ${seed} fails with ${store}`, { cause });
+        }
+        seed += 1;
+      }
+    }
+    assert.deepEqual(
+      names.filter((name) => !accepted.has(name)),
+      [],
+      'these commands were never accepted',
+    );
+  });

@@ -1,0 +1,187 @@
+/** Compares collections that are made or emptied at once with those to which the same was done part by part. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type CommandSpec, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import type { Collection } from '../../../src/core/kv/values/collection.js';
+import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
+import { List } from '../../../src/core/kv/values/list.js';
+import { MemberSet } from '../../../src/core/kv/values/member-set.js';
+import { joinParts } from '../../../src/core/kv/values/sequence.js';
+import { SortedSet } from '../../../src/core/kv/values/sorted-set.js';
+import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
+import { fc } from '../../helpers/fast-check.js';
+import { contentOf } from './content.js';
+
+/** Numbers of parts around those at which collections change their form, and some that are sorted in another way. */
+const size = fc.oneof(fc.nat(20), fc.integer({ min: 120, max: 140 }), fc.constantFrom(600, 6000));
+const score = fc.oneof(
+  fc.constantFrom(0, -0, 1, -1, 0.5, 5e-324, -5e-324, Infinity, -Infinity),
+  fc.integer({ min: -9, max: 9 }),
+  fc.double({ noNaN: true }),
+);
+
+/** Different members, of which few come often, many are integers, and some are too long for a compact form. */
+function memberOf(seed: number, range: number): string {
+  const number = (Math.imul(seed, 0x9e3779b1) >>> 0) % range;
+  if (seed % 997 === 996) return `${number}`.padStart(70, 'x');
+  return seed % 3 === 0 && range % 2 === 0 ? `m${number}` : `${number}`;
+}
+
+const members = fc
+  .tuple(size, fc.nat(1e6), fc.constantFrom(7, 500, 1e9, 1e9 + 1))
+  .map(([length, start, range]) => Array.from({ length }, (_, at) => memberOf(start + at, range)));
+
+const scored = fc
+  .tuple(members, fc.array(score, { minLength: 1, maxLength: 300 }))
+  .map(([all, scores]) =>
+    [...new Set(all)].map((member, at) => [member, scores[at % scores.length] ?? 0] as const),
+  );
+
+type Pair = readonly [member: string, score: number];
+
+function assertSame(one: Collection, other: Collection): void {
+  assert.deepEqual(contentOf(one), contentOf(other));
+  assert.equal(one.size, other.size);
+}
+
+/** Returns the set as it grows member by member, as one that is as large from the outset. */
+function grownOf(pairs: readonly Pair[]): SortedSet {
+  const set = new SortedSet();
+  if (pairs.length > 128 || pairs.some(([member]) => member.length > 64)) set.expand();
+  for (const [member, value] of pairs) set.set(member, value);
+  return set;
+}
+
+function memberSetOf(members: readonly string[]): MemberSet {
+  const set = new MemberSet();
+  for (const member of members) set.add(member);
+  return set;
+}
+
+function madeOf(pairs: readonly Pair[]): SortedSet {
+  return SortedSet.of(grownOf(pairs).slice());
+}
+
+/** Returns what a command that stores a combination of some collections makes of them. */
+function stored<C extends Collection>(name: string, sources: readonly C[], type: new () => C): C {
+  const machine = new StateMachine();
+  for (const [at, source] of sources.entries()) machine.store.put(`${at}`, source.fork());
+  const keys = sources.map((_, at) => `${at}`);
+  const args = name.startsWith('z') ? ['out', `${keys.length}`, ...keys] : ['out', ...keys];
+  machine.run({ spec: findCommand(name) as CommandSpec, args });
+  return machine.store.read('out', type)?.fork() ?? new type();
+}
+
+/** Adds up the scores of members, one set after the other. */
+function sumsOf(sets: readonly SortedSet[]): Pair[] {
+  const sums = new Map<string, number>();
+  for (const { key, value } of sets.flatMap((set) => set.slice())) {
+    const before = sums.get(key);
+    const sum = before === undefined ? value : before + value;
+    sums.set(key, Number.isNaN(sum) ? 0 : sum);
+  }
+  return [...sums];
+}
+
+test('items are sorted by their numbers, and by their keys where those are equal', () => {
+  const numbers = fc.array(score, { minLength: 1, maxLength: 200 });
+  fc.assert(
+    fc.property(numbers, fc.constantFrom(10, 5000), (some, length) => {
+      const items = Array.from({ length }, (_, at) => ({
+        key: memberOf(at, 1e9),
+        value: some[(at * at) % some.length] ?? 0,
+      }));
+      const compare = (a: (typeof items)[0], b: (typeof items)[0]) =>
+        a.value === b.value ? (a.key < b.key ? -1 : 1) : a.value < b.value ? -1 : 1;
+      assert.deepEqual(
+        sortByNumber(items, ({ value }) => value),
+        items.toSorted(compare),
+      );
+    }),
+  );
+});
+
+test('a dictionary of entries has the order of one that grew, also where hashes are equal', () => {
+  const grown = new Dictionary<number>();
+  for (let at = 0; at < 100_000; at += 1) grown.set(`${at}`, at);
+  const entries = joinParts(grown.parts());
+  const hasTies = entries.some(({ hash }, at) => hash === entries[at + 1]?.hash);
+  assert.ok(hasTies, 'no two keys have the same hash');
+  const byValue = entries.toSorted((a, b) => a.value - b.value);
+  assert.deepEqual(joinParts(Dictionary.of(byValue).parts()), entries);
+  const find = grown.finder();
+  for (const entry of entries) assert.equal(find(entry), entry);
+});
+
+test('stored combinations of sets are those of their members one by one', () => {
+  fc.assert(
+    fc.property(fc.array(members, { minLength: 1, maxLength: 5 }), (lists) => {
+      const sets = lists.map(memberSetOf);
+      const [first = []] = lists;
+      const expected = {
+        sunionstore: lists.flat(),
+        sinterstore: first.filter((member) => sets.every((set) => set.has(member))),
+        sdiffstore: first.filter((member) => !sets.slice(1).some((set) => set.has(member))),
+      };
+      for (const [name, left] of Object.entries(expected))
+        assertSame(stored(name, sets, MemberSet), memberSetOf(left));
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('stored combinations of sorted sets add scores in the order of the sizes of the sets', () => {
+  fc.assert(
+    fc.property(fc.array(scored, { minLength: 1, maxLength: 5 }), (lists) => {
+      const sets = lists.map(grownOf);
+      const sums = sumsOf(sets.toSorted((a, b) => a.size - b.size));
+      const isInAll = ([member]: Pair) => sets.every((set) => set.scoreOf(member) !== undefined);
+      assertSame(stored('zunionstore', sets, SortedSet), grownOf(sums));
+      assertSame(stored('zinterstore', sets, SortedSet), grownOf(sums.filter(isInAll)));
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('the scores of several sets are added from the first set on, since the order decides the sum', () => {
+  const sets = [1e17, -1e17, 1].map((value) => grownOf([['a', value]]));
+  assert.equal(stored('zunionstore', sets, SortedSet).scoreOf('a'), 1);
+});
+
+test('a sorted set that is made at once is that to which its members were added', () => {
+  fc.assert(
+    fc.property(scored, (pairs) => {
+      const [grown, made] = [grownOf(pairs), madeOf(pairs)];
+      assertSame(made, grown);
+      assert.deepEqual(made.scan(0, 1e9), grown.scan(0, 1e9));
+    }),
+  );
+});
+
+test('a list that is made at once is that to which its elements were pushed', () => {
+  fc.assert(
+    fc.property(members, (all) => {
+      const list = new List();
+      for (const member of all) list.push('right', member);
+      assertSame(List.of(all), list);
+    }),
+  );
+});
+
+test('members that are removed at once are gone as if one by one, and a copy keeps them', () => {
+  const share = fc.double({ min: 0, max: 1, noNaN: true });
+  fc.assert(
+    fc.property(scored, share, share, (pairs, from, length) => {
+      const original = madeOf(pairs);
+      const rank = Math.floor(from * pairs.length);
+      const removed = original.slice(rank, rank + Math.floor(length * pairs.length));
+      const [atOnce, oneByOne] = [original.fork(), original.fork()];
+      assert.deepEqual(atOnce.remove(rank, removed.length), removed);
+      for (const { key } of removed) oneByOne.delete(key);
+      assertSame(atOnce, oneByOne);
+      assert.deepEqual(atOnce.scan(0, 1e9), oneByOne.scan(0, 1e9));
+      assertSame(original, grownOf(pairs));
+    }),
+  );
+});

@@ -1,0 +1,46 @@
+/** Compares the values of keys, also those that have parts. */
+
+import type { Store } from '../../../src/core/kv/store/store.js';
+import type { Value } from '../../../src/core/kv/store/store-snapshot.js';
+import type { Collection } from '../../../src/core/kv/values/collection.js';
+
+/** Returns all keys of a store with their values. */
+export function entriesOf(store: Store): [string, Value][] {
+  return store
+    .scan(0, Number.POSITIVE_INFINITY)
+    .keys.map((key) => [key, store.value(key) as Value]);
+}
+
+/** Returns a string as it is, and everything on which the replies about a collection depend. */
+export function contentOf(value: string | Collection): string | readonly unknown[] {
+  if (typeof value === 'string') return value;
+  const { type, encoding, version, usedBytes } = value;
+  const content: unknown[] = [type, encoding, version, usedBytes];
+  // The simulator calls this all the time, and `flat` is slow.
+  for (const parts of value.save()) for (const part of parts) content.push(part);
+  return content;
+}
+
+interface KeptContent {
+  readonly changeCount: number;
+  readonly version: number;
+  readonly content: readonly unknown[];
+}
+
+/** The content of collections that were compared before. Most of them have not changed since. */
+const keptContents = new WeakMap<Collection, KeptContent>();
+
+export function isSameContent(a: string | Collection | undefined, b: string | Collection): boolean {
+  if (a === undefined || typeof a === 'string' || typeof b === 'string') return a === b;
+  const [one, other] = [keptContentOf(a), keptContentOf(b)];
+  return one.length === other.length && one.every((part, at) => part === other[at]);
+}
+
+function keptContentOf(collection: Collection): readonly unknown[] {
+  const { changeCount, version } = collection;
+  const kept = keptContents.get(collection);
+  if (kept?.changeCount === changeCount && kept.version === version) return kept.content;
+  const content = contentOf(collection) as readonly unknown[];
+  keptContents.set(collection, { changeCount, version, content });
+  return content;
+}

@@ -1,0 +1,79 @@
+/** The digest of a state: what it tells apart. That equal states have equal digests is part of `stateOf`. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { StateMachine } from '../../../src/core/kv/index.js';
+import { restore, slicesOf } from './machine-state.js';
+import { run } from './transcript.js';
+
+function machineAfter(commands: string): StateMachine {
+  const machine = new StateMachine();
+  for (const command of commands.split(';')) {
+    const reply = run(machine, command.trim().split(' '));
+    assert.notEqual(reply.type, 'error', command);
+  }
+  return machine;
+}
+
+const group = 'xadd x 1 f v; xadd x 2 f v; xgroup create x g 0';
+const markedAt = (length: number, at: number) => `${'v'.repeat(at)}?`.padEnd(length, 'v');
+
+/** In each, `?` stands for 1 on one node and for 2 on the other. So both have as many keys, bytes and changes. */
+const differences = [
+  'set k ?',
+  'set ? v',
+  ...[0, 7, 8, 15].map((at) => `set k ${markedAt(16, at)}`),
+  ...[3, 4996].map((at) => `set k ${markedAt(5000, at)}`),
+  'set k v px 100?',
+  'mset 1 a 2 a; set ? b',
+  'set k v; move k ?',
+  'hset h f ?',
+  'hset h ? v',
+  'hset h 1 a 2 a; hset h ? b',
+  'rpush l a ?',
+  'rpush l a b; lset l 0 ?',
+  'sadd s ?',
+  'sadd s 1 2; srem s ?',
+  'zadd z ? m',
+  'zadd z 0 ?',
+  'zadd z 0 m; zincrby z 0.? m',
+  'xadd x ? f v',
+  'xadd x 1 f ?',
+  `${group}; xreadgroup group g ? streams x >`,
+  `${group}; xreadgroup group g c streams x >; xack x g ?`,
+  `${group}; xgroup setid x g ?`,
+  'setbit b 999999 1; setbit b 50000? 1',
+];
+
+for (const commands of differences) {
+  test(`the digest tells two states apart: ${commands.slice(0, 90)}`, () => {
+    const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
+    assert.equal(digestWith('1'), digestWith('1'));
+    assert.notEqual(digestWith('1'), digestWith('2'));
+  });
+}
+
+test('the digest of a database depends on its keys, and not on how they came about', () => {
+  const direct = machineAfter('set a 1; hset h f v; zadd z 2 m');
+  const roundabout = machineAfter(
+    'zadd z 1 m 5 n; hset g f w e u; set a 0 px 50; rpush l x; hset g f v; hdel g e; rename g h; ' +
+      'zincrby z 1 m; zpopmax z; incr a; persist a; lpop l',
+  );
+  assert.equal(roundabout.store.digest, direct.store.digest);
+  run(roundabout, ['del', 'a', 'h', 'z']);
+  assert.equal(roundabout.store.digest, 0);
+});
+
+test('packed keys count like all others, also when they are overwritten or restored', () => {
+  const machine = new StateMachine();
+  const setAll = (value: string) => {
+    for (let number = 0; number < 80_000; number += 1) machine.store.set(`k${number}`, value);
+  };
+  setAll('a');
+  const digest = machine.digest();
+  setAll('b');
+  assert.notEqual(machine.digest(), digest);
+  setAll('a');
+  assert.equal(machine.digest(), digest);
+  assert.equal(restore(slicesOf(machine.beginSnapshot(), 2 ** 20)).digest(), digest);
+});

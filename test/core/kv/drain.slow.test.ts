@@ -1,0 +1,33 @@
+/** Tests by a count of steps that BullMQ can drain a long queue, which it does in a single script. */
+
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { test } from 'node:test';
+import { StateMachine } from '../../../src/core/kv/index.js';
+import { plain, run, show } from './transcript.js';
+
+const { drain } = createRequire(import.meta.url)('bullmq/dist/cjs/scripts/index.js');
+
+const jobCount = 500;
+const promisedJobCount = 150_000;
+const margin = 1.4;
+const prefix = 'bull:welcome-emails:';
+const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) => prefix + name);
+
+for (const state of ['wait', 'delayed', 'prioritized'])
+  test(`the steps of a script suffice to drain ${promisedJobCount} jobs: ${state}`, () => {
+    const machine = new StateMachine();
+    const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
+    for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {
+      ask('hset', prefix + id, 'name', 'welcome', 'data', '{}');
+      if (state === 'wait') ask('lpush', prefix + state, `${id}`);
+      else ask('zadd', prefix + state, `${id}`, `${id}`);
+    }
+    // Compiling does not count against the limit.
+    ask('script', 'load', drain.content);
+    machine.takeSteps();
+    assert.equal(ask('eval', drain.content, '5', ...keys, prefix, '1'), '(nil)');
+    assert.equal(machine.keyspace.size, 0);
+    const steps = (machine.takeSteps() * promisedJobCount) / jobCount;
+    assert.ok(steps * margin < machine.keyspace.rules.scriptLimits.steps, `${steps} steps`);
+  });

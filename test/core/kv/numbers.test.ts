@@ -1,0 +1,65 @@
+/** Tests the texts of floating point numbers; they were printed by Redis 7.0. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { formatDouble, parseDouble } from '../../../src/core/kv/numbers/doubles.js';
+import {
+  addLongDoubles,
+  formatLongDouble,
+  parseLongDouble,
+} from '../../../src/core/kv/numbers/long-doubles.js';
+
+const scores: readonly (readonly [given: string, shown: string | null])[] = [
+  ['0', '0'],
+  ['-0', '-0'],
+  ['3.0', '3'],
+  ['.5', '0.5'],
+  ['0.1', '0.10000000000000001'],
+  ['1e21', '1e+21'],
+  ['99999999999999999', '1e+17'],
+  ['123456789012345678', '1.2345678901234568e+17'],
+  ['1.00000762939453125', '1.0000076293945312'],
+  ['1.00002288818359375', '1.0000228881835938'],
+  ['0.00001', '1.0000000000000001e-05'],
+  ['0.0001', '0.0001'],
+  ['-1.5e-7', '-1.4999999999999999e-07'],
+  ['1e308', '1e+308'],
+  ['+inf', 'inf'],
+  ['-Infinity', '-inf'],
+  ['0x10', '16'],
+  ['1e400', null],
+  ['1e-400', null],
+  ['nan', null],
+  ['', null],
+  [' 1', null],
+  ['1 ', null],
+  ['0b1', null],
+  ['1_0', null],
+];
+
+for (const [given, shown] of scores) {
+  test(`the score "${given}" is ${shown === null ? 'refused' : `shown as ${shown}`}`, () => {
+    const value = parseDouble(given);
+    assert.equal(value === null ? null : formatDouble(value), shown);
+  });
+}
+
+const sums: readonly (readonly [a: string, b: string, sum: string])[] = [
+  ['0.1', '0.2', '0.3'],
+  ['10.5', '0.1', '10.6'],
+  ['5.0e3', '2.0e2', '5200'],
+  ['-1', '1', '0'],
+  ['-0.5', '0.25', '-0.25'],
+  ['1000000000.1', '0', '1000000000.09999999997671694'],
+  ['1e20', '0.1', '100000000000000000000'],
+  ['-1e-30', '0', '0'],
+];
+
+for (const [a, b, sum] of sums) {
+  test(`${a} and ${b} are ${sum}, with a mantissa of 64 bits`, () => {
+    const [one, other] = [parseLongDouble(a), parseLongDouble(b)];
+    assert.ok(one && other);
+    const added = addLongDoubles(one, other);
+    assert.equal(added && formatLongDouble(added), sum);
+  });
+}

@@ -1,0 +1,196 @@
+/** Tests the short keys that a large store packs: their table, their snapshots and their memory. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { valueBytesMax } from '../../../src/core/base/index.js';
+import { encodeBytes } from '../../../src/core/kv/encoding/leb128.js';
+import { StateMachine } from '../../../src/core/kv/index.js';
+import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { type FrozenKeys, PackedKeys } from '../../../src/core/kv/store/packed-keys.js';
+import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.js';
+import { placeHash, shardCount, shardOf } from '../../../src/core/kv/store/shards.js';
+import { fc } from '../../helpers/fast-check.js';
+import { usedHeapBytes } from './heap.js';
+import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
+import { run } from './transcript.js';
+
+const steps = fc.array(step, { maxLength: 30 });
+
+/** Returns a machine whose store has spread over many maps, with the effects of some writes. */
+function largeMachine(writes: readonly Parameters<typeof apply>[1][]): StateMachine {
+  const machine = new StateMachine(new Keyspace(0));
+  machine.store.set('first', 'of many');
+  for (const write of writes) apply(machine, write);
+  return machine;
+}
+
+function restored(machine: StateMachine): StateMachine {
+  return restore(slicesOf(machine.beginSnapshot(), 1000));
+}
+
+test('a restored store behaves like the original', () => {
+  fc.assert(
+    fc.property(steps, steps, (before, after) => {
+      const machine = largeMachine(before);
+      const copy = restored(machine);
+      assert.equal(copy.store.usedBytes, machine.store.usedBytes);
+      assert.equal(copy.store.size, machine.store.size);
+      for (const write of after) assert.deepEqual(apply(copy, write), apply(machine, write));
+      assert.deepEqual(stateOf(copy), stateOf(machine));
+    }),
+  );
+});
+
+test('a snapshot of a large store holds the state at its beginning', () => {
+  const sliceBytes = fc.integer({ min: 1, max: 60 });
+  const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
+  fc.assert(
+    fc.property(steps, steps, meanwhile, (before, after, actions) => {
+      const machine = restored(largeMachine(before));
+      for (const write of after) apply(machine, write);
+      const expected = stateOf(restored(machine));
+      const snapshot = machine.beginSnapshot();
+      const slices: string[] = [];
+      let isLast = false;
+      for (const action of actions) {
+        if (typeof action !== 'number') apply(machine, action);
+        else if (!isLast) {
+          const slice = snapshot.take(action);
+          slices.push(slice.data);
+          isLast = slice.isLast;
+        }
+      }
+      if (!isLast) slices.push(...slicesOf(snapshot, 500));
+      assert.deepEqual(stateOf(restore(slices)), expected);
+    }),
+  );
+});
+
+test('a large store behaves like a small one', () => {
+  fc.assert(
+    fc.property(steps, (writes) => {
+      const [large, small] = [largeMachine([]), new StateMachine()];
+      small.store.set('first', 'of many');
+      for (const write of writes) assert.deepEqual(apply(large, write), apply(small, write));
+      assert.deepEqual(stateOf(large), stateOf(small));
+    }),
+  );
+});
+
+const hashes = {
+  'good hashes': placeHash,
+  'few hashes': (key: string) => Number(key) % 7,
+};
+
+for (const [name, hashOf] of Object.entries(hashes)) {
+  test(`packed keys with ${name} behave like a Map, and frozen ones stay as they were`, () => {
+    const change = fc.record({
+      keys: fc.tuple(fc.nat(400), fc.nat(200)),
+      value: fc.option(fc.constantFrom('', 'a', 'b', '\u0000\u00ff', 'v'.repeat(127)), { freq: 2 }),
+      freezes: fc.boolean(),
+    });
+    fc.assert(
+      fc.property(fc.array(change, { maxLength: 20 }), (changes) => {
+        const [packed, model] = [new PackedKeys(), new Map<string, string>()];
+        let [frozen, expected] = [packed.freeze(), new Map(model)];
+        for (const { keys, value, freezes } of changes) {
+          for (let at = keys[0]; at <= keys[0] + keys[1]; at += 1)
+            replaceInBoth(packed, model, `${at}`, value, hashOf(`${at}`));
+          assert.deepEqual(packed.keys().sort(), [...model.keys()].sort());
+          assert.deepEqual(entriesOf(frozen), [...expected].sort());
+          if (freezes) [frozen, expected] = [packed.freeze(), new Map(model)];
+        }
+      }),
+    );
+  });
+}
+
+function replaceInBoth(
+  packed: PackedKeys,
+  model: Map<string, string>,
+  key: string,
+  value: string | null,
+  hash: number,
+): void {
+  assert.equal(packed.get(key, hash), model.get(key));
+  const isOverwritten = value !== null && packed.maybeOverwrite(key, value, hash);
+  if (!isOverwritten) assert.equal(packed.take(key, hash), model.get(key));
+  const isKept = isOverwritten || (value !== null && packed.maybeAdd(key, value, hash));
+  if (isKept) model.set(key, value);
+  else model.delete(key);
+}
+
+function entriesOf({ bytes, positions }: FrozenKeys): string[][] {
+  const all = positions();
+  return keysAt(bytes, all)
+    .map((key, at) => [key, valueAt(bytes, all[at] as number)])
+    .sort();
+}
+
+test('records that are cut, too long, repeated or of another map are not restored', () => {
+  const record = '\u0001a\u00011';
+  const shard = shardOf(placeHash('a'));
+  assert.equal(new PackedKeys().restore(shard, record), 1);
+  const long = `\u0001a\u0080${'v'.repeat(128)}`;
+  for (const records of [record.slice(0, -1), record.slice(0, -2), long, record + record])
+    assert.throws(() => new PackedKeys().restore(shard, records), { code: 'LETO_ASSERTION' });
+  assert.throws(() => new PackedKeys().restore(shard + 1, record), { code: 'LETO_ASSERTION' });
+});
+
+test('a table that loses its keys gives their memory back', () => {
+  const packed = new PackedKeys();
+  const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
+  for (const key of keys) assert.ok(packed.maybeAdd(key, key, placeHash(key)));
+  for (const key of keys) packed.take(key, placeHash(key));
+  assert.ok(packed.freeze().bytes.length <= 1024);
+});
+
+test('many short keys take little of the heap, also after a restore, and each is found', () => {
+  const count = 400_000;
+  const beforeBytes = usedHeapBytes();
+  const machine = new StateMachine();
+  for (let at = 0; at < count; at += 1) machine.store.set(`key:${at}`, `${at}`.padEnd(64));
+  run(machine, ['set', 'late', 'value', 'px', '1000']);
+  const { store } = restored(machine);
+  const bytes = (usedHeapBytes() - beforeBytes) / (2 * count);
+  assert.ok(bytes < 40, `${bytes} bytes a key`);
+  assert.deepEqual([store.size, store.expiringSize], [count + 1, 1]);
+  assert.equal(store.usedBytes, machine.store.usedBytes);
+  for (let at = 0; at < count; at += 1) assert.equal(store.get(`key:${at}`), `${at}`.padEnd(64));
+  assert.equal(store.get(`key:${count}`), undefined);
+});
+
+test('a large database that was emptied is scanned alike after a restore', () => {
+  const machine = new StateMachine();
+  const store = machine.keyspace.database(1);
+  const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
+  for (const key of keys) store.set(key, 'value');
+  for (const key of keys) store.delete(key);
+  const copy = restored(machine).keyspace.database(1);
+  for (const each of [store, copy]) for (const key of keys.slice(0, 50)) each.set(key, 'value');
+  assert.equal(copy.scan(0, 10).next, store.scan(0, 10).next);
+  assert.equal(copy.pickKey(7), store.pickKey(7));
+});
+
+test('keys with one hash are restored, although they take more than the largest value', () => {
+  const [end, value] = ['k'.repeat(64), 'v'.repeat(3900)];
+  const count = Math.ceil(valueBytesMax / value.length);
+  const machine = largeMachine([]);
+  for (let at = 0; at < count; at += 1) machine.store.set(`${end}${1e6 + at}${end}`, value);
+  const { store } = restore(slicesOf(machine.beginSnapshot(), 120 * 1024));
+  assert.deepEqual([store.size, store.usedBytes], [count + 1, machine.store.usedBytes]);
+});
+
+/** Returns a snapshot of version 3, in which the first map has these groups and the others have no keys. */
+function olderSnapshot(groups: readonly string[]): string[] {
+  const emptyMaps = Array.from({ length: shardCount - 1 }, () => ['0', '1', '']).flat();
+  return ['3', '0', '0', '0', '0', `${groups.length}`, ...groups, ...emptyMaps].map(encodeBytes);
+}
+
+test('the groups of an older snapshot are read, and damaged ones refused', () => {
+  const group = '\u0002\u0005\u0001a\u00011\u0001b\u000222';
+  const { store } = restore(olderSnapshot(['', group]));
+  assert.deepEqual([store.size, store.get('a'), store.get('b')], [2, '1', '22']);
+  for (const groups of [[group, group], [group.slice(0, -1)], [group.slice(0, -3)]])
+    assert.throws(() => restore(olderSnapshot(groups)), { code: 'LETO_DATA_DAMAGED' });
+});

@@ -1,0 +1,22 @@
+/** Tests that state machines share no Lua engine, although they share the table of commands. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { StateMachine } from '../../../src/core/kv/index.js';
+import { Engine } from '../../../src/core/lua/index.js';
+import { run } from './transcript.js';
+
+const library = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
+
+test('each state machine compiles and runs scripts and functions in its own engines', (t) => {
+  const compile = t.mock.method(Engine.prototype, 'compile');
+  for (const machine of [new StateMachine(), new StateMachine()]) {
+    run(machine, ['function', 'load', library]);
+    for (let round = 0; round < 2; round += 1) {
+      run(machine, ['eval', 'return 1', '0']);
+      run(machine, ['fcall', 'one', '0']);
+    }
+  }
+  assert.equal(compile.mock.callCount(), 4);
+  assert.equal(new Set(compile.mock.calls.map((call) => call.this)).size, 4);
+});

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { findCommand, joinCommands, StateMachine } from '../../../src/core/kv/index.js';
+import { scriptsMax } from '../../../src/core/kv/store/script-cache.js';
+import { sha1 } from '../../../src/core/lua/index.js';
+import { restore, slicesOf, stateOf } from './machine-state.js';
+import { run, show } from './transcript.js';
+
+const ask = (machine: StateMachine, ...words: string[]) => show(run(machine, words));
+const noScript = '(error) NOSCRIPT No matching script. Please use EVAL.';
+
+test('EVALSHA finds what EVAL ran and SCRIPT LOAD brought, in any case', () => {
+  const machine = new StateMachine();
+  const [one, two] = ['return 1', 'return 2'].map(sha1) as [string, string];
+  assert.equal(ask(machine, 'evalsha', one, '0'), noScript);
+  assert.equal(ask(machine, 'eval', 'return 1', '0'), '(integer) 1');
+  assert.equal(ask(machine, 'script', 'load', 'return 2'), JSON.stringify(two));
+  assert.equal(ask(machine, 'evalsha', one.toUpperCase(), '0'), '(integer) 1');
+  assert.equal(ask(machine, 'evalsha_ro', two, '0'), '(integer) 2');
+  assert.equal(
+    ask(machine, 'script', 'exists', one, two, 'x'),
+    '[(integer) 1, (integer) 1, (integer) 0]',
+  );
+  assert.equal(ask(machine, 'script', 'flush'), 'OK');
+  assert.equal(ask(machine, 'evalsha', two, '0'), noScript);
+});
+
+test('SCRIPT refuses what it does not know', () => {
+  const machine = new StateMachine();
+  assert.match(ask(machine, 'script', 'load'), /wrong number of arguments for 'script\|load'/);
+  assert.match(ask(machine, 'script', 'load', 'return ='), /Error compiling script/);
+  assert.match(ask(machine, 'script', 'flush', 'now'), /only support SYNC\|ASYNC/);
+  assert.match(ask(machine, 'script', 'kill'), /NOTBUSY/);
+  assert.match(ask(machine, 'script', 'nonsense'), /unknown subcommand 'nonsense'/);
+});
+
+test('the number of keys is checked before anything runs', () => {
+  const machine = new StateMachine();
+  assert.match(ask(machine, 'eval', 'return 1', '1'), /can't be greater/);
+  assert.match(ask(machine, 'eval', 'return 1', '-1'), /can't be negative/);
+  assert.match(ask(machine, 'eval_ro', 'return 1', 'x'), /not an integer/);
+});
+
+test('the script that was used least recently is forgotten first', () => {
+  const machine = new StateMachine();
+  for (let count = 0; count < scriptsMax; count += 1) {
+    run(machine, ['script', 'load', `return ${count}`]);
+  }
+  run(machine, ['evalsha', sha1('return 0'), '0']);
+  run(machine, ['script', 'load', 'return "new"']);
+  assert.equal(ask(machine, 'evalsha', sha1('return 0'), '0'), '(integer) 0');
+  assert.equal(ask(machine, 'evalsha', sha1('return 1'), '0'), noScript);
+});
+
+test('a script that only reads cannot write', () => {
+  const machine = new StateMachine();
+  const write = "return redis.call('set', 'a', 1)";
+  assert.match(ask(machine, 'eval_ro', write, '0'), /Write commands are not allowed/);
+  assert.match(ask(machine, 'eval', `#!lua flags=no-writes\n${write}`, '0'), /not allowed/);
+  assert.equal(machine.store.size, 0);
+  assert.deepEqual(stateOf(machine).scripts.length, 1, 'a read changes no state');
+});
+
+test('what a script wrote stays when it fails or passes a limit', () => {
+  const machine = new StateMachine();
+  const write = "redis.call('incr', 'n') ";
+  assert.match(ask(machine, 'eval', `${write} error('no')`, '0'), /no script: [0-9a-f]{40}, on/);
+  assert.match(ask(machine, 'eval', `${write} while true do end`, '0'), /ended after/);
+  assert.equal(ask(machine, 'get', 'n'), '"2"');
+});
+
+test('a script cannot make the store much larger', () => {
+  const machine = new StateMachine();
+  const script = "local v = ('x'):rep(1e6) for i = 1, 1e4 do redis.call('set', i, v) end";
+  assert.match(ask(machine, 'eval', script, '0'), /stored more than 134217728 bytes/);
+});
+
+test('a restored state machine runs scripts as the original does', () => {
+  const original = new StateMachine();
+  const scripts = [
+    "return redis.call('set', 'r', math.random())",
+    "redis.call('sadd', 's', unpack({1, 2, 'x'})) return redis.call('spop', 's')",
+    'local t = {} for k in pairs({[{}] = 1, [{}] = 2}) do t[#t + 1] = tostring(k) end return t',
+    "return redis.call('get', 'r')",
+  ];
+  for (const script of scripts) run(original, ['eval', script, '0']);
+  const restored = restore(slicesOf(original.beginSnapshot(), 50));
+  assert.deepEqual(stateOf(restored), stateOf(original));
+  for (const script of [...scripts, ...scripts]) {
+    const words = ['evalsha', sha1(script), '0'];
+    assert.deepEqual(run(restored, words), run(original, words), script);
+  }
+  assert.deepEqual(stateOf(restored), stateOf(original));
+});
+
+test('a transaction may hold scripts, and a session keeps what one returned', () => {
+  const machine = new StateMachine();
+  const spec = findCommand('eval');
+  assert.ok(spec);
+  const script = { spec, args: ["return redis.call('incr', KEYS[1])", '1', 'n'] };
+  const joined = joinCommands({ watched: [], commands: [script, script] });
+  assert.equal(ask(machine, joined.spec.name, ...joined.args), '[(integer) 1, (integer) 2]');
+  const once = { logTimeMs: 0, session: { id: 'me', serial: 1 } };
+  const words = ['eval', "return {map = {a = redis.call('incr', 'n')}}", '0'];
+  const first = run(machine, words, once);
+  assert.deepEqual(run(machine, words, once), first);
+  assert.equal(show(first), '{"a": (integer) 3}');
+  assert.deepEqual(restore(slicesOf(machine.beginSnapshot(), 99)).sessions.size, 1);
+});
+
+test('a script with a million flags is refused like any other', () => {
+  const machine = new StateMachine();
+  const header = `#!lua flags=no-writes${',x'.repeat(1_000_000)}`;
+  const reply = show(run(machine, ['eval', `${header}\nreturn 1`, '0']));
+  assert.equal(reply, '(error) ERR Unexpected flag in script shebang: x');
+});
+
+test('a script is ended before it has read or built large collections for seconds', () => {
+  const machine = new StateMachine();
+  const members = Array.from({ length: 10_000 }, (_, at) => `${at}`);
+  ask(machine, 'sadd', 's', ...members);
+  ask(machine, 'hset', 'h', ...members.flatMap((member) => [member, 'v']));
+  for (const call of [
+    "'zunionstore', 'd', 1, 's'",
+    "'zrangestore', 'd', 'd', 0, -1",
+    "'hgetall', 'h'",
+  ]) {
+    const body = `for i = 1, 200 do redis.call(${call}) end`;
+    assert.match(ask(machine, 'eval', body, '0'), /ended after/, call);
+  }
+});

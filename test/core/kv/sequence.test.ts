@@ -1,0 +1,132 @@
+/** Tests the structures of which collections are made against plain arrays and maps. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
+import { Sequence } from '../../../src/core/kv/values/sequence.js';
+import { fc } from '../../helpers/fast-check.js';
+
+/** How a sequence is changed; the position is a share of its length. */
+const change = fc.record({
+  type: fc.constantFrom('insert', 'append', 'prepend', 'replace', 'remove', 'fork'),
+  at: fc.double({ min: 0, max: 1, noNaN: true }),
+  count: fc.oneof(fc.constant(1), fc.nat(300)),
+});
+
+/** A sequence, and an array with the same items. */
+class Twins {
+  constructor(
+    readonly sequence = new Sequence<number>(),
+    readonly array: number[] = [],
+  ) {}
+
+  static of(items: readonly number[]): Twins {
+    return new Twins(new Sequence(items), [...items]);
+  }
+
+  fork(): Twins {
+    return new Twins(this.sequence.fork(), [...this.array]);
+  }
+
+  insert(position: number, items: readonly number[]): void {
+    for (const item of items.toReversed()) this.sequence.insert(position, item);
+    this.array.splice(position, 0, ...items);
+  }
+
+  append(items: readonly number[]): void {
+    for (const item of items) this.sequence.insert(this.sequence.size, item);
+    this.array.push(...items);
+  }
+
+  replace(position: number, item: number): void {
+    if (position === this.array.length) return;
+    this.sequence.replace(position, item);
+    this.array[position] = item;
+  }
+
+  remove(position: number, countMax: number): void {
+    const count = Math.min(countMax, this.array.length - position);
+    this.sequence.remove(position, count);
+    this.array.splice(position, count);
+  }
+
+  apply(
+    { type, at, count }: typeof change extends fc.Arbitrary<infer T> ? T : never,
+    number: number,
+  ) {
+    const position = Math.floor(at * this.array.length);
+    const items = Array.from({ length: count }, (_, each) => 1000 * number + each);
+    if (type === 'remove') this.remove(position, count);
+    else if (type === 'replace') this.replace(position, number);
+    else if (type === 'append') this.append(items);
+    else this.insert(type === 'prepend' ? 0 : position, items);
+  }
+
+  check(): void {
+    const { sequence, array } = this;
+    assert.deepEqual(sequence.slice(), array);
+    assert.equal(sequence.size, array.length);
+    for (let at = -1; at <= array.length; at += 7) assert.equal(sequence.at(at), array[at]);
+    assert.deepEqual(sequence.slice(3, 100), array.slice(3, 100));
+  }
+}
+
+test('a sequence does what an array does, and so does each of its copies', () => {
+  fc.assert(
+    fc.property(fc.array(change, { maxLength: 60 }), fc.nat(9000), (changes, size) => {
+      const copies = [Twins.of(Array.from({ length: size }, (_, at) => -at)), new Twins()];
+      for (const [number, each] of changes.entries()) {
+        const twins = copies[number % copies.length] as Twins;
+        if (each.type === 'fork') copies.push(twins.fork());
+        else twins.apply(each, number);
+      }
+      for (const twins of copies) twins.check();
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test('a sorted sequence finds the place of an item', () => {
+  const sequence = new Sequence<number>();
+  for (let at = 0; at < 5000; at += 1) {
+    const item = (at * 7919) % 5000;
+    sequence.insert(
+      sequence.countBefore((other) => other < item),
+      item,
+    );
+  }
+  assert.deepEqual(
+    sequence.slice(),
+    Array.from({ length: 5000 }, (_, at) => at),
+  );
+  assert.equal(
+    sequence.find((item) => item < 777),
+    777,
+  );
+  assert.equal(
+    sequence.find(() => true),
+    undefined,
+  );
+  assert.equal(
+    sequence.countBefore(() => true),
+    5000,
+  );
+});
+
+test('the order of a dictionary depends on its keys alone, and a scan returns what stays', () => {
+  const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
+  for (let at = 0; at < 1000; at += 1) one.set(`${at}`, at);
+  for (let at = 2000; at >= 0; at -= 1) other.set(`${at}`, at);
+  for (let at = 1000; at <= 2000; at += 1) other.delete(`${at}`);
+  assert.deepEqual([...one.parts()].flat(), [...other.parts()].flat());
+  const seen = new Set<string>();
+  let cursor = 0;
+  do {
+    const { entries, next } = one.scan(cursor, 10);
+    for (const { key } of entries) seen.add(key);
+    for (const { key } of entries.slice(5)) one.delete(key);
+    one.set(`new ${cursor}`, 0);
+    cursor = next;
+  } while (cursor !== 0);
+  for (let at = 0; at < 1000; at += 1) assert.ok(seen.has(`${at}`));
+});

@@ -1,0 +1,234 @@
+/** The sizes of arguments and values count, so that no short command holds a node for long or fills its memory. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { assertPresent } from '../../../src/core/base/index.js';
+import { sizeVisits } from '../../../src/core/kv/costs/foreseen-visits.js';
+import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { inScript, inTransaction } from '../fuzz/command-drawer.js';
+import type { Words } from '../fuzz/fuzz-target.js';
+import { usedHeapBytes } from './heap.js';
+import { restore, slicesOf } from './machine-state.js';
+import { dated, run, show } from './transcript.js';
+
+const megabyte = 'x'.repeat(2 ** 20);
+const tooMany = /^\(error\) ERR the (command looks at more|transaction is too long)/;
+
+function machineWith(commands: readonly Words[], ruleSet = allRuleSets.length): StateMachine {
+  const machine = new StateMachine();
+  for (const words of [['del', ''], ...commands])
+    assert.notEqual(run(machine, words, { ...dated, ruleSet }).type, 'error');
+  machine.takeSteps();
+  return machine;
+}
+
+function times<T>(count: number, ...items: T[]): T[] {
+  return Array.from({ length: count }, () => items).flat();
+}
+
+function numbers(count: number): string[] {
+  return Array.from({ length: count }, (_, at) => `${at}`);
+}
+
+function stepsOf(machine: StateMachine, words: Words): number {
+  run(machine, words, dated);
+  return machine.takeSteps();
+}
+
+const wideEntry = [
+  ['xadd', 'x', '1-1', ...numbers(20_000)],
+  ['xgroup', 'create', 'x', 'g', '0'],
+];
+const consumers = [
+  ['xgroup', 'create', 'x', 'g', '0', 'mkstream'],
+  ['eval', "for i = 1, 5000 do redis.call('xgroup', 'createconsumer', 'x', 'g', i) end", '0'],
+];
+const longKey = (name: string) => 'k'.repeat(20_000) + name.padStart(3);
+
+/** What is stored, a command, and the least number of steps that its work is worth. */
+const charges: Record<string, readonly [readonly Words[], Words, number]> = {
+  'a long element of PFADD': [[], ['pfadd', 'h', megabyte], 150_000],
+  'a long member': [[], ['zadd', 'z', '1', megabyte], 500_000],
+  'a long value': [[], ['set', 'k', megabyte], 50_000],
+  'the registers of many HyperLogLogs': [[['pfadd', 'h']], ['pfcount', ...times(50, 'h')], 100_000],
+  'the cells of LCS': [[['set', 'k', 'x'.repeat(1000)]], ['lcs', 'k', 'k', 'len'], 100_000],
+  'the chunks up to a high bit': [[], ['setbit', 'b', '100000000', '1'], 100_000],
+  'the digits of a huge decimal': [[], ['incrbyfloat', 'k', '1e4900'], 2000],
+  'long members in a union': [[['sadd', 's', megabyte]], ['sunion', 's'], 60_000],
+  'the consumers of a renamed stream': [consumers, ['rename', 'x', 'y'], 50_000],
+  'the consumers of a described stream': [consumers, ['xinfo', 'groups', 'x'], 50_000],
+  'drawn members': [[['sadd', 's', 'a']], ['srandmember', 's', '-10000'], 150_000],
+  'a pattern that nearly matches': [
+    [['sadd', 's', 'x'.repeat(5000)]],
+    ['sscan', 's', '0', 'match', `*${'x'.repeat(30)}y`],
+    30_000,
+  ],
+  'the weights of SORT': [
+    [
+      ['set', 'w1', megabyte],
+      ['rpush', 'l', '1', '1'],
+    ],
+    ['sort', 'l', 'by', 'w*', 'alpha'],
+    500_000,
+  ],
+  'long keys among which RANDOMKEY must choose': [
+    [['mset', ...numbers(5).flatMap((name) => [megabyte + name + megabyte, ''])]],
+    ['randomkey'],
+    500_000,
+  ],
+  'keys that are too long to be hashed': [
+    [['mset', ...numbers(200).flatMap((name) => [longKey(name), ''])]],
+    ['exists', longKey('a')],
+    8000,
+  ],
+};
+
+for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
+  test(`a script pays for ${what}`, () => {
+    const steps = stepsOf(machineWith(stored), inScript(words));
+    // The script's own arguments are charged too.
+    const passing = stepsOf(machineWith([]), ['eval', '', '1', '1', ...words]);
+    assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
+  });
+
+test('short commands on small keys pay nothing for sizes', () => {
+  const lines = [
+    'hset h a 1',
+    'expire h 5',
+    'zadd z 1 a',
+    'xadd x * a 1',
+    'xrange x - +',
+    'del h z',
+  ];
+  const commands = lines.map((line) => line.split(' '));
+  const { store } = machineWith(commands.slice(0, -1));
+  for (const [name = '', ...args] of commands)
+    assert.equal(sizeVisits(assertPresent(findCommand(name), name).cost, store, args), 0, name);
+});
+
+test('a script of a restricted user pays for its patterns and keys, but not for its values', () => {
+  const patterns = numbers(1000).map((number) => `~*${number}`);
+  const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
+  const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
+  const long = 'x'.repeat(8000);
+  assert.ok(stepsAsUser('set', long, 'v') > 1_000_000);
+  assert.ok(stepsAsUser('set', 'k', long) < 20_000);
+});
+
+const refusals: Record<string, readonly [readonly Words[], Words]> = {
+  'BITOP that pads thousands of sources': [
+    [['set', 'k', megabyte]],
+    ['bitop', 'or', 'd', 'k', ...numbers(2000)],
+  ],
+  'a difference with thousands of sets': [
+    [['sadd', 's', ...numbers(5000)]],
+    ['sdiffstore', 'd', 's', ...numbers(20_000)],
+  ],
+  'a transaction that rewrites a long string again and again': [
+    [['set', 'k', megabyte]],
+    inTransaction(times<Words>(5000, ['setrange', 'k', '5', 'y'])),
+  ],
+  'a transaction that hides the length of its searches behind a repeated option': [
+    [['rpush', 'l', ...numbers(5000)]],
+    inTransaction(times<Words>(1000, 'lpos l a maxlen 1 maxlen 0'.split(' '))),
+  ],
+  'a selector with a million rules': [
+    [],
+    ['user_set', '', 'nopass', 'u', `(${'+a '.repeat(1e6)})`],
+  ],
+};
+
+for (const [what, [stored, words]] of Object.entries(refusals))
+  test(`${what} is refused`, () => {
+    assert.match(show(run(machineWith(stored), words, dated)), tooMany);
+  });
+
+for (const { number } of allRuleSets)
+  test(`under rule set ${number} no command returns a wide entry tens of thousands of times`, () => {
+    const machine = machineWith(wideEntry, number);
+    const keys = times(20_000, 'x');
+    for (const words of [
+      ['xread', 'streams', ...keys, ...times(20_000, '0')],
+      ['xreadgroup', 'group', 'g', 'c', 'streams', ...keys, '>', ...times(19_999, '0')],
+      ['xclaim', 'x', 'g', 'c', '0', ...times(20_000, '1-1'), 'force'],
+    ])
+      assert.match(show(run(machine, words, dated)), tooMany);
+  });
+
+test('reads and the warnings of long turns go by the latest rules while the log has the first', () => {
+  const machine = machineWith([['pfadd', 'h']], 1);
+  assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
+  const spec = findCommand('pfadd');
+  assert.ok(spec && machine.foresee({ spec, args: ['h', megabyte] }) > 10_000);
+  assert.equal(machine.keyspace.rules.number, 1);
+});
+
+test('SORT does not store one large value thousands of times', () => {
+  const machine = machineWith([
+    ['set', 'v1', megabyte],
+    ['rpush', 'l', ...times(1000, '1')],
+  ]);
+  const reply = run(machine, ['sort', 'l', 'get', 'v*', 'store', 'd'], dated);
+  assert.match(show(reply), /the result is too large to store/);
+  assert.equal(machine.store.has('d'), false);
+});
+
+test('a transaction stops copying when it has stored too much, and its plain writes still run', () => {
+  const machine = machineWith([['set', 'k', megabyte]]);
+  const copies = numbers(1000).map((name) => ['copy', 'k', name]);
+  const reply = show(run(machine, inTransaction([...copies, ['set', 'last', '1']]), dated));
+  assert.match(reply, /has stored more than 134217728 bytes; split it, OK\]$/);
+  assert.ok(machine.keyspace.usedBytes < 131 * megabyte.length);
+});
+
+test('bitmaps with few bits take little memory, also after they were read whole', () => {
+  const machine = machineWith(numbers(20).map((key) => ['setbit', key, `${2 ** 26}`, '1']));
+  const before = usedHeapBytes();
+  for (const key of numbers(20)) {
+    assert.equal(show(run(machine, ['strlen', key])), `(integer) ${2 ** 23 + 1}`);
+    assert.equal(show(run(machine, ['getrange', key, '-2', '-1'])), JSON.stringify('\0\u0080'));
+    assert.equal(show(run(machine, ['bitcount', key, '-1', '-1'])), '(integer) 1');
+  }
+  assert.ok(usedHeapBytes() - before < 40_000_000);
+  assert.equal(machine.store.size, 20);
+});
+
+// These took hours when their expressions or sums needed quadratic time.
+test('long words that are nearly numbers or IDs are refused', () => {
+  const machine = new StateMachine();
+  const digits = '1'.repeat(2_000_000);
+  assert.match(show(run(machine, ['zadd', 'z', `${digits}x`, 'a'])), /not a valid float/);
+  assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);
+});
+
+test('a restored stream is charged for its consumers and wide entries as the original is', () => {
+  const original = machineWith([
+    ...consumers,
+    wideEntry[0] ?? [],
+    ['xgroup', 'delconsumer', 'x', 'g', '7'],
+  ]);
+  const restored = restore(slicesOf(original.beginSnapshot(), 65_536));
+  for (const words of [
+    ['xinfo', 'stream', 'x'],
+    ['xtrim', 'x', 'maxlen', '0'],
+    ['xinfo', 'stream', 'x'],
+  ])
+    assert.equal(stepsOf(restored, words), stepsOf(original, words));
+});
+
+test('a Bloom filter on a bitmap of 16 MiB is a short script, and its bits can be counted', () => {
+  const machine = machineWith([['setbit', 'bloom', `${2 ** 27}`, '1']]);
+  const add = `for i = 1, 14 do
+    if redis.call('getbit', 'bloom', i * 9e6) == 0 then redis.call('setbit', 'bloom', i * 9e6, 1) end
+  end`;
+  assert.ok(stepsOf(machine, ['eval', add, '0']) < 100_000);
+  const count = ['eval', "return redis.call('bitcount', 'bloom')", '0'];
+  assert.equal(show(run(machine, count, dated)), '(integer) 15');
+});
+
+test('a script that a limit ends pays for its undo, which may gather thousands of keys', () => {
+  const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
+  const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
+  assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);
+  assert.equal(machine.store.isSpread, false);
+});

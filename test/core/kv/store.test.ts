@@ -1,0 +1,81 @@
+/** Tests the memory accounting of the store. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { StateMachine } from '../../../src/core/kv/index.js';
+import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { fc } from '../../helpers/fast-check.js';
+import { entriesOf } from './content.js';
+import { usedHeapBytes } from './heap.js';
+import { run } from './transcript.js';
+
+const overheadBytes = 120;
+
+const operation = fc.oneof(
+  fc.record({ set: fc.constantFrom('', 'a', 'bb', 'ccc'), value: fc.string() }),
+  fc.record({ remove: fc.constantFrom('', 'a', 'bb', 'ccc') }),
+  fc.record({ clear: fc.constant(true) }),
+);
+
+test('usedBytes is exact after any operations', () => {
+  fc.assert(
+    fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(5), (operations, oneMapMax) => {
+      const store = new Keyspace(oneMapMax).database(0);
+      const model = new Map<string, string>();
+      for (const change of operations) {
+        if ('clear' in change) {
+          store.clear();
+          model.clear();
+        } else if ('remove' in change) {
+          assert.equal(store.delete(change.remove), model.delete(change.remove));
+        } else {
+          store.set(change.set, change.value);
+          model.set(change.set, change.value);
+        }
+      }
+      const bytes = [...model].map(([key, value]) => key.length + value.length + overheadBytes);
+      assert.equal(
+        store.usedBytes,
+        bytes.reduce((sum, count) => sum + count, 0),
+      );
+      assert.deepEqual(new Map(entriesOf(store)), model);
+      assert.equal(store.size, model.size);
+    }),
+  );
+});
+
+test('a stored value does not keep the rest of its command in memory', () => {
+  const machine = new StateMachine();
+  const large = 4_000_000;
+  for (let at = 0; at < 25; at += 1) {
+    run(machine, ['mset', 'large', 'x'.repeat(large), `key ${at}`, `a value of its own ${at}`]);
+    run(machine, ['del', 'large']);
+  }
+  const heapUsed = usedHeapBytes();
+  assert.ok(machine.store.usedBytes < 5000);
+  assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
+});
+
+test('the number of keys is known without a search for all that have expired', () => {
+  const keyspace = new Keyspace();
+  const store = keyspace.database(0);
+  for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);
+  keyspace.logTimeMs = 1;
+  assert.equal(store.get('key 0'), undefined);
+  assert.equal(store.size, 4000);
+  assert.equal(store.expiringSize, 4000);
+  for (let entry = 0; entry < 50; entry += 1) store.removeExpired();
+  assert.equal(store.size, 0);
+});
+
+test('a key of 16 bytes with a value of 64 takes at most 190 bytes of memory', () => {
+  const machine = new StateMachine();
+  const count = 100_000;
+  const beforeBytes = usedHeapBytes();
+  for (let at = 0; at < count; at += 1) {
+    run(machine, ['set', `key:${`${at}`.padStart(12, '0')}`, `${at}`.padEnd(64)]);
+  }
+  const bytes = (usedHeapBytes() - beforeBytes) / count;
+  assert.ok(bytes < 190, `${bytes} bytes a key`);
+  assert.equal(machine.store.size, count);
+});

@@ -1,0 +1,181 @@
+/** Transcripts of the commands on streams; the replies are those of Redis 7.0, except for times. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { findCommand } from '../../../src/core/kv/index.js';
+import { dated, MachineClient, play, run, show } from './transcript.js';
+
+test('XADD appends entries with rising IDs, and ranges return them', () => {
+  play(`
+    > xadd s 1-1 a 1
+    "1-1"
+    > xadd s 1-* a 2 b 3
+    "1-2"
+    > xadd s 1-1 a 3
+    (error) ERR The ID specified in XADD is equal or smaller than the target stream top item
+    > xadd s 0-0 a 3
+    (error) ERR The ID specified in XADD must be greater than 0-0
+    > xadd s x a 3
+    (error) ERR Invalid stream ID specified as stream command argument
+    > xadd s 5 a
+    (error) ERR wrong number of arguments for 'xadd' command
+    > xadd s 5 a 3
+    "5-0"
+    > xlen s
+    (integer) 3
+    > xrange s - +
+    [["1-1", ["a", "1"]], ["1-2", ["a", "2", "b", "3"]], ["5-0", ["a", "3"]]]
+    > xrange s (1-1 5 count 1
+    [["1-2", ["a", "2", "b", "3"]]]
+    > xrevrange s + - count 1
+    [["5-0", ["a", "3"]]]
+    > xrange s 6 7
+    []
+    > xrange x - +
+    []
+    > xdel s 1-2 9
+    (integer) 1
+    > xlen s
+    (integer) 2
+    > xadd s maxlen 1 6 a 4
+    "6-0"
+    > xrange s - +
+    [["6-0", ["a", "4"]]]
+    > xtrim s minid 7
+    (integer) 1
+    > exists s
+    (integer) 1
+    > xadd x nomkstream 1 a 1
+    (nil)
+    > exists x
+    (integer) 0
+    > xsetid s 5
+    OK
+    > type s
+    stream
+    > object encoding s
+    "stream"
+    > get s
+    (error) WRONGTYPE Operation against a key holding the wrong kind of value
+  `);
+});
+
+test('XREAD returns what follows an ID in several streams', () => {
+  play(`
+    > xadd s 1 a 1
+    "1-0"
+    > xadd s 2 a 2
+    "2-0"
+    > xadd t 1 b 1
+    "1-0"
+    > xread streams s t 1 0
+    [["s", [["2-0", ["a", "2"]]]], ["t", [["1-0", ["b", "1"]]]]]
+    > xread count 1 streams s 0
+    [["s", [["1-0", ["a", "1"]]]]]
+    > xread streams s $
+    (nil)
+    > xread streams s
+    (error) ERR wrong number of arguments for 'xread' command
+    > xread streams s >
+    (error) ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.
+    > xread group g c streams s 0
+    (error) ERR The GROUP option is only supported by XREADGROUP. You called XREAD instead.
+  `);
+});
+
+test('a group delivers each entry to one consumer, until it is acknowledged or claimed', () => {
+  play(`
+    > xgroup create s g 0
+    (error) ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.
+    > xgroup create s g $ mkstream
+    OK
+    > xgroup create s g 0
+    (error) BUSYGROUP Consumer Group name already exists
+    > xadd s 1 a 1
+    "1-0"
+    > xadd s 2 a 2
+    "2-0"
+    > xadd s 3 a 3
+    "3-0"
+    > xreadgroup group g alice count 2 streams s >
+    [["s", [["1-0", ["a", "1"]], ["2-0", ["a", "2"]]]]]
+    > xreadgroup group g bob streams s >
+    [["s", [["3-0", ["a", "3"]]]]]
+    > xreadgroup group g bob streams s >
+    (nil)
+    > xreadgroup group x bob streams s >
+    (error) NOGROUP No such key 's' or consumer group 'x' in XREADGROUP with GROUP option
+    > xpending s g
+    [(integer) 3, "1-0", "3-0", [["alice", "2"], ["bob", "1"]]]
+    > xack s g 1 9
+    (integer) 1
+    > xreadgroup group g alice streams s 0
+    [["s", [["2-0", ["a", "2"]]]]]
+    > xclaim s g bob 0 2 justid
+    ["2-0"]
+    > xdel s 3
+    (integer) 1
+    > xautoclaim s g alice 0 0
+    ["0-0", [["2-0", ["a", "2"]]], ["3-0"]]
+    > xinfo groups s
+    [{"name": "g", "consumers": (integer) 2, "pending": (integer) 1, "last-delivered-id": "3-0", "entries-read": (integer) 3, "lag": (integer) 0}]
+    > xgroup delconsumer s g alice
+    (integer) 1
+    > xpending s g
+    [(integer) 0, (nil), (nil), (nil)]
+    > xgroup destroy s g
+    (integer) 1
+    > xack s g 1
+    (integer) 0
+  `);
+});
+
+test('pending entries tell how long they have been idle', () => {
+  play(`
+    > xadd s 1 a 1
+    "1-0"
+    > xgroup create s g 0
+    OK
+    > xreadgroup group g alice streams s >
+    [["s", [["1-0", ["a", "1"]]]]]
+    + 500
+    > xpending s g - + 10
+    [["1-0", "alice", (integer) 500, (integer) 1]]
+    > xpending s g idle 1000 - + 10
+    []
+    > xclaim s g bob 1000 1
+    []
+    > xinfo consumers s g
+    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}]
+    > xadd s * a 2
+    "1700000000500-0"
+  `);
+});
+
+test('XADD takes its IDs from the date of the entry, and from log time when there is none', () => {
+  const { machine } = new MachineClient();
+  const add = (...options: Parameters<typeof run>[2][]) =>
+    show(run(machine, ['xadd', 's', 'maxlen', '5', '*', 'f', 'v'], ...options));
+  assert.equal(add(), '"0-1"');
+  assert.deepEqual([add(dated), add(dated)], ['"1700000000000-0"', '"1700000000000-1"']);
+  assert.equal(add({ ...dated, dateMs: 1 }), '"1700000000000-2"');
+  const needsDate = findCommand('xadd')?.needsDate;
+  assert.deepEqual(
+    [needsDate?.(['s', '*', 'f', 'v']), needsDate?.(['s', '1', 'f', 'v'])],
+    [true, false],
+  );
+});
+
+test('XCLAIM takes the date at which an entry was delivered', () => {
+  const { machine } = new MachineClient();
+  const ask = (line: string, metadata = dated) => show(run(machine, line.split(' '), metadata));
+  for (const line of [
+    'xgroup create s g 0 mkstream',
+    'xadd s 1-1 f v',
+    'xreadgroup group g a streams s >',
+  ])
+    ask(line);
+  const later = { ...dated, logTimeMs: 1000, dateMs: dated.dateMs + 1000 };
+  ask(`xclaim s g b 0 1-1 time ${dated.dateMs + 400}`, later);
+  assert.match(ask('xpending s g - + 10', later), /"b", \(integer\) 600, /);
+});

@@ -1,0 +1,85 @@
+/** Tests the properties that every command of the table must have. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  allCommands,
+  allRuleSets,
+  type CommandSpec,
+  findCommand,
+  hasRightArity,
+  StateMachine,
+} from '../../../src/core/kv/index.js';
+import { run, show } from './transcript.js';
+
+test('a command is found by its name, in any case', () => {
+  assert.equal(findCommand('GET')?.name, 'get');
+  assert.equal(findCommand('gEt'), findCommand('get'));
+  assert.equal(findCommand('nonsense'), undefined);
+  assert.equal(findCommand('constructor'), undefined);
+});
+
+test('arity counts the name, and a negative one means at least', () => {
+  assert.ok(hasRightArity(2, 1));
+  assert.ok(!hasRightArity(2, 0) && !hasRightArity(2, 2));
+  assert.ok(hasRightArity(-3, 2) && hasRightArity(-3, 9));
+  assert.ok(!hasRightArity(-3, 1));
+});
+
+test('every command has a name in lower case, a summary, and an arity that its keys fit', () => {
+  const names = [...allCommands()].map((spec) => spec.name);
+  assert.equal(new Set(names).size, names.length);
+  for (const { name, summary, arity, keys } of allCommands()) {
+    assert.match(name, /^[a-z_]+$/);
+    assert.match(summary, /^[A-Z].*\.$/);
+    // EVAL and FCALL may have no key at all.
+    if (keys && /^(eval|fcall)/.test(name)) continue;
+    if (keys) assert.ok(Math.abs(arity) > keys.first, name);
+  }
+});
+
+test('commands that remove something, now or later, are allowed when memory is full', () => {
+  const removals = [...allCommands()].filter(
+    ({ kind, growsMemory }) => kind === 'write' && !growsMemory,
+  );
+  const expected = [
+    ...['del', 'delete', 'unlink', 'flushall', 'flushdb', 'getdel', 'getex', 'rename', 'renamenx'],
+    ...['move', 'swapdb'],
+    ...['expire', 'pexpire', 'expireat', 'pexpireat', 'persist'],
+    ...['hdel', 'lrem', 'ltrim', 'lpop', 'rpop', 'lmpop', 'srem', 'smove', 'spop', 'zrem'],
+    ...['zpopmin', 'zpopmax', 'zmpop'],
+    ...['blpop', 'brpop', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop'],
+    ...['xtrim', 'xdel', 'xack', 'xreadgroup', 'xclaim', 'xautoclaim'],
+    ...['zremrangebyrank', 'zremrangebyscore', 'zremrangebylex'],
+    ...['user_set', 'user_delete'],
+  ];
+  assert.deepEqual(removals.map(({ name }) => name).sort(), expected.sort());
+});
+
+test('no read grows memory', () => {
+  for (const { name, kind, growsMemory } of allCommands()) {
+    if (kind === 'read') assert.ok(!growsMemory, name);
+  }
+});
+
+test('a command has a version of Redis, unless it is internal or DELETE', () => {
+  for (const { name, since, internalTo } of allCommands())
+    assert.equal(since === undefined, internalTo !== undefined || name === 'delete', name);
+});
+
+test('a spec that a user of the library wrote runs without a cost', () => {
+  const { cost: _, ...published } = findCommand('strlen') ?? assert.fail();
+  const command = { spec: published as CommandSpec, args: ['k'] };
+  assert.deepEqual(new StateMachine().run(command), { type: 'integer', value: 0 });
+});
+
+test('scripts know GETRANGE from the second rule set on', () => {
+  const [first, second] = allRuleSets.map((rules) => {
+    const machine = new StateMachine();
+    machine.keyspace.rules = rules;
+    run(machine, ['set', 'k', 'hello']);
+    return show(run(machine, ['eval', "return redis.call('getrange', 'k', 1, 3)", '0']));
+  });
+  assert.match(`${first}`, /Unknown Redis command/);
+  assert.equal(second, '"ell"');
+});

@@ -1,0 +1,114 @@
+/** Plays transcripts of commands and replies against a state machine. */
+
+import assert from 'node:assert/strict';
+import {
+  type CommandMetadata,
+  encodeCommand,
+  errorReply,
+  findCommand,
+  findDatabase,
+  hasRightArity,
+  okReply,
+  type Reply,
+  StateMachine,
+} from '../../../src/core/kv/index.js';
+
+/** Log time 0 and no session. */
+export const plain: CommandMetadata = { logTimeMs: 0, session: null };
+
+/** The same at a date on which log time 0 is. */
+export const dated = { ...plain, dateMs: 1_700_000_000_000 } satisfies CommandMetadata;
+
+/** Runs one command as a cluster would: wrong arguments are refused before the log. */
+export function run(
+  machine: StateMachine,
+  [name = '', ...args]: readonly string[],
+  envelope = plain,
+  database = 0,
+): Reply {
+  const spec = findCommand(name);
+  assert.ok(spec, `${name} is no command`);
+  if (!hasRightArity(spec.arity, args.length)) {
+    return errorReply(`ERR wrong number of arguments for '${spec.name}' command`);
+  }
+  const command = { spec, args, database };
+  const { dateMs, logTimeMs } = envelope;
+  const dateAheadMs = dateMs === undefined ? null : dateMs - logTimeMs;
+  if (spec.kind === 'read') return machine.read(command, machine.logTimeMs, dateAheadMs);
+  return spec.check?.(args) ?? machine.apply(encodeCommand(command, envelope));
+}
+
+/** A client that selects databases on a machine of its own. */
+export class MachineClient {
+  readonly machine: StateMachine;
+  #database = 0;
+
+  /** With `ruleSets` the machine starts under the last of them, and otherwise as a new log does. */
+  constructor(ruleSets?: StateMachine['ruleSets']) {
+    this.machine = new StateMachine(undefined, undefined, undefined, ruleSets);
+    this.machine.keyspace.rules = ruleSets?.at(-1) ?? this.machine.keyspace.rules;
+  }
+
+  run(words: readonly string[]): Reply {
+    const [name = '', text = ''] = words;
+    if (name.toLowerCase() !== 'select') return run(this.machine, words, dated, this.#database);
+    const found = findDatabase(text);
+    if (typeof found !== 'number') return found;
+    this.#database = found;
+    return okReply;
+  }
+}
+
+/** Prints a reply as redis-cli does: OK, (integer) 1, "bytes", (nil), (error) ERR ..., [...]. */
+export function show(reply: Reply): string {
+  switch (reply.type) {
+    case 'simple':
+      return reply.text;
+    case 'error':
+      return `(error) ${reply.text}`;
+    case 'integer':
+      return `(integer) ${reply.value}`;
+    case 'bulk':
+      return JSON.stringify(reply.bytes);
+    case 'null':
+      return '(nil)';
+    case 'array':
+      return `[${reply.items.map(show).join(', ')}]`;
+    case 'map':
+      return `{${reply.pairs.map(([key, value]) => `${show(key)}: ${show(value)}`).join(', ')}}`;
+  }
+}
+
+/**
+ * Runs the commands after `> ` on a new machine, and compares each reply with the line below it.
+ * Words are separated by one space; `""` is an empty word. A line `+ 5` lets 5 ms of log time pass,
+ * with an entry that changes nothing.
+ */
+export function play(transcript: string): void {
+  const client = new MachineClient();
+  const { machine } = client;
+  const expected = transcript
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  const actual = expected.flatMap((line, at) => {
+    if (line.startsWith('> ')) return [line, show(client.run(wordsOf(line)))];
+    if (!line.startsWith('+ ')) return expected[at - 1]?.startsWith('> ') ? [] : ['no command'];
+    passTime(machine, Number(line.slice(2)));
+    return [line];
+  });
+  assert.deepEqual(actual, expected);
+}
+
+function wordsOf(line: string): string[] {
+  return line
+    .slice(2)
+    .split(' ')
+    .map((word) => (word === '""' ? '' : word));
+}
+
+/** Advances log time with an entry that changes nothing else. */
+export function passTime(machine: StateMachine, passedMs: number): void {
+  const logTimeMs = machine.logTimeMs + passedMs;
+  run(machine, ['del', 'no such key'], { logTimeMs, session: null });
+}

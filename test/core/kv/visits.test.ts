@@ -1,0 +1,69 @@
+/** Tests that no single entry of the log can hold all nodes for hours, now and after each restart. */
+
+import assert from 'node:assert/strict';
+import { before, test } from 'node:test';
+import { assertPresent } from '../../../src/core/base/index.js';
+import { findCommand, joinCommands, type Reply } from '../../../src/core/kv/index.js';
+import { firstRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { dated, MachineClient, run, show } from './transcript.js';
+
+const size = 10_000;
+const { visitsMax } = firstRuleSet;
+const repeated = Math.ceil(visitsMax / size) + 1;
+const client = new MachineClient();
+
+before(() => {
+  const members = Array.from({ length: size }, (_, at) => `m${at}`);
+  client.run(['sadd', 's', ...members]);
+  client.run(['zadd', 'z', ...members.flatMap((member, at) => [`${at}`, member])]);
+  for (const member of members) client.run(['xadd', 'x', '*', 'f', member]);
+});
+
+function times<T>(count: number, items: readonly T[]): T[] {
+  return Array.from({ length: count }, () => items).flat();
+}
+
+const names = times(repeated, ['s']);
+for (const words of [
+  ['sunionstore', 'd', ...names],
+  ['sintercard', `${repeated}`, ...names],
+  ['zunionstore', 'd', `${repeated}`, ...times(repeated, ['z'])],
+  ['xread', 'streams', ...times(repeated, ['x']), ...times(repeated, ['0'])],
+  ['sort', 's', 'by', 'nosort', ...times(repeated, ['get', '#'])],
+])
+  test(`${words[0]} refuses to visit a large key thousands of times`, () => {
+    const reply = show(client.run(words));
+    assert.match(reply, /looks at more than \d+ elements/);
+  });
+
+test('a script pays for the values that SORT looks up', () => {
+  const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
+  const sortWith = (patterns: number) =>
+    show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
+  assert.equal(sortWith(1), `(integer) ${size}`);
+  assert.match(sortWith(repeated), /^\(error\) .*steps/);
+});
+
+/** Runs commands as EXEC does. */
+function exec(lines: readonly string[]): Reply {
+  const commands = lines.map((line) => {
+    const [name = '', ...args] = line.split(' ');
+    return { spec: assertPresent(findCommand(name), name), args };
+  });
+  const { spec, args } = joinCommands({ watched: [], commands });
+  return run(client.machine, [spec.name, ...args], dated);
+}
+
+test('a transaction that would look at too much runs nothing', () => {
+  const reply = exec(['set k 1', ...times(repeated, ['sintercard 1 s'])]);
+  assert.match(show(reply), /^\(error\) ERR the transaction is too long.* nothing of it has run/);
+  assert.equal(client.machine.store.has('k'), false);
+});
+
+test('what a transaction makes and returns is limited, and its plain writes run nevertheless', () => {
+  const reply = exec(['set k 1', 'sunionstore d s', ...times(repeated, ['smembers d']), 'del k']);
+  assert.ok(reply.type === 'array');
+  assert.equal(reply.items[2]?.type, 'array');
+  assert.match(show(reply.items.at(-2) as Reply), /^\(error\) ERR the transaction is too long/);
+  assert.deepEqual(reply.items.at(-1), { type: 'integer', value: 1 });
+});

@@ -1,0 +1,92 @@
+/** What a script does depends on the state and the command alone, never on what its node ran before. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
+import type { RuleSet } from '../../../src/core/kv/rule-sets.js';
+import type { Words } from '../fuzz/fuzz-target.js';
+import { drawCase } from '../fuzz/lua-target.js';
+import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
+import { dated, run, show } from '../kv/transcript.js';
+
+/** So low that most scripts have their memory counted, and many are ended. */
+function withLowLimits(rules: RuleSet): RuleSet {
+  return { ...rules, scriptLimits: { ...rules.scriptLimits, steps: 30_000, bytes: 100_000 } };
+}
+
+function outcomeOf(machine: StateMachine, words: Words) {
+  const reply = show(run(machine, words, dated));
+  return { words, reply, steps: machine.takeSteps(), state: stateOf(machine) };
+}
+
+/** Runs commands on a machine, and each also on a copy of it whose engines are new. */
+function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void {
+  // Reads run by the latest rule set that a machine supports.
+  const withRules = ({ keyspace, sessions, parts }: StateMachine) =>
+    new StateMachine(Object.assign(keyspace, { rules }), sessions, parts, [rules]);
+  const machine = withRules(new StateMachine());
+  for (const words of commands) {
+    const copy = withRules(restore(slicesOf(machine.beginSnapshot(), 1 << 20)));
+    assert.deepEqual(outcomeOf(machine, words), outcomeOf(copy, words));
+  }
+}
+
+const leavingScripts = [
+  'local t = {} for i = 1, 300 do t[i] = {i} end return t',
+  "return 1, {('y'):rep(60000)}",
+  "error({('y'):rep(60000)})",
+  "local s = ('y'):rep(30000) s:gsub('y+', s):gsub('.', function() while true do end end)",
+  'coroutine.wrap(function() pcall(pcall, string.rep, "x", 1e9) end)()',
+  'local m = setmetatable({}, {__index = function() while true do end end}) return (((m.x)))',
+  'cjson.encode_number_precision(2) math.randomseed(7) redis.setresp(3) redis.call("select", 1)',
+  "KEYS[2] = ('k'):rep(60000) setmetatable(ARGV, {__index = type})",
+  "pcall(rawset, _G, 'x', 1) pcall(rawset, getmetatable(''), '__call', type) table.insert(string, 1)",
+];
+
+const sensitiveScripts = [
+  "local pad = ('x'):rep(5000) while true do local g = pad .. redis.call('incr', 'n') end",
+  "local keep = ('x'):rep(50000) for i = 1, 80 do local g = keep:sub(1, 2000) .. i end return 1",
+  'return {_G.KEYS, _G.ARGV, _G["KEYS"][1], ARGV.x, rawget(_G, "x")}',
+  "return {cjson.encode(1 / 3), math.random(1e9), tostring({}), redis.call('hgetall', 'h'), pcall(error)}",
+];
+
+const library = (body: string) =>
+  `#!lua name=l\nlocal calls = 0 redis.register_function('f', function(KEYS, ARGV) calls = calls + 1 ${body} end)`;
+
+for (const rules of allRuleSets.map(withLowLimits)) {
+  test(`what a script leaves behind changes no other under rule set ${rules.number}`, () => {
+    const pairs = leavingScripts.flatMap((left) => sensitiveScripts.map((next) => [left, next]));
+    const scripts = pairs.flatMap(([left = '', next = ''], at) => [
+      ['eval_ro', left, '1', `left ${at}`, 'a'],
+      ['eval', next, '1', `next ${at}`, 'b'],
+    ]);
+    const functions = [...leavingScripts, ...sensitiveScripts, 'return calls'].flatMap((body) => [
+      ['function', 'load', 'replace', library(body)],
+      ['fcall', 'f', '1', 'first'],
+      ['fcall', 'f', '1', 'second'],
+    ]);
+    compareWithNewEngines(rules, [...scripts, ...functions]);
+  });
+
+  test(`drawn scripts do the same on a used engine as on a new one under rule set ${rules.number}`, () => {
+    const prng = new Prng(Number(process.env.SEED ?? 1));
+    compareWithNewEngines(rules, Array.from({ length: 50 }, () => drawCase(prng, 300)).flat());
+  });
+}
+
+test('_G.KEYS are the keys of the running script', () => {
+  const machine = new StateMachine();
+  for (const key of ['first', 'second'])
+    assert.equal(show(run(machine, ['eval', 'return _G.KEYS[1]', '1', key])), `"${key}"`);
+});
+
+test('every NaN is packed to the same bytes, since the host changes its sign when it optimizes', () => {
+  for (const nan of ['0/0', '-(0/0)', "struct.unpack('>d', '\\127\\249abcdef')"]) {
+    const script = `local n = ${nan} return struct.pack('>d', n) .. cmsgpack.pack(n)`;
+    assert.deepEqual(run(new StateMachine(), ['eval', script, '0']), {
+      type: 'bulk',
+      bytes: '\xff\xf8\0\0\0\0\0\0\xca\xff\xc0\0\0',
+    });
+  }
+});

@@ -1,0 +1,93 @@
+/** Tests commands with dates on nodes whose calendars differ. What they do to a store is in test/core/kv/expiry.test.ts. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ReadMode } from '../../../src/core/raft/index.js';
+import { n2 } from '../raft/node.js';
+import { connection, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
+
+const startMs = 1_700_000_000_000;
+
+/** The calendars of the three machines are a minute apart. */
+function clusterWithDates(options = {}) {
+  const cluster = threeReplicas(options);
+  cluster.members.forEach((node, at) => {
+    node.dateAheadMs = startMs + 60_000 * at;
+  });
+  cluster.advance(100);
+  return cluster;
+}
+
+function ask(node: ReplicaNode, line: string, readMode: ReadMode = 'local') {
+  const request = node.send(connection(readMode), line);
+  node.run();
+  return node.outcome(request);
+}
+
+function integer(value: number) {
+  return { type: 'integer', value };
+}
+
+test('nodes with other calendars agree on the deadline, which is the date by that of the leader', () => {
+  const cluster = clusterWithDates();
+  const { leader } = cluster;
+  const dueMs = startMs + leader.state.nowMs + 5000;
+  for (const line of [`set a 1 pxat ${dueMs}`, 'set b 1', `pexpireat b ${dueMs}`, 'set c 1'])
+    leader.send(connection(), line);
+  const script = "return(redis.call('pexpireat','c',ARGV[1]))";
+  leader.send(connection(), `eval ${script} 0 ${dueMs}`);
+  cluster.advance(100);
+  for (const key of ['a', 'b', 'c']) {
+    const [first, ...others] = cluster.members.map(({ replica }) =>
+      replica.machine.store.deadlineMs(key),
+    );
+    assert.ok(first);
+    assert.deepEqual(others, [first, first]);
+    assert.deepEqual(ask(leader, `pexpiretime ${key}`), integer(dueMs));
+  }
+  cluster.advance(4500);
+  assert.equal(leader.value('a'), '1');
+  cluster.advance(1000);
+  for (const node of cluster.members) assert.equal(node.replica.machine.store.size, 0);
+});
+
+test('a date is shown as it was set while the clocks drift by some ms', () => {
+  const cluster = clusterWithDates();
+  const { leader } = cluster;
+  const dueMs = startMs + 1_000_000;
+  leader.send(connection(), `set a 1 pxat ${dueMs}`);
+  for (const driftMs of [30, -40, 20]) {
+    leader.dateAheadMs = startMs + driftMs;
+    cluster.advance(100);
+    assert.deepEqual(ask(leader, 'pexpiretime a'), integer(dueMs));
+  }
+  leader.dateAheadMs = startMs + 60_000;
+  cluster.advance(100);
+  assert.deepEqual(ask(leader, 'pexpiretime a'), integer(dueMs + 60_000));
+});
+
+test('all nodes show the same date while their clocks agree roughly, also after a change of leaders', () => {
+  const cluster = clusterWithDates();
+  cluster.members.forEach((node, at) => {
+    node.dateAheadMs = startMs + 10 * at;
+  });
+  const { leader } = cluster;
+  const dueMs = startMs + leader.state.nowMs + 20_000;
+  leader.send(connection(), `set a 1 pxat ${dueMs}`);
+  cluster.advance(100);
+  leader.sendAdmin({ type: 'transfer', target: n2 });
+  cluster.advance(5000);
+  assert.equal(cluster.leader.id, n2);
+  for (const node of cluster.members)
+    assert.deepEqual(ask(node, 'pexpiretime a'), integer(dueMs), node.id);
+});
+
+test('a large value gets its date too', () => {
+  const cluster = clusterWithDates({ commandBytesPerEntryMax: 1000 });
+  const { leader } = cluster;
+  const dueMs = startMs + leader.state.nowMs + 5000;
+  const request = leader.send(connection(), `set a ${'v'.repeat(5000)} pxat ${dueMs}`);
+  cluster.advance(200);
+  assert.deepEqual(leader.outcome(request), ok);
+  assert.deepEqual(ask(leader, 'pexpiretime a'), integer(dueMs));
+});

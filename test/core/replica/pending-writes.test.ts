@@ -1,0 +1,80 @@
+/** Unit tests of the table of waiting writes. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { findCommand } from '../../../src/core/kv/index.js';
+import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.js';
+import { PendingWrites } from '../../../src/core/replica/pending-writes.js';
+import type { Request } from '../../../src/core/replica/request.js';
+import { entriesOf } from '../raft/node.js';
+import { connection } from './replica-node.js';
+
+const term = 1 as Term;
+
+function request(): Request {
+  const spec = findCommand('set');
+  assert.ok(spec);
+  return { command: { spec, args: ['k', 'v'] }, client: connection(), session: null };
+}
+
+/** Five writes at the indexes 1 to 5, which expire at 100, 200, ... */
+function five() {
+  const writes = new PendingWrites();
+  const requests = [1, 2, 3, 4, 5].map(() => request());
+  for (const [at, one] of requests.entries()) {
+    writes.add(one, (at + 1) as LogIndex, term, (at + 1) * 100);
+  }
+  return { writes, requests, entries: entriesOf([1, 1, 1, 1, 1]) };
+}
+
+test('a write is taken by its entry only once, and in the order of the log', () => {
+  const { writes, requests, entries } = five();
+  const [first, second] = entries as [Entry, Entry];
+  assert.equal(writes.take(second), null);
+  assert.equal(writes.take(first), requests[0]);
+  assert.equal(writes.take(first), null);
+  assert.equal(writes.take(second), requests[1]);
+  assert.equal(writes.size, 3);
+});
+
+test('entries without a request are passed over, however many writes have finished', () => {
+  const writes = new PendingWrites();
+  const entries = entriesOf(Array.from({ length: 30_000 }, () => 1));
+  for (const [at, entry] of entries.entries()) {
+    const one = request();
+    if (at % 3 > 0) writes.add(one, entry.index, term, at);
+    const [taken, expected] = [writes.take(entry), at % 3 > 0 ? one : null];
+    assert.equal(taken, expected);
+  }
+  assert.equal(writes.size, 0);
+  assert.equal(writes.nextDeadlineMs, Number.POSITIVE_INFINITY);
+});
+
+test('an entry of another term at its index does not take a write', () => {
+  const { writes } = five();
+  const [other] = entriesOf([2], 3);
+  assert.equal(writes.take(other as Entry), null);
+  assert.equal(writes.size, 5);
+});
+
+test('the writes from an index on are visited, the newest first, and no finished one', () => {
+  const { writes, entries } = five();
+  writes.take(entries[0] as Entry);
+  const visited = (from: number) => {
+    const indexes: number[] = [];
+    writes.visit(from as LogIndex, (_request, index) => indexes.push(index));
+    return indexes;
+  };
+  assert.deepEqual(visited(4), [5, 4]);
+  assert.deepEqual(visited(1), [5, 4, 3, 2]);
+});
+
+test('writes expire at their deadlines, the oldest first', () => {
+  const { writes, requests } = five();
+  const all = requests.map((one, at) => ({ request: one, index: at + 1 }));
+  assert.deepEqual(writes.takeExpired(99), []);
+  assert.deepEqual(writes.takeExpired(300), all.slice(0, 3));
+  assert.deepEqual(writes.takeExpired(300), []);
+  assert.deepEqual(writes.takeAll(), all.slice(3));
+  assert.equal(writes.size, 0);
+});

@@ -1,0 +1,142 @@
+/** How a cluster moves on to a newer rule set. The second one here differs by a far lower limit for scripts. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { firstRuleSet, StateMachineRestorer } from '../../../src/core/kv/index.js';
+import type { NodeId } from '../../../src/core/raft/index.js';
+import type { ReplicaOptions } from '../../../src/core/replica/index.js';
+import { Cluster } from '../raft/cluster.js';
+import { n1, n2, n3, n4 } from '../raft/node.js';
+import { connection, join, ReplicaNode } from './replica-node.js';
+
+const scriptLimits = { ...firstRuleSet.scriptLimits, steps: 1000 };
+const ruleSets = [firstRuleSet, { ...firstRuleSet, number: 2, scriptLimits }];
+
+/** Sets its key under the first rules, and is ended before that under the second. */
+const script = "for\ti=1,5000\tdo\tend\tredis.call('set',KEYS[1],'done')";
+
+type Replicas = Cluster<ReplicaNode>;
+
+function threeUpgraded(options: Partial<ReplicaOptions> = {}): Replicas {
+  const voters = [n1, n2, n3];
+  const cluster = new Cluster(
+    voters.map((id) => new ReplicaNode({ id, voters, options, ruleSets })),
+  );
+  cluster.elect(n1);
+  cluster.advance(100);
+  return cluster;
+}
+
+function announce(cluster: Replicas, ruleSetMax: number | null, ...peers: NodeId[]): void {
+  for (const peer of peers)
+    cluster.leader.replica.handle({ type: 'peerRuleSet', peer, ruleSetMax });
+}
+
+function write(cluster: Replicas, line = 'set k v'): void {
+  cluster.leader.send(connection(), line);
+  cluster.advance(200);
+}
+
+function ruleSetOf(node: ReplicaNode): number {
+  return node.replica.machine.keyspace.rules.number;
+}
+
+function snapshot(cluster: Replicas, node: ReplicaNode): void {
+  node.sendAdmin({ type: 'snapshot' });
+  cluster.advance(200);
+}
+
+test('new rules start with the first write after every member has announced them', () => {
+  const cluster = threeUpgraded();
+  announce(cluster, 2, n2);
+  write(cluster);
+  announce(cluster, 1, n3);
+  write(cluster);
+  announce(cluster, 2, n3);
+  cluster.advance(200);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [1, 1, 1]);
+  const { lastIndex } = cluster.leader.state.log;
+  write(cluster);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
+  assert.equal(
+    cluster.leader.state.log.lastIndex,
+    lastIndex + 1,
+    'they take no entry of their own',
+  );
+});
+
+test('a member whose connection has ended holds new rules back, and so does a learner', () => {
+  const cluster = threeUpgraded();
+  announce(cluster, 2, n2, n3);
+  announce(cluster, null, n3);
+  write(cluster);
+  assert.equal(ruleSetOf(cluster.leader), 1);
+  join(cluster, n4);
+  cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
+  cluster.advance(200);
+  announce(cluster, 2, n3);
+  write(cluster);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [1, 1, 1, 1]);
+  assert.equal(cluster.member(n4).value('k'), 'v');
+});
+
+test('a leader starts no later rules than its own', () => {
+  const cluster = threeUpgraded();
+  announce(cluster, 3, n2, n3);
+  write(cluster);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
+});
+
+test('nodes of one process need no announcement, and a write in parts starts new rules too', () => {
+  const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
+  write(cluster, `set k ${'v'.repeat(200)}`);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
+  assert.equal(cluster.member(n3).value('k'), 'v'.repeat(200));
+});
+
+test('each entry replays by the rules under which it was written', () => {
+  const cluster = threeUpgraded();
+  write(cluster, `eval ${script} 1 before`);
+  announce(cluster, 2, n2, n3);
+  write(cluster, `eval ${script} 1 first`);
+  write(cluster, `eval ${script} 1 later`);
+  cluster.member(n2).restart();
+  assert.equal(ruleSetOf(cluster.member(n2)), 1);
+  cluster.advance(200);
+  for (const node of cluster.members) {
+    const values = ['before', 'first', 'later'].map((key) => node.value(key));
+    assert.deepEqual(values, ['done', undefined, undefined]);
+  }
+});
+
+test('the rules stay through snapshots, and under a leader that has heard no announcement', () => {
+  const cluster = threeUpgraded({ trailingBytesMax: 0 });
+  announce(cluster, 2, n2, n3);
+  write(cluster);
+  snapshot(cluster, cluster.leader);
+  snapshot(cluster, cluster.member(n2));
+  cluster.member(n2).restart();
+  assert.equal(ruleSetOf(cluster.member(n2)), 2);
+  cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSets }));
+  cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
+  cluster.advance(1000);
+  assert.ok(cluster.member(n4).state.snapshot.index > 0, 'n4 was sent the snapshot');
+  cluster.elect(n2);
+  write(cluster, `eval ${script} 1 later`);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2, 2]);
+  for (const node of cluster.members) assert.equal(node.value('later'), undefined);
+});
+
+test('an older version reports a log or snapshot with newer rules as newer', () => {
+  const cluster = threeUpgraded({ peersRunSameVersion: true });
+  write(cluster);
+  snapshot(cluster, cluster.leader);
+  const newer = { code: 'LETO_DATA_FOREIGN', message: /rule set 2, which only a newer version/ };
+  const saved = cluster.leader.store.chunks.map(({ data }) => data).join('');
+  assert.throws(() => new StateMachineRestorer(undefined, [firstRuleSet]).take(saved), newer);
+  const downgraded = cluster.member(n3);
+  downgraded.ruleSets = [firstRuleSet];
+  downgraded.restart();
+  assert.throws(() => cluster.advance(200), newer);
+  assert.equal(downgraded.value('k'), undefined);
+});

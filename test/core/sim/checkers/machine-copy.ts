@@ -1,0 +1,46 @@
+/** Copies state machines, so that checkers can try commands without changing the original. */
+
+import { CommandParts, StateMachine } from '../../../../src/core/kv/index.js';
+import { Sessions } from '../../../../src/core/kv/machine/sessions.js';
+import { Keyspace } from '../../../../src/core/kv/store/keyspace.js';
+import { ScriptCache } from '../../../../src/core/kv/store/script-cache.js';
+import type { Store } from '../../../../src/core/kv/store/store.js';
+import { Users } from '../../../../src/core/kv/store/users.js';
+import { sha1 } from '../../../../src/core/lua/index.js';
+import { entriesOf } from '../../kv/content.js';
+
+/** Returns a copy of a state machine, with log time advanced to `logTimeMs`. */
+export function copyOf(
+  { keyspace, sessions, parts }: StateMachine,
+  logTimeMs = keyspace.logTimeMs,
+): StateMachine {
+  const scripts = new ScriptCache(keyspace.scripts.runCount);
+  for (const body of keyspace.scripts.values()) scripts.use(sha1(body), body);
+  for (const library of keyspace.scripts.libraries.values()) scripts.libraries.set(library);
+  const copy = new Keyspace(undefined, scripts, copyOfUsers(keyspace.users));
+  copy.logTimeMs = keyspace.logTimeMs;
+  copy.rules = keyspace.rules;
+  for (const store of keyspace.filled()) copyKeys(store, copy.database(store.number));
+  copy.ownership.changeCount = keyspace.ownership.changeCount;
+  copy.logTimeMs = logTimeMs;
+  copy.removeExpired();
+  const sameSessions = new Sessions(sessions.countMax);
+  for (const session of sessions.values()) sameSessions.recordUse(session);
+  return new StateMachine(copy, sameSessions, new CommandParts(parts.unfinished));
+}
+
+/** The users themselves never change; rules make new ones. */
+function copyOfUsers(users: Users): Users {
+  const copy = new Users(users.births);
+  for (const user of users.all()) copy.set(user);
+  copy.secret = users.secret;
+  return copy;
+}
+
+function copyKeys(from: Store, to: Store): void {
+  for (const [key, value] of entriesOf(from)) {
+    const own = typeof value === 'string' ? value : value.fork();
+    to.set(key, own, from.deadlineMs(key));
+    if (typeof own !== 'string' && typeof value !== 'string') own.version = value.version;
+  }
+}

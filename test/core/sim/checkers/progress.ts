@@ -1,0 +1,55 @@
+/** Checks the matchIndexes of leaders against the disks of their peers. */
+
+import type { NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
+import type { SimNode } from '../node.js';
+import { violate } from '../violation.js';
+
+/** Checks that matchIndex is on the peer's disk, and falls during a leadership only once for each loss of that disk. */
+export class ProgressChecker {
+  readonly #nodes: ReadonlyMap<NodeId, SimNode>;
+  /** By object, since a peer that is added again after its removal starts over with a new one. */
+  readonly #matchIndexes = new WeakMap<Progress, number>();
+  /** How often the peer had lost entries when its matchIndex last fell, or else when it was first seen. */
+  readonly #knownLosses = new WeakMap<Progress, number>();
+
+  constructor(nodes: readonly SimNode[]) {
+    this.#nodes = new Map(nodes.map((node) => [node.id, node]));
+  }
+
+  afterEffects(node: SimNode, raft: Readonly<RaftState>): void {
+    if (raft.leadership === null) return;
+    for (const [id, progress] of raft.leadership.progress) {
+      const { matchIndex } = progress;
+      const before = this.#matchIndexes.get(progress) ?? 0;
+      const peer = this.#nodes.get(id);
+      const losses = lossesOf(peer);
+      if (matchIndex < before && losses === this.#knownLosses.get(progress))
+        violate('match-index', `matchIndex of ${id} falls at ${node.id}`);
+      if (matchIndex < before || !this.#knownLosses.has(progress))
+        this.#knownLosses.set(progress, losses);
+      if (matchIndex === before) continue;
+      this.#matchIndexes.set(progress, matchIndex);
+      if (peer && !isMatched(peer, raft, matchIndex)) {
+        violate('match-index', `${node.id} wrongly counts ${matchIndex} as synced at ${id}`);
+      }
+    }
+  }
+}
+
+/** A wipe counts too, because a stale leader may still track a server that was removed and wiped. */
+function lossesOf(peer: SimNode | undefined): number {
+  return peer ? peer.lostTails.count + peer.diskNumber : 0;
+}
+
+/** Returns whether the peer's disk holds the entry. A peer in a later term may have removed it. */
+function isMatched(
+  { disk, lostTails }: SimNode,
+  { log, currentTerm }: Readonly<RaftState>,
+  index: number,
+) {
+  // The acknowledgement may have been on its way.
+  if (index <= lostTails.lastIndex) return true;
+  if (disk.hardState.currentTerm > currentTerm || index <= disk.snapshot.index) return true;
+  if (index < log.base.index) return index <= disk.lastIndex;
+  return disk.termAt(index) === log.termAt(index as typeof log.lastIndex);
+}

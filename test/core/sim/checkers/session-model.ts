@@ -1,0 +1,86 @@
+/** A simple model of sessions, which checks that each write runs once (6.3). */
+
+import {
+  CommandParts,
+  decodeCommand,
+  decodePart,
+  decodeTime,
+  type Reply,
+  type StateMachine,
+} from '../../../../src/core/kv/index.js';
+import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.js';
+import { violate } from '../violation.js';
+import { copyOf } from './machine-copy.js';
+import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.js';
+import { isSameKeyspace } from './state-machine.js';
+
+/** The latest write of a session. */
+interface Latest {
+  readonly serial: number;
+  readonly reply: Reply;
+  readonly usedMs: number;
+}
+
+/** Repeats the rules of src/core/kv/machine/sessions.ts in their simplest form, without limits of memory. */
+export class SessionModel {
+  readonly #latest = new Map<string, Latest>();
+  readonly #parts = new CommandParts();
+  readonly #countMax: number;
+
+  constructor(countMax: number) {
+    this.#countMax = countMax;
+  }
+
+  /** Called when a committed entry begins a term. */
+  termBegins(): void {
+    this.#parts.clear();
+  }
+
+  /** Checks a committed command that turned `before` into `after` with this reply. */
+  check(data: string, before: StateMachine, after: StateMachine, reply: Reply): void {
+    if (decodeTime(data) !== null) return;
+    const part = decodePart(data);
+    const whole = part ? (this.#parts.take(part)?.join('') ?? null) : data;
+    if (whole === null) return;
+    const { session, dateMs, ...command } = decodeCommand(whole);
+    if (session === null) return;
+    const { logTimeMs } = after;
+    const { id, serial } = session;
+    const alone = copyOf(before, logTimeMs);
+    // The entry may be the one that starts a rule set.
+    alone.keyspace.rules = after.keyspace.rules;
+    if (dateMs !== undefined) alone.keyspace.dateAheadMs = dateMs - command.logTimeMs;
+    const latest = this.#latest.get(id);
+    const isKnown = latest !== undefined && logTimeMs - latest.usedMs < sessionTtlMs;
+    if (isKnown && serial <= latest.serial) {
+      checkSameStore(id, serial, alone, after);
+      const isRight =
+        serial < latest.serial ? reply.type === 'error' : isSameAnswer(reply, latest.reply);
+      if (!isRight)
+        violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
+      this.#use(id, { ...latest, usedMs: logTimeMs });
+      return;
+    }
+    const expected = alone.runWithin(command.usedBytesMax, command);
+    checkSameStore(id, serial, alone, after);
+    if (!isSameReply(expected, reply)) {
+      violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
+    }
+    // It has changed nothing, and is to run when it is sent again.
+    if (isWaiting(reply)) return;
+    this.#use(id, { serial, reply, usedMs: logTimeMs });
+  }
+
+  /** Forgets the least recently used session when there are too many. */
+  #use(id: string, latest: Latest): void {
+    this.#latest.delete(id);
+    this.#latest.set(id, latest);
+    const [oldest] = this.#latest.keys();
+    if (this.#latest.size > this.#countMax && oldest !== undefined) this.#latest.delete(oldest);
+  }
+}
+
+function checkSameStore(id: string, serial: number, a: StateMachine, b: StateMachine): void {
+  if (isSameKeyspace(a.keyspace, b.keyspace)) return;
+  violate('exactly-once', `${id} ${serial} did not run exactly once`);
+}

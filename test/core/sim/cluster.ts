@@ -1,0 +1,357 @@
+/**
+ * The nodes of a simulation and the events between them. disturbed-cluster.ts adds clients, operators and
+ * faults; driver.ts runs one turn of one node.
+ */
+
+import type { Prng } from '../../../src/core/base/prng.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
+import type { DurableState, Message, NodeId } from '../../../src/core/raft/index.js';
+import { machineOn, Replica, type ReplicaOptions } from '../../../src/core/replica/index.js';
+import { VirtualCluster } from '../../../src/engines/world/virtual-cluster.js';
+import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.js';
+import { Checkers } from './checkers/checkers.js';
+import { Driver } from './driver.js';
+import { exponential, Network } from './network.js';
+import { SimNode } from './node.js';
+import { type NodeClock, PrivateClock } from './node-clock.js';
+import type { Operation } from './operation.js';
+import { type DiskSettings, newMachine, type Settings, timerLateMsMax } from './settings.js';
+import { SharedTime } from './shared-time.js';
+import { sharesTime } from './time-faults.js';
+import type { Trace } from './trace.js';
+import { leaderOf } from './workload.js';
+
+export type CreateReplica = (
+  options: ReplicaOptions,
+  durable: DurableState,
+  nowMs: number,
+  machine: StateMachine,
+) => Replica;
+
+export const createRealReplica: CreateReplica = (options, durable, nowMs, machine) =>
+  new Replica(options, durable, nowMs, machine);
+
+export interface SimOptions {
+  readonly trace: Trace | null;
+  readonly createReplica: CreateReplica;
+}
+
+/** What happens in a simulation beside the events that every cluster has. */
+type SimEventKind =
+  | 'resume'
+  | 'clockChanged'
+  | 'restart'
+  | 'crash'
+  | 'client'
+  | 'echo'
+  | 'operator'
+  | 'fault'
+  | 'trap';
+
+export type SimQueue = Cluster['queue'];
+/** An event of a simulation. */
+type SimEvent = NonNullable<ReturnType<SimQueue['take']>>;
+
+/** How likely each peer of a crashed node notices that its connection broke. */
+const peerLostChance = 0.7;
+
+/** Runs nodes on virtual disks, links and clocks that fail, and checks them after each step. */
+export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
+  readonly settings: Settings;
+  readonly prng: Prng;
+  readonly nodes: readonly SimNode[];
+  readonly network: Network;
+  readonly checkers: Checkers;
+  readonly trace: Trace | null;
+  /** The number of turns that nodes have taken, plus the number of faults. */
+  steps = 0;
+  crashes = 0;
+  wipes = 0;
+  disk: DiskSettings;
+  /** Null when each node has a clock of its own, as processes have. */
+  readonly time: SharedTime | null;
+  /** True once all faults have ended. */
+  protected isCalm = false;
+  /** The leader to cut off as its TimeoutNow arrives. Null when there is none. */
+  protected leaderToCutOff: SimNode | null = null;
+  readonly #byId: ReadonlyMap<NodeId, SimNode>;
+  readonly #createReplica: CreateReplica;
+  readonly #driver: Driver;
+
+  constructor(settings: Settings, prng: Prng, { trace, createReplica }: SimOptions) {
+    super();
+    this.settings = settings;
+    this.prng = prng;
+    this.trace = trace;
+    this.disk = settings.disk;
+    this.#createReplica = createReplica;
+    const { nodeCount, voterCount } = settings;
+    const voters = Array.from({ length: voterCount }, (_, index) => nodeIdOf(index));
+    const first = { voters, learners: [] };
+    this.nodes = Array.from(
+      { length: nodeCount },
+      (_, index) => new SimNode(index, index < voterCount ? first : noMembers),
+    );
+    this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
+    this.network = new Network(settings.nodeCount, settings.network, prng);
+    const { kinds } = settings.faults;
+    this.time = sharesTime(kinds) ? new SharedTime(this, settings.network.delayMsMean) : null;
+    this.checkers = new Checkers(this.nodes, first, settings, {
+      jump: kinds.includes('clockJump'),
+      driftMax: this.time ? 0 : settings.driver.clockDriftMax,
+      timerLateMsMax: timerLateMsMax(settings),
+      nowMs: () => this.time?.nowMs ?? this.nowMs,
+    });
+    this.#driver = new Driver(this);
+    for (const node of this.nodes) this.start(node);
+  }
+
+  /** Called when a client has received its answer. */
+  abstract answered(operation: Operation): void;
+
+  /** How late a second copy of a message may be. 0 when none is sent. */
+  lateCopyMsMax({ type }: Message): number {
+    const { kinds, electionMsMax } = this.settings.faults;
+    if (this.isCalm) return 0;
+    if (type === 'TimeoutNow') return kinds.includes('lateTimeoutNow') ? electionMsMax * 6 : 0;
+    const isReply = type === 'ReadIndexReply' || type === 'AppendEntriesReply';
+    return isReply && kinds.includes('lateReplies') ? electionMsMax * 3 : 0;
+  }
+
+  get drainsEffects(): boolean {
+    return this.settings.driver.drainsEffects;
+  }
+
+  get hasWeight(): boolean {
+    return this.settings.driver.msPerByte > 0;
+  }
+
+  /** A hash of everything that has happened. Equal hashes mean that two runs were equal. */
+  get hash(): number {
+    return this.#driver.hash;
+  }
+
+  nodeOf(id: NodeId): SimNode | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** Kills the node, between two inputs or while its effects are carried out. */
+  crash(node: SimNode, deadMs = this.#drawDeadMs()): void {
+    if (node.replica === null) return;
+    const isWritten = node.disk.writing !== null && this.prng.chance(0.5);
+    this.trace?.add(this.nowMs, node.id, `crashes${isWritten ? ', its write completes' : ''}`);
+    this.crashes += 1;
+    if (isWritten) this.finishWrite(node);
+    else node.disk.forget();
+    node.die();
+    this.checkers.afterCrash(node);
+    if (deadMs < Number.POSITIVE_INFINITY) {
+      this.queue.add(this.nowMs + deadMs, 'restart', node, node.life);
+    }
+    for (const peer of this.nodes) {
+      if (peer !== node && this.prng.chance(peerLostChance)) this.tellPeerLost(peer, node);
+    }
+  }
+
+  pause(node: SimNode, untilMs: number): void {
+    if (node.replica === null) return;
+    this.time?.countChange();
+    this.queue.add(untilMs, 'resume', node, node.life);
+    node.pausedUntilMs = Math.max(node.pausedUntilMs, untilMs);
+    this.keepBusy(node, untilMs);
+  }
+
+  /** Kills the node, which stays dead until `revive`. */
+  stop(node: SimNode): void {
+    this.crash(node, Number.POSITIVE_INFINITY);
+  }
+
+  revive(node: SimNode): void {
+    if (node.replica === null) this.start(node);
+  }
+
+  /** Kills the node and lets it restart with an empty disk, as a new server. */
+  wipe(node: SimNode): void {
+    this.wipes += 1;
+    this.crash(node);
+    this.trace?.add(this.nowMs, node.id, 'loses its disk');
+    node.wipe(this.queue.sequence);
+  }
+
+  jumpClock(node: SimNode, byMs: number): void {
+    if (!(node.clock instanceof PrivateClock)) return;
+    node.clock.jump(byMs);
+    // No client has waited during a jump.
+    for (const operation of node.openOperations)
+      if (operation.dueAtMs !== null) operation.dueAtMs += byMs;
+    if (node.replica) this.scheduleTick(node, node.replica);
+  }
+
+  tellPeerLost(node: SimNode, peer: SimNode): void {
+    const delayMs = exponential(this.prng, this.settings.network.delayMsMean);
+    this.queue.add(this.nowMs + delayMs, 'peerLost', node, peer.index);
+  }
+
+  /** Makes the node's election timer expire, if it may. */
+  campaign(node: SimNode): void {
+    if (this.mayTimeOut(node)) this.deliver(node, { type: 'electionTimeout' });
+  }
+
+  /**
+   * True when the node's election timer may expire now. On a shared clock a user can force it at any time.
+   * Otherwise it never expires before the smallest election timeout, and leases rely on that (6.4.1).
+   */
+  mayTimeOut(node: SimNode): boolean {
+    const raft = node.replica?.raftState;
+    if (!raft) return false;
+    if (this.time) return true;
+    return node.clock.at(this.nowMs) - raft.leaderHeardAtMs >= raft.options.electionTimeoutMsMin;
+  }
+
+  protected start(node: SimNode): void {
+    node.clock = this.time?.begin(node) ?? this.#newPrivateClock();
+    const { replica: limits, mixesPreVote } = this.settings;
+    // The order matters to V8: it gives each object that begins with a spread a shape of its own.
+    const options = {
+      id: node.id,
+      prngSeed: this.prng.below(Number.MAX_SAFE_INTEGER),
+      ...limits,
+      preVote: limits.preVote !== (mixesPreVote && node.index % 2 === 1),
+    };
+    this.trace?.add(this.nowMs, node.id, `starts with ${node.disk.lastIndex} entries`);
+    const nowMs = node.clock.at(this.nowMs);
+    const replica = this.#createReplica(
+      options,
+      node.disk.load(),
+      nowMs,
+      machineOn(node.disk, newMachine(this.settings)),
+    );
+    node.replica = replica;
+    this.checkers.afterStart(node, replica);
+    this.scheduleTick(node, replica);
+  }
+
+  #newPrivateClock(): NodeClock {
+    const { clockDriftMax, driftsMost } = this.settings.driver;
+    const share = this.prng.next() * 2 - 1;
+    const rate = 1 + (driftsMost ? Math.sign(share) : share) * clockDriftMax;
+    return new PrivateClock(this.nowMs, this.prng.next() * 1000, rate);
+  }
+
+  /** Ends everything that is broken or slow about the node, and starts it if it is dead. */
+  protected repair(node: SimNode): void {
+    node.effectsUntilCrash = -1;
+    node.diskSlowness = 1;
+    node.crashesAtInstall = false;
+    if (node.disk.writing) this.queue.add(this.nowMs, 'written', node, node.disk.writeNumber);
+    if (node.replica === null) {
+      this.start(node);
+    } else {
+      node.busyUntilMs = this.nowMs;
+      this.queue.add(this.nowMs, 'wake', node, node.life);
+    }
+  }
+
+  protected override takeTurn(node: SimNode, replica: Replica): void {
+    this.steps += 1;
+    this.#driver.takeTurn(node, replica);
+    this.checkers.afterStep(this.nodes, this.nowMs);
+  }
+
+  protected override busyMsAfter({ turnBytes, longTurnMs }: SimNode): number {
+    return this.#drawBusyMs() + turnBytes * this.settings.driver.msPerByte + longTurnMs;
+  }
+
+  /** Draws how long other work keeps a node after a turn. */
+  #drawBusyMs(): number {
+    const { busyChance, busyMsMax } = this.settings.driver;
+    const isBusy = !this.isCalm && busyChance > 0 && this.prng.chance(busyChance);
+    return isBusy ? this.prng.next() * busyMsMax : 0;
+  }
+
+  /** Draws how long a node stays dead, which is often 0. */
+  #drawDeadMs(): number {
+    return this.prng.chance(0.3) ? 0 : this.prng.next() * this.settings.faults.lastsMsMax;
+  }
+
+  protected override finishWrite(node: SimNode): void {
+    if (node.disk.writing) this.checkers.beforeWritten(node, node.disk.writing);
+    super.finishWrite(node);
+  }
+
+  protected override receive({ detail: from, message, sequence }: SimEvent, node: SimNode): void {
+    if (!this.network.arrive(from, node.index) || message === null) return;
+    const isOfOldServer =
+      sequence <= Math.max(node.wipedAtSequence, this.nodes[from]?.wipedAtSequence ?? 0);
+    if (isOfOldServer) return;
+    if (message.type === 'TimeoutNow' && this.#isLate(message)) this.#cutOffTheLeader();
+    if (message.type === 'TimeoutNow' && from === this.leaderToCutOff?.index)
+      this.#cutOffLeader(from);
+    if (!this.time?.maybeHold(node, message)) this.deliver(node, { type: 'message', message });
+  }
+
+  /** True for a TimeoutNow of an older term than that of the leader. */
+  #isLate({ term }: Message): boolean {
+    return term < (leaderOf(this.nodes)?.replica?.raftState.currentTerm ?? 0);
+  }
+
+  /** Keeps the leader from hearing of a campaign that a late TimeoutNow might begin. */
+  #cutOffTheLeader(): void {
+    const leader = leaderOf(this.nodes);
+    if (leader && this.settings.faults.kinds.includes('lateTimeoutNow'))
+      this.#cutOffLeader(leader.index);
+  }
+
+  #cutOffLeader(leader: number): void {
+    this.leaderToCutOff = null;
+    if (!this.isCalm) this.network.cutWhere((from, to) => from === leader || to === leader);
+  }
+
+  protected override continueLife(event: SimEvent, node: SimNode): void {
+    const { kind } = event;
+    if (kind === 'restart') this.revive(node);
+    else if (kind === 'crash') this.#crashNow(node);
+    else if (kind === 'clockChanged') this.#noticeClock(node);
+    else if (kind === 'resume') this.time?.countChange();
+    else super.continueLife(event, node);
+  }
+
+  /** Tells a node that the clock runs at another speed, once it is not busy. */
+  #noticeClock(node: SimNode): void {
+    if (this.nowMs < node.busyUntilMs) {
+      this.queue.add(node.busyUntilMs, 'clockChanged', node, node.life);
+      return;
+    }
+    if (this.time?.isStopped) return;
+    this.time?.release(node);
+    node.tickAtMs = Number.POSITIVE_INFINITY;
+    if (node.replica) this.scheduleTick(node, node.replica);
+  }
+
+  #crashNow(node: SimNode): void {
+    if (!this.isCalm) this.crash(node);
+  }
+
+  protected override tick(node: SimNode, replica: Replica): void {
+    if (!this.time?.isStopped) super.tick(node, replica);
+  }
+
+  /**
+   * Schedules the next tick shortly after something is due, since an idle tick would waste a step.
+   */
+  protected override scheduleTick(node: SimNode, replica: Replica): void {
+    const { tickMsMax } = this.settings.driver;
+    const waits = node.openOperations.size > 0 || node.openAdminRequests.size > 0;
+    const dueMs = this.time ? replica.nextDeadlineMs : deadlineMs(replica);
+    const untilDueMs = Math.max(node.clock.worldMsUntil(dueMs, this.nowMs), 0);
+    const waitMs = waits && !this.time ? Math.min(untilDueMs, tickMsMax) : untilDueMs;
+    if (this.nowMs + waitMs + tickMsMax >= node.tickAtMs) return;
+    node.tickAtMs = this.nowMs + waitMs + this.prng.next() * tickMsMax;
+    this.queue.add(node.tickAtMs, 'tick', node, node.life);
+  }
+}
+
+/** Returns when the next tick of Raft is due, by the node's clock. */
+function deadlineMs({ raftState: raft }: Replica): number {
+  return raft.leadership?.heartbeatDeadlineMs ?? raft.electionDeadlineMs;
+}

@@ -1,0 +1,303 @@
+/**
+ * The second half of a simulation: all faults end, and the cluster must recover. A leader is
+ * elected, all members reach the same state, every request is answered, and writes work again.
+ */
+
+import { assertPresent } from '../../../src/core/base/assert.js';
+import { findCommand, type StateMachine } from '../../../src/core/kv/index.js';
+import { textOf } from '../../../src/core/kv/values/chunked-string.js';
+import { isMember } from '../../../src/core/raft/configuration.js';
+import type { LogIndex, RaftState } from '../../../src/core/raft/index.js';
+import { majority } from '../../../src/core/raft/quorum.js';
+import { noMembers } from '../../../src/engines/world/virtual-node.js';
+import { entriesOf } from '../kv/content.js';
+import { isSameConfiguration } from './checkers/memberships.js';
+import { isSameState } from './checkers/state-machine.js';
+import type { DisturbedCluster } from './disturbed-cluster.js';
+import type { SimNode } from './node.js';
+import type { Operation } from './operation.js';
+import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.js';
+import { Violation, violate } from './violation.js';
+import { leaderOf } from './workload.js';
+
+/** The number of election timeouts within which a leader must exist and all must have caught up. */
+const electionsMax = 20;
+/**
+ * Virtual ms allowed per entry that a node may lack, since tiny limits send one entry at a time. It is more
+ * when the turns of a leader take longer.
+ */
+const catchUpMs = 20;
+/** The share of runs in which a partial partition precedes the last heal. */
+const partialShare = 0.2;
+/** The share of runs in which clients go on for a while after the last fault. */
+const underLoadShare = 0.2;
+/** How often all members must catch up with what is committed while clients write. */
+const targetsUnderLoad = 3;
+/** After so many events a run is stuck. Sending entry by entry to slow disks stays far below. */
+const eventsMax = 2_000_000;
+
+/** Frees memory for the last write. */
+const flush = { spec: assertPresent(findCommand('flushall'), 'FLUSHALL'), args: [] };
+const set = { spec: assertPresent(findCommand('set'), 'SET'), args: ['last', 'word'] };
+const expire = { spec: assertPresent(findCommand('pexpire'), 'PEXPIRE'), args: ['last', '10'] };
+const get = { spec: assertPresent(findCommand('get'), 'GET'), args: ['last'] };
+
+/** @throws {Violation} of `convergence`, when the cluster does not recover in time */
+export function converge(world: DisturbedCluster): void {
+  world.calm();
+  if (world.prng.chance(underLoadShare)) followUnderLoad(world);
+  world.dismissClients();
+  const limitMs = limitOf(world);
+  if (world.prng.chance(partialShare)) serveInPartialPartition(world, limitMs);
+  const { requestTimeoutMs, adminTimeoutMs } = world.settings.replica;
+  runUntil(world, limitMs, 'all members are at the same state', () => isConverged(world));
+  runUntil(world, requestTimeoutMs * 2 + limitMs, 'every request is answered', () =>
+    world.nodes.every((node) => node.openOperations.size === 0),
+  );
+  runUntil(world, adminTimeoutMs + limitMs, 'every admin command is answered', () =>
+    world.nodes.every((node) => node.openAdminRequests.size === 0),
+  );
+  ask(world, limitMs, () => leaderOf(world.nodes), flush, 'FLUSHALL at the leader');
+  const write = ask(world, limitMs, () => leaderOf(world.nodes), set, 'SET at the leader');
+  for (const node of membersOf(world)) {
+    const read = ask(world, limitMs, () => node, get, `GET at ${node.id}`);
+    const isRight = read.outcome?.type === 'bulk' && read.outcome.bytes === set.args[1];
+    if (!isRight) violate('convergence', `${node.id} does not return the last write`);
+  }
+  runUntil(world, limitMs, 'all members have the last write', () => isConverged(world));
+  ask(world, limitMs, () => leaderOf(world.nodes), expire, 'PEXPIRE at the leader');
+  runUntil(world, limitMs, 'the key expires at all members without further writes', () =>
+    membersOf(world).every(({ replica }) => replica?.machine.store.has('last') === false),
+  );
+  if (world.checkers.committed.at(write.index)?.entry.term !== write.term) {
+    violate('convergence', 'the last write is not at its index');
+  }
+  world.checkers.checkWhole(world.nodes);
+}
+
+/**
+ * Demands that a leader is elected while clients go on, and that every member follows it: it applies
+ * within the limit what is committed now, several times in a row.
+ */
+function followUnderLoad(world: DisturbedCluster): void {
+  const { committed } = world.checkers;
+  const { electionTimeoutMsMax } = world.settings.replica;
+  for (let target = 0; target < targetsUnderLoad; target += 1) {
+    // Clients may write faster than long turns let a node apply, so the backlog differs for each target.
+    const limitMs = limitOf(world);
+    const { lastIndex } = committed;
+    const isCaughtUp = () =>
+      leaderOf(world.nodes) !== null &&
+      membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
+    // Clients may make the state, and so the snapshot for a member, much larger than the limit foresaw.
+    runUntil(
+      world,
+      limitMs,
+      `all members apply ${lastIndex} under load`,
+      isCaughtUp,
+      snapshotMsMax,
+    );
+    const nextAtMs = world.nowMs + electionTimeoutMsMax;
+    runUntil(world, limitMs, 'clients go on', () => world.nowMs >= nextAtMs);
+  }
+}
+
+function hasApplied(replica: SimNode['replica'], index: number): boolean {
+  return replica !== null && replica.raftState.lastApplied >= index;
+}
+
+/**
+ * Allows for elections, for sending the longest log and the snapshot in the smallest pieces, for large
+ * writes that are not in a log yet, for what slow disks have begun, and for a long turn of each
+ * entry that is still to be applied.
+ */
+function limitOf(world: DisturbedCluster): number {
+  const { nowMs, nodes, settings } = world;
+  const { electionTimeoutMsMax, commandBytesPerEntryMax } = settings.replica;
+  const logs = nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex);
+  const pieces = Math.max(...logs) + waitingBytes(nodes) / commandBytesPerEntryMax;
+  const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
+  const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
+  const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
+  const applyMs = unapplied * longTurnMsMaxOf(settings.replica);
+  return electionTimeoutMsMax * electionsMax + sendMs + diskMs + applyMs;
+}
+
+/** Returns how long it may take to send the largest snapshot that a node has or may begin. */
+function snapshotMsMax(world: DisturbedCluster): number {
+  const { nodes, settings } = world;
+  const { committed } = world.checkers;
+  // A snapshot that is being written or sent may be larger than the state is by now.
+  const covered = nodes.flatMap(({ replica, disk }) => [
+    disk.snapshot.index,
+    replica?.raftState.staging?.snapshot.index ?? 0,
+  ]);
+  // Another one may begin at each index that a node is still to apply.
+  const indexes = new Set(covered);
+  for (let at = lastAppliedMin(world); at <= committed.lastIndex; at += 1)
+    indexes.add(at as LogIndex);
+  const sizes = [...indexes].map((index) => snapshotBytesMax(committed.machineAt(index)));
+  return (Math.max(...sizes) / settings.replica.snapshotChunkBytesMax) * pieceMsOf(settings);
+}
+
+function lastAppliedMin({ nodes, checkers: { committed } }: DisturbedCluster): number {
+  const applied = nodes.flatMap(({ replica }) => replica?.raftState.lastApplied ?? []);
+  return Math.min(...applied, committed.lastIndex);
+}
+
+function pieceMsOf(settings: Settings): number {
+  return Math.max(catchUpMs, timerLateMsMax(settings));
+}
+
+/** Returns more than a snapshot takes. A long string of zeros takes little memory, but is sent in full. */
+function snapshotBytesMax(machine: StateMachine | undefined): number {
+  if (!machine) return 0;
+  let bytes = machine.keyspace.usedBytes;
+  for (const store of machine.keyspace.filled())
+    for (const [, value] of entriesOf(store)) bytes += textOf(value)?.length ?? 0;
+  return bytes;
+}
+
+function waitingBytes(nodes: readonly SimNode[]): number {
+  let bytes = 0;
+  for (const { openOperations } of nodes) {
+    for (const { command } of openOperations) for (const arg of command.args) bytes += arg.length;
+  }
+  return bytes;
+}
+
+/** Returns the nodes of the latest committed configuration. */
+function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNode[] {
+  const { voters, learners } = committed.configuration;
+  return nodes.filter(({ id }) => voters.includes(id) || learners.includes(id));
+}
+
+/**
+ * Cuts random links, in one direction or both, but none within a majority. With PreVote (9.6) and
+ * CheckQuorum (6.2) the other nodes cannot keep that majority from serving.
+ */
+function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void {
+  const { prng, nodes, network, settings } = world;
+  const { preVote, checkQuorum } = settings.replica;
+  if (!preVote || !checkQuorum || settings.mixesPreVote || areMembersUnsettled(world)) return;
+  const { voters } = world.checkers.committed.configuration;
+  const shuffled = prng.shuffle(nodes.filter(({ id }) => voters.includes(id)));
+  const connected = shuffled.slice(0, majority(voters.length));
+  const core = new Set(connected.map((node) => node.index));
+  network.cutWhere((from, to) => !(core.has(from) && core.has(to)) && prng.chance(0.5));
+  try {
+    ask(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
+  } catch (error) {
+    // An entry that changes the members may arrive after the cut, and leave these nodes without a majority.
+    const isLate = error instanceof Violation && error.invariant === 'convergence';
+    if (!isLate || areStillMajority(connected)) throw error;
+  }
+  network.heal();
+}
+
+/** Returns whether each of the nodes has a configuration in which they together are a majority. */
+function areStillMajority(nodes: readonly SimNode[]): boolean {
+  return nodes.every(({ replica }) => {
+    const { voters } = replica?.raftState.configuration ?? noMembers;
+    const present = nodes.filter(({ id }) => voters.includes(id));
+    return voters.length === 0 || present.length >= majority(voters.length);
+  });
+}
+
+/** Returns whether some node lacks the committed configuration, or a change may still happen. */
+function areMembersUnsettled({ nodes, checkers: { committed } }: DisturbedCluster): boolean {
+  return nodes.some(({ replica, openAdminRequests: openOrders }) => {
+    const configuration = replica?.raftState.configuration ?? noMembers;
+    const isSettled =
+      configuration.voters.length === 0 ||
+      isSameConfiguration(configuration, committed.configuration);
+    return !isSettled || openOrders.size > 0;
+  });
+}
+
+/**
+ * Sends a command until it succeeds, since older messages may still depose a leader. The command
+ * may take effect twice.
+ */
+function ask(
+  world: DisturbedCluster,
+  limitMs: number,
+  nodeOf: () => SimNode | null,
+  command: Operation['command'],
+  what: string,
+): Operation {
+  const deadlineMs = world.nowMs + limitMs;
+  for (;;) {
+    const node = nodeOf() ?? (world.nodes[0] as SimNode);
+    const operation = world.send(node, command, 'linearizable');
+    const untilMs = deadlineMs - world.nowMs;
+    runUntil(world, untilMs, `${what} is answered`, () => operation.status !== 'open');
+    if (operation.status === 'done') return operation;
+    const waitMs = world.settings.replica.heartbeatIntervalMs;
+    const againAtMs = world.nowMs + waitMs;
+    runUntil(world, untilMs, `${what} is repeated`, () => world.nowMs >= againAtMs);
+  }
+}
+
+/** Advances the world until `isDone`. When `limitMs` has passed, `extensionMsOf` may extend the limit once. */
+function runUntil(
+  world: DisturbedCluster,
+  limitMs: number,
+  what: string,
+  isDone: () => boolean,
+  extensionMsOf: (world: DisturbedCluster) => number = () => 0,
+): void {
+  const deadlineMs = world.nowMs + limitMs;
+  let extensionMs: number | null = null;
+  for (let events = 0; !isDone(); events += 1) {
+    if (world.nowMs > deadlineMs) extensionMs ??= extensionMsOf(world);
+    if (world.nowMs > deadlineMs + (extensionMs ?? 0) || events > eventsMax) {
+      const allowedMs = Math.round(limitMs + (extensionMs ?? 0));
+      violate('convergence', `not within ${allowedMs} ms after the last fault: ${what}`);
+    }
+    if (events % 100 === 0) stopDisturbers(world);
+    world.advance();
+  }
+}
+
+/**
+ * Stops nodes that were removed, or are being removed, and may not know it and campaign. Without PreVote and
+ * CheckQuorum nothing prevents them from disrupting the cluster (4.2.3). They restart when they are added
+ * again, or when another leader keeps them.
+ */
+function stopDisturbers(world: DisturbedCluster): void {
+  const { preVote, checkQuorum } = world.settings.replica;
+  if (checkQuorum || (preVote && !world.settings.mixesPreVote)) return;
+  const leader = newestLeader(world.nodes);
+  for (const node of world.nodes) {
+    // A leader that removes itself leads until that is committed (4.2.2).
+    const isLeaving =
+      leader !== null && node.id !== leader.id && !isMember(leader.configuration, node.id);
+    if (isLeaving || world.checkers.committed.isOutside(node)) world.stop(node);
+    else world.revive(node);
+  }
+}
+
+/** Returns the state of the leader. Null when another node is in a higher term already. */
+function newestLeader(nodes: readonly SimNode[]): Readonly<RaftState> | null {
+  const leader = leaderOf(nodes)?.replica?.raftState;
+  if (!leader) return null;
+  const isOld = nodes.some(
+    ({ replica }) => replica !== null && replica.raftState.currentTerm > leader.currentTerm,
+  );
+  return isOld ? null : leader;
+}
+
+function isConverged(world: DisturbedCluster): boolean {
+  const leader = leaderOf(world.nodes)?.replica;
+  if (!leader) return false;
+  const { commitIndex, log, leadership } = leader.raftState;
+  if (commitIndex !== log.lastIndex || commitIndex < (leadership?.noopIndex ?? 0)) return false;
+  for (const { replica } of membersOf(world)) {
+    if (!replica || replica.raftState.commitIndex !== commitIndex) return false;
+    if (replica.raftState.log.lastIndex !== commitIndex) return false;
+    if (replica.raftState.lastApplied !== commitIndex) return false;
+    if (!isSameState(replica.machine, leader.machine)) return false;
+  }
+  return true;
+}

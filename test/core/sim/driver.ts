@@ -1,0 +1,276 @@
+/**
+ * Runs the turns of nodes as the driver of a real node does, except that disk, network and clock
+ * are virtual and that a node may crash before any of its effects.
+ */
+
+import type { Prng } from '../../../src/core/base/prng.js';
+import type { ChunkRequest, Message, NodeId, Persist } from '../../../src/core/raft/index.js';
+import type {
+  AdminAnswer,
+  Answer,
+  Effects,
+  Input,
+  Replica,
+} from '../../../src/core/replica/index.js';
+import { adminRequestText, type SimAdminRequest } from './admin-request.js';
+import type { Checkers } from './checkers/checkers.js';
+import { hearingOf } from './checkers/elections.js';
+import type { SimQueue } from './cluster.js';
+import { exponential, type Network } from './network.js';
+import type { SimNode } from './node.js';
+import type { Operation } from './operation.js';
+import type { DiskSettings, Settings } from './settings.js';
+import {
+  inputText,
+  messageText,
+  operationText,
+  outcomeText,
+  persistText,
+  type Trace,
+} from './trace.js';
+import { bytesOfEffects, bytesOfInput, longTurnMsOf } from './turn-weight.js';
+
+/** What a turn needs from the world. */
+interface DriverContext {
+  readonly nowMs: number;
+  readonly prng: Prng;
+  readonly queue: SimQueue;
+  readonly network: Network;
+  readonly checkers: Checkers;
+  readonly trace: Trace | null;
+  readonly disk: DiskSettings;
+  readonly settings: Settings;
+  readonly drainsEffects: boolean;
+  /** True when a turn takes as long as the bytes say that it handles. */
+  readonly hasWeight: boolean;
+  write(node: SimNode, persist: Persist, ms: number): void;
+  read(node: SimNode, request: ChunkRequest, ms: number): void;
+  nodeOf(id: NodeId): SimNode | undefined;
+  lateCopyMsMax(message: Message): number;
+  mayTimeOut(node: SimNode): boolean;
+  crash(node: SimNode): void;
+  /** Called when a client has received its answer. */
+  answered(operation: Operation): void;
+}
+
+/** The most times that one turn takes effects while more are ready. */
+const turnsMax = 10_000;
+
+/** Hands a node its gathered inputs, takes its effects and carries them out. */
+export class Driver {
+  readonly #world: DriverContext;
+  /** A hash of everything that has happened. Equal hashes mean that two runs were equal. */
+  hash = 0;
+
+  constructor(world: DriverContext) {
+    this.#world = world;
+  }
+
+  takeTurn(node: SimNode, replica: Replica): void {
+    const { nowMs } = this.#world;
+    const isDisturbed = node.clock.hasNews;
+    node.clock.tell(replica, nowMs);
+    const inputs = node.takeInbox();
+    const { hasWeight } = this.#world;
+    node.turnBytes = 0;
+    for (const input of inputs) {
+      // A heartbeat that waited in the same inbox has reset the timer.
+      if (input.type === 'electionTimeout' && !this.#world.mayTimeOut(node)) continue;
+      if (hasWeight) node.turnBytes += bytesOfInput(input, replica.raftState);
+      this.#handle(node, replica, input);
+    }
+    for (let turn = 0; turn < turnsMax; turn += 1) {
+      const { lastIndex } = replica.raftState.log;
+      const effects = this.#takeEffects(node, replica);
+      this.#world.checkers.afterEffects(node, replica, effects, lastIndex);
+      this.#world.checkers.heartbeats.afterEffects(
+        node,
+        replica.raftState,
+        effects.messages,
+        nowMs,
+      );
+      this.#mix(node, replica, effects);
+      node.hasMore = effects.hasMore;
+      if (!this.#carryOut(node, effects)) return;
+      if (!effects.hasMore || !this.#world.drainsEffects) break;
+    }
+    this.#world.checkers.afterTurn(node, replica, isDisturbed);
+    if (inputs.some(isTick)) this.#world.checkers.afterTick(node, replica);
+  }
+
+  /** Takes the effects of a turn, and weighs the turn where work takes time. */
+  #takeEffects(node: SimNode, replica: Replica): Effects {
+    const { hasWeight, settings, prng } = this.#world;
+    if (!hasWeight) return replica.takeEffects();
+    const { lastApplied } = replica.raftState;
+    const longTurnMs = longTurnMsOf(replica, settings.replica);
+    const effects = replica.takeEffects();
+    node.turnBytes += bytesOfEffects(effects, replica.raftState, lastApplied);
+    const isLong = longTurnMs > 0 && replica.raftState.lastApplied > lastApplied;
+    node.longTurnMs = isLong ? longTurnMs * prng.next() : 0;
+    return effects;
+  }
+
+  #handle(node: SimNode, replica: Replica, input: Input): void {
+    const { checkers, trace, nowMs } = this.#world;
+    trace?.add(nowMs, node.id, inputText(input));
+    if (input.type === 'electionTimeout') node.clock.countChange();
+    if (input.type === 'admin')
+      checkers.beforeAdminRequest(replica, input.request as SimAdminRequest);
+    if (input.type !== 'request') {
+      const isPreVote = input.type === 'message' && input.message.type === 'PreVote';
+      const before = isPreVote ? hearingOf(replica.raftState) : null;
+      replica.handle(input);
+      checkers.afterInput(node, replica);
+      if (before) checkers.elections.afterPreVote(node, before, replica.raftState);
+      if (input.type === 'message' && input.message.type === 'AppendEntries')
+        checkers.afterAppendEntries(node, replica, input.message);
+      return;
+    }
+    const { lastIndex } = replica.raftState.log;
+    replica.handle(input);
+    checkers.afterRequest(node, replica, input.request as Operation, lastIndex);
+  }
+
+  #mix(node: SimNode, { raftState: raft }: Replica, { messages, answers }: Effects): void {
+    this.#mixNumber(this.#world.nowMs * 1000);
+    this.#mixNumber(node.index * 8 + messages.length);
+    this.#mixNumber(raft.currentTerm * 64 + answers.length);
+    this.#mixNumber(raft.log.lastIndex);
+    this.#mixNumber(raft.commitIndex);
+  }
+
+  #mixNumber(value: number): void {
+    this.hash = Math.imul(this.hash ^ value, 0x01000193);
+  }
+
+  /** Carries the kinds of effects out in a random order, since the replica promises none. */
+  #carryOut(node: SimNode, effects: Effects): boolean {
+    switch (this.#world.prng.below(3)) {
+      case 0:
+        return (
+          this.#write(node, effects) && this.#send(node, effects) && this.#answer(node, effects)
+        );
+      case 1:
+        return (
+          this.#send(node, effects) && this.#answer(node, effects) && this.#write(node, effects)
+        );
+      default:
+        return (
+          this.#answer(node, effects) && this.#write(node, effects) && this.#send(node, effects)
+        );
+    }
+  }
+
+  /** Returns false when the node crashes before its next effect. */
+  #survives(node: SimNode): boolean {
+    if (node.effectsUntilCrash < 0) return true;
+    node.effectsUntilCrash -= 1;
+    if (node.effectsUntilCrash >= 0) return true;
+    this.#world.crash(node);
+    return false;
+  }
+
+  #write(node: SimNode, { persist }: Effects): boolean {
+    if (persist === null) return true;
+    if (!this.#survives(node)) return false;
+    const { prng, nowMs, disk, trace } = this.#world;
+    trace?.add(nowMs, node.id, persistText(persist));
+    const writeMs = disk.writeMsMin + exponential(prng, disk.writeMsMean);
+    this.#keepDiskBusy(node, writeMs * node.diskSlowness);
+    this.#world.write(node, persist, writeMs * node.diskSlowness);
+    if (persist.snapshot?.install && node.crashesAtInstall) this.#crashAtInstall(node, writeMs);
+    return true;
+  }
+
+  /** Schedules a crash shortly before or after the install becomes durable. */
+  #crashAtInstall(node: SimNode, writeMs: number): void {
+    const { prng, queue, nowMs } = this.#world;
+    node.crashesAtInstall = false;
+    const untilMs = prng.next() * writeMs * node.diskSlowness * 1.5;
+    queue.add(nowMs + untilMs, 'crash', node, node.life);
+  }
+
+  #send(node: SimNode, { messages, chunkRequests }: Effects): boolean {
+    for (const request of chunkRequests) {
+      if (!this.#survives(node)) return false;
+      this.#read(node, request);
+    }
+    for (const message of messages) {
+      if (!this.#survives(node)) return false;
+      this.#world.checkers.beforeMessage(node, message);
+      this.#post(node, message);
+    }
+    return true;
+  }
+
+  #read(node: SimNode, request: ChunkRequest): void {
+    const { prng, disk } = this.#world;
+    const readMs = disk.writeMsMin + exponential(prng, disk.writeMsMean);
+    this.#keepDiskBusy(node, readMs * node.diskSlowness);
+    this.#world.read(node, request, readMs * node.diskSlowness);
+  }
+
+  #keepDiskBusy(node: SimNode, ms: number): void {
+    node.diskBusyUntilMs = Math.max(node.diskBusyUntilMs, this.#world.nowMs + ms);
+  }
+
+  #post(node: SimNode, message: Message): void {
+    const { network, nowMs, queue, trace } = this.#world;
+    const to = this.#world.nodeOf(message.to);
+    if (!to) return;
+    this.#maybeRepeatLate(node, to, message);
+    const arrivals = network.isDuplicated() ? 2 : 1;
+    for (let copy = 0; copy < arrivals; copy += 1) {
+      // A long turn ends before its messages leave.
+      const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs);
+      trace?.add(nowMs, node.id, `-> ${messageText(message)}${atMs === null ? ' LOST' : ''}`);
+      if (atMs !== null) queue.add(atMs, 'message', to, node.index, message);
+    }
+  }
+
+  /** Lets a copy of some messages arrive in a later term or life. */
+  #maybeRepeatLate(node: SimNode, to: SimNode, message: Message): void {
+    const { nowMs, queue, prng } = this.#world;
+    const lateMsMax = this.#world.lateCopyMsMax(message);
+    if (lateMsMax === 0) return;
+    const atMs = this.#world.network.arrivalMs(node.index, to.index, nowMs);
+    if (atMs === null) return;
+    queue.add(atMs + prng.next() * lateMsMax, 'message', to, node.index, message);
+  }
+
+  #answer(node: SimNode, { answers, adminAnswers }: Effects): boolean {
+    for (const answer of answers) {
+      if (!this.#survives(node)) return false;
+      this.#answerClient(node, answer);
+    }
+    for (const answer of adminAnswers) {
+      if (!this.#survives(node)) return false;
+      this.#answerOperator(node, answer);
+    }
+    return true;
+  }
+
+  #answerOperator(node: SimNode, answer: AdminAnswer): void {
+    const { checkers, trace, nowMs } = this.#world;
+    const text =
+      trace && `answers ${adminRequestText(answer.request)}: ${JSON.stringify(answer.outcome)}`;
+    if (text) trace.add(nowMs, node.id, text);
+    checkers.afterAdminAnswer(node, answer);
+    node.openAdminRequests.delete(answer.request as SimAdminRequest);
+  }
+
+  #answerClient(node: SimNode, answer: Answer): void {
+    const { checkers, trace, nowMs } = this.#world;
+    const operation = answer.request as Operation;
+    const text = trace && `answers ${operationText(operation)}: ${outcomeText(answer.outcome)}`;
+    if (text) trace.add(nowMs, node.id, text);
+    checkers.afterAnswer(node, answer);
+    node.openOperations.delete(operation);
+    this.#world.answered(operation);
+  }
+}
+
+function isTick({ type }: Input): boolean {
+  return type === 'tick';
+}

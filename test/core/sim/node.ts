@@ -1,0 +1,63 @@
+/** The state of one simulated node that only the simulator needs: its clock, faults and requests. */
+
+import { newMemoryDisk } from '../../../src/core/raft/index.js';
+import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
+import type { SimAdminRequest } from './admin-request.js';
+import { type NodeClock, PrivateClock } from './node-clock.js';
+import type { Operation } from './operation.js';
+
+/** A node that faults may hit. */
+export class SimNode extends VirtualNode {
+  /** Counts the disks that the node has had. A new disk is not bound by earlier votes. */
+  diskNumber = 0;
+  /**
+   * The sequence number at the wipe. Earlier messages are lost: a new server has new connections.
+   */
+  wipedAtSequence = 0;
+  /** How often its disk has lost synced entries, and the highest index among them. */
+  readonly lostTails = { count: 0, lastIndex: 0 };
+  clock: NodeClock = new PrivateClock(0, 0, 1);
+  /** The end of its latest pause. */
+  pausedUntilMs = 0;
+  /** The number of bytes that the last turn handled. Counted only when they have weight. */
+  turnBytes = 0;
+  /** How long the last turn took because of a command that looks at much. */
+  longTurnMs = 0;
+  /** How many effects the node still carries out before it crashes. -1 when no crash is planned. */
+  effectsUntilCrash = -1;
+  /** The factor by which the disk is slower than usual. */
+  diskSlowness = 1;
+  /** When the last operation that its disk has begun will be complete. */
+  diskBusyUntilMs = 0;
+  /** True when the node will crash around its next install of a snapshot. */
+  crashesAtInstall = false;
+  readonly openOperations = new Set<Operation>();
+  readonly openAdminRequests = new Set<SimAdminRequest>();
+
+  /** Replaces the disk with an empty one, as of a new server that knows of no cluster. */
+  wipe(sequence: number): void {
+    // A write that the old disk had begun must not be taken for one of the new disk.
+    const { writeNumber } = this.disk;
+    this.disk = newMemoryDisk(noMembers);
+    this.disk.writeNumber = writeNumber;
+    this.diskNumber += 1;
+    this.wipedAtSequence = sequence;
+  }
+
+  /** Removes the last entries from the disk of a dead node. */
+  loseTail(entryCount: number): void {
+    const { lostTails, disk } = this;
+    lostTails.count += 1;
+    lostTails.lastIndex = Math.max(lostTails.lastIndex, disk.lastIndex);
+    disk.entries.length -= entryCount;
+  }
+
+  override die(): void {
+    super.die();
+    this.effectsUntilCrash = -1;
+    this.crashesAtInstall = false;
+    this.openAdminRequests.clear();
+    for (const operation of this.openOperations) operation.status = 'unknown';
+    this.openOperations.clear();
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * The time of a cluster of threads, which a user slows down, stops and steps. The clock and the held
+ * messages are those that ship; the rest does what the supervisor and the drivers do with them
+ * (src/engines/cluster/time/time.ts, src/node/runtime/driver.ts). What is done when is in time-faults.ts.
+ */
+
+import type { Prng } from '../../../src/core/base/prng.js';
+import { ClusterClock } from '../../../src/core/control/index.js';
+import type { Message } from '../../../src/core/raft/index.js';
+import type { Input } from '../../../src/core/replica/index.js';
+import { HeldMessages } from '../../../src/node/runtime/held-messages.js';
+import type { SimQueue } from './cluster.js';
+import { exponential } from './network.js';
+import type { SimNode } from './node.js';
+import { type NodeClock, SharedClock } from './node-clock.js';
+
+/** What the time of a cluster needs from the world. */
+interface TimeContext {
+  readonly nowMs: number;
+  readonly nodes: readonly SimNode[];
+  readonly queue: SimQueue;
+  readonly prng: Prng;
+  deliver(node: SimNode, input: Input): void;
+}
+
+export class SharedTime {
+  readonly #world: TimeContext;
+  /** How long a node takes on average to learn of another speed. */
+  readonly #noticeMsMean: number;
+  readonly #clock: ClusterClock;
+  /** The messages that arrived at each node while time stood still. */
+  readonly #held: HeldMessages[];
+  #lastNumber = 0;
+
+  constructor(world: TimeContext, noticeMsMean: number) {
+    this.#world = world;
+    this.#noticeMsMean = noticeMsMean;
+    this.#clock = ClusterClock.create(1, () => world.nowMs);
+    this.#held = world.nodes.map(() => this.#noMessages());
+  }
+
+  get nowMs(): number {
+    return this.#clock.nowMs;
+  }
+
+  get isStopped(): boolean {
+    return this.#clock.isStopped;
+  }
+
+  /** Returns the clock for a new life of a node, and drops what the earlier life has held. */
+  begin(node: SimNode): NodeClock {
+    this.#held[node.index] = this.#noMessages();
+    const worldMs = () => this.#world.nowMs;
+    return new SharedClock(new ClusterClock(this.#clock.memory, worldMs), worldMs);
+  }
+
+  /** The clock changes for all nodes at once, but their timers only when they hear of it. */
+  setSpeed(speed: number): void {
+    const { nodes, queue, prng, nowMs } = this.#world;
+    this.#clock.setSpeed(speed);
+    for (const node of nodes) {
+      const atMs = nowMs + exponential(prng, this.#noticeMsMean);
+      queue.add(atMs, 'clockChanged', node, node.life);
+    }
+  }
+
+  /** Must be called when a node is paused, and when it goes on. */
+  countChange(): void {
+    this.#clock.countChange();
+  }
+
+  /** Returns whether the node keeps the message until time runs again. */
+  maybeHold(node: SimNode, message: Message): boolean {
+    const held = this.#heldAt(node);
+    if (!this.isStopped && held.count === 0) return false;
+    if (node.replica) held.add(message);
+    return true;
+  }
+
+  /** Delivers what a node has held, now that it knows that time runs. */
+  release(node: SimNode): void {
+    for (const message of this.#heldAt(node).takeAll()) {
+      this.#world.deliver(node, { type: 'message', message });
+    }
+  }
+
+  /** Releases the next held event: the first message to arrive, or else the next timer. */
+  step(): void {
+    const held = this.#running().flatMap((node) =>
+      this.#heldAt(node)
+        .first(1)
+        .map(({ number }) => ({ node, number })),
+    );
+    const [first] = held.sort((a, b) => a.number - b.number);
+    const message = first && this.#heldAt(first.node).take(first.number);
+    if (message) this.#world.deliver(first.node, { type: 'message', message });
+    else this.#fireNextTimer();
+  }
+
+  /** Makes the election timers of all followers expire at the same time. */
+  alignTimers(): void {
+    for (const node of this.#running()) {
+      if (!node.replica?.raftState.leadership)
+        this.#world.deliver(node, { type: 'electionTimeout' });
+    }
+  }
+
+  #fireNextTimer(): void {
+    const dueMs = (node: SimNode) => node.replica?.nextDeadlineMs ?? Number.POSITIVE_INFINITY;
+    const [next] = this.#running().sort((a, b) => dueMs(a) - dueMs(b));
+    if (!next || dueMs(next) === Number.POSITIVE_INFINITY) return;
+    this.#clock.advanceTo(dueMs(next));
+    this.#world.deliver(next, { type: 'tick' });
+  }
+
+  /** The nodes that answer the supervisor: those that are neither dead nor paused. */
+  #running(): SimNode[] {
+    const { nodes, nowMs } = this.#world;
+    return nodes.filter(({ replica, busyUntilMs }) => replica !== null && busyUntilMs <= nowMs);
+  }
+
+  #heldAt({ index }: SimNode): HeldMessages {
+    return this.#held[index] as HeldMessages;
+  }
+
+  #noMessages(): HeldMessages {
+    return new HeldMessages(() => {
+      this.#lastNumber += 1;
+      return this.#lastNumber;
+    });
+  }
+}

@@ -1,0 +1,44 @@
+/** Runs the first seeds, and checks that runs are deterministic and use every command. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/prng.js';
+import { allCommands } from '../../../src/core/kv/index.js';
+import { drawCommand, maybeReplace } from './commands.js';
+import { quickSeeds, steps, testSeeds } from './seed-range.js';
+import { drawSettings } from './settings.js';
+import { simulate } from './simulation.js';
+import { Trace } from './trace.js';
+
+function tracedRun(seed: number) {
+  const trace = new Trace(Number.MAX_SAFE_INTEGER);
+  const { hash } = simulate({ seed, steps, trace });
+  return { hash, text: trace.lines.join('\n') };
+}
+
+testSeeds(1, quickSeeds);
+
+test('the same seed gives the same run, byte for byte', () => {
+  for (const seed of [1, 2, 3]) {
+    const first = tracedRun(seed);
+    assert.ok(first.text.length > 10_000);
+    assert.deepEqual(tracedRun(seed), first);
+    assert.equal(simulate({ seed, steps }).hash, first.hash, 'the trace changed the run');
+  }
+});
+
+test('different seeds give different runs', () => {
+  const hashes = [1, 2, 3, 4, 5].map((seed) => simulate({ seed, steps }).hash);
+  assert.equal(new Set(hashes).size, hashes.length);
+});
+
+test('the workload sends every command of the table', () => {
+  const prng = new Prng(1);
+  const workload = { ...drawSettings(prng).workload, rareShare: 0.5 };
+  const unsent = new Set([...allCommands()].map(({ name }) => name));
+  for (let number = 0; number < 50_000 && unsent.size > 0; number += 1) {
+    const command = drawCommand(prng, workload, number);
+    unsent.delete(maybeReplace(command, prng, workload, number).spec.name);
+  }
+  assert.deepEqual([...unsent], []);
+});

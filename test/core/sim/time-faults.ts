@@ -1,0 +1,59 @@
+/**
+ * What users do to the time of a cluster: they change its speed, stop it and let it go on step by
+ * step, and align the election timers. How that is done is in shared-time.ts.
+ */
+
+import type { Prng } from '../../../src/core/base/prng.js';
+import type { FaultKind, Settings } from './settings.js';
+import type { SharedTime } from './shared-time.js';
+
+const timeFaults = ['changeSpeed', 'stopTime', 'alignTimers'] as const satisfies FaultKind[];
+export type TimeFault = (typeof timeFaults)[number];
+
+/** The speeds that users may choose. The usual one is listed more often. */
+const speeds = [0.01, 0.1, 0.5, 1, 1, 1, 2, 10];
+/** The most steps that are taken while time stands still. */
+const stepsMax = 40;
+
+/** Lets the nodes of some seeds share one clock, which users change. */
+export function withTimeFaults(settings: Settings, prng: Prng): Settings {
+  if (!prng.chance(0.25)) return settings;
+  const others = settings.faults.kinds.filter((kind) => kind !== 'clockJump');
+  const chosen = timeFaults.filter(() => prng.chance(0.6));
+  const kinds = [...others, ...(chosen.length > 0 ? chosen : timeFaults)];
+  return { ...settings, faults: { ...settings.faults, kinds } };
+}
+
+/** Returns whether the nodes of a seed with these faults share one clock. */
+export function sharesTime(kinds: readonly FaultKind[]): boolean {
+  return timeFaults.some((kind) => kinds.includes(kind));
+}
+
+export function isTimeFault(kind: FaultKind): kind is TimeFault {
+  return timeFaults.some((fault) => fault === kind);
+}
+
+/**
+ * Carries out one change of time. `later` calls back after some time of the world, which goes on
+ * while the time of the cluster stands still.
+ */
+export function disturbTime(
+  kind: TimeFault,
+  time: SharedTime,
+  prng: Prng,
+  later: (act: () => void) => void,
+): void {
+  if (kind === 'changeSpeed') {
+    time.setSpeed(prng.pick(speeds));
+    return;
+  }
+  time.setSpeed(0);
+  if (kind === 'alignTimers') time.alignTimers();
+  const stepCount = prng.below(stepsMax);
+  for (let step = 0; step < stepCount; step += 1) {
+    later(() => {
+      if (time.isStopped) time.step();
+    });
+  }
+  later(() => time.setSpeed(prng.pick(speeds)));
+}

@@ -1,0 +1,65 @@
+/** Counts the bytes that a turn handles, which decide how long it takes (see cluster.ts). */
+
+import {
+  entryBytes,
+  type LogIndex,
+  type Message,
+  type RaftState,
+  successor,
+} from '../../../src/core/raft/index.js';
+import type { Effects, Input, Replica, ReplicaOptions } from '../../../src/core/replica/index.js';
+
+/**
+ * Returns the size of the entries or the chunk that an input brings. A message of an earlier term than
+ * that of its receiver is refused unread, so it weighs nothing.
+ */
+export function bytesOfInput(input: Input, { currentTerm }: Readonly<RaftState>): number {
+  if (input.type === 'chunk') return input.chunk?.data.length ?? 0;
+  const isRead = input.type === 'message' && input.message.term >= currentTerm;
+  return isRead ? bytesOfMessage(input.message) : 0;
+}
+
+/**
+ * Returns the size of what a node writes, sends and applies. `lastAppliedBefore` is the last entry
+ * that it had applied before.
+ */
+export function bytesOfEffects(
+  { persist, messages }: Effects,
+  { log, lastApplied }: Readonly<RaftState>,
+  lastAppliedBefore: LogIndex,
+): number {
+  let bytes = 0;
+  for (const { data } of persist?.snapshot?.chunks ?? []) bytes += data.length;
+  for (const entry of persist?.entries ?? []) bytes += entryBytes(entry);
+  for (const message of messages) bytes += bytesOfMessage(message);
+  for (let index = lastAppliedBefore + 1; index <= lastApplied; index += 1) {
+    const entry = log.entryAt(index as LogIndex);
+    if (entry) bytes += entryBytes(entry);
+  }
+  return bytes;
+}
+
+type ReplicaLimits = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax' | 'longTurnMsMax'>;
+
+/**
+ * Returns for how long a turn may keep the node silent in which it applies its next entry, in ms. 0 when the others need
+ * not be told.
+ */
+export function longTurnMsOf(
+  { machine, raftState }: Replica,
+  { foreseenUsMax, slownessMax, longTurnMsMax }: ReplicaLimits,
+): number {
+  const { lastApplied, commitIndex, log } = raftState;
+  const next = lastApplied < commitIndex ? log.entryAt(successor(lastApplied)) : undefined;
+  const foreseenUs = next ? machine.foreseeEntry(next) : 0;
+  if (foreseenUs <= foreseenUsMax) return 0;
+  return Math.min((foreseenUs * slownessMax) / 1000, longTurnMsMax);
+}
+
+function bytesOfMessage(message: Message): number {
+  if (message.type === 'InstallSnapshot') return message.chunk.data.length;
+  if (message.type !== 'AppendEntries') return 0;
+  let bytes = 0;
+  for (const entry of message.entries) bytes += entryBytes(entry);
+  return bytes;
+}

@@ -1,0 +1,98 @@
+/** What the ledger of a node holds after its turns, in the order in which they leave the node. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Ledger, type MarkKind } from '../../../src/core/control/index.js';
+import { defaultRaftOptions, type LogIndex } from '../../../src/core/raft/index.js';
+import { Replica } from '../../../src/core/replica/index.js';
+import { LedgerWriter } from '../../../src/core/telemetry/ledger-writer.js';
+import { request } from '../../node/runtime/requests.js';
+import { appendEntries } from '../raft/messages.js';
+import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.js';
+import { connection, replicaDefaults } from '../replica/replica-node.js';
+
+/** n1 with a ledger, whose turns a test takes one by one. */
+class Turns {
+  readonly ledger = new Ledger();
+  readonly replica: Replica;
+  readonly #writer: LedgerWriter;
+  #nowMs = 0;
+
+  constructor(setup: NodeSetup) {
+    const own = { ...replicaDefaults, id: n1, prngSeed: 1, maxMemoryBytes: 1e9 };
+    const { state } = storeOf(setup);
+    // The data of these entries is no command.
+    const entries = state.entries.map((entry) => ({ ...entry, kind: 'noop' as const }));
+    this.replica = new Replica({ ...defaultRaftOptions, ...own }, { ...state, entries }, 0);
+    this.#writer = new LedgerWriter(this.ledger, this.replica.raftState, () => this.#nowMs, String);
+  }
+
+  take(...inputs: Parameters<Replica['handle']>[0][]) {
+    this.#nowMs += 1;
+    for (const input of inputs) this.replica.handle(input);
+    const effects = this.replica.takeEffects();
+    this.#writer.turnTaken(this.replica, effects);
+    return effects;
+  }
+
+  kindsOf(index: number): MarkKind[] {
+    return this.ledger.read(index).marks.map(({ kind }) => kind);
+  }
+}
+
+/** Returns n1 as the only voter, and so as the leader. */
+function leader(): Turns {
+  const turns = new Turns({ voters: [n1] });
+  turns.take({ type: 'electionTimeout' });
+  turns.take({ type: 'persisted' });
+  turns.take({ type: 'persisted' });
+  return turns;
+}
+
+test('a leader keeps who proposed an entry, and what its client was told', () => {
+  const turns = leader();
+  const client = { ...connection(), port: 50_000 };
+  const last = turns.replica.raftState.log.lastIndex;
+  turns.take({ type: 'request', request: request(client, 'set k v') });
+  const index = (last + 1) as LogIndex;
+  assert.deepEqual(turns.ledger.read(index).client, { port: 50_000, reply: null });
+  turns.take({ type: 'persisted' });
+  assert.deepEqual(turns.ledger.read(index).client, { port: 50_000, reply: 'simple' });
+  assert.deepEqual(turns.kindsOf(index), ['began', 'proposed', 'synced', 'committed', 'applied']);
+  const committed = turns.ledger.read(index).marks.find(({ kind }) => kind === 'committed');
+  assert.deepEqual([committed?.nodes, committed?.term], [0b1, 1]);
+});
+
+test('many entries of one turn take one mark of each kind', () => {
+  const turns = new Turns({ log: [1], currentTerm: 2 });
+  const entries = entriesOf(
+    Array.from({ length: 500 }, () => 2),
+    2,
+  );
+  turns.take({ type: 'message', message: appendEntries(n2, n1, 2, { prev: [1, 1], entries }) });
+  turns.take({ type: 'persisted' });
+  assert.deepEqual(turns.kindsOf(300), ['began', 'received', 'synced']);
+  const [, received] = turns.ledger.read(300).marks;
+  assert.deepEqual([received?.from, received?.to], [2, 501]);
+});
+
+test('a follower keeps what it drops, and that another entry came in its place', () => {
+  const turns = new Turns({ log: [1, 1, 1], currentTerm: 2 });
+  const entries = entriesOf([2], 2);
+  turns.take({ type: 'message', message: appendEntries(n2, n1, 2, { prev: [1, 1], entries }) });
+  turns.take({ type: 'persisted' });
+  assert.deepEqual(turns.kindsOf(2), ['began', 'recovered', 'dropped', 'received', 'synced']);
+  assert.deepEqual(turns.kindsOf(3), ['began', 'recovered', 'dropped']);
+});
+
+test('the turns of heartbeats leave no mark', () => {
+  const turns = new Turns({ log: [1], currentTerm: 2 });
+  const heartbeat = {
+    type: 'message',
+    message: appendEntries(n2, n1, 2, { prev: [1, 1] }),
+  } as const;
+  turns.take(heartbeat);
+  const before = turns.kindsOf(1);
+  for (let count = 0; count < 5; count += 1) turns.take(heartbeat);
+  assert.deepEqual(turns.kindsOf(1), before);
+});

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { RefusalFilter } from '../../../src/core/telemetry/refusal-filter.js';
+import { exampleEvent } from '../control/example-events.js';
+
+const refusal = exampleEvent('preVoteRefused');
+const later = exampleEvent('preVoteRefused', { reason: { ...refusal.reason, heardMsAgo: 90 } });
+
+test('a refusal that repeats with other milliseconds only is reported once', () => {
+  const filter = new RefusalFilter();
+  assert.deepEqual(filter.filter([refusal, later], 0), [refusal]);
+  for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
+});
+
+test('a refusal is news with another candidate, term or reason, and after a pause', () => {
+  const filter = new RefusalFilter();
+  const news = [
+    refusal,
+    exampleEvent('preVoteRefused', { candidate: 'n3' }),
+    exampleEvent('preVoteRefused', { term: 9 }),
+    exampleEvent('preVoteRefused', { term: 9, reason: { type: 'staleTerm', currentTerm: 9 } }),
+    exampleEvent('voteRefused'),
+  ];
+  assert.deepEqual(filter.filter(news, 0), news);
+  assert.deepEqual(filter.filter(news.slice(-1), 6000), news.slice(-1));
+});
+
+test('other events always pass', () => {
+  const votes = [exampleEvent('votedFor'), exampleEvent('votedFor')];
+  assert.deepEqual(new RefusalFilter().filter(votes, 0), votes);
+});

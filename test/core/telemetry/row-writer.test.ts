@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ClusterRows } from '../../../src/core/control/index.js';
+import { logTermsOf } from '../../../src/core/telemetry/log-terms.js';
+import { toNodeRow } from '../../../src/core/telemetry/node-report.js';
+import { RowWriter } from '../../../src/core/telemetry/row-writer.js';
+import { clusterWith } from '../raft/cluster.js';
+import { change } from '../raft/members.js';
+import { n1, n2, n3 } from '../raft/node.js';
+
+test('the row of a node is up to date after each change, and written only then', () => {
+  const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
+  const rows = new ClusterRows();
+  const writers = cluster.members.map(() => new RowWriter(rows));
+  const look = () => {
+    for (const [at, { id, state }] of cluster.members.entries()) {
+      writers[at]?.write(state);
+      rows.takeChanges();
+      assert.deepEqual(rows.latest(id), toNodeRow(state, logTermsOf(state.log)));
+      writers[at]?.write(state);
+      if (state.role === 'leader' || state.role === 'follower') {
+        assert.deepEqual(rows.takeChanges(), []);
+      }
+    }
+  };
+  const steps = [
+    () => cluster.campaign(n1),
+    () => cluster.settle(),
+    () => cluster.leader.raft.propose('x'),
+    () => cluster.isolate(n3),
+    () => cluster.leader.raft.propose('y'),
+    () => cluster.campaign(n3),
+    () => cluster.campaign(n2),
+    () => cluster.settle(),
+    () => cluster.heal(),
+    () => cluster.settle(),
+    () => change(cluster, { type: 'remove', id: n3 }),
+    () => cluster.settle(),
+  ];
+  for (const step of steps) {
+    step();
+    look();
+  }
+});

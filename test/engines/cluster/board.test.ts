@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { ClusterCounters, ClusterRows } from '../../../src/core/control/index.js';
+import { Board } from '../../../src/engines/cluster/watch/board.js';
+import { exampleEvent } from '../../core/control/example-events.js';
+import { clusterView } from '../../core/control/fixtures.js';
+
+const n1 = 'n1' as never;
+const sharedNowMs = performance.timeOrigin + performance.now();
+
+function newBoard(counters = new ClusterCounters()): Board {
+  return new Board({ ...clusterView(), events: [] }, counters, new ClusterRows());
+}
+
+/** A board on which these events were recorded in this order, each `agoMs` after it happened. */
+function boardOf(...events: readonly (readonly [order: number, agoMs: number])[]): Board {
+  const board = newBoard();
+  for (const [order, agoMs] of events) {
+    board.record(n1, exampleEvent('killed'), order, sharedNowMs - agoMs);
+  }
+  return board;
+}
+
+/** Lets mocked time pass, a second at a time and half a minute at most, until `promise` resolves. */
+async function passTimeUntil(t: TestContext, promise: Promise<void>, eachSecond = () => {}) {
+  let isDone = false;
+  void promise.then(() => (isDone = true));
+  for (let seconds = 0; !isDone; seconds += 1) {
+    assert.ok(seconds < 30, 'events are still held back');
+    eachSecond();
+    t.mock.timers.tick(1000);
+    await nextTurn();
+  }
+}
+
+const ordersOf = (board: Board) => board.view.events.map(({ order }) => order);
+
+test('an event is held back until all that happened before it are here', () => {
+  const board = boardOf([1, 4], [4, 1], [3, 2]);
+  assert.deepEqual(ordersOf(board), [1]);
+  board.record(n1, exampleEvent('killed'), 2, sharedNowMs - 3);
+  assert.deepEqual(ordersOf(board), [1, 2, 3, 4]);
+});
+
+test('the times of events never fall, whenever the threads have read their clocks', () => {
+  const times = boardOf([1, 1], [2, 30], [3, 0.5]).view.events.map(({ at }) => Date.parse(at));
+  assert.deepEqual(times, [...times].sort());
+});
+
+test('events that are complete are waited for by nobody', async () => {
+  await boardOf([1, 1]).eventsComplete();
+});
+
+test('an event that never comes holds the others back for a moment only', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const board = boardOf([1, 1], [3, 1], [5, 1]);
+  await passTimeUntil(t, board.eventsComplete());
+  assert.deepEqual(ordersOf(board), [1, 3, 5]);
+  board.record(n1, exampleEvent('killed'), 2);
+  assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
+});
+
+test('an event that never comes holds the others back no longer when more of them arrive', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const board = boardOf([1, 1], [3, 1]);
+  let order = 4;
+  await passTimeUntil(t, board.eventsComplete(), () => {
+    board.record(n1, exampleEvent('killed'), order);
+    order += 1;
+  });
+  assert.deepEqual(ordersOf(board).slice(0, 3), [1, 3, 4]);
+});
+
+test('the end of a killed life comes after all that the life did', () => {
+  const counters = new ClusterCounters();
+  const board = newBoard(counters);
+  const killed = counters.takeEvents(1);
+  board.record(n1, exampleEvent('becameLeader'), counters.takeEvents(1));
+  board.record(n1, exampleEvent('killed'), board.endOf(n1, killed));
+  assert.deepEqual(
+    board.view.events.map(({ event }) => event),
+    ['becameLeader', 'killed'],
+  );
+  const next = counters.takeEvents(1);
+  assert.equal(board.endOf(n1, next), next);
+});

@@ -1,0 +1,69 @@
+/** What watchers of a real cluster see of its clients and keys. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { patienceMs, withClient } from './fault-cluster.js';
+
+async function startReady(t: TestContext, hideValues: boolean): Promise<LocalCluster> {
+  const options = { nodes: 1, hideValues, ...(await clusterPorts()) };
+  const cluster = await endWithTest(t, LocalCluster.start(options));
+  await cluster.waitForReady(patienceMs);
+  return cluster;
+}
+
+/** Sends the commands once the node is watched, and returns what is shown when the last has its reply. */
+async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Promise<string[]> {
+  const node = () => cluster.view().nodes[0];
+  await cluster.waitUntil(() => Boolean(node()?.store), patienceMs, 'the keys');
+  await withClient(cluster, 'n1', async (client) => {
+    for (const [name = '', ...args] of [...lines, 'GET last'].map((line) => line.split(' '))) {
+      await client.call(name, ...args);
+    }
+  });
+  const notes = () => node()?.requests?.notes ?? [];
+  const isLast = () =>
+    notes().some(({ command, state }) => command === 'GET last' && state === 'done');
+  await cluster.waitUntil(isLast, patienceMs, 'the last reply');
+  return [
+    ...notes()
+      .slice(0, -1)
+      .map(({ command, reply }) => `${command}: ${reply}`),
+    ...(node()?.store?.pairs ?? []).map(({ key, value }) => `${key} = ${value}`),
+  ];
+}
+
+test('requests and keys are reported only while watched, and never a password', async (t) => {
+  const cluster = await startReady(t, false);
+  await withClient(cluster, 'n1', (client) => client.set('early', '1'));
+  assert.ok(cluster.view().nodes.every(({ requests, store }) => !requests && !store));
+  const stop = cluster.watch(() => {});
+  const lines = [
+    'SET lamp on',
+    'ACL SETUSER app on >secret ~* +@all',
+    'AUTH app secret',
+    'GET lamp',
+  ];
+  assert.deepEqual(await shownAfter(cluster, lines), [
+    'SET lamp on: OK',
+    'ACL SETUSER: OK',
+    'GET lamp: "on"',
+    'lamp = on',
+    'early = 1',
+  ]);
+  stop();
+  const isCleared = () => cluster.view().nodes.every(({ requests, store }) => !requests && !store);
+  await cluster.waitUntil(isCleared, patienceMs, 'the end of the reports');
+});
+
+test('hidden values are in no request, reply or key', async (t) => {
+  const cluster = await startReady(t, true);
+  cluster.watch(() => {});
+  assert.deepEqual(await shownAfter(cluster, ['SET lamp on', 'GET lamp']), [
+    'SET lamp (hidden): OK',
+    'GET lamp: (hidden)',
+    'lamp = (hidden)',
+  ]);
+});

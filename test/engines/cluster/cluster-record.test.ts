@@ -1,0 +1,51 @@
+/** A damaged cluster.json is named, nothing is changed, and the repair that the message gives works. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { planCluster } from '../../../src/core/control/index.js';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { dataOptions, imageOf, withData } from '../../node/storage/fixtures.js';
+
+const damages: Record<string, (text: string) => string | null> = {
+  removed: () => null,
+  emptied: () => '',
+  'cut short': (text) => text.slice(0, -10),
+  zeroed: (text) => '\0'.repeat(text.length),
+  'without a field': (text) => text.replace('isComplete', 'isCompletf'),
+  'with a path for a node': (text) => text.replace('"n2"', '".."'),
+};
+
+test('a damaged cluster.json is refused with a line that repairs it', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const clusterId = await createClusterData({ dataDir, nodes: 2 }, async (clusterId, nodes) => {
+    for (const { folder, nodeId } of nodes)
+      await withData(dataOptions(folder, { clusterId, nodeId }), async () => {});
+    return clusterId;
+  });
+  const file = join(dataDir, 'cluster.json');
+  const open = () => openClusterFolder(planCluster({ dataDir }));
+  for (const [what, damage] of Object.entries(damages)) {
+    const text = damage(readFileSync(file, 'utf8'));
+    if (text === null) rmSync(file);
+    else writeFileSync(file, text);
+    const before = imageOf(dataDir);
+    const message = await open().then(
+      () => '',
+      (error: Error) => error.message,
+    );
+    assert.ok(message.includes(file), `${what}: ${message}`);
+    assert.deepEqual(imageOf(dataDir), before);
+    // The user may write it with PowerShell, or with the smart quotes of TextEdit.
+    const line = message.slice(message.indexOf('{'));
+    const typed = `\ufeff${line.replace(/"([^"]*)"/g, '“$1”')}\r\n`;
+    writeFileSync(file, text === null ? Buffer.from(typed, 'utf16le') : line);
+    const folder = await open();
+    await folder.close();
+    assert.deepEqual([folder.clusterId, folder.ids], [clusterId, ['n1', 'n2']]);
+    writeFileSync(file, line);
+  }
+});

@@ -1,0 +1,112 @@
+import assert from 'node:assert/strict';
+import { rmdirSync } from 'node:fs';
+import { test } from 'node:test';
+import { Piscina } from 'piscina';
+import { leaderOf } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/local-cluster.js';
+import type { NodeTask } from '../../../src/node/runtime/worker.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { patienceMs, writeToLeader } from './fault-cluster.js';
+
+const threads = {
+  node: new URL('./fixture-worker.js', import.meta.url),
+  disk: new URL('../../../src/node/storage/disk-worker.js', import.meta.url),
+  resourceLimits: { maxOldGenerationSizeMb: 64 },
+};
+
+async function startWithFault(name: string): Promise<LocalCluster> {
+  return LocalCluster.start({ ...steadyTiming, name, ...(await clusterPorts()) }, threads);
+}
+
+function n2(cluster: LocalCluster) {
+  const node = cluster.view().nodes[1];
+  assert.ok(node);
+  return node;
+}
+
+async function assertOthersServe(cluster: LocalCluster): Promise<void> {
+  const others = (id: string | undefined) => id === 'n1' || id === 'n3';
+  await cluster.waitUntil((view) => others(leaderOf(view)?.id), patienceMs, 'a leader');
+  await writeToLeader(cluster, 'a', 'b');
+}
+
+const crashes = [
+  { name: 'throws', reason: /TypeError: planted/ },
+  { name: 'rejects', reason: /TypeError: planted/ },
+  { name: 'runs-out-of-memory', reason: /memory/ },
+];
+
+for (const { name, reason } of crashes) {
+  test(`a node that ${name} is reported dead with its reason, and the others continue`, async () => {
+    await using cluster = await startWithFault(name);
+    const crash = () => cluster.view().events.find(({ event }) => event === 'crashed');
+    await cluster.waitUntil(() => crash() !== undefined, patienceMs, 'the crash');
+    const crashed = crash();
+    assert.equal(n2(cluster).state, 'dead');
+    assert.match(n2(cluster).error ?? '', reason);
+    assert.equal(crashed?.node, 'n2');
+    assert.match(crashed?.text ?? '', reason);
+    await assertOthersServe(cluster);
+  });
+}
+
+test('a node that crashes while the main thread is busy is reported with its reason', async (t) => {
+  const { run } = Piscina.prototype;
+  t.mock.method(
+    Piscina.prototype,
+    'run',
+    function (this: Piscina, task: NodeTask | boolean, options: object) {
+      const result = run.call(this, task, options);
+      // The main thread then learns of the thread's exit before it reads the thread's messages.
+      if (typeof task === 'object' && task.settings.id === 'n2')
+        Atomics.wait(task.pauseCell, 0, 0, 2000);
+      return result;
+    },
+  );
+  await using cluster = await startWithFault('throws');
+  await cluster.waitUntil(() => n2(cluster).state === 'dead', patienceMs, 'the crash');
+  assert.match(n2(cluster).error ?? '', /TypeError: planted/);
+});
+
+test('a pause waits for a node that is stuck in a loop, and fails once the node is killed', async () => {
+  await using cluster = await startWithFault('spins-for-ever');
+  const spins = () => cluster.view().events.some(({ text }) => text === 'n2 warns: spins');
+  await cluster.waitUntil(spins, patienceMs, 'n2 to spin');
+  const pause = assert.rejects(cluster.pause('n2'), { code: 'LETO_NODE_STATE', message: /died/ });
+  await assertOthersServe(cluster);
+  assert.equal(n2(cluster).state, 'running');
+  await cluster.kill('n2');
+  await pause;
+  await assert.rejects(cluster.resume('n2'), { code: 'LETO_NODE_STATE', message: /not paused/ });
+});
+
+test('a node that is stuck in a loop can be killed and restarted', async () => {
+  await using cluster = await startWithFault('spins-for-ever');
+  await assertOthersServe(cluster);
+  for (let life = 0; life < 3; life += 1) {
+    await cluster.kill('n2');
+    assert.equal(n2(cluster).state, 'dead');
+    assert.equal(n2(cluster).error, null);
+    await cluster.restart('n2');
+  }
+  await cluster.close({ force: true });
+});
+
+test('a restart fails with the reason when no thread can begin, and works once one can', async (t) => {
+  await using cluster = await startWithFault('no-thread');
+  const before = process.cwd();
+  const folder = temporaryFolder(t);
+  atEnd(t, () => process.chdir(before));
+  process.chdir(folder);
+  // No thread begins in a folder that is gone.
+  rmdirSync(folder);
+  await cluster.kill('n2');
+  await assert.rejects(cluster.restart('n2'), { message: /uv_cwd/ });
+  assert.equal(n2(cluster).state, 'dead');
+  assert.match(n2(cluster).error ?? '', /uv_cwd/);
+  process.chdir(before);
+  await cluster.restart('n2');
+  assert.equal(n2(cluster).state, 'running');
+});

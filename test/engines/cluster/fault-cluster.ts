@@ -1,0 +1,71 @@
+/** Waits, writes and checks for tests that inject faults into a cluster. */
+
+import assert from 'node:assert/strict';
+import type { Redis } from 'ioredis';
+import type { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { openClient, turn } from '../../helpers/load.js';
+
+export const patienceMs = 60_000;
+
+export async function untilRole(
+  cluster: LocalCluster,
+  id: string,
+  ...roles: string[]
+): Promise<void> {
+  const role = () => cluster.status().nodes.find((node) => node.id === id)?.role ?? '';
+  await cluster.waitUntil(() => roles.includes(role()), patienceMs, `${id} to be ${roles}`);
+}
+
+export function othersThan(cluster: LocalCluster, ...ids: readonly string[]): string[] {
+  return cluster.status().nodes.flatMap(({ id }) => (ids.includes(id) ? [] : [id]));
+}
+
+export async function withClient<T>(
+  cluster: LocalCluster,
+  id: string,
+  use: (client: Redis) => Promise<T>,
+): Promise<T> {
+  const client = openClient(cluster.addresses().find((node) => node.id === id)?.port ?? 0);
+  await client.connect();
+  try {
+    return await use(client);
+  } finally {
+    client.disconnect();
+  }
+}
+
+export async function write(cluster: LocalCluster, id: string, key: string, value: string) {
+  await withClient(cluster, id, async (client) => {
+    assert.equal(await client.set(key, value), 'OK');
+  });
+}
+
+export async function writeToLeader(cluster: LocalCluster, key: string, value: string) {
+  await write(cluster, await leaderAfter(cluster, null), key, value);
+}
+
+export function read(cluster: LocalCluster, id: string, key: string): Promise<string | null> {
+  return withClient(cluster, id, (client) => client.get(key));
+}
+
+/** Waits until all nodes have the same log and have applied it; fails when they never do. */
+export async function assertEqualLogs(cluster: LocalCluster): Promise<void> {
+  await cluster.waitForReady(patienceMs);
+  let logs = await logsOf(cluster);
+  const endMs = performance.now() + patienceMs;
+  while (new Set(logs).size > 1 && performance.now() < endMs) {
+    await turn();
+    logs = await logsOf(cluster);
+  }
+  for (const log of logs) assert.equal(log, logs[0]);
+}
+
+/** The log of each node, one entry per line. */
+function logsOf(cluster: LocalCluster): Promise<string[]> {
+  const logOf = async (client: Redis) => {
+    const entries = (await client.call('raft', 'log')) as unknown[][];
+    return entries.map((entry) => entry.join(' ')).join('\n');
+  };
+  return Promise.all(cluster.addresses().map(({ id }) => withClient(cluster, id, logOf)));
+}

@@ -1,0 +1,53 @@
+/** Tests that a link fault is in force when the call that sets it returns, also at a busy node. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Redis } from 'ioredis';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { until } from '../../helpers/leto.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+/** Enough for a request that follows a fault to overtake it in most rounds, if it can. */
+const rounds = 20;
+const busyRequests = 500;
+
+/** Keeps the node of a client busy; resolves when all is answered. */
+function keepBusy(client: Redis): Promise<unknown> {
+  const requests = client.pipeline();
+  for (let sent = 0; sent < busyRequests; sent += 1) requests.ping();
+  return requests.exec();
+}
+
+for (const transport of ['message-port', 'tcp'] as const) {
+  test(`nothing that follows a cut crosses it, over ${transport}`, async (t) => {
+    const cluster = await endWithTest(
+      t,
+      LocalCluster.start({ ...steadyTiming, port: 0, transport }),
+    );
+    await cluster.waitForReady();
+    const [publisher, listener] = cluster
+      .addresses()
+      .map(({ host, port }) => endWithTest(t, new Redis(port, host)));
+    assert.ok(publisher && listener);
+    const heard = new Set<string>();
+    listener.on('message', (_channel, message) => heard.add(message));
+    await listener.subscribe('news');
+    for (let round = 0; round < rounds; round += 1) {
+      const idle = keepBusy(publisher);
+      await cluster.cut('n1', 'n2');
+      await publisher.publish('news', `${round}: lost`);
+      await idle;
+      await cluster.heal();
+      // One more message shows that the listener has read all that came before it.
+      await until(async () => {
+        await publisher.publish('news', `${round}: heard`);
+        return heard.has(`${round}: heard`);
+      });
+    }
+    assert.deepEqual(
+      [...heard].filter((message) => message.endsWith('lost')),
+      [],
+    );
+  });
+}

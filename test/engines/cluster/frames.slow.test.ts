@@ -1,0 +1,82 @@
+/** Every frame of a cluster under writes, kills and partitions is one that Raft allows. */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { ClusterView } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { createRecordingFile } from '../../../src/engines/cluster/watch/recording-file.js';
+import { Recorder, type Recording } from '../../../src/engines/recording/index.js';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
+import { findImpossible } from '../../helpers/frames.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { leaderIn, WriteLoad } from '../../helpers/load.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { folderFor } from '../recording/fixtures.js';
+import { othersThan } from './fault-cluster.js';
+
+/** LETO_FRAMES asks for more, which takes longer. */
+const framesMin = Number(process.env.LETO_FRAMES ?? 1000);
+
+/** Checks each frame until the test ends, and keeps the first impossible one. */
+function watchFrames(cluster: LocalCluster) {
+  const seen = { frames: 0, impossible: null as string | null };
+  const look = (view: ClusterView) => {
+    seen.frames += 1;
+    seen.impossible ??= findImpossible(view);
+  };
+  cluster.onChange(() => look(cluster.view()));
+  return seen;
+}
+
+const faults: readonly ((cluster: LocalCluster) => Promise<void>)[] = [
+  async (cluster) => {
+    const old = await leaderAfter(cluster, null);
+    await cluster.kill(old);
+    await leaderAfter(cluster, old);
+    await cluster.restart('all');
+  },
+  async (cluster) => {
+    const old = await leaderAfter(cluster, null);
+    const [with_ = ''] = othersThan(cluster, old);
+    await cluster.partition([old, with_], othersThan(cluster, old, with_));
+    await leaderAfter(cluster, old);
+    await cluster.heal();
+  },
+  async (cluster) => {
+    const old = await leaderAfter(cluster, null);
+    await cluster.pause(old);
+    await leaderAfter(cluster, old);
+    await cluster.resume('all');
+  },
+];
+
+async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => Promise<Recording>> {
+  const path = join(folderFor(t), 'frames.jsonl');
+  const recorder = new Recorder(await createRecordingFile(path), () => {});
+  recorder.begin(cluster, Date.now(), Date.now());
+  return async () => {
+    await recorder.close();
+    const recording = openRecording(path);
+    t.after(() => recording.close());
+    return recording;
+  };
+}
+
+test('no frame shows a follower ahead of its leader, or an event before its cause', async (t) => {
+  await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
+  await cluster.waitForReady();
+  const endRecording = await recordRun(t, cluster);
+  const seen = watchFrames(cluster);
+  const load = new WriteLoad(leaderIn(cluster), 4);
+  for (let round = 0; seen.frames < framesMin && seen.impossible === null; round += 1) {
+    await load.acknowledged(20);
+    await faults[round % faults.length]?.(cluster);
+  }
+  await load.stop();
+  assert.equal(seen.impossible, null);
+  const recording = await endRecording();
+  for (const { view, t: ms } of recording.moments()) {
+    assert.equal(findImpossible(view), null, `in the recording, at ${ms} ms`);
+  }
+});

@@ -1,0 +1,51 @@
+/** The data of a cluster that is restored before it runs. */
+
+import assert from 'node:assert/strict';
+import { cpSync, existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { planCluster } from '../../../src/core/control/index.js';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+test('a folder holds no cluster before all of its nodes are restored, so none starts after a kill', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const clusterId = await createClusterData({ dataDir, nodes: 3 }, async (id, [first]) => {
+    await mkdir(first?.folder ?? '');
+    // What a kill would leave now.
+    cpSync(dataDir, `${dataDir}-killed`, { recursive: true });
+    await assert.rejects(openClusterFolder(planCluster({ dataDir: `${dataDir}-killed` })), {
+      code: 'LETO_DATA_FOREIGN',
+    });
+    await assert.rejects(openClusterFolder(planCluster({ dataDir })), { code: 'LETO_DATA_LOCKED' });
+    return id;
+  });
+  const restored = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
+  assert.deepEqual([restored.clusterId, restored.isComplete], [clusterId, true]);
+});
+
+test('a restore that fails leaves nothing', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const failing = createClusterData({ dataDir, nodes: 3 }, async (_id, [first]) => {
+    await mkdir(first?.folder ?? '');
+    throw new Error('damaged');
+  });
+  await assert.rejects(failing, /damaged/);
+  assert.equal(existsSync(dataDir), false);
+});
+
+test('data that a cluster is creating is refused to others, and free again when that process is gone', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const plan = planCluster({ dataDir });
+  // Release eeee35a makes no claim, and leaves only its name in the record.
+  await (await openClusterFolder(plan)).close();
+  await assert.rejects(openClusterFolder(plan), { code: 'LETO_DATA_LOCKED' });
+  assert.deepEqual(await readdir(dataDir), ['cluster.json']);
+  const record = join(dataDir, 'cluster.json');
+  const text = await readFile(record, 'utf8');
+  // No process has this number.
+  await writeFile(record, text.replace(`-${process.pid}-`, '-999999999-'));
+  assert.equal((await endWithTest(t, openClusterFolder(plan))).isComplete, false);
+});

@@ -1,0 +1,39 @@
+/** Which of Node's options reach threads and the process of `up -d`. test/programs/library/host-options.slow.test.ts runs them. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  processOptions,
+  threadOptions,
+} from '../../../src/engines/cluster/threads/node-options.js';
+
+test('a thread takes no set-up file, loader or mode of its host', () => {
+  const host = '--import ./a.mjs -r b --loader=tsx --input-type=module --test --inspect -e code';
+  const env = { NODE_OPTIONS: '--require c --title=x', WATCH_REPORT_DEPENDENCIES: '1', TZ: 'UTC' };
+  assert.deepEqual(threadOptions(host.split(' '), env), { execArgv: [], env: { TZ: 'UTC' } });
+});
+
+test("a thread keeps Yarn's hooks, also where a Windows path has spaces", () => {
+  const loader = 'file:///C:/my%20app/.pnp.loader.mjs';
+  const NODE_OPTIONS = `--require "C:\\\\my app\\\\.pnp.cjs"  -r a --experimental-loader ${loader}`;
+  assert.deepEqual(threadOptions(['--require=./.pnp.js'], { NODE_OPTIONS }).execArgv, [
+    ...['--require', 'C:\\my app\\.pnp.cjs', '--experimental-loader', loader],
+    ...['--require', './.pnp.js'],
+  ]);
+});
+
+test('a thread keeps options for warnings and permissions, and adds LETO_THREAD_OPTIONS', () => {
+  const host = ['--no_warnings', '--allow-fs-read=/a=b', '--disable-warning', 'X', '--expose-gc'];
+  assert.deepEqual(threadOptions(host, { LETO_THREAD_OPTIONS: '-r "a b"' }).execArgv, [
+    ...['--no-warnings', '--allow-fs-read', '/a=b', '--disable-warning', 'X'],
+    ...['-r', 'a b'],
+  ]);
+});
+
+test('the background process keeps the heap size and NODE_OPTIONS, but no debugger', () => {
+  const host = ['--inspect-brk', '--max-old-space-size=8000', '-r', './.pnp.cjs'];
+  assert.deepEqual(processOptions(host, { NODE_OPTIONS: '-r a', WATCH_REPORT_DEPENDENCIES: '1' }), {
+    execArgv: ['-r', './.pnp.cjs', '--max-old-space-size=8000'],
+    env: { NODE_OPTIONS: '-r a' },
+  });
+});

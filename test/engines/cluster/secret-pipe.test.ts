@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import {
+  connectToPipe,
+  listenOnPipe,
+  newPipeName,
+} from '../../../src/node/platform/secret-pipe.js';
+import { isWindows } from '../../../src/node/platform/system.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+/** Elsewhere a Unix socket stands in for the pipe. */
+function pipeFor(t: TestContext): string {
+  return isWindows ? newPipeName() : join(temporaryFolder(t), 'pipe');
+}
+
+async function startEcho(t: TestContext, path = join(temporaryFolder(t), 'control.sock')) {
+  const pipe = pipeFor(t);
+  const accepted: Socket[] = [];
+  const stop = await listenOnPipe(endWithTest(t, createServer()), { path, pipe }, (socket) => {
+    accepted.push(endWithTest(t, socket).pipe(socket));
+  });
+  atEnd(t, () => stop?.());
+  return { path, pipe, stop, accepted };
+}
+
+test('a client that can read the file gets in, and the secret is not passed on', async (t) => {
+  const { path } = await startEcho(t);
+  const client = endWithTest(t, await connectToPipe(path));
+  client.write('hello');
+  assert.equal(String(await once(client, 'data')), 'hello');
+});
+
+test('a client that knows only the pipe is hung up on', async (t) => {
+  const { pipe, accepted } = await startEcho(t);
+  for (const guess of ['0'.repeat(64), 'short']) {
+    const client = endWithTest(t, connect(pipe)).on('error', () => {});
+    await new Promise((resolve) => client.end(guess).resume().once('close', resolve));
+  }
+  assert.deepEqual(accepted, []);
+});
+
+test('a path has one owner, who deletes it when stopping', async (t) => {
+  const { path, stop } = await startEcho(t);
+  const text = readFileSync(path, 'utf8');
+  assert.equal((await startEcho(t, path)).stop, null);
+  assert.equal(readFileSync(path, 'utf8'), text);
+  stop?.();
+  assert.equal(existsSync(path), false);
+});

@@ -1,0 +1,58 @@
+/** Tests which clusters share threads, and that a thread keeps nothing of the nodes that it ran. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.js';
+import { NodePool } from '../../../src/engines/cluster/threads/node-pool.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+const threads = {
+  node: new URL('./fixture-worker.js', import.meta.url),
+  disk: new URL('../../../src/node/storage/disk-worker.js', import.meta.url),
+};
+
+// None of these threads keeps the process alive.
+const timer = setInterval(() => {}, 60_000);
+after(() => clearInterval(timer));
+
+test('the threads of a closed cluster wait for the next one of its size', async (t) => {
+  const take = (count: number) => {
+    const pool = NodePool.take(count, threads);
+    atEnd(t, () => pool.end());
+    return pool;
+  };
+  const first = take(1);
+  assert.notEqual(take(1), first, 'it is in use');
+  await first.release();
+  assert.notEqual(take(2), first);
+  assert.equal(take(1), first);
+});
+
+test('the disks of all nodes and clusters share one thread', async (t) => {
+  const folder = temporaryFolder(t);
+  const open = (clusterId: string, nodeId: string) => {
+    const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId };
+    const disk = DiskThread.open(threads.disk, { ...place, voters: [nodeId], isNew: true });
+    disk.port.start();
+    atEnd(t, async () => {
+      disk.port.postMessage({ type: 'close' });
+      await once(disk.port, 'close');
+    });
+    return disk.threadEnd;
+  };
+  const first = open('a', 'n1');
+  assert.equal(open('a', 'n2'), first);
+  assert.equal(open('b', 'n1'), first);
+});
+
+test('a node that crashes in the thread of an earlier one tells its own reason', async (t) => {
+  const calm = await endWithTest(t, LocalCluster.start({ name: 'calm', port: 0 }, threads));
+  await calm.close();
+  await using cluster = await LocalCluster.start({ name: 'throws', port: 0 }, threads);
+  const n2 = () => cluster.view().nodes[1];
+  await cluster.waitUntil(() => n2()?.state === 'dead', 60_000, 'the crash');
+  assert.match(n2()?.error ?? '', /TypeError: planted/);
+});

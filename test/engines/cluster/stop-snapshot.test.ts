@@ -1,0 +1,39 @@
+/** What a graceful stop leaves for the next start. */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { connectTo } from '../../helpers/load.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { startCluster } from '../../product/releases/library-helpers.js';
+
+test('a stop takes a snapshot of a long log, and leaves a short one as it is', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'kept');
+  const snapshotIndexes: number[] = [];
+  let stored: string | null = null;
+  for (const valueBytes of [10, 2 ** 20, 10]) {
+    await using cluster = await startCluster({ nodes: 1, port: 0, dataDir });
+    await cluster.waitForReady();
+    const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
+    await client.connect();
+    snapshotIndexes.push(cluster.view().nodes[0]?.report?.snapshotIndex ?? -1);
+    assert.equal(await client.get('key'), stored);
+    stored = 'x'.repeat(valueBytes);
+    await client.set('key', stored);
+    client.disconnect();
+  }
+  assert.deepEqual(snapshotIndexes.map(Math.sign), [0, 0, 1]);
+});
+
+test('a node with a long log and a full disk stops, and does not crash', async (t) => {
+  await using cluster = await startCluster({ nodes: 1, port: 0 });
+  await cluster.waitForReady();
+  const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
+  await client.connect();
+  await client.set('key', 'x'.repeat(2 ** 20));
+  client.disconnect();
+  await cluster.dispatch({ type: 'disk', target: 'n1', fault: { type: 'full' } });
+  await cluster.dispatch({ type: 'stop', target: 'n1' });
+  const { state, error } = cluster.view().nodes[0] ?? {};
+  assert.deepEqual([state, error], ['dead', null]);
+});

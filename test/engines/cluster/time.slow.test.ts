@@ -1,0 +1,357 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { type TestContext, test } from 'node:test';
+import {
+  type ClusterEvent,
+  leaderOf,
+  type TransportKind,
+} from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { retryUntil } from '../../helpers/leto.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { countRetry } from '../../helpers/retries.js';
+import { steadyTimeouts } from '../../helpers/timing.js';
+import {
+  assertEqualLogs,
+  othersThan,
+  patienceMs,
+  withClient,
+  writeToLeader,
+} from './fault-cluster.js';
+
+const transports: readonly TransportKind[] = ['message-port', 'tcp'];
+/** More steps than any of these tests needs. */
+const stepsMax = 200;
+
+/** The timers are the subject here, so the cluster has the product's default timing. */
+async function readyCluster(
+  t: TestContext,
+  transport: TransportKind,
+  nodes = 3,
+): Promise<LocalCluster> {
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...(await clusterPorts()), transport, nodes }),
+  );
+  await cluster.waitForReady();
+  return cluster;
+}
+
+/**
+ * Slows time down, and resolves with the leader. A busy machine delays heartbeats by real time, so that
+ * there is no election now but those that the test causes.
+ */
+async function keepLeader(cluster: LocalCluster): Promise<string> {
+  await cluster.speed(0.05);
+  await cluster.waitForReady(patienceMs);
+  return leaderAfter(cluster, null);
+}
+
+/**
+ * Stops time while all nodes follow one leader, and resolves with it. On a busy machine the stop may come in
+ * the middle of an election, which would then last for ever.
+ */
+async function stopTime(cluster: LocalCluster): Promise<string> {
+  await retryUntil('time stopped during an election', async () => {
+    await cluster.waitForReady(patienceMs);
+    await cluster.speed(0);
+    const { nodes } = cluster.status();
+    const leader = nodes.find(({ role }) => role === 'leader');
+    const follows = (node: (typeof nodes)[number]) =>
+      node.term === leader?.term && node.leader === leader?.id;
+    if (leader && nodes.every(follows)) return true;
+    await cluster.speed(1);
+    return false;
+  });
+  return leaderAfter(cluster, null);
+}
+
+function rolesOf(cluster: LocalCluster): string {
+  const roles = cluster.status().nodes.flatMap(({ id, role }) => (role ? [`${id} ${role}`] : []));
+  return roles.join(', ');
+}
+
+/** The first held event, as `n1 <- PreVote` or `n1 timer`. */
+function nextOf(cluster: LocalCluster): string {
+  const [first] = cluster.view().held;
+  if (!first) return 'nothing';
+  const { node } = first;
+  return first.type === 'timer' ? `${node} timer` : `${node} <- ${first.message.type}`;
+}
+
+async function stepUntil(cluster: LocalCluster, holds: () => boolean): Promise<void> {
+  for (let step = 0; step < stepsMax && !holds(); step += 1) await cluster.step();
+  assert.ok(holds(), `not reached within ${stepsMax} steps`);
+}
+
+function eventsOf(
+  cluster: LocalCluster,
+  ...names: readonly ClusterEvent['event'][]
+): ClusterEvent[] {
+  return cluster.view().events.filter(({ event }) => names.includes(event));
+}
+
+for (const transport of transports) {
+  test(`${transport}: an election can be stepped through message by message`, async (t) => {
+    const cluster = await readyCluster(t, transport);
+    const old = await stopTime(cluster);
+    assert.equal(cluster.status().speed, 0);
+    // A follower that had heard the leader later than the other might refuse its PreVote (4.2.3). In stopped
+    // time, both hear a heartbeat at the same instant.
+    await stepUntil(cluster, () => nextOf(cluster) === `${old} timer`);
+    await cluster.step();
+    await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
+    await cluster.kill(old);
+    await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
+    const a = nextOf(cluster).split(' ')[0] ?? '';
+    const [b = ''] = othersThan(cluster, old, a);
+    const steps: readonly [next: string, roles: readonly [string, string]][] = [
+      [`${a} timer`, ['preCandidate', 'follower']],
+      [`${b} <- PreVote`, ['preCandidate', 'follower']],
+      [`${a} <- PreVoteReply`, ['candidate', 'follower']],
+      [`${b} <- RequestVote`, ['candidate', 'follower']],
+      [`${a} <- RequestVoteReply`, ['leader', 'follower']],
+      [`${b} <- AppendEntries`, ['leader', 'follower']],
+    ];
+    for (const [next, [roleOfA, roleOfB]] of steps) {
+      assert.equal(nextOf(cluster), next);
+      await cluster.step();
+      const expected = [`${a} ${roleOfA}`, `${b} ${roleOfB}`].sort().join(', ');
+      assert.equal(rolesOf(cluster), expected, `after ${next}`);
+    }
+    await cluster.speed(1);
+    assert.deepEqual(cluster.view().held, []);
+    assert.deepEqual(
+      eventsOf(cluster, 'speedChanged')
+        .slice(-2)
+        .map(({ speed }) => speed),
+      [0, 1],
+    );
+    await cluster.restart('all');
+    await assertEqualLogs(cluster);
+  });
+
+  test(`${transport}: a write is committed by the step that completes its majority`, async (t) => {
+    const cluster = await readyCluster(t, transport);
+    const leader = await stopTime(cluster);
+    await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
+    await withClient(cluster, leader, async (client) => {
+      let isAnswered = false;
+      const answer = client.set('a', 'b').finally(() => {
+        isAnswered = true;
+      });
+      const waits = () => nextOf(cluster).endsWith('<- AppendEntries');
+      await cluster.waitUntil(waits, patienceMs, 'the write to wait at a follower');
+      assert.ok(!isAnswered);
+      await stepUntil(cluster, () => nextOf(cluster) === `${leader} <- AppendEntriesReply`);
+      assert.ok(!isAnswered);
+      await cluster.step();
+      assert.equal(await answer, 'OK');
+    });
+    await cluster.speed(1);
+    await assertEqualLogs(cluster);
+  });
+
+  for (const nodes of [3, 5]) {
+    test(`${transport}: with ${nodes} nodes, timers that expire together split the vote`, async (t) => {
+      const cluster = await readyCluster(t, transport, nodes);
+      await assertLossSplits(cluster, async (leader) => {
+        await cluster.align();
+        await cluster.kill(leader);
+      });
+      assert.ok(eventsOf(cluster, 'timersAligned').length >= 2);
+      await cluster.restart('all');
+      await assertEqualLogs(cluster);
+    });
+  }
+}
+
+/** How often the vote may fail to split. */
+const failuresMax = 4;
+
+/**
+ * Checks that the vote is split when the leader is lost after `align`. On a busy machine another leader may
+ * be elected before that, or the votes may be delivered too late to count as one; so it is tried again.
+ */
+async function assertLossSplits(
+  cluster: LocalCluster,
+  lose: (leader: string) => Promise<unknown>,
+): Promise<void> {
+  for (let failures = 0; ; failures += 1) {
+    const old = await leaderAfter(cluster, null);
+    await cluster.align();
+    await lose(old);
+    await leaderAfter(cluster, old);
+    try {
+      assertSplit(cluster, cluster.view().nodes.length - 1);
+      return;
+    } catch (error) {
+      if (failures === failuresMax) throw error;
+      countRetry('the vote did not split');
+    }
+    await Promise.all([cluster.heal(), cluster.resume('all'), cluster.restart('all')]);
+    await cluster.waitForReady(patienceMs);
+  }
+}
+
+/** Checks that all of `count` nodes were candidates in one term and none of them won it. */
+function assertSplit(cluster: LocalCluster, count: number): void {
+  const lost = eventsOf(cluster, 'killed', 'paused', 'linkChanged').at(-1)?.at ?? '';
+  const since = (name: ClusterEvent['event']) =>
+    eventsOf(cluster, name).filter(({ at }) => at >= lost);
+  const [first, ...others] = since('becameCandidate');
+  const rivals = others.filter(({ term }) => term === first?.term);
+  assert.equal(rivals.length, count - 1);
+  assert.ok(since('becameLeader').every(({ term }) => term !== first?.term));
+}
+
+for (const loss of ['pause', 'isolate'] as const) {
+  test(`the vote is also split when the leader is lost by ${loss}`, async (t) => {
+    const cluster = await readyCluster(t, 'message-port');
+    await assertLossSplits(cluster, (leader) => cluster[loss](leader));
+  });
+}
+
+test('while time is stopped, align expires the timers at once, and steps split the vote', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const old = await stopTime(cluster);
+  await cluster.kill(old);
+  await cluster.align();
+  const others = othersThan(cluster, old);
+  assert.equal(rolesOf(cluster), others.map((id) => `${id} preCandidate`).join(', '));
+  const split = others.map((id) => `${id} candidate`).join(', ');
+  await stepUntil(cluster, () => rolesOf(cluster) === split);
+  await stepUntil(cluster, () => leaderOf(cluster.view()) !== null);
+  assertSplit(cluster, 2);
+});
+
+test('an alignment that waits is dropped when another leader is elected', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const old = await keepLeader(cluster);
+  await cluster.align();
+  const [next = ''] = othersThan(cluster, old);
+  await cluster.transfer(next);
+  await cluster.waitUntil((view) => leaderOf(view)?.id === next, patienceMs, 'the next leader');
+  await cluster.pause(old);
+  await cluster.resume(old);
+  await assertEqualLogs(cluster);
+  assert.equal(leaderOf(cluster.view())?.id, next);
+});
+
+test('a node that starts while time is stopped holds its messages until time runs', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const old = await stopTime(cluster);
+  const [other = ''] = othersThan(cluster, old);
+  await cluster.kill(other);
+  await cluster.restart(other);
+  await stepUntil(cluster, () => nextOf(cluster) === `${other} <- AppendEntries`);
+  const report = () => cluster.view().nodes.find(({ id }) => id === other)?.report;
+  assert.equal(report()?.leader, null);
+  await cluster.step();
+  await cluster.waitUntil(() => report()?.leader === old, patienceMs, 'it to follow');
+  await cluster.speed(0.5);
+  await assertEqualLogs(cluster);
+});
+
+test('a held message is run, lost or delayed out of its turn, and a timer is run', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const leader = await stopTime(cluster);
+  const messages = () => cluster.view().held.filter((event) => event.type === 'message');
+  const act = (type: 'run' | 'lose' | 'delay', event = '') => cluster.dispatch({ type, event });
+  await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
+  await act('run', leader);
+  const [first, second] = messages();
+  assert.ok(first && second, 'a heartbeat to each follower');
+  await act('delay', String(first.number));
+  const [next, last] = messages();
+  assert.equal(next?.number, second.number);
+  assert.deepEqual(last?.message, first.message);
+  await act('lose', String(last?.number));
+  assert.deepEqual(
+    messages().map(({ number }) => number),
+    [second.number],
+  );
+  await act('run', String(second.number));
+  assert.ok(messages().every(({ node }) => node === leader));
+  const absent = { code: 'LETO_NODE_STATE', message: /nothing called 0 is held/ };
+  await assert.rejects(act('run', '0'), absent);
+  await assert.rejects(act('lose', leader), { code: 'LETO_BAD_OPTION' });
+  await cluster.speed(1);
+  await assert.rejects(act('run', leader), { code: 'LETO_NODE_STATE' });
+});
+
+test('timeout makes one node ask for votes, and a leader has no such timer', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const leader = await keepLeader(cluster);
+  const [other = ''] = othersThan(cluster, leader);
+  const before = eventsOf(cluster, 'becamePreCandidate').length;
+  await cluster.dispatch({ type: 'timeout', target: other });
+  const hasAsked = () => eventsOf(cluster, 'becamePreCandidate').length > before;
+  await cluster.waitUntil(hasAsked, patienceMs, 'it to ask');
+  const timeout = cluster.dispatch({ type: 'timeout', target: await leaderAfter(cluster, null) });
+  await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
+});
+
+test('a message on a slow link appears as a timer of its sender', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const leader = await stopTime(cluster);
+  const [a = ''] = othersThan(cluster, leader);
+  await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
+  await cluster.link(leader, a, { delayMs: 7, oneWay: true });
+  await cluster.step();
+  const due = cluster.view().held.find(({ type, node }) => type === 'timer' && node === leader);
+  assert.deepEqual(due, { type: 'timer', node: leader, inMs: 7 });
+  await stepUntil(cluster, () => nextOf(cluster) === `${leader} timer`);
+  await cluster.step();
+  assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
+});
+
+test('a step while time runs, a step without a running node and a bad speed are refused', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  await assert.rejects(cluster.step(), {
+    code: 'LETO_NODE_STATE',
+    message: /leto-cluster speed 0/,
+  });
+  await assert.rejects(cluster.speed(1.5), { code: 'LETO_BAD_OPTION' });
+  await cluster.speed(0);
+  await cluster.kill('all');
+  await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
+});
+
+test('a cluster whose time is stopped closes even while a client waits', async (t) => {
+  const cluster = await readyCluster(t, 'message-port');
+  const leader = await stopTime(cluster);
+  await withClient(cluster, leader, async (client) => {
+    const answer = Promise.allSettled([client.set('a', 'b')]);
+    await cluster.stop(leader);
+    await cluster.close();
+    const [{ status }] = await answer;
+    assert.equal(status, 'rejected');
+  });
+});
+
+test('a leader that was paused while time ran faster serves no lease read of old values', async (t) => {
+  const starting = LocalCluster.start({ ...steadyTimeouts, port: 0, nodes: 3, reads: 'lease' });
+  const cluster = await endWithTest(t, starting);
+  await cluster.waitForReady();
+  await writeToLeader(cluster, 'k', 'old');
+  const old = await leaderAfter(cluster, null);
+  await cluster.speed(0.01);
+  await cluster.isolate(old);
+  await cluster.pause(old);
+  await cluster.speed(1);
+  await leaderAfter(cluster, old);
+  await writeToLeader(cluster, 'k', 'new');
+  await cluster.speed(0.01);
+  // The request waits in the socket when the node resumes.
+  const { respPort } = cluster.status().nodes.find(({ id }) => id === old) ?? {};
+  const socket = endWithTest(t, connect(respPort ?? 0, '127.0.0.1'));
+  socket.write('GET k\r\n');
+  const reply = once(socket, 'data');
+  await cluster.resume(old);
+  await cluster.speed(1);
+  assert.match(String((await reply)[0]), /^-not leader|new/);
+});

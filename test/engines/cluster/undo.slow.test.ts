@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+async function readyCluster(t: TestContext): Promise<LocalCluster> {
+  const cluster = await endWithTest(
+    t,
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) }),
+  );
+  await cluster.waitForReady();
+  return cluster;
+}
+
+test('undo takes back the last fault first, link by link, disk by disk and node by node', async (t) => {
+  const cluster = await readyCluster(t);
+  const undo = () => cluster.dispatch({ type: 'undo' });
+  const stateOf = (id: string) => cluster.view().nodes.find((node) => node.id === id)?.state;
+  await cluster.link('n1', 'n2', { drop: 0.1 });
+  const lossy = cluster.view().links;
+  await cluster.partition(['n1'], ['n2', 'n3']);
+  await cluster.disk('n2', { type: 'slow', delayMs: 5 });
+  await cluster.disk('n2', { type: 'lying' });
+  await cluster.pause('n3');
+  await cluster.kill('n2');
+
+  assert.deepEqual(await undo(), ['n2']);
+  assert.equal(stateOf('n2'), 'running');
+  assert.equal(cluster.view().lastAct?.verb, 'undo kill n2');
+  assert.deepEqual(await undo(), ['n3']);
+  assert.equal(stateOf('n3'), 'running');
+  await undo();
+  const slow = { node: 'n2', type: 'slow', delayMs: 5 };
+  assert.deepEqual(cluster.status().faults.disks, [slow]);
+  await undo();
+  assert.deepEqual(cluster.status().faults.disks, []);
+  await undo();
+  assert.deepEqual(cluster.view().links, lossy);
+  await undo();
+  assert.deepEqual(cluster.view().links, []);
+  await assert.rejects(undo(), { code: 'LETO_NODE_STATE', message: /no fault left to undo/ });
+});
+
+test('undo skips what somebody has repaired since, and brings back healed links', async (t) => {
+  const cluster = await readyCluster(t);
+  await cluster.cut('n1', 'n2');
+  const { links } = cluster.view();
+  await cluster.heal();
+  await cluster.kill('n3');
+  await cluster.restart('n3');
+  await cluster.dispatch({ type: 'undo' });
+  assert.deepEqual(cluster.view().links, links);
+});
+
+test('an alignment that waits for the leader to be lost is shown, and can be undone', async (t) => {
+  const cluster = await readyCluster(t);
+
+  await cluster.align();
+  assert.equal(cluster.status().faults.alignArmed, true);
+  await cluster.dispatch({ type: 'undo' });
+  assert.equal(cluster.status().faults.alignArmed, false);
+  await cluster.align();
+  await cluster.kill('leader');
+  assert.equal(cluster.status().faults.alignArmed, false);
+});

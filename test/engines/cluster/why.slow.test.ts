@@ -1,0 +1,128 @@
+/** The biographies that a real cluster tells, after partitions, kills, restarts and snapshots. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Biography } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { turn } from '../../helpers/load.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { withClient, write } from './fault-cluster.js';
+
+const uncertain = /UNCERTAIN/;
+
+/** Resolves with the biography once it fulfils the condition. */
+async function storyOf(
+  cluster: LocalCluster,
+  index: number,
+  holds: (biography: Biography) => boolean,
+): Promise<Biography> {
+  for (;;) {
+    const biography = await cluster.why(index);
+    if (holds(biography)) return biography;
+    await turn();
+  }
+}
+
+const lastIndexOf = (cluster: LocalCluster, id: string) =>
+  cluster.status().nodes.find((node) => node.id === id)?.lastLogIndex ?? 0;
+
+/** Writes to a leader that is cut off. Resolves with its id and the index of the entry. */
+async function writeInVain(cluster: LocalCluster): Promise<{ old: string; index: number }> {
+  const old = await leaderAfter(cluster, null);
+  await cluster.isolate(old);
+  await assert.rejects(write(cluster, old, 'k', 'v'), uncertain);
+  return { old, index: lastIndexOf(cluster, old) };
+}
+
+test('an entry that a partition cost is told whole: holder, client, answer and what replaced it', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
+  await cluster.waitForReady();
+  const { old, index } = await writeInVain(cluster);
+  await write(cluster, await leaderAfter(cluster, old), 'k', 'other');
+  await cluster.heal();
+  const dropped = (biography: Biography) =>
+    biography.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
+  const { entries, note } = await storyOf(cluster, index, dropped);
+  assert.equal(note, null);
+  const [lost, kept] = entries;
+  assert.equal(lost?.command, 'SET k v');
+  assert.match(lost?.client ?? '', /^127\.0\.0\.1:\d+$/);
+  assert.deepEqual([lost?.fate, lost?.heldBy], ['dropped', [old]]);
+  assert.ok(lost?.steps.some(({ text }) => /UNCERTAIN/.test(text)));
+  assert.equal(kept?.fate, 'committed');
+  assert.deepEqual(lost?.replacedBy, { term: kept?.term, command: kept?.command });
+  assert.ok(!kept?.committedBy.includes(old as never));
+});
+
+test('a killed leader takes no knowledge with it, and its client is known to have no answer', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
+  await cluster.waitForReady();
+  const old = await leaderAfter(cluster, null);
+  await cluster.isolate(old);
+  await withClient(cluster, old, async (client) => {
+    const before = lastIndexOf(cluster, old);
+    const answer = client.set('k', 'v').catch((error: Error) => error);
+    await cluster.waitUntil(() => lastIndexOf(cluster, old) > before, 30_000, 'the entry');
+    await cluster.kill(old);
+    await answer;
+  });
+  const index = lastIndexOf(cluster, old);
+  const { entries } = await cluster.why(index);
+  const own = entries.find(({ client }) => client !== null);
+  assert.equal(own?.command, 'SET k v', 'the entry is known while its only holder is dead');
+  assert.ok(own?.steps.some(({ type, text }) => type === 'answered' && / died before /.test(text)));
+});
+
+test('a committed entry is known after a snapshot that covers it, and after restarts', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
+  await cluster.waitForReady();
+  const leader = await leaderAfter(cluster, null);
+  await write(cluster, leader, 'k', 'v');
+  const log = await cluster.ask({ type: 'log', node: leader, from: null, to: null });
+  const index = log.entries.find(({ command }) => command === 'SET k v')?.index ?? 0;
+  await cluster.snapshot('all');
+  await cluster.kill('all');
+  await cluster.restart('all');
+  const [entry] = (await cluster.why(index)).entries;
+  assert.equal(entry?.fate, 'committed');
+  const types = new Set(entry?.steps.map(({ type }) => type));
+  for (const type of ['appended', 'synced', 'committed', 'applied', 'answered', 'compacted'])
+    assert.ok(types.has(type as never), type);
+  assert.match(entry?.steps.find(({ type }) => type === 'answered')?.text ?? '', /answered OK/);
+});
+
+test('a committed write that a lying disk has lost is told with its answer, but no hidden value', async () => {
+  await using cluster = await LocalCluster.start({
+    ...(await clusterPorts()),
+    nodes: 1,
+    hideValues: true,
+  });
+  await cluster.waitForReady();
+  await cluster.disk('n1', { type: 'lying' });
+  await write(cluster, 'n1', 'k', 'secret');
+  await cluster.kill('n1');
+  await cluster.restart('n1');
+  const lost = ({ entries }: Biography) => entries.some(({ fate }) => fate === 'lost');
+  await cluster.waitUntil(({ dropped }) => dropped.some(lost), 30_000, 'the lost entry');
+  const [entry] = cluster.view().dropped.find(lost)?.entries ?? [];
+  assert.equal(entry?.command, 'SET k (hidden)');
+  assert.doesNotMatch(JSON.stringify(cluster.view()), /secret/);
+  assert.ok(entry?.steps.some(({ text }) => text === 'n1 answered OK'));
+  assert.match(entry?.because ?? '', /dissertation 3\.8/);
+});
+
+test('what is no index, and what no node is, is refused', async () => {
+  await using cluster = await LocalCluster.start({ port: 0, nodes: 1 });
+  await cluster.waitForReady();
+  for (const index of [0, -1, 1.5, Number.NaN]) {
+    await assert.rejects(cluster.why(index), { code: 'LETO_BAD_OPTION' });
+  }
+  const ask = (node: string) => cluster.ask({ type: 'why', index: 1, node });
+  assert.equal((await ask('leader')).entries.length, 1);
+  await assert.rejects(ask('n9'), { code: 'LETO_NO_SUCH_NODE' });
+  assert.match((await cluster.why(99)).note ?? '', /there is no entry 99 yet/);
+  await cluster.kill('n1');
+  await assert.rejects(ask('leader'), { code: 'LETO_NO_SUCH_NODE' });
+});

@@ -1,0 +1,80 @@
+/** Whatever a field of a recording holds, the recording is refused with a message, or shown as text. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type ClusterView, toStatus } from '../../../src/core/control/index.js';
+import type { Recording } from '../../../src/engines/recording/index.js';
+import { reportPage, summarize } from '../../../src/screens/report/index.js';
+import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
+import { Program } from '../../helpers/program.js';
+import { show } from '../../screens/tui/harness.js';
+import { fileWith } from './fixtures.js';
+import { hostileRecording, sampleOf, textWith, tryOpen } from './hostile.js';
+
+const marked = hostileRecording();
+
+function assertInertReport(recording: Recording): string {
+  const page = reportPage(summarize(recording));
+  assertNoControls(page);
+  assert.doesNotMatch(page, /<img/);
+  return page;
+}
+
+/** The screen is large enough for all panels. */
+async function screenOf(view: ClusterView): Promise<string> {
+  const shown = await show(view, { columns: 160, rows: 50 });
+  const screen = shown.screen();
+  shown.close();
+  assert.match(screen, /^leto-cluster /);
+  assertNoControls(screen);
+  return screen;
+}
+
+test('text in every field stays text in the report and in the terminal UI', async () => {
+  const recording = tryOpen(marked);
+  assert.ok(recording);
+  assert.match(assertInertReport(recording), /MARK/);
+  const screens: string[] = [];
+  for (const { view } of recording.moments()) screens.push(await screenOf(view));
+  assert.match(screens.join(), /MARK/);
+});
+
+test('replay --json keeps the text of every field, and writes no control character', async (t) => {
+  const program = Program.create(t);
+  const file = fileWith(t, marked);
+  const { stdout } = await program.run('replay', file, '--json');
+  assertNoControls(stdout);
+  for (const line of stdout.trimEnd().split('\n')) {
+    assert.ok(JSON.parse(line).text.startsWith(hostile));
+  }
+  assertNoControls((await program.run('replay', file, '--json', '--at', '1s')).stdout);
+});
+
+const wrongValues = [undefined, null, hostile, -1, 2 ** 53 - 1, 1e308, [[]], { toString: 0 }];
+
+for (const release of ['7d4de23', 'eeee35a']) {
+  test(`no value in any field of a recording of ${release} crashes what reads it`, async () => {
+    const { lines, places } = sampleOf(release);
+    const failures: string[] = [];
+    for (const [place, at] of places) {
+      // A view needs the head and the first line, and has lost nothing by the line that has the place.
+      const needed = lines.slice(0, Math.max(2, at + 1));
+      for (const wrong of wrongValues) {
+        try {
+          const recording = tryOpen(
+            textWith(needed, (value, own) => (own === place ? wrong : value)),
+          );
+          if (!recording) continue;
+          assertInertReport(recording);
+          const view = recording.viewAt(recording.durationMs);
+          JSON.stringify(toStatus(view, recording.clockMsAt(recording.durationMs)));
+          // Drawing is slow, and a missing field is what breaks it.
+          if (wrong === undefined) await screenOf(view);
+        } catch (error) {
+          failures.push(`${place} = ${JSON.stringify(wrong)}: ${String(error).slice(0, 200)}`);
+        }
+      }
+    }
+    assert.deepEqual(failures, []);
+  });
+}

@@ -1,0 +1,44 @@
+/** A recording may come from anybody: beyond a limit it is refused with its line. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
+import { firstView, textOf } from './fixtures.js';
+
+const view = firstView();
+
+function assertRefused(lines: readonly string[], message: RegExp): void {
+  for (const version of [1, 2]) {
+    const start = textOf([{ t: 0, view }]).replace('"version":2', `"version":${version}`);
+    const open = () => new Recording(linesOfText('run', `${start}${lines.join('\n')}\n`));
+    assert.throws(open, { code: 'LETO_DATA_DAMAGED', message });
+  }
+}
+
+test('deep nesting, long lists, long texts and huge numbers are refused in any field', () => {
+  const withExtra = (json: string) => [
+    `{"t":1,"telemetry":{"type":"event","event":{"x":${json}}}}`,
+  ];
+  assertRefused(
+    withExtra('['.repeat(50_000) + ']'.repeat(50_000)),
+    /line 3: .* 32 levels of nesting/,
+  );
+  assertRefused(withExtra(`[${'0,'.repeat(10_000)}0]`), /line 3: .* more than 10000 items/);
+  assertRefused(withExtra(`"${'x'.repeat(65_537)}"`), /line 3: .* more than 65536 characters/);
+  assertRefused(withExtra('1e999'), /line 3: .* oversized number/);
+});
+
+test('a time of more than ten years is refused', () => {
+  assertRefused(['{"t":1e12,"missed":{"messages":0,"changes":0}}'], /line 3: the time is beyond/);
+});
+
+test('more than 64 nodes are refused, also one after the other', () => {
+  const lines = Array.from({ length: 62 }, (_, at) => [
+    { t: 1, telemetry: { type: 'nodeAdded', node: { ...view.nodes[0], id: `x${at}` } } },
+    { t: 1, telemetry: { type: 'nodeRemoved', id: `x${at}` } },
+  ]);
+  assertRefused(
+    lines.flat().map((line) => JSON.stringify(line)),
+    /more than 64 nodes/,
+  );
+});

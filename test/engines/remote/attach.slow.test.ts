@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { isReady, leaderOf } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { attachToMembers } from '../../../src/engines/remote/index.js';
+import type { MemberAccess } from '../../../src/engines/remote/member-connection.js';
+import { toTlsDialOptions } from '../../../src/node/transport/index.js';
+import { Authority } from '../../helpers/certificates.js';
+import { LetoNodes, retryUntil, until } from '../../helpers/leto.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { atEnd, endWithTest } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { releaseBuild } from '../../product/releases/release-build.js';
+
+const open: MemberAccess = { password: null, passwordAlias: null, tls: null };
+
+async function attach(t: TestContext, port: number, access = open) {
+  const { engine } = await attachToMembers({ host: '127.0.0.1', port }, access);
+  const cluster = LocalCluster.on(engine);
+  atEnd(t, () => cluster.close());
+  const states = () => cluster.view().nodes.map(({ id, state }) => `${id} ${state}`);
+  return {
+    cluster,
+    shows: (...expected: string[]) => until(() => states().join() === expected.join()),
+    tells: (text: RegExp) => until(() => cluster.view().events.some((one) => text.test(one.text))),
+  };
+}
+
+test('attach follows members that join, fail and leave, also of the earlier release', async (t) => {
+  const earlier = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
+  const nodes = await LetoNodes.create(t);
+  const first = nodes.runProgram(earlier, 1);
+  await nodes.leader(1);
+  const { cluster, shows, tells } = await attach(t, nodes.respPort(1));
+  await Promise.all([nodes.join(2, 1), nodes.join(3, 1)]);
+  await shows('id1 running', 'id2 running', 'id3 running');
+  await tells(/^id3 (has joined as|is now) a voter$/);
+
+  await until(() => isReady(cluster.view()));
+  const id2Leads = () => leaderOf(cluster.view())?.id === 'id2';
+  await retryUntil('a transfer failed', () =>
+    cluster.dispatch({ type: 'transfer', target: 'id2' }).then(() => true, id2Leads),
+  );
+  await until(() => id2Leads() && isReady(cluster.view()));
+  const { termStartIndex: from, term } = leaderOf(cluster.view())?.report ?? assert.fail();
+  const { entries } = await cluster.ask({ type: 'log', node: 'id1', from, to: from });
+  assert.deepEqual(
+    entries.map((entry) => [entry.term, entry.command]),
+    [[term, 'no-op']],
+  );
+  await cluster.dispatch({ type: 'snapshot', target: 'id3' });
+  await tells(/^id3 has a snapshot up to index/);
+  await assert.rejects(cluster.kill('id1'), { message: 'attach --join does not support kill' });
+
+  await first.end('SIGKILL');
+  await shows('id1 unreachable', 'id2 running', 'id3 running');
+  await assert.rejects(cluster.dispatch({ type: 'snapshot', target: 'id1' }), /id1 is unreachable/);
+  nodes.runProgram(earlier, 1);
+  await tells(/^id1 has restarted$/);
+  await nodes.command(2, 'leave', 'id1');
+  await shows('id2 running', 'id3 running');
+  await tells(/^id1 has left the cluster$/);
+});
+
+test('behind a forwarded port, attach says that the advertised addresses do not work', async (t) => {
+  const { nodes } = await LetoNodes.three(t);
+  const closedPort = await reservePorts(1);
+  // The forwarder stands for another network: in what comes back, the members' ports lead nowhere.
+  const advertised = new RegExp(
+    [1, 2, 3].map((number) => `\\b${nodes.respPort(number)}\\b`).join('|'),
+    'g',
+  );
+  const forwarder = endWithTest(
+    t,
+    createServer((client) => {
+      const member = endWithTest(t, connect(nodes.respPort(1), '127.0.0.1')).setEncoding('latin1');
+      member.on('data', (text: string) =>
+        client.write(text.replace(advertised, `${closedPort}`), 'latin1'),
+      );
+      client.pipe(member).on('error', () => client.destroy());
+      client.on('error', () => {}).on('close', () => member.destroy());
+    }),
+  );
+  await once(forwarder.listen(0, '127.0.0.1'), 'listening');
+  const { shows, tells } = await attach(t, (forwarder.address() as AddressInfo).port);
+  await shows('id1 running', 'id2 unreachable', 'id3 unreachable');
+  await tells(/the addresses that they advertise do not work from here/);
+});
+
+test('attach names the password or certificate that is wrong', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const [authority, stranger] = await Promise.all([Authority.create(t), Authority.create(t)]);
+  const { cert, key, ca } = await authority.sign('node');
+  const nodes = await LetoNodes.create(t);
+  const [password, file] = ['a password that is long enough', join(nodes.folder, 'password')];
+  await writeFile(file, password, { mode: 0o600 });
+  nodes.run(1, '-password-file', file, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca);
+  const [own, foreign] = [await authority.identity('me'), await stranger.identity('me')];
+  const right = { ...open, password, tls: toTlsDialOptions(own) };
+  const attempt = (access: Partial<MemberAccess>) =>
+    attach(t, nodes.respPort(1), { ...right, ...access });
+  await until(() =>
+    attempt({}).then(
+      () => true,
+      () => false,
+    ),
+  );
+  await assert.rejects(attempt({ password: null }), /needs a password/);
+  await assert.rejects(attempt({ password: 'wrong' }), /refused the password/);
+  await assert.rejects(attempt({ tls: null }), /--tls-cert, --tls-key and --tls-ca/);
+  await assert.rejects(
+    attempt({ tls: toTlsDialOptions(foreign) }),
+    /not signed by the CA of --tls-ca/,
+  );
+  await assert.rejects(
+    attempt({ tls: toTlsDialOptions({ ...foreign, ca: own.ca }) }),
+    /--tls-cert/,
+  );
+});

@@ -1,0 +1,14 @@
+/** What the tests of the engine `sentinel` share. */
+
+import { existsSync } from 'node:fs';
+import type { TestContext } from 'node:test';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+export const skip = missing('redis-server') || (!existsSync('/proc/self/cwd') && 'it needs /proc');
+
+export function start(t: TestContext, options: StartOptions = {}) {
+  const electionTimeoutMs = [1000, 1600] as const;
+  return endWithTest(t, startCluster({ engine: 'sentinel', electionTimeoutMs, ...options }));
+}

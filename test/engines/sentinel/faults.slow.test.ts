@@ -1,0 +1,110 @@
+/** Faults of the engine `sentinel` on a real Redis, through the library. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Redis } from 'ioredis';
+import { until } from '../../helpers/leto.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { redisCli } from '../../helpers/tools.js';
+import { skip, start } from './engine.js';
+
+for (const [engine, expected] of [
+  ['sentinel', { isAcknowledged: true, balance: '100' }],
+  ['raft', { isAcknowledged: false, balance: '100' }],
+] as const) {
+  test(`on ${engine}, a write to an isolated leader is ${expected.isAcknowledged ? 'acknowledged and lost' : 'not acknowledged'}`, {
+    skip,
+  }, async (t) => {
+    const cluster = await start(t, { engine });
+    const old = await cluster.leader();
+    const others = cluster.status().nodes.filter(({ id }) => id !== old.id);
+    const valuesOfOthers = () =>
+      Promise.all(others.map(({ respPort }) => redisCli(respPort ?? 0, 'get', 'balance')));
+    await cluster.client().set('balance', 100);
+    await until(async () => (await valuesOfOthers()).every((value) => value === '100'));
+    const isAcknowledged = await cluster.during(cluster.isolate(old.id), async () => {
+      const reply = await redisCli(old.port, 'set', 'balance', '250');
+      await cluster.waitForLeader({ not: old });
+      assert.deepEqual(await valuesOfOthers(), ['100', '100']);
+      return reply === 'OK';
+    });
+    await cluster.waitForReady();
+    const balance = await redisCli(old.port, 'get', 'balance');
+    assert.deepEqual({ isAcknowledged, balance }, expected);
+  });
+}
+
+test('a cut stops replication and the Sentinels in both directions, and no client', {
+  skip,
+}, async (t) => {
+  const cluster = await start(t);
+  const [master, , cut] = cluster.status().nodes;
+  const downAt = async (port = 0) => {
+    const lists = ['replicas', 'sentinels'].map((kind) =>
+      redisCli(port, 'sentinel', kind, 'mymaster'),
+    );
+    const flags = [...(await Promise.all(lists)), await redisCli(port, 'sentinel', 'masters')];
+    return flags.join('\n').match(/^s_down,/gm)?.length ?? 0;
+  };
+  await cluster.isolate('n3');
+  const client = endWithTest(t, new Redis(master?.respPort ?? 0));
+  await client.set('a', 'new');
+  assert.equal(await client.wait(1, 0), 1);
+  // n3 loses two servers and two Sentinels, and n1 loses one of each.
+  await until(async () => (await downAt(cut?.sentinelPort)) === 4);
+  await until(async () => (await downAt(master?.sentinelPort)) === 2);
+  // A new connection of the replica is cut as well.
+  await redisCli(cut?.respPort ?? 0, 'client', 'kill', 'type', 'master');
+  const attempts = async () =>
+    (await cluster.ask({ type: 'lines', node: 'n3' })).lines.filter((line) =>
+      /replied to PING/.test(line),
+    );
+  await until(async () => (await attempts()).length > 1);
+  assert.equal(await client.wait(2, 300), 1);
+  assert.equal(await redisCli(cut?.respPort ?? 0, 'exists', 'a'), '0');
+  await assert.rejects(cluster.transfer('n3'), { message: /n3 reaches no majority/ });
+  await cluster.heal();
+  await until(async () => (await redisCli(cut?.respPort ?? 0, 'get', 'a')) === 'new');
+});
+
+test('clients follow a kill, a pause and a transfer, and the data survives a kill of all', {
+  skip,
+}, async (t) => {
+  const cluster = await start(t, { masterName: 'orders' });
+  const own = endWithTest(t, new Redis({ name: 'orders', sentinels: cluster.sentinels }));
+  own.on('error', () => {});
+  const client = cluster.client();
+  const write = async (value: string) => {
+    await client.set('step', value);
+    assert.equal((await client.wait(1, 0)) > 0, true);
+  };
+  await write('first');
+  const first = await cluster.leader();
+  await first.kill();
+  await assert.rejects(first.kill(), { message: 'n1 is already dead' });
+  const second = await cluster.waitForLeader({ not: first });
+  assert.ok(second.status().term > first.status().term);
+  await write('second');
+  assert.equal(await own.get('step'), 'second');
+  await first.restart();
+  await cluster.waitForReady();
+  await cluster.during(second.pause(), () => cluster.waitForLeader({ not: second }));
+  await cluster.waitForReady();
+  await cluster.transfer(second.id);
+  assert.deepEqual(
+    cluster
+      .status()
+      .nodes.filter(({ role }) => role === 'leader')
+      .map(({ id }) => id),
+    [second.id],
+  );
+  await cluster.waitForReady();
+  await write('last');
+  await cluster.kill('all');
+  await cluster.restart('all');
+  await cluster.waitForReady();
+  assert.equal(await client.get('step'), 'last');
+  const { pairs } = await cluster.ask({ type: 'keys', node: second.id, prefix: 's', max: 5 });
+  assert.deepEqual(pairs, [{ key: 'step', value: 'last' }]);
+  assert.ok(cluster.view().events.some((event) => /has promoted n\d to master/.test(event.text)));
+});

@@ -1,0 +1,93 @@
+/** How the processes of the engine `sentinel` begin and end, and the verbs that start them. */
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readlinkSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { test } from 'node:test';
+import type { Status } from '../../../src/core/control/index.js';
+import { until } from '../../helpers/leto.js';
+import { holdPort } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { redisCli } from '../../helpers/tools.js';
+import { skip, start } from './engine.js';
+
+function processesIn(folder: string): string[] {
+  return readdirSync('/proc').filter((pid) => {
+    try {
+      return /^\d+$/.test(pid) && readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
+    } catch {
+      return false;
+    }
+  });
+}
+
+test('the rest is refused by name, a shutdown shows, and closing leaves nothing', {
+  skip,
+}, async (t) => {
+  const cluster = await start(t);
+  await assert.rejects(cluster.snapshot('n1'), {
+    code: 'LETO_BAD_OPTION',
+    message: /support snapshot/,
+  });
+  await assert.rejects(cluster.node('n1').log(), {
+    code: 'LETO_BAD_OPTION',
+    message: /support .*log/,
+  });
+  assert.equal(processesIn(cluster.dataDir).length >= 7, true);
+  await redisCli(cluster.node('n3').port, 'shutdown');
+  await cluster.waitFor(({ nodes }) => nodes[2]?.state === 'dead');
+  assert.match(cluster.node('n3').status().error ?? '', /the server has ended/);
+  await cluster.pause('n2');
+  await cluster.close();
+  assert.deepEqual([processesIn(cluster.dataDir), existsSync(cluster.dataDir)], [[], false]);
+});
+
+test('a port in use is an error that leaves nothing', { skip }, async (t) => {
+  const program = Program.create(t);
+  const port = String(await holdPort(t));
+  const { code, stderr } = await program.run('up', '--engine', 'sentinel', '-n', '1', '-p', port);
+  assert.match(`${code} ${stderr}`, /^[1-9] .*is in use by another program/);
+});
+
+test('Redis ends with a process that is killed, and a forgotten cluster lets it exit', {
+  skip,
+}, async (t) => {
+  const folder = temporaryFolder(t);
+  const run = (rest: string) => {
+    const code = `require('leto-cluster').startCluster({ engine: 'sentinel', nodes: 2 }).then(async (cluster) => { await cluster.pause('n2'); console.log('up'); ${rest} })`;
+    const env = { ...process.env, TMPDIR: folder };
+    return endWithTest(t, spawn(process.execPath, ['-e', code], { env }));
+  };
+  const killed = run('setInterval(() => {}, 1000);');
+  await once(killed.stdout, 'data');
+  assert.ok(processesIn(folder).length >= 5);
+  killed.kill('SIGKILL');
+  await until(() => processesIn(folder).length === 0);
+  assert.deepEqual(await once(run(''), 'exit'), [0, null]);
+  assert.deepEqual([processesIn(folder), readdirSync(folder)], [[], []]);
+});
+
+test('check finds the writes that an isolated master loses', { skip }, async (t) => {
+  const program = Program.create(t);
+  const up = program.start('up', '--engine', 'sentinel', '--port', '0', '--headless');
+  await once(up.stdout ?? up, 'data');
+  const status = async () => JSON.parse((await program.run('status', '--json')).stdout) as Status;
+  const checked = program.start('check', '--attach', '--faults', 'none', '--seconds', '600');
+  const output = text(checked.stdout ?? Readable.from([]));
+  const { leader, nodes } = await status();
+  const port = nodes.find(({ id }) => id === leader)?.respPort ?? 0;
+  await until(async () => Number(await redisCli(port, 'dbsize')) > 3);
+  await program.run('isolate', 'leader');
+  await until(async () => (await status()).leader !== leader);
+  await program.run('heal');
+  await until(async () => (await status()).ready);
+  checked.kill('SIGINT');
+  assert.match(await output, /verdict: NOT linearizable/);
+  const own = await program.run('check', '--engine', 'sentinel', '--seconds', '1', '--json');
+  assert.deepEqual(Object.keys(JSON.parse(own.stdout).faults), ['kill', 'pause', 'partition']);
+  assert.equal((await program.run('down')).code, 0);
+});

@@ -1,0 +1,74 @@
+/** What the engine `sentinel` says before any Redis runs. */
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { defaultFaults, faultsFor } from '../../../src/programs/check/faults.js';
+import { startCluster } from '../../../src/programs/library/index.js';
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+test('an option that Redis has no counterpart of is refused by name', async (t) => {
+  for (const [options, name] of [
+    [{ dataDir: 'data' }, '`dataDir`'],
+    [{ failover: 'fast' }, '`failover`'],
+    [{ follower: 'proxy' }, '`follower`'],
+    [{ password: 'secret' }, 'a password'],
+    [{ preVote: false }, 'PreVote'],
+  ] as const) {
+    await assert.rejects(endWithTest(t, startCluster({ engine: 'sentinel', ...options })), {
+      code: 'LETO_BAD_OPTION',
+      message: `the engine sentinel does not support ${name}; leave that option out`,
+    });
+  }
+});
+
+test('without a Redis that is new enough, one line says how to install it', async (t) => {
+  const { PATH } = process.env;
+  atEnd(t, () => Object.assign(process.env, { PATH }));
+  const folder = temporaryFolder(t);
+  process.env.PATH = folder;
+  const start = () => endWithTest(t, startCluster({ engine: 'sentinel' }));
+  await assert.rejects(start(), {
+    message: /^[^\n]*valkey-server 7 or later on PATH; .*install .*$/,
+  });
+  if (process.platform === 'win32') return;
+  writeFileSync(join(folder, 'redis-server'), '#!/bin/sh\necho Redis server v=6.0.16', {
+    mode: 0o755,
+  });
+  await assert.rejects(start(), { message: /, but found redis-server 6\.0\.16; install/ });
+});
+
+test('check leaves out the default faults that an engine lacks, and refuses one that is asked for', () => {
+  const engine = { supports: ['kill', 'pause', 'isolate'] } as const;
+  assert.deepEqual(faultsFor(engine, defaultFaults), ['kill', 'pause', 'partition']);
+  assert.deepEqual(faultsFor({}, defaultFaults), defaultFaults);
+  assert.throws(() => faultsFor(engine, ['kill', 'link']), /does not support link/);
+});
+
+test('a lesson on Redis cannot control time', () => {
+  const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
+  assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
+});
+
+test('a lesson sends a real Redis no command that could reach other hosts or files', () => {
+  const onRedis = '- cluster: --engine sentinel';
+  const parse = (head: string, step: string, action: string) =>
+    parseLesson(
+      `# A\n\nB.\n\n${head}\n\n## C\n\nD.\n\n${step}\n${action}\n- reply: OK\n`,
+      'a.md',
+      'a',
+    );
+  for (const action of [
+    '- do: leader> set k v; migrate 127.0.0.1 1 k 0 100',
+    '- do: 2 x n2> REPLICAOF 127.0.0.1 1',
+    '- repeat: leader> eval "return" 0',
+  ]) {
+    const refusal = /a\.md:12: a lesson that starts a real Redis cannot send \w+; use GET, SET/;
+    assert.throws(() => parse(onRedis, '', action), refusal);
+    assert.throws(() => parse('', onRedis, action), refusal);
+    assert.equal(parse('', '', action).steps.length, 1);
+  }
+  assert.equal(parse(onRedis, '', '- do: leader> Set k v; wait 1 100').steps.length, 1);
+});

@@ -1,0 +1,94 @@
+/** Takes a lesson in a simulated world, as a class would: it talks between the steps, and may do them itself. */
+
+import { setImmediate } from 'node:timers/promises';
+import { expandWord, parseVerbLine } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import {
+  type Deed,
+  type Lesson,
+  type LessonEvent,
+  type LessonRequest,
+  runLesson,
+} from '../../../src/screens/lesson/index.js';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
+
+/** How much time passes between two looks of the lesson. */
+const lookMs = 50;
+
+interface Habits {
+  /** How long the class talks before it goes on, in milliseconds. */
+  readonly talkMs?: () => number;
+  /** True for a class that types the commands of a step instead of having them performed. */
+  readonly types?: boolean;
+  readonly firstStep?: number;
+  /** Returns a verb with which the class leaves the path of the lesson after an event. */
+  readonly strays?: (event: LessonEvent) => string | null;
+}
+
+export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Habits = {}) {
+  let world = createWorld();
+  const deeds: Deed[] = [];
+  const cluster = new SimulatedLessonCluster({
+    world: () => world,
+    replaceWorld: (next) => {
+      world = next;
+    },
+    untilChange: async () => {
+      world.advance(lookMs);
+      await setImmediate();
+    },
+    takeDeeds: () => deeds.splice(0),
+  });
+  const events: LessonEvent[] = [];
+  const plan: (() => LessonRequest | null)[] = [];
+  const talk = () => {
+    world.advance(habits.talkMs?.() ?? 0);
+    return null;
+  };
+  const emit = (event: LessonEvent) => {
+    events.push(event);
+    const verb = habits.strays?.(event);
+    if (verb) type(`leto-cluster ${verb}`, cluster, deeds);
+    if (event.type === 'trouble') plan.push(() => fail(event.message));
+    if (event.type === 'evidence') plan.push(talk, () => 'go');
+    if (event.type !== 'step') return;
+    const typed = habits.types
+      ? event.commands.map((line) => () => type(line, cluster, deeds))
+      : [];
+    plan.splice(
+      0,
+      plan.length,
+      talk,
+      ...(typed.length > 0 ? typed.flatMap((one) => [one, talk]) : [() => 'go' as const]),
+    );
+  };
+  await cluster.renew(lesson.settings);
+  const ui = { pausesAfterSteps: true, emit, takeRequest: () => plan.shift()?.() ?? null };
+  const options = {
+    isAuto: false,
+    stepTimeoutMs: 60_000,
+    signal,
+    firstStep: habits.firstStep ?? 1,
+  };
+  const outcome = await runLesson(lesson, cluster, ui, options);
+  const evidence = events.flatMap((event) => (event.type === 'evidence' ? event.text : []));
+  return { outcome, events, evidence, world };
+}
+
+function fail(message: string): never {
+  throw new Error(`the class is stuck: ${message}`);
+}
+
+function type(command: string, cluster: SimulatedLessonCluster, deeds: Deed[]): null {
+  const [, times = '1', name, line] = /^(?:(\d+) x )?(n\d)> (.+)$/.exec(command) ?? [];
+  const node = cluster.view().nodes.find(({ id }) => id === name);
+  deeds.push({ command, reply: null });
+  if (node && line) {
+    const round = line
+      .split('; ')
+      .map((words) => (words.match(/<\d+ bytes>|\S+/g) ?? []).map(expandWord));
+    const { replies } = cluster.sendCommands(node.id, Array(Number(times)).fill(round).flat());
+    void replies.then((all) => deeds.push({ command, reply: all.at(-1) ?? '' }));
+  } else void cluster.dispatch(parseVerbLine(command.replace(/^leto-cluster /, '')));
+  return null;
+}

@@ -1,0 +1,117 @@
+/** How a lesson of version 2 controls time. lessons.slow.test.ts runs the built-in lessons. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { replayWorld } from '../../../src/engines/world/index.js';
+import { type LessonEvent, parseLesson } from '../../../src/screens/lesson/index.js';
+import { momentOf } from '../../product/releases/world-moment.js';
+import { takeLesson } from './lesson-class.js';
+
+function lessonOf(...steps: readonly (readonly string[])[]) {
+  const texts = steps.map(
+    (items, at) => `## Step ${at}\n\nLook.\n\n${items.map((item) => `- ${item}\n`).join('')}`,
+  );
+  return parseLesson(
+    `# T\n\nT.\n\n- version: 2\n- cluster: --no-pre-vote --no-check-quorum\n\n${texts.join('\n')}`,
+    't.md',
+    't',
+  );
+}
+
+const campaign = ['do: kill n1', 'until: a RequestVote is on its way', 'answer: So.'];
+const write = ['do: n1> set a 1', 'until: `SET a 1` is committed', 'answer: So.'];
+
+test('a step ends at the event that completes it, and the candidate outlasts any talk', async ({
+  signal,
+}) => {
+  const { world } = await takeLesson(lessonOf(campaign, []), signal, { talkMs: () => 300_000 });
+  const roles = world.view.nodes.slice(1).map(({ report }) => report?.role);
+  assert.deepEqual(roles.sort(), ['candidate', 'follower']);
+  assert.equal(world.view.speed, 0);
+});
+
+test('time runs once the student has done all actions of a step, and not before', async ({
+  signal,
+}) => {
+  const lesson = lessonOf([
+    'do: kill n1',
+    'do: timeout n3',
+    'until: there is a new leader',
+    'answer: So.',
+  ]);
+  const { events, evidence } = await takeLesson(lesson, signal, {
+    types: true,
+    talkMs: () => 60_000,
+  });
+  assert.match(evidence.join(), /^n3 leads term 2/);
+  const types = events.flatMap(({ type }) =>
+    ['did', 'notYet', 'playing'].includes(type) ? type : [],
+  );
+  assert.deepEqual(types, ['did', 'did', 'playing']);
+  const left = events.flatMap((event) => (event.type === 'commands' ? event.commands : []));
+  assert.deepEqual(left, ['leto-cluster timeout n3']);
+});
+
+test('hidden steps are not shown, and frames and discussions have no evidence', async ({
+  signal,
+}) => {
+  const lesson = lessonOf([...write, 'play: hidden'], [], campaign.slice(0, 2), [
+    'question: Why?',
+    'answer: Because.',
+  ]);
+  const { events, world } = await takeLesson(lesson, signal);
+  const told = events.flatMap((event) =>
+    event.type === 'step' ? event.title : event.type === 'evidence' ? event.answer : [],
+  );
+  assert.deepEqual(told, ['Step 1', 'Step 2', 'Step 3', 'Because.']);
+  assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
+});
+
+test('a wait that cannot end says what it waits for', async ({ signal }) => {
+  const lesson = lessonOf([
+    'do: kill n1',
+    'do: kill n2',
+    'play: fast',
+    'until: There is a leader',
+    'answer: So.',
+  ]);
+  await assert.rejects(takeLesson(lesson, signal), {
+    message:
+      /n1 and n2 are dead, and 1 of 3 nodes is no majority; the step waits for "There is a leader"$/,
+  });
+});
+
+test('a step is played in stopped time even if somebody has started it', async ({ signal }) => {
+  const strays = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
+  const { evidence } = await takeLesson(lessonOf(campaign), signal, { strays });
+  assert.match(evidence.join(), /^RequestVote on its way/);
+});
+
+test('hidden steps get a new cluster when the class has spoiled the old one', async ({
+  signal,
+}) => {
+  const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
+  const strays = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
+  const { outcome, events } = await takeLesson(lessonOf(write, hidden, []), signal, { strays });
+  assert.equal(outcome.type, 'done');
+  assert.equal(events.filter(({ type }) => type === 'newCluster').length, 1);
+});
+
+test('the link of a world in which a lesson was given reaches the same moment', async ({
+  signal,
+}) => {
+  const { world } = await takeLesson(lessonOf(write, campaign), signal);
+  assert.equal(world.recipe.version, 3);
+  assert.deepEqual(
+    momentOf(replayWorld(JSON.parse(JSON.stringify(world.recipe)))),
+    momentOf(world),
+  );
+});
+
+test('the text of a step keeps its paragraphs and lists', () => {
+  const text =
+    '# T\n\nT.\n\n## S\n\nUp to term\n2. Then:\n- one,\n  wrapped\n* **two**\n\nEnd.\n\n- question: Why?\n- answer: So:\n  1. a\n  2. b\n';
+  const [step] = parseLesson(text, 't.md', 't').steps;
+  assert.equal(step?.instructions, 'Up to term 2. Then:\n\n- one, wrapped\n- **two**\n\nEnd.');
+  assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
+});

@@ -1,0 +1,55 @@
+/**
+ * Each lesson goes as its text says in a simulated world, at a human pace. The end-to-end test runs them on real
+ * clusters.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.js';
+import { fixtureText } from '../../product/releases/format-fixtures.js';
+import { takeLesson } from './lesson-class.js';
+
+const talkMsMax = 5 * 60_000;
+
+for (const [at, lesson] of readLessons()
+  .filter((one) => !needsRedis(one))
+  .entries()) {
+  const prng = new Prng(at + 1);
+  const talkMs = () => prng.next() * talkMsMax;
+
+  test(`${lesson.name} shows the same after pauses of up to five minutes, and from a link`, async ({
+    signal,
+  }) => {
+    const quick = await takeLesson(lesson, signal);
+    assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
+    const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
+    assert.deepEqual(early, [], 'complete before anything was done');
+    const slow = await takeLesson(lesson, signal, { talkMs });
+    assert.deepEqual([slow.evidence, slow.outcome], [quick.evidence, quick.outcome]);
+    const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
+    assert.deepEqual(last.world.view.nodes.map(logOf), quick.world.view.nodes.map(logOf));
+  });
+
+  test(`${lesson.name} can be done by typing its commands`, async ({ signal }) => {
+    const { outcome, events } = await takeLesson(lesson, signal, { talkMs, types: true });
+    assert.equal(outcome.type, 'done', JSON.stringify(events.slice(-3)));
+  });
+}
+
+for (const [version, commit] of [
+  [1, 'eeee35a'],
+  [2, '8f183a8'],
+  [2, 'e392ced'],
+] as const) {
+  test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
+    const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
+    assert.equal(lesson.controlsTime, version === 2);
+    assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
+  });
+}
+
+function logOf({ report }: { report: { logTerms: unknown; lastLogIndex: number } | null }) {
+  return [report?.logTerms, report?.lastLogIndex];
+}

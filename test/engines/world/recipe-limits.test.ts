@@ -1,0 +1,110 @@
+/** A recipe or a link may come from anybody: it is checked first, and replayed in small steps. */
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { test } from 'node:test';
+import { LetoError } from '../../../src/core/base/index.js';
+import {
+  actsMax,
+  createWorld,
+  replayInSteps,
+  replayWorld,
+  type WorldRecipe,
+} from '../../../src/engines/world/index.js';
+import { linkLimits } from '../../../src/screens/picture/index.js';
+import {
+  fromWorldLink,
+  linkToShare,
+  replayOfLink,
+} from '../../../src/screens/web/page/sources/world-link.js';
+import { mapValues } from '../../helpers/hostile-text.js';
+
+const hourMs = 3_600_000;
+
+function recipeWith(change: object): WorldRecipe {
+  return { version: 2, options: {}, acts: [], nowMs: 0, ...change };
+}
+
+function assertRefused(change: object, message: RegExp): void {
+  assert.throws(() => replayWorld(recipeWith(change)), { code: 'LETO_BAD_OPTION', message });
+}
+
+test('a replay covers a day, in proportion to the heartbeat interval', () => {
+  assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
+  assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
+  assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
+  const options = { nodes: 1, heartbeatMs: 29_000, electionTimeoutMs: [59_000, 60_000] };
+  const slow = recipeWith({ nowMs: 25 * hourMs, options });
+  assert.equal(replayWorld(slow).nowMs, 25 * hourMs);
+});
+
+test('steps cannot take a replay beyond its limit', () => {
+  const options = { nodes: 1, speed: 0, heartbeatMs: 20_000, electionTimeoutMs: [50_000, 60_000] };
+  const acts = [{ atMs: 0, intent: { type: 'step', count: 10_000 } }];
+  const replay = replayInSteps(recipeWith({ options, acts }), { msMax: 1000 });
+  assert.throws(() => [...replay], /a replay covers at most 400000 ms/);
+});
+
+test('a recipe may hold a command that is too large for a real node, as a world may', () => {
+  const words = ['del', ...Array(65).fill('k'.repeat(1024 ** 2))];
+  const recipe = recipeWith({ nowMs: 1, acts: [{ atMs: 1, node: 'n1', words }] });
+  assert.equal(replayWorld(recipe, 0).nowMs, 0);
+});
+
+test('too many acts, deep nesting and long lists are refused', () => {
+  const heal = { atMs: 0, intent: { type: 'heal' } };
+  const deep = JSON.parse('['.repeat(50_000) + ']'.repeat(50_000));
+  assertRefused({ acts: Array(actsMax + 1).fill(heal) }, /at most 100000/);
+  assertRefused({ options: { nodes: deep } }, /the options .* levels of nesting/);
+  assertRefused(
+    { acts: [heal, { atMs: 0, intent: { type: 'kill', target: deep } }] },
+    /act 2 .* nesting/,
+  );
+  const groups = Array(101).fill(['n1']);
+  assertRefused({ acts: [{ atMs: 0, intent: { type: 'partition', groups } }] }, /100 items/);
+});
+
+test('whatever a field of a recipe holds, a replay succeeds or throws a LetoError', () => {
+  const world = createWorld({ nodes: 2, seed: 1, latencyMs: [1, 2], reads: 'local' });
+  world.act({ type: 'partition', groups: [['n1']] });
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 1 } });
+  world.request('n1', 'set a 1', { session: { id: 's', serial: 1 } });
+  const places = new Set<string>();
+  mapValues(world.recipe, (value, place) => {
+    places.add(place);
+    return value;
+  });
+  for (const place of places) {
+    for (const wrong of [undefined, null, 'x', 1e300, { toString: 0 }]) {
+      try {
+        replayWorld(mapValues(world.recipe, (value, own) => (own === place ? wrong : value)));
+      } catch (error) {
+        assert.ok(error instanceof LetoError, `${place} = ${JSON.stringify(wrong)}: ${error}`);
+      }
+    }
+  }
+});
+
+test('the replay of a link pauses after each event, also within one act', () => {
+  const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
+  assert.ok(Number(waiting.next().value) < 1000);
+  const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];
+  assert.ok([...replayOfLink(recipeWith({ options: { speed: 0 }, acts }))].length > 100);
+});
+
+test('the page makes no link that it would refuse, or that a browser would', async () => {
+  const late = recipeWith({ nowMs: linkLimits.replayMsMax + 1 });
+  assert.throws(() => replayOfLink(late), /168 h/);
+  await assert.rejects(() => linkToShare(late), /168 h/);
+  // The output of a hash cannot be compressed.
+  const noise = createHash('shake256', { outputLength: linkLimits.madeLengthMax }).digest('base64');
+  const words = ['set', 'a', noise];
+  await assert.rejects(
+    () => linkToShare(recipeWith({ acts: [{ atMs: 0, node: 'n1', words }] })),
+    /the limit is 2000000/,
+  );
+  await assert.rejects(
+    () => fromWorldLink(`#world=${'A'.repeat(linkLimits.openedLengthMax)}`),
+    /the limit is/,
+  );
+});

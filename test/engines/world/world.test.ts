@@ -1,0 +1,352 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type ClusterView,
+  foldTelemetry,
+  isReady,
+  leaderOf,
+} from '../../../src/core/control/index.js';
+import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.js';
+
+/** Returns a world with a leader, in which every node has applied its first entry. */
+function readyWorld(options: Parameters<typeof createWorld>[0] = {}): World {
+  const world = createWorld(options);
+  world.advance(1000);
+  assert.ok(isReady(world.view));
+  return world;
+}
+
+function leaderIn({ view }: World): string {
+  const leader = leaderOf(view);
+  assert.ok(leader, 'there is a leader');
+  return leader.id;
+}
+
+function eventsIn({ view }: World): string[] {
+  return view.events.map(({ at, text }) => `${at} ${text}`);
+}
+
+/** Everything that does not depend on how often somebody has looked. */
+function factsOf({ notes, rates, ...facts }: ClusterView): unknown {
+  return JSON.parse(JSON.stringify(facts));
+}
+
+/** Loses a leader under a write, and lets it come back. */
+function loseLeader(world: World): void {
+  world.request('leader', 'SET lamp on');
+  world.advance(100);
+  const [leader = ''] = world.act({ type: 'isolate', target: 'leader' });
+  world.request(leader, 'SET lamp off');
+  world.advance(2000);
+  world.act({ type: 'heal' });
+  world.advance(1000);
+}
+
+test('nodes may be named in any letter case, and are recorded as the world spells them', () => {
+  const worlds = [String, (name: string) => name.toUpperCase()].map((spell) => {
+    const world = readyWorld();
+    world.request(spell('leader'), 'SET lamp on');
+    world.act({ type: 'partition', groups: [[spell('n1')], [spell('n2')]] });
+    world.act({ type: 'heal', between: [spell('n1'), spell('n2')] });
+    world.act({ type: 'kill', target: spell('leader') });
+    world.act({ type: 'undo' });
+    assert.throws(() => world.act({ type: 'cut', from: spell('n1'), to: 'n1', oneWay: false }), {
+      message: /both are n1/,
+    });
+    world.advance(1000);
+    return factsOf(world.view);
+  });
+  assert.deepEqual(worlds[1], worlds[0]);
+});
+
+test('a write is answered once a majority has it, and can be read everywhere', () => {
+  const world = readyWorld();
+  const write = world.request('leader', 'SET lamp "on and on"');
+  assert.equal(write.state, 'pending');
+  world.advance(100);
+  assert.deepEqual([write.state, write.reply], ['done', { type: 'simple', text: 'OK' }]);
+  const reads = ['n1', 'n2', 'n3'].map((node) => world.request(node, ['GET', 'lamp']));
+  world.advance(100);
+  for (const { reply } of reads) assert.deepEqual(reply, { type: 'bulk', bytes: 'on and on' });
+});
+
+test('what a node cannot do is refused at once', () => {
+  const world = readyWorld();
+  const follower = ['n1', 'n2', 'n3'].find((id) => id !== leaderIn(world)) ?? '';
+  const refused = world.request(follower, 'SET a 1');
+  assert.equal(refused.state, 'refused');
+  assert.deepEqual(refused.reply, {
+    type: 'error',
+    text: `not leader, leader is ${leaderIn(world)}`,
+  });
+  world.act({ type: 'kill', target: follower });
+  assert.equal(world.request(follower, 'GET a').state, 'refused');
+  assert.match(JSON.stringify(world.request('leader', 'FLY').reply), /unknown command 'FLY'/);
+  assert.throws(() => world.request('leader', 'SET "a'), { code: 'LETO_BAD_OPTION' });
+  assert.throws(() => world.request('n9', 'GET a'), { code: 'LETO_NO_SUCH_NODE' });
+});
+
+test('the changes add up to the view', () => {
+  const world = createWorld();
+  let { view } = world;
+  world.takeChanges();
+  const follow = () => {
+    for (const change of world.takeChanges()) view = foldTelemetry(view, change);
+  };
+  for (let frame = 0; frame < 100; frame += 1) {
+    world.advance(16);
+    follow();
+  }
+  loseLeader(world);
+  follow();
+  assert.deepEqual(view, world.view);
+});
+
+test('the same recipe gives the same world, however often somebody looks', () => {
+  const watched = readyWorld({ nodes: 5, seed: 42 });
+  loseLeader(watched);
+  for (let frame = 0; frame < 50; frame += 1) {
+    watched.advance(16.7);
+    watched.takeChanges();
+  }
+  const again = replayWorld(JSON.parse(JSON.stringify(watched.recipe)));
+  assert.deepEqual(factsOf(again.view), factsOf(watched.view));
+  assert.notDeepEqual(
+    eventsIn(readyWorld({ nodes: 5, seed: 43 })),
+    eventsIn(readyWorld({ nodes: 5, seed: 42 })),
+  );
+});
+
+test('neither speed nor steps change what happens', () => {
+  const plain = readyWorld();
+  plain.act({ type: 'kill', target: 'leader' });
+  plain.advance(3000);
+  const slow = readyWorld();
+  slow.act({ type: 'kill', target: 'leader' });
+  slow.act({ type: 'speed', factor: 0.1 });
+  slow.advance(3000);
+  assert.equal(slow.nowMs, 1300);
+  slow.act({ type: 'speed', factor: 0 });
+  slow.advance(3000);
+  assert.equal(slow.nowMs, 1300);
+  slow.act({ type: 'step', count: 20 });
+  slow.act({ type: 'speed', factor: 1 });
+  slow.advance(4000 - slow.nowMs);
+  const ofNodes = (world: World) => world.view.events.filter(({ node }) => node !== null);
+  const textsOf = (world: World) => ofNodes(world).map(({ at, text }) => `${at} ${text}`);
+  assert.deepEqual(textsOf(slow), textsOf(plain));
+});
+
+test('a fork goes its own way from an earlier moment', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  world.act({ type: 'kill', target: 'leader' });
+  world.advance(2000);
+  const other = world.fork(999);
+  assert.equal(other.nowMs, 999);
+  other.advance(2000);
+  assert.equal(leaderIn(other), leader);
+  assert.notEqual(leaderIn(world), leader);
+});
+
+test('an entry that a lost leader kept to itself vanishes, and its biography says why', () => {
+  const world = readyWorld();
+  loseLeader(world);
+  const [{ index, entries } = { index: 0, entries: [] }] = world.view.dropped;
+  assert.match(entries[0]?.title ?? '', /SET lamp off/);
+  assert.deepEqual(world.ask({ type: 'why', index, node: null }).entries.length, 2);
+  assert.ok(world.view.events.some(({ event }) => event === 'truncated'));
+});
+
+test('while time stands still a held message can be run, lost or put off', () => {
+  const world = readyWorld();
+  world.act({ type: 'speed', factor: 0 });
+  world.act({ type: 'run', event: leaderIn(world) });
+  const [first, second] = world.messages().filter(({ type }) => type === 'AppendEntries');
+  assert.ok(first && second, 'the heartbeats are on their way');
+  world.act({ type: 'lose', event: String(first.number) });
+  world.act({ type: 'delay', event: String(second.number) });
+  world.act({ type: 'run', event: String(second.number) });
+  const left = world.messages();
+  assert.equal(left.find(({ number }) => number === first.number)?.isLost, true);
+  assert.equal(
+    left.find(({ number }) => number === second.number),
+    undefined,
+  );
+  assert.throws(() => world.act({ type: 'run', event: '1' }), { code: 'LETO_NODE_STATE' });
+});
+
+test('aligned timers split the vote', () => {
+  for (let seed = 1; seed <= 10; seed += 1) {
+    const world = readyWorld({ seed, nodes: 5 });
+    world.act({ type: 'align' });
+    assert.equal(world.view.faults.alignArmed, true);
+    world.act({ type: 'kill', target: 'leader' });
+    world.advance(2500);
+    const failed = world.view.events.filter(({ event }) => event === 'electionFailed');
+    assert.ok(failed.length >= 4, `seed ${seed}`);
+    leaderIn(world);
+  }
+});
+
+test('members come and go while time passes', () => {
+  const world = readyWorld();
+  assert.deepEqual(world.act({ type: 'add', learner: true }), ['n4']);
+  world.advance(1000);
+  assert.equal(world.view.nodes[3]?.report?.role, 'learner');
+  world.act({ type: 'promote', target: 'n4' });
+  world.act({ type: 'remove', target: 'leader' });
+  world.advance(3000);
+  assert.equal(world.view.nodes.length, 3);
+  assert.ok(isReady(world.view));
+  const [added] = world.act({ type: 'add', learner: false });
+  world.advance(2000);
+  assert.equal(leaderOf(world.view)?.report?.voters.includes(added ?? ('' as never)), true);
+});
+
+test('a change that fails later ends with a warning', () => {
+  const world = readyWorld({ nodes: 1 });
+  world.act({ type: 'remove', target: 'n1' });
+  world.advance(100);
+  assert.match(world.view.events.at(-1)?.text ?? '', /can't remove: it is the last voter/);
+  world.act({ type: 'kill', target: 'n1' });
+  assert.throws(() => world.act({ type: 'add', learner: false }), /no leader: n1 is down/);
+});
+
+test('a disk that is full ends its node, and one that lies forgets', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  const [full = '', lying = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
+  world.act({ type: 'disk', target: full, fault: { type: 'full' } });
+  world.act({ type: 'disk', target: lying, fault: { type: 'lying' } });
+  world.request('leader', 'SET a 1');
+  world.advance(100);
+  const stateOf = (id: string) => world.view.nodes.find((node) => node.id === id);
+  assert.match(stateOf(full)?.error ?? '', /No space left on device/);
+  const lastIndex = stateOf(lying)?.report?.lastLogIndex ?? 0;
+  world.act({ type: 'isolate', target: lying });
+  world.act({ type: 'kill', target: lying });
+  world.act({ type: 'restart', target: lying });
+  assert.equal(stateOf(lying)?.report?.lastLogIndex, lastIndex - 1);
+});
+
+test('a follower whose disk lied is repaired, and an event says so', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  const [target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
+  world.act({ type: 'disk', target, fault: { type: 'lying' } });
+  world.request('leader', 'SET a 1');
+  world.advance(200);
+  world.act({ type: 'kill', target });
+  world.act({ type: 'restart', target });
+  world.advance(500);
+  const repairs = world.view.events.filter(({ event }) => event === 'followerLostEntries');
+  assert.deepEqual(
+    repairs.map(({ node, follower }) => [node, follower]),
+    [[leader, target]],
+  );
+  const { pairs } = world.ask({ type: 'keys', node: target, prefix: '', max: 10 });
+  assert.deepEqual(
+    pairs.map(({ key }) => key),
+    ['a'],
+  );
+});
+
+test('what was done can be undone', () => {
+  const world = readyWorld();
+  world.act({ type: 'partition', groups: [['n1'], ['n2', 'n3']] });
+  world.act({ type: 'kill', target: 'n3' });
+  assert.deepEqual(world.act({ type: 'undo' }), ['n3']);
+  assert.equal(world.view.nodes[2]?.state, 'running');
+  world.act({ type: 'undo' });
+  assert.deepEqual(world.view.links, []);
+  assert.throws(() => world.act({ type: 'undo' }), /no fault left to undo/);
+});
+
+test('a paused leader is replaced, and follows when it wakes up', () => {
+  const world = readyWorld();
+  const [paused = ''] = world.act({ type: 'pause', target: 'leader' });
+  world.advance(3000);
+  assert.notEqual(leaderIn(world), paused);
+  world.act({ type: 'resume', target: paused });
+  world.advance(200);
+  assert.ok(isReady(world.view));
+});
+
+test('a node that finds a committed entry replaced crashes, and the others go on', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  const [liar = '', honest = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
+  for (const target of [leader, liar]) {
+    world.act({ type: 'disk', target, fault: { type: 'lying' } });
+  }
+  world.request('leader', 'SET a 1');
+  world.advance(200);
+  world.act({ type: 'isolate', target: honest });
+  for (const target of [leader, liar]) {
+    world.act({ type: 'kill', target });
+    world.act({ type: 'restart', target });
+  }
+  world.advance(2000);
+  world.act({ type: 'heal' });
+  world.advance(2000);
+  const { state, error } = world.view.nodes.find(({ id }) => id === honest) ?? {};
+  assert.deepEqual([state, typeof error], ['dead', 'string']);
+  assert.notEqual(leaderIn(world), honest);
+});
+
+test('a write of a session takes effect once, and a local read may be stale', () => {
+  const world = readyWorld();
+  const session = { id: 'shop', serial: 1 };
+  const writes = [1, 2].map(() => world.request('leader', 'INCR orders', { session }));
+  world.advance(100);
+  for (const { reply } of writes) assert.deepEqual(reply, { type: 'integer', value: 1n });
+  const [lonely = ''] = world.act({ type: 'isolate', target: 'leader' });
+  world.advance(2000);
+  world.request('leader', 'INCR orders');
+  world.advance(100);
+  const stale = world.request(lonely, 'GET orders', { reads: 'local' });
+  assert.deepEqual(stale.reply, { type: 'bulk', bytes: '1' });
+  const again = world.fork().request(lonely, 'GET orders', { reads: 'local' });
+  assert.deepEqual(again.reply, stale.reply);
+});
+
+test('an option that is misspelt or of another type is refused', () => {
+  const refused: readonly (readonly [options: object, message: RegExp])[] = [
+    [{ nodez: 3 }, /no option nodez; use nodes or/],
+    [{ latencyMs: 5 }, /latency is 5; it must be a pair/],
+    [{ electionTimeoutMs: 500 }, /election timeout is 500; it must be a pair/],
+    [{ preVote: 'no' }, /pre-vote is no; it must be one of true, false/],
+    [{ speed: '1' }, /speed is 1; it must be/],
+  ];
+  for (const [options, message] of refused) {
+    assert.throws(() => createWorld(options), { code: 'LETO_BAD_OPTION', message });
+  }
+  const world = readyWorld();
+  const slow = { type: 'link', from: 'n1', to: 'n2', oneWay: false, drop: 0, jitterMs: 0 } as const;
+  assert.throws(() => world.act({ ...slow, delayMs: '5' as never }), /delay is 5; it must be/);
+});
+
+test('a request that no node would take ends no node', () => {
+  const world = readyWorld();
+  const refused: readonly object[] = [
+    { read: 'local' },
+    { reads: 'stale' },
+    { session: 5 },
+    { session: { id: '', serial: 1 } },
+    { session: { id: 'a', serial: -1 } },
+  ];
+  for (const options of refused) {
+    assert.throws(() => world.request('leader', 'SET a 1', options), { code: 'LETO_BAD_OPTION' });
+  }
+  world.advance(100);
+  assert.ok(isReady(world.view));
+});
+
+test('a moment to which the world has not come is refused', () => {
+  const world = readyWorld();
+  for (const ms of [-1, Number.NaN, Number.POSITIVE_INFINITY, world.nowMs + 1]) {
+    assert.throws(() => world.fork(ms), { code: 'LETO_BAD_OPTION' });
+    assert.throws(() => replayWorld(world.recipe, ms), { code: 'LETO_BAD_OPTION' });
+  }
+});

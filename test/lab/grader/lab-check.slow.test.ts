@@ -1,0 +1,196 @@
+/** `lab check` and `leto-cluster/lab`, on the solution of the starter with mistakes put into it. */
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { type TestContext, test } from 'node:test';
+import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
+import { checkLab, type LabGrade, replayLab } from '../../../src/programs/library/lab.js';
+import { turn } from '../../helpers/load.js';
+import { fileAppears, programFile } from '../../helpers/program.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { blocksOfDocument } from '../../product/docs/documents.js';
+import { root } from '../../product/style/source-files.js';
+import { idleNode } from './programs.js';
+
+type Edit = readonly [old: string, replacement: string];
+
+const command = [process.execPath, 'raft.mjs'];
+const votesTwice: Edit = ['&& isFree &&', '&& (console.log("asked"), true) &&'];
+const forgetsVote: Edit = ["persist('currentTerm', 'votedFor')", "persist('currentTerm')"];
+
+function writeNode(folder: string, ...edits: Edit[]): string {
+  mkdirSync(folder, { recursive: true });
+  for (const [name, source] of starterOf('js', true).files) {
+    const edited = edits.reduce((code, edit) => code.replace(...edit), source);
+    writeFileSync(join(folder, name), name === 'raft.mjs' ? edited : source);
+  }
+  return folder;
+}
+
+function start(t: TestContext, cwd: string, ...words: string[]) {
+  return endWithTest(t, spawn(process.execPath, words, { cwd }));
+}
+
+async function runNode(t: TestContext, cwd: string, ...words: string[]) {
+  const child = start(t, cwd, ...words);
+  const ends = [text(child.stdout), text(child.stderr), once(child, 'close')] as const;
+  const [stdout, stderr, [code]] = await Promise.all(ends);
+  return { stdout, stderr, code };
+}
+
+function check(t: TestContext, cwd: string, ...flags: string[]) {
+  return runNode(t, cwd, programFile, 'lab', 'check', ...flags, '--', ...command);
+}
+
+test('a failure is printed and saved, replayed only in its stage, and deleted once fixed', async (t) => {
+  const folder = writeNode(temporaryFolder(t), votesTwice);
+  const file = join(folder, 'lab-failures', 'election.html');
+  const first = await check(t, folder);
+  assert.equal(first.code, 1);
+  assert.match(first.stdout, /seed 1.*FAILED.*n\d \| asked.*Election Safety.*election\.html/s);
+  const again: LabGrade = JSON.parse((await check(t, folder, '--json')).stdout);
+  assert.deepEqual(again.stages.slice(0, 2), [
+    { stage: 'election', status: 'failed', saved: 'failing' },
+    { stage: 'replication', status: 'skipped', saved: null },
+  ]);
+  const other = join(folder, 'lab-failures', 'kv.html');
+  writeFileSync(other, 'damaged');
+  writeNode(folder);
+  assert.equal((await check(t, folder, '--stage', 'election', '--no-save')).code, 0);
+  assert.ok(existsSync(file));
+  const fixed = await check(t, folder, '--stage', 'election');
+  assert.equal(fixed.code, 0);
+  assert.match(fixed.stdout, /election\.html no longer happens/);
+  assert.doesNotMatch(fixed.stderr, /damaged/);
+  assert.equal(existsSync(file), false);
+});
+
+test('a damaged or newer file, or a folder that cannot be written, changes no grade', async (t) => {
+  const cwd = writeNode(temporaryFolder(t), votesTwice);
+  const file = join(cwd, 'election.html');
+  const plain = await checkLab({ command, cwd, stages: ['election'] });
+  const warningsWith = async (failuresDir: string) => {
+    const grade = await checkLab({ command, cwd, stages: ['election'], failuresDir });
+    assert.deepEqual(grade.failure, plain.failure);
+    return grade.warnings.join('\n');
+  };
+  writeFileSync(file, '<html>');
+  assert.match(await warningsWith(cwd), /is damaged.*\n.*was not saved/);
+  assert.equal(readFileSync(file, 'utf8'), '<html>');
+  rmSync(file);
+  assert.equal(await warningsWith(cwd), '');
+  const newer = readFileSync(file, 'utf8').replace('{"version":1,"trace"', '{"version":99,"trace"');
+  writeFileSync(file, newer);
+  assert.match(await warningsWith(cwd), /for a newer leto-cluster/);
+  assert.equal(readFileSync(file, 'utf8'), newer);
+  assert.match(await warningsWith(join(file, 'below')), /can't save the failure/);
+});
+
+test('non-determinism is named, with the field that differs and its likely cause', async (t) => {
+  const textWith = async (...edits: Edit[]) => {
+    const cwd = writeNode(temporaryFolder(t), ...edits);
+    return (await checkLab({ command, cwd, stages: ['election'] })).failure?.text ?? 'passed';
+  };
+  const chance: Edit = ['this.random', 'Math.random()'];
+  const expected = /not deterministic.*First: Done\.electionTimerMs was \d.*random numbers/s;
+  assert.match(await textWith(chance), expected);
+  assert.match(await textWith(chance, votesTwice), expected);
+  const leak = await textWith([
+    'this.store = new Map();',
+    'this.currentTerm += globalThis.hasRun ?? 0; globalThis.hasRun = 1;',
+  ]);
+  assert.match(leak, /Done\.currentTerm.*state that survives Init/s);
+});
+
+test('a program that answers one line and exits is told to keep reading', async () => {
+  const command = idleNode('setImmediate(() => process.exit(0))');
+  const { failure } = await checkLab({ command, stages: ['election'] });
+  assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
+});
+
+test('output that comes after Done is named as such, wherever it lands', async () => {
+  const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
+  const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
+  assert.match(failure?.text ?? '', /wrote after its Done line/);
+});
+
+test('the scripts of the manual grade a class and replay a scenario', async (t) => {
+  const folder = writeNode(temporaryFolder(t), forgetsVote);
+  writeNode(join(folder, 'submissions', 'a'), ['ok: true', 'ok: false']);
+  writeNode(join(folder, 'submissions', 'b'), votesTwice);
+  mkdirSync(join(folder, 'submissions', 'c'));
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(root, join(folder, 'node_modules', 'leto-cluster'), 'junction');
+  const blocks = blocksOfDocument('docs/teaching/lab-grading.md');
+  const [grader = '', scenario = ''] = blocks.flatMap((b) => (b.language === 'ts' ? b.text : []));
+  const run = (code: string) => runNode(t, folder, '--input-type=module', '-e', code);
+  assert.match((await run(grader)).stdout, /^a: 25 points\n.*\nb: 0 points\n.*\nc: 0 points\n/s);
+  assert.match((await run(scenario)).stdout, /n3.*leader/);
+  assert.match(readFileSync(join(folder, 'forgotten-vote.html'), 'utf8'), /^<!doctype html>/);
+});
+
+test('wrong options and command lines say what to do', async (t) => {
+  const trace = (step: object) => ({ command, trace: { nodes: 3, seed: 1, steps: [step] } });
+  const cases: [call: (options: never) => Promise<unknown>, options: unknown, message: RegExp][] = [
+    [checkLab, undefined, /must be an object/],
+    [checkLab, {}, /command is undefined; it must be a list/],
+    [checkLab, { command: 'node raft.mjs' }, /it must be a list/],
+    [checkLab, { command, stage: 'kv' }, /the nearest is stages/],
+    [checkLab, { command, stages: [] }, /one or more of election/],
+    [checkLab, { command, seed: 0.5 }, /a whole number/],
+    [checkLab, { command, cwd: 'nowhere' }, /a folder that exists/],
+    [replayLab, trace({ type: 'calm', goal: 'all' }), /trace\.steps\.0\.goal is wrong/],
+    [replayLab, trace({ type: 'kill', node: 'n4' }), /names n4, but trace\.nodes is 3/],
+  ];
+  for (const [call, options, message] of cases)
+    await assert.rejects(call(options as never), { code: 'LETO_BAD_OPTION', message });
+  const lines = [
+    ['lab check', /name the program of your node after --/],
+    ['lab check node raft.mjs', /lab check -- node raft\.mjs/],
+    ['lab check kv -- node raft.mjs', /a stage needs --stage/],
+  ] as const;
+  for (const [line, message] of lines) {
+    const { code, stderr } = await runNode(t, root, programFile, ...line.split(' '));
+    assert.equal(code, 2);
+    assert.match(stderr, message);
+  }
+});
+
+function isRunning(pid: number): boolean {
+  try {
+    return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
+test('no grandchild outlives a check, however that ends', {
+  skip: !existsSync('/proc/self/stat') && 'it needs /proc',
+}, async (t) => {
+  // A line arrives only once the start of the program is complete, and its guard knows it.
+  const script = `read line || exit; sleep 600 & echo $! $$ > new$$; mv new$$ pids
+    while :; do sleep 1; done`;
+  const wrapper = ['sh', '-c', script];
+  for (const end of ['SIGINT', 'SIGTERM', 'SIGKILL', 'abort'] as const) {
+    const cwd = temporaryFolder(t);
+    const stop = new AbortController();
+    const child =
+      end === 'abort' ? null : start(t, cwd, programFile, 'lab', 'check', '--', ...wrapper);
+    const ended = child
+      ? once(child, 'exit')
+      : assert.rejects(checkLab({ command: wrapper, cwd, signal: stop.signal }), {
+          name: 'AbortError',
+        });
+    await fileAppears(join(cwd, 'pids'));
+    const pids = readFileSync(join(cwd, 'pids'), 'utf8').split(' ').map(Number);
+    assert.ok(pids.every(isRunning));
+    if (end === 'abort') stop.abort();
+    else child?.kill(end);
+    await ended;
+    while (pids.some(isRunning)) await turn();
+  }
+});

@@ -1,0 +1,187 @@
+/** The pure part of `lab up`, on nodes in this thread. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type Intent, leaderOf, parseVerbLine } from '../../../src/core/control/index.js';
+import { readLabCommand } from '../../../src/lab/grader/live/lab-commands.js';
+import { LiveBoard } from '../../../src/lab/grader/live/live-board.js';
+import { liveLimits } from '../../../src/lab/grader/live/live-limits.js';
+import { LiveOperator } from '../../../src/lab/grader/live/live-operator.js';
+import { LiveRun } from '../../../src/lab/grader/live/live-run.js';
+import { PacedClock } from '../../../src/lab/grader/live/paced-clock.js';
+import {
+  AnswerReader,
+  type LabNodeClass,
+  nodesOfClass,
+  PaperRaft,
+  raftWithout,
+} from '../../../src/lab/harness/index.js';
+import { encodeReply } from '../../../src/node/resp/index.js';
+
+/** Returns a cluster of three in which n1 leads. */
+function liveLab(NodeClass: LabNodeClass = PaperRaft) {
+  const carryOut = nodesOfClass(NodeClass);
+  const board = new LiveBoard({ cluster: 'lab', dateMs: () => 0, onChange() {}, onLines() {} });
+  const run = new LiveRun(board, 3, 1);
+  const operator = new LiveOperator(board, run);
+  const act = (line: string) => {
+    carryOut(operator.act(parseVerbLine(line) as Intent));
+    run.refresh();
+  };
+  const pass = (ms: number) => {
+    const untilMs = run.moment.nowMs + ms;
+    while (run.moment.nowMs < untilMs || run.dueAtMs <= untilMs) carryOut(run.advance(untilMs));
+  };
+  /** The reply is in the returned object once there is one. */
+  const send = (node: string, ...words: string[]) => {
+    const read = readLabCommand(node, words);
+    const call = { reply: 'node' in read ? '' : encodeReply(read, 2).trim() };
+    if ('node' in read) {
+      run.request(read, (reply) => {
+        call.reply = encodeReply(reply, 2).trim();
+      });
+    }
+    pass(0);
+    return call;
+  };
+  const ask = (node: string, ...words: string[]) => {
+    const call = send(node, ...words);
+    while (call.reply === '') pass(10);
+    return call.reply;
+  };
+  carryOut(run.start());
+  act('timeout n1');
+  pass(20);
+  return {
+    board,
+    run,
+    act,
+    pass,
+    send,
+    ask,
+    logs: () => run.moment.nodes.map((n) => n.log.length),
+  };
+}
+
+test('a request at a follower goes to the leader, and waits for an election', () => {
+  const { act, ask } = liveLab();
+  assert.equal(ask('n2', 'SET', 'a', '\xef\xbb\xbf\xc3\xa9\0'), '+OK');
+  act('kill leader');
+  assert.equal(ask('n3', 'get', 'a'), '$6\r\n\xef\xbb\xbf\xc3\xa9\0');
+  assert.equal(ask('n3', 'get', 'b'), '$-1');
+});
+
+test('when the leader dies, a write is uncertain and not sent again, and a read is', () => {
+  const { act, send, pass, run } = liveLab();
+  const [write, read] = [send('n2', 'set', 'a', '1'), send('n2', 'get', 'b')];
+  act('kill n1');
+  pass(1000);
+  assert.match(write.reply, /^-UNCERTAIN the connection to the leader was lost/);
+  assert.equal(read.reply, '$-1');
+  assert.equal(run.moment.calls.filter(({ command }) => command.op === 'set').length, 1);
+});
+
+test('no request crosses a cut link, and none waits for ever', () => {
+  const { act, ask, logs, board } = liveLab();
+  act('isolate n3');
+  assert.equal(ask('n3', 'set', 'a', '1'), '-CLUSTERDOWN no leader');
+  assert.deepEqual(logs(), [0, 0, 0]);
+  act('isolate n1');
+  assert.match(ask('n1', 'set', 'a', '1'), /^-UNCERTAIN no quorum answered in time/);
+  assert.match(ask('n1', 'get', 'a'), /^-CLUSTERDOWN/);
+  act('pause n2');
+  assert.equal(ask('n2', 'get', 'a'), '-CLUSTERDOWN n2 is paused');
+  assert.equal(board.view.nodes[0]?.requests?.waitingCount, 0);
+});
+
+test('a paused leader is replaced, and follows once the pause is undone', () => {
+  const { act, pass, board, run } = liveLab();
+  act('pause leader');
+  pass(1000);
+  assert.equal(run.moment.nodes[0]?.role, 'leader');
+  assert.notEqual(leaderOf(board.view)?.id ?? 'n1', 'n1');
+  act('undo');
+  pass(100);
+  assert.equal(run.moment.nodes[0]?.role, 'follower');
+});
+
+test('while time is stopped, held messages are delayed, lost and stepped', () => {
+  const { act, send, board, logs } = liveLab();
+  act('speed 0');
+  const write = send('n1', 'set', 'a', '1');
+  act('speed 0');
+  const held = () => board.view.held.flatMap((one) => (one.type === 'message' ? [one] : []));
+  const [toN2, toN3] = held();
+  act(`delay ${toN2?.number}`);
+  assert.deepEqual(held(), [toN3, toN2]);
+  act('step');
+  assert.deepEqual([logs(), write.reply], [[1, 0, 1], '']);
+  act(`lose ${toN2?.number}`);
+  act('step');
+  assert.deepEqual([logs(), write.reply], [[1, 0, 1], '+OK']);
+});
+
+test('a slow link delays messages, and a cut loses those on their way', () => {
+  const { act, send, pass, logs } = liveLab();
+  act('link n1 n2 --delay 60');
+  act('link n1 n3 --delay 60');
+  send('n1', 'set', 'a', '1');
+  pass(55);
+  assert.deepEqual(logs(), [1, 0, 0]);
+  act('cut n1 n3');
+  pass(20);
+  assert.deepEqual(logs(), [1, 1, 0]);
+});
+
+test('a broken guarantee stays in the view', () => {
+  const { act, ask, pass, board, run } = liveLab(raftWithout['vote-restriction']);
+  act('kill n3');
+  assert.equal(ask('n1', 'set', 'a', '1'), '+OK');
+  act('kill n1');
+  act('restart n3');
+  act('timeout n3');
+  pass(1000);
+  assert.match(
+    board.view.faults.harm ?? '',
+    /^Leader Completeness .* n3 leads term 2 without SET a 1/,
+  );
+  assert.equal(run.harms[0], board.view.faults.harm);
+});
+
+test('a full log refuses writes, and can still be read', () => {
+  const { ask } = liveLab();
+  const value = '\x01'.repeat(liveLimits.textBytesMax);
+  let reply = '+OK';
+  for (let count = 0; reply === '+OK' && count < 1000; count += 1)
+    reply = ask('n1', 'set', 'a', value);
+  assert.match(reply, /^-OOM the log is full/);
+  assert.equal(ask('n1', 'get', 'a'), `$1024\r\n${value}`);
+});
+
+test('what the lab cannot do is refused with a reason', () => {
+  const { ask, act, send } = liveLab();
+  assert.match(ask('n1', 'incr', 'a'), /^-ERR unknown command 'incr'.* GET and SET/);
+  assert.match(ask('n1', 'set', 'a', '1', 'nx'), /without options/);
+  assert.match(ask('n1', 'set', 'a', '\xff'), /must be UTF-8/);
+  assert.match(ask('n1', 'get', 'k'.repeat(1025)), /at most 1024 bytes/);
+  assert.throws(() => act('add'), /does not support add/);
+  act('pause n2');
+  for (let count = 0; count < liveLimits.requestsMax; count += 1) send('n2', 'get', 'a');
+  assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
+});
+
+test('a node may answer every client of a full log in one turn, as after a restart', () => {
+  const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
+  const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
+  const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
+  assert.equal(reader.take(replies), null);
+});
+
+test('the clock follows the speed, and waits for nodes that fall behind', () => {
+  const clock = new PacedClock();
+  clock.set(0, 0.5, 1000);
+  assert.equal(clock.waitMs(50, 1000), 100);
+  assert.equal(clock.read(1100, 50), 50);
+  assert.equal(clock.read(9000, 60), 60 + liveLimits.lagMsMax);
+  assert.equal(clock.read(9010, 1000), 65 + liveLimits.lagMsMax);
+});

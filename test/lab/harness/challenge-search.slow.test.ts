@@ -1,0 +1,40 @@
+/** "Find it for me" solves each challenge. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { assertPresent } from '../../../src/core/base/index.js';
+import {
+  type Challenge,
+  challengeStepsMax,
+  challenges,
+  type FoundSolution,
+  type LabStep,
+  playChallenge,
+  SolutionSearch,
+  stepsAsText,
+  stepsOfText,
+} from '../../../src/lab/harness/index.js';
+
+function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolution {
+  const search = new SolutionSearch(challenge, steps);
+  let result = search.proceed();
+  while (result === 'searching') result = search.proceed();
+  return assertPresent(result, 'the search finds a solution');
+}
+
+for (const challenge of challenges) {
+  test(`${challenge.name}: the search continues a player's steps to a win that a link can hold`, () => {
+    const own = stepsOfText(challenge.solution).slice(0, 1);
+    const { steps, keptSteps } = searched(challenge, own);
+    assert.deepEqual([keptSteps, steps[0]], [1, own[0]]);
+    assert.ok(playChallenge(challenge, stepsOfText(stepsAsText(steps))).win);
+  });
+}
+
+test('the search starts over when an attempt has no steps left', () => {
+  const challenge = assertPresent(challenges[0], 'there are challenges');
+  const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
+  const { steps, keptSteps } = searched(challenge, own);
+  assert.equal(keptSteps, 0);
+  assert.ok(playChallenge(challenge, steps).win);
+});

@@ -1,0 +1,103 @@
+/** The challenges: each can be won, and only because its rule is missing. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+import { assertPresent, Prng } from '../../../src/core/base/index.js';
+import {
+  type Challenge,
+  challenges,
+  type LabMoment,
+  type LabStep,
+  letTimeRun,
+  messageMoves,
+  nodeMoves,
+  PaperRaft,
+  playChallenge,
+  playRestored,
+  stepsAsText,
+  stepsOfText,
+} from '../../../src/lab/harness/index.js';
+import { root } from '../../product/style/source-files.js';
+
+function named(name: string): Challenge {
+  return assertPresent(
+    challenges.find((one) => one.name === name),
+    'the challenge exists',
+  );
+}
+
+function movesAt(moment: LabMoment): LabStep[] {
+  const ofNodes = moment.nodes.map((node) => nodeMoves(moment, node));
+  const ofMessages = moment.messages.map((message) => messageMoves(moment, message));
+  const all = [...ofNodes, ...ofMessages].flatMap((moves) => Object.values(moves));
+  return [letTimeRun, ...all.filter((move) => move !== null)];
+}
+
+function movesAfter(challenge: Challenge, steps: readonly LabStep[]): LabStep[] {
+  const last = playChallenge(challenge, steps).records.at(-1);
+  return last ? movesAt(last.after) : [];
+}
+
+for (const challenge of challenges) {
+  const { name } = challenge;
+  const solution = stepsOfText(challenge.solution);
+
+  test(`${name}: the shortest known solution takes only offered moves, and wins at its last`, () => {
+    const { win, start, records } = playChallenge(challenge, solution);
+    assert.equal(win?.step, start + solution.length);
+    assert.ok(records.every(({ isSkipped }) => !isSkipped));
+    for (const [at, step] of solution.entries()) {
+      const offered = movesAfter(challenge, solution.slice(0, at));
+      assert.ok(
+        offered.some((move) => isDeepStrictEqual(move, step)),
+        `step ${at + 1}`,
+      );
+    }
+    const page = readFileSync(join(root, 'docs/teaching/challenges.md'), 'utf8');
+    assert.match(page, new RegExp(`^\\| \`${name}\` .* ${solution.length} steps \\|$`, 'm'));
+  });
+
+  test(`${name}: with the rule, the same steps go differently and do no harm`, () => {
+    const { harms, difference } = playRestored(challenge, solution);
+    assert.deepEqual(harms, []);
+    assert.match(difference?.text ?? '', /^With the rule, n\d .*\. Without it, n\d /);
+  });
+}
+
+test('the first difference is the step at which the rule acts', () => {
+  const challenge = named('persistent-vote');
+  assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
+    step: 4,
+    text: 'With the rule, n2 has voted for n1. Without it, n2 knows of no vote.',
+  });
+  assert.equal(playRestored(challenge, stepsOfText('t1-t3-d12V')).difference, null);
+});
+
+test('two leaders are a harm, but not yet a win', () => {
+  const { harms, win } = playChallenge(named('persistent-vote'), stepsOfText('t1-t3-d12V-r2-d32V'));
+  assert.deepEqual([harms.map(({ guarantee }) => guarantee), win], [['election-safety'], null]);
+});
+
+test('to stall elections, it is not enough to kill the leader, or a majority', () => {
+  for (const text of ['k1-cl', 'r1-cl', 'k1-k2-cl'])
+    assert.equal(playChallenge(named('random-timeouts'), stepsOfText(text)).win, null, text);
+});
+
+test('no random play stalls elections with the rule restored', () => {
+  const challenge = named('random-timeouts');
+  const prng = new Prng(1);
+  for (let round = 0; round < 60; round += 1) {
+    const steps: LabStep[] = [];
+    while (steps.length < round % 6) steps.push(prng.pick(movesAfter(challenge, steps)));
+    const ending = stepsOfText('r1-r2-r3-cl-k1-r2-r3-cl');
+    assert.deepEqual(playChallenge(challenge, [...steps, ...ending], PaperRaft).harms, []);
+  }
+});
+
+test('every form of a step is read as it was written', () => {
+  const text = 't1-h2-k3-r1-s1_x_12-g2_calm-cl-cw-cr-x12VRp0-d21AR-d13Am2oe1c-d32Vp11';
+  assert.equal(stepsAsText(stepsOfText(text)), text);
+});

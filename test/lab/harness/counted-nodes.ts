@@ -1,0 +1,67 @@
+/** Grades a class of nodes in this thread, and counts their inputs. An exception is a crash, as in a process. */
+
+import { assertPresent, thrownMessage } from '../../../src/core/base/index.js';
+import {
+  explainTrace,
+  type LabAnswer,
+  type LabFailure,
+  type LabInput,
+  type LabNodeClass,
+  type LabStage,
+  type LabTask,
+  type LabTrace,
+  type ProgramFault,
+  trialsOf,
+} from '../../../src/lab/harness/index.js';
+
+export class CountedNodes {
+  inputs = 0;
+  readonly #NodeClass: LabNodeClass;
+  readonly #nodes = new Map<string, InstanceType<LabNodeClass>>();
+
+  constructor(NodeClass: LabNodeClass) {
+    this.#NodeClass = NodeClass;
+  }
+
+  run<Result>(task: LabTask<Result>): Result {
+    let next = task.next();
+    while (!next.done) next = task.next(this.answer(next.value));
+    return next.value;
+  }
+
+  answer(input: LabInput): LabAnswer | ProgramFault {
+    this.inputs += 1;
+    if (input.body.type === 'Init') this.#nodes.set(input.dest, new this.#NodeClass(input.body));
+    const node = assertPresent(this.#nodes.get(input.dest), 'Init comes first');
+    try {
+      return node.answer(input);
+    } catch (error) {
+      return { fault: 'crash', text: `${input.dest} crashed.`, stderr: thrownMessage(error) };
+    }
+  }
+}
+
+/** Returns the first trace of the stage that does harm. */
+export function* searchStage(stage: LabStage, seed: number): LabTask<LabTrace | null> {
+  for (const trial of trialsOf(stage, seed)) {
+    const trace = yield* trial();
+    if (trace) return trace;
+  }
+  return null;
+}
+
+interface Catch {
+  readonly failure: LabFailure;
+  readonly searchInputs: number;
+  readonly explainInputs: number;
+}
+
+/** Returns null when the node passes the stage. */
+export function caught(NodeClass: LabNodeClass, stage: LabStage, seed: number): Catch | null {
+  const nodes = new CountedNodes(NodeClass);
+  const trace = nodes.run(searchStage(stage, seed));
+  if (!trace) return null;
+  const searchInputs = nodes.inputs;
+  const failure = assertPresent(nodes.run(explainTrace(trace)), 'a class is deterministic');
+  return { failure, searchInputs, explainInputs: nodes.inputs - searchInputs };
+}

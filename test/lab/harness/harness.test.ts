@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type JudgedRun,
+  type LabInput,
+  type LabNodeClass,
+  PaperRaft,
+  raftWithout,
+} from '../../../src/lab/harness/index.js';
+import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+
+const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
+
+test('the same trace gives the same run', () => {
+  const steps = [{ type: 'calm', goal: 'read' }] as const;
+  assert.deepEqual(runSteps(steps).records, runSteps(steps).records);
+});
+
+test('a restart hands back what was persisted, and nothing else', () => {
+  const steps = [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }] as const;
+  const disk = (NodeClass: LabNodeClass) => runSteps(steps, NodeClass).moment.nodes[1]?.disk;
+  assert.deepEqual(disk(PaperRaft), { currentTerm: 1, votedFor: 'n1', log: [] });
+  assert.deepEqual(disk(raftWithout['persistent-vote']), {
+    currentTerm: 1,
+    votedFor: null,
+    log: [],
+  });
+});
+
+test('a step that does not apply is skipped', () => {
+  const run = runSteps([
+    askVote('n1', 'n2'),
+    { type: 'heartbeat', node: 'n1' },
+    { type: 'kill', node: 'n3' },
+    timeoutAt('n3'),
+    timeoutAt('n7'),
+    ...electWith('n1', 'n2'),
+    askVote('n1', 'n3'),
+    timeoutAt('n1'),
+  ]);
+  const taken = run.records.flatMap(({ isSkipped }, at) => (isSkipped ? [] : at));
+  assert.deepEqual(taken, [0, 3, 6, 7]);
+});
+
+test('a message can arrive cut short, and twice', () => {
+  const written = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
+  const cut = sendAppend('n1', 'n2', { entriesMax: 1, keepsCopy: true });
+  assert.deepEqual(logLengths(runSteps([...written, cut])), [2, 1, 0]);
+  assert.deepEqual(logLengths(runSteps([...written, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
+});
+
+test('a node reports only what changed in its log', () => {
+  const changes: unknown[] = [];
+  class Watched extends PaperRaft {
+    override answer(input: LabInput) {
+      const answer = super.answer(input);
+      if (answer.done.log) changes.push([answer.done.log.from, answer.done.log.entries.length]);
+      return answer;
+    }
+  }
+  runSteps(
+    [
+      ...electWith('n1', 'n2'),
+      setAt('n1', '1'),
+      setAt('n1', '2'),
+      { type: 'heartbeat', node: 'n1' },
+    ],
+    Watched,
+  );
+  assert.deepEqual(changes, [
+    [1, 1],
+    [2, 1],
+  ]);
+});
+
+test('a link holds a bounded number of messages', () => {
+  const { messages } = runSteps(Array.from({ length: 100 }, () => timeoutAt('n1'))).moment;
+  assert.equal(messages.length, 2 * 64);
+  assert.equal(messages.at(-1)?.body.term, 100);
+});

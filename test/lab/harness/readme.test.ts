@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { failureLines, raftWithout } from '../../../src/lab/harness/index.js';
+import { readDocument } from '../../product/docs/documents.js';
+import { caught } from './counted-nodes.js';
+
+const unwrapped = (text: string) => text.replace(/\s+/g, ' ').trim();
+
+test('the trace in the README is what a check prints', () => {
+  const { failure } = caught(raftWithout['persistent-vote'], 'persistence', 1) ?? {};
+  assert.ok(failure);
+  const printed = failureLines(failure).join('\n');
+  assert.ok(unwrapped(readDocument('README.md')).includes(unwrapped(printed)), printed);
+});

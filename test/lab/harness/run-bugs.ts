@@ -1,0 +1,77 @@
+/**
+ * Prints how soon each planted bug is caught in its stage, and in how many steps: the worst of ten seeds.
+ *
+ *     npm run tool -- lab:bugs [--seed <first>] [--seeds <count>] [--processes] [<part of a name>]
+ *
+ * `--processes` adds the seconds of a whole check through child processes, with the slowest seed. `--correct` runs the correct
+ * variants instead.
+ */
+
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { gradeProgram } from '../../../src/lab/grader/index.js';
+import { type LabNodeClass, type LabStage, labStages } from '../../../src/lab/harness/index.js';
+import { correctVariants } from './correct-variants.js';
+import { caught } from './counted-nodes.js';
+import { plantedBugs } from './planted-bugs.js';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: 'string', default: '1' },
+    seeds: { type: 'string', default: '10' },
+    processes: { type: 'boolean', default: false },
+    correct: { type: 'boolean', default: false },
+  },
+});
+const seeds = Array.from({ length: Number(values.seeds) }, (_, at) => Number(values.seed) + at);
+const server = fileURLToPath(new URL('run-planted-node.js', import.meta.url));
+
+function printRow(cells: readonly (string | number)[]): void {
+  process.stdout.write(`| ${cells.join(' | ')} |\n`);
+}
+
+async function secondsInProcesses(name: string, seed: number): Promise<string> {
+  const startMs = performance.now();
+  const { passed } = await gradeProgram({ command: [process.execPath, server, name], seed });
+  return passed ? 'missed' : ((performance.now() - startMs) / 1000).toFixed(1);
+}
+
+async function printBug(name: string, NodeClass: LabNodeClass, stage: LabStage): Promise<void> {
+  const catches = seeds.flatMap((seed) => {
+    const result = caught(NodeClass, stage, seed);
+    return result ? { ...result, seed, inputs: result.searchInputs + result.explainInputs } : [];
+  });
+  if (catches.length < seeds.length) process.exitCode = 1;
+  const [slowest] = catches.sort((a, b) => b.inputs - a.inputs);
+  printRow([
+    name,
+    stage,
+    `${catches.length} of ${seeds.length}`,
+    Math.max(0, ...catches.map(({ searchInputs }) => searchInputs)),
+    Math.max(0, ...catches.map(({ explainInputs }) => explainInputs)),
+    Math.max(0, ...catches.map(({ failure }) => failure.trace.steps.length)),
+    [...new Set(catches.map(({ failure }) => failure.harm.guarantee))].join(', '),
+    ...(values.processes && slowest ? [await secondsInProcesses(name, slowest.seed)] : []),
+  ]);
+}
+
+function printVariant(name: string, NodeClass: LabNodeClass, last: LabStage): void {
+  const stages = labStages.slice(0, labStages.indexOf(last) + 1);
+  const accused = seeds.filter((seed) => stages.some((stage) => caught(NodeClass, stage, seed)));
+  if (accused.length > 0) process.exitCode = 1;
+  printRow([name, last, accused.join(', ') || 'none']);
+}
+
+const bugHeads = ['Bug', 'Stage', 'Caught', 'Inputs to catch', 'Inputs to shrink', 'Steps', 'Harm'];
+const heads = values.correct
+  ? ['Correct node', 'Up to stage', 'Seeds that accuse it']
+  : [...bugHeads, ...(values.processes ? ['Seconds'] : [])];
+printRow(heads);
+printRow(heads.map(() => '---'));
+for (const stage of labStages) {
+  const nodes = Object.entries((values.correct ? correctVariants : plantedBugs)[stage]);
+  for (const [name, NodeClass] of nodes.filter(([name]) => name.includes(positionals[0] ?? ''))) {
+    await (values.correct ? printVariant : printBug)(name, NodeClass, stage);
+  }
+}

@@ -1,0 +1,21 @@
+/** Serves a planted bug or a correct variant over stdin and stdout: `run-planted-node.js <name>`. */
+
+import { createInterface } from 'node:readline';
+import { assertPresent } from '../../../src/core/base/index.js';
+import type { LabInput } from '../../../src/lab/harness/index.js';
+import { correctVariants } from './correct-variants.js';
+import { CountedNodes } from './counted-nodes.js';
+import { plantedBugs } from './planted-bugs.js';
+
+const [name = ''] = process.argv.slice(2);
+const groups = [...Object.values(plantedBugs), ...Object.values(correctVariants)];
+const NodeClass = groups.find((group) => name in group)?.[name];
+const nodes = new CountedNodes(assertPresent(NodeClass, `no node is called "${name}"`));
+
+createInterface({ input: process.stdin }).on('line', (line) => {
+  const input = JSON.parse(line) as LabInput;
+  const answer = nodes.answer(input);
+  if ('fault' in answer) throw new Error(answer.stderr);
+  const lines = [...answer.messages, { src: input.dest, dest: 'lab', body: answer.done }];
+  process.stdout.write(lines.map((sent) => `${JSON.stringify(sent)}\n`).join(''));
+});

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { labStages, PaperRaft } from '../../../src/lab/harness/index.js';
+import { correctVariants } from './correct-variants.js';
+import { CountedNodes, searchStage } from './counted-nodes.js';
+import { plantedBugs } from './planted-bugs.js';
+import { assertBlameless, assertCaught } from './search-checks.js';
+
+for (const stage of labStages) {
+  for (const [name, NodeClass] of Object.entries(plantedBugs[stage])) {
+    test(`the stage ${stage} catches with ten seeds: ${name}`, () => {
+      for (let seed = 1; seed <= 10; seed += 1) assertCaught(NodeClass, stage, seed);
+    });
+  }
+  for (const [name, NodeClass] of Object.entries(correctVariants[stage])) {
+    test(`the stage ${stage} does not blame: ${name}`, () => {
+      for (let seed = 1; seed <= 50; seed += 1) assertBlameless(NodeClass, stage, seed);
+    });
+  }
+}
+
+test("the paper's Raft passes all stages within 80,000 inputs", () => {
+  const nodes = new CountedNodes(PaperRaft);
+  for (const stage of labStages) assert.equal(nodes.run(searchStage(stage, 1)), null);
+  assert.ok(nodes.inputs <= 80_000, `${nodes.inputs} inputs`);
+});

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  explainTrace,
+  type Harm,
+  type LabInput,
+  type LabTrace,
+  labStages,
+  nodesOfClass,
+  PaperRaft,
+  raftWithout,
+  replayTrace,
+  searchOn,
+  shrinkTrace,
+  trialsOf,
+} from '../../../src/lab/harness/index.js';
+import { correctVariants } from './correct-variants.js';
+import { CountedNodes, caught } from './counted-nodes.js';
+import { assertBlameless, assertCaught } from './search-checks.js';
+import { electWith, setAt } from './short-steps.js';
+
+const losesWrite = (harm: Harm) => harm.losesWrite;
+
+test('each rule that a challenge removes is caught, shrunk and named', () => {
+  assertCaught(raftWithout['random-timeouts'], 'election', 1);
+  assertCaught(raftWithout['vote-restriction'], 'replication', 1);
+  assertCaught(raftWithout['own-term-commit'], 'replication', 1);
+  assertCaught(raftWithout['consistency-check'], 'replication', 1);
+  assertCaught(raftWithout['conflict-truncation'], 'replication', 1);
+  assertCaught(raftWithout['persistent-vote'], 'persistence', 1);
+});
+
+test('no correct variant is blamed', () => {
+  for (const stage of labStages) {
+    for (const NodeClass of Object.values(correctVariants[stage])) {
+      for (let seed = 1; seed <= 4; seed += 1) assertBlameless(NodeClass, stage, seed);
+    }
+  }
+});
+
+test('a trial gives the same trace whenever it runs', () => {
+  const run = nodesOfClass(raftWithout['vote-restriction']);
+  const trials = trialsOf('replication', 7).slice(16, 20);
+  const traces = trials.map((trial) => run(trial()));
+  assert.ok(traces.some((trace) => trace !== null));
+  const backwards = [...trials].reverse().map((trial) => run(trial()));
+  assert.deepEqual(backwards.reverse(), traces);
+});
+
+test('a shrunk trace loses a write, and has plain names', () => {
+  const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
+  assert.equal(failure?.harm.losesWrite, true);
+  assert.equal(failure.trace.nodes, 3);
+  const { steps } = failure.trace;
+  assert.deepEqual([...new Set(JSON.stringify(steps).match(/n\d/g))], ['n1', 'n2', 'n3']);
+  const requests = steps.flatMap((step) => (step.type === 'set' ? [[step.key, step.value]] : []));
+  assert.deepEqual(requests, [['x', '1']]);
+});
+
+test('a calm gives way to the few steps that matter', () => {
+  const steps = [
+    { type: 'calm', goal: 'write' },
+    { type: 'restart', node: 'n1' },
+  ] as const;
+  class CrashesOnCommit extends PaperRaft {
+    override mayCommit(): boolean {
+      throw new Error('not written yet');
+    }
+  }
+  const failure = new CountedNodes(CrashesOnCommit).run(explainTrace({ nodes: 3, seed: 1, steps }));
+  assert.equal(failure?.harm.guarantee, 'program');
+  const types = failure.trace.steps.map(({ type }) => type);
+  assert.deepEqual(types, ['timeout', 'deliver', 'set', 'deliver']);
+});
+
+test('a hang is replayed once, and not shrunk', () => {
+  let hangs = 0;
+  class Hanging extends CountedNodes {
+    override answer(input: LabInput) {
+      if (input.body.type !== 'ClientRequest') return super.answer(input);
+      hangs += 1;
+      return { fault: 'hang', text: 'It hangs.', stderr: '' } as const;
+    }
+  }
+  const steps = [...electWith('n2', 'n3'), setAt('n2', '7')];
+  const failure = new Hanging(PaperRaft).run(explainTrace({ nodes: 3, seed: 1, steps }));
+  assert.deepEqual([failure?.trace.steps, hangs], [steps, 1]);
+});
+
+test('a trace that does no harm has no explanation', () => {
+  const trace = { nodes: 3, seed: 1, steps: electWith('n1', 'n2') };
+  assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
+});
+
+test('a search continues the given steps, and shrinking keeps them', () => {
+  const run = nodesOfClass(raftWithout['vote-restriction']);
+  const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
+  let found: LabTrace | null = null;
+  for (let seed = 1; seed <= 100 && !found; seed += 1) {
+    found = run(searchOn({ nodes: 3, seed: 1, steps }, losesWrite, seed));
+  }
+  assert.ok(found);
+  const shrunk = run(shrinkTrace(found, losesWrite, steps.length));
+  assert.deepEqual(shrunk.steps.slice(0, steps.length), steps);
+  assert.ok(shrunk.steps.length < found.steps.length);
+  assert.equal(run(replayTrace(shrunk)).harms.find(losesWrite)?.step, shrunk.steps.length);
+});

@@ -1,0 +1,176 @@
+/** The tests that each language's starter must pass. */
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import {
+  JudgedRun,
+  type LabInput,
+  type LabMoment,
+  type LabStep,
+  type LabTurn,
+  nameOfMessage,
+  nodesOfClass,
+  PaperRaft,
+} from '../../../src/lab/harness/index.js';
+import {
+  type StarterLanguage,
+  starterOf,
+} from '../../../src/programs/cli/cluster/lab/init-starter.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { blocksOfDocument } from '../../product/docs/documents.js';
+
+interface StarterUnderTest {
+  readonly language: StarterLanguage;
+  readonly runner: string;
+  readonly skip?: string | false;
+  /** Prints "é ✓", sends a ClientReply and changes it, then changes the term and the key of log[2] and log[3] in turn. */
+  readonly changesInPlace: string;
+  /** Lines of an election timeout's handler, each with its error. */
+  readonly slips: readonly (readonly [line: string, error: RegExp])[];
+  /** Puts a line into that handler. */
+  withLine(source: string, line: string): string;
+}
+
+const command = (key: string) => ({ client: 'c1', op: 'set', key, value: 'é ✓ \ud800' }) as const;
+const entries = ['a', 'b', 'c'].map((key) => ({ term: 1, command: command(key) }));
+const fromLab = (body: LabInput['body']) => ({ src: 'lab', dest: 'n1', random: 0.5, body });
+const disk = { currentTerm: 1, votedFor: null, log: entries };
+const init = fromLab({ type: 'Init', nodeId: 'n1', nodeIds: ['n1', 'n2'], ...disk });
+const timeout = fromLab({ type: 'ElectionTimeout' });
+
+export function testStarter(starter: StarterUnderTest): void {
+  const { language, skip = false } = starter;
+
+  test(`the solution in ${language} answers exactly as the paper's Raft does`, { skip }, (t) => {
+    const turns = [1, 3, 3, 3, 4, 5, 5].flatMap(randomTurns);
+    assert.ok(
+      turns.some(({ before, after }) => after.isRunning && after.log.length < before.log.length),
+    );
+    const paper = turns.map(({ input }) => input);
+    const { lines, stderr } = answers(t, starter, paper, null);
+    assert.equal(stderr, '');
+    assert.deepEqual(lines, linesOfPaper(paper));
+  });
+
+  test(`the exchange on the page of the protocol is real in ${language}`, { skip }, (t) => {
+    const [block] = blocksOfDocument('docs/reference/lab-protocol.md');
+    const marked = (mark: string) =>
+      (block?.text.split('\n') ?? [])
+        .filter((line) => line.startsWith(mark))
+        .map((line) => JSON.parse(line.slice(1)));
+    assert.ok(marked('>').length > 0);
+    assert.deepEqual(answers(t, starter, marked('>'), null).lines, marked('<'));
+  });
+
+  test(`the plumbing in ${language} copies messages, and reports changes in place`, {
+    skip,
+  }, (t) => {
+    const { lines, stderr } = answers(
+      t,
+      starter,
+      [init, timeout, timeout, timeout],
+      starter.changesInPlace,
+    );
+    assert.match(stderr, /^Begin in on_?start in raft.*é ✓/is);
+    assert.deepEqual(lines[1].body, { type: 'ClientReply', ok: true });
+    const last = { term: 1, command: command('z') };
+    assert.deepEqual(
+      lines.filter(({ dest }) => dest === 'lab').map(({ body }) => body.log),
+      [
+        undefined,
+        { from: 2, entries: [{ ...entries[1], term: 2 }, entries[2]] },
+        { from: 3, entries: [last] },
+        undefined,
+      ],
+    );
+  });
+
+  test(`a slip in ${language} ends the program, with an error that says what to do`, {
+    skip,
+  }, (t) => {
+    for (const [line, error] of starter.slips) {
+      const { status, stderr } = answers(t, starter, [init, timeout], line);
+      assert.equal(status, 1, line);
+      assert.match(stderr, error);
+      assert.doesNotMatch(stderr, /plumbing/);
+    }
+  });
+}
+
+/** Runs the solution, or the empty starter with one line added. */
+function answers(
+  t: TestContext,
+  starter: StarterUnderTest,
+  inputs: readonly object[],
+  line: string | null,
+) {
+  const cwd = temporaryFolder(t);
+  const { files, program } = starterOf(starter.language, line === null);
+  const own = program.split(' ')[1] ?? '';
+  for (const [name, text] of files)
+    writeFileSync(
+      join(cwd, name),
+      name === own && line !== null ? starter.withLine(text, line) : text,
+    );
+  writeFileSync(join(cwd, 'package.json'), '{"type":"commonjs"}');
+  const input = inputs.map((each) => `${JSON.stringify(each)}\n`).join('');
+  const { status, stdout, stderr } = spawnSync(starter.runner, [own], {
+    cwd,
+    input,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+  });
+  return {
+    status,
+    stderr,
+    lines: stdout
+      .split('\n')
+      .slice(0, -1)
+      .map((text) => JSON.parse(text)),
+  };
+}
+
+function linesOfPaper(inputs: readonly LabInput[]): unknown[] {
+  let node: PaperRaft | undefined;
+  return inputs.flatMap((input) => {
+    if (input.body.type === 'Init') node = new PaperRaft(input.body);
+    const { messages = [], done } = node?.answer(input) ?? {};
+    return [...messages, { src: input.dest, dest: 'lab', body: done }];
+  });
+}
+
+/** Returns the turns of a random run, one node after the other, so that a single process can take them all. */
+function randomTurns(nodes: number, seed: number): LabTurn[] {
+  const prng = new Prng(seed);
+  const run = new JudgedRun(nodes, seed);
+  const carryOut = nodesOfClass(PaperRaft);
+  carryOut(run.start());
+  for (let count = 0; count < 500; count += 1) carryOut(run.take(randomStep(run.moment, prng)));
+  return run.records
+    .flatMap(({ turns }) => turns)
+    .sort((a, b) => a.input.dest.localeCompare(b.input.dest));
+}
+
+function randomStep({ nodes, messages }: LabMoment, prng: Prng): LabStep {
+  if (messages.length > 0 && prng.chance(0.8)) {
+    const name = nameOfMessage(messages, prng.pick(messages.slice(-8)));
+    if (prng.chance(0.3)) return { type: 'drop', ...name };
+    const entriesMax = prng.pick([1, 100]);
+    return {
+      type: 'deliver',
+      ...name,
+      entriesMax,
+      keepsCopy: prng.chance(0.1),
+      withReply: prng.chance(0.5),
+    };
+  }
+  const node = prng.pick(nodes).id;
+  const key = prng.pick(['x', '__proto__', 'é']);
+  const type = prng.pick(['timeout', 'heartbeat', 'restart', 'get', 'set', 'set'] as const);
+  if (type === 'set') return { type, node, key, value: `${prng.below(100)}` };
+  return type === 'get' ? { type, node, key } : { type, node };
+}

@@ -1,0 +1,237 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import {
+  type ClusterView,
+  describeLeader,
+  foldTelemetry,
+  keyBindings,
+  readClientLine,
+  serviceOf,
+  toStatus,
+  verbCompletions,
+} from '../../../src/core/control/index.js';
+import {
+  heldEventsOf,
+  JudgedRun,
+  type LabAnswer,
+  type LabInput,
+  type LabMoment,
+  type LabNodeClass,
+  type LabNodeState,
+  type LabStep,
+  LabWatcher,
+  labCommandText,
+  labSupport,
+  nameOfMessage,
+  nodesOfClass,
+  PaperRaft,
+  raftWithout,
+  type StepIntent,
+  stepsOfIntent,
+} from '../../../src/lab/harness/index.js';
+import {
+  commandsIn,
+  isFold,
+  logGrid,
+  roleHistoryOf,
+  spaceTimeFigure,
+} from '../../../src/screens/picture/index.js';
+import { decide } from '../../../src/screens/tui/input/decide.js';
+import { decideCommand } from '../../../src/screens/tui/input/decide-command.js';
+import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
+import { helpLines } from '../../../src/screens/tui/panels/help.js';
+import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
+import { logLines } from '../../../src/screens/tui/panels/log-panel.js';
+import { messageLines } from '../../../src/screens/tui/panels/messages-panel.js';
+import { nodeLines } from '../../../src/screens/tui/panels/nodes-panel.js';
+import { clusterButtons } from '../../../src/screens/web/page/input/cluster-buttons.js';
+import { nodeButtons } from '../../../src/screens/web/page/input/node-buttons.js';
+import { logTableLayout } from '../../../src/screens/web/page/panels/log-table-layout.js';
+import { checkFits, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
+import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+
+function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
+  const { records, moment } = runSteps(steps, NodeClass);
+  const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0 });
+  for (const record of records) watcher.see(record);
+  const { view } = watcher;
+  return { watcher, view, moment, texts: view.events.map(({ text }) => text) };
+}
+
+const firstWrite = [...electWith('n1', 'n2'), setAt('n1', '1'), sendAppend('n1', 'n2')];
+
+test('a write shows as events, a reply, a key and an entry', () => {
+  const { watcher, view, texts } = watch(firstWrite);
+  assert.deepEqual(texts.slice(3), [
+    'n1 is a candidate in term 1 and votes for itself: its election timer was made to expire',
+    'n2 voted for n1 in term 1: both logs are empty',
+    'n1 won the election of term 1: n1 and n2 voted for it, 2 of 3',
+    'n2 follows n1 in term 1',
+    'n1 committed entry 1 of term 1: n1 and n2 have it, 2 of 3',
+  ]);
+  const [n1] = view.nodes;
+  assert.equal(n1?.requests?.notes[0]?.reply, 'OK');
+  assert.deepEqual(n1?.store, { pairs: [{ key: 'x', value: '1' }], count: 1 });
+  assert.deepEqual(watcher.answer({ type: 'log', node: 'n2', from: null, to: null }).entries, [
+    { index: 1, term: 1, command: 'SET x 1', committed: false, applied: false },
+  ]);
+  assert.equal(serviceOf(toStatus(view, 0), view).text, 'reaches 3 of 3 nodes');
+});
+
+test('a forgotten vote shows as a loss, a second vote and a second leader', () => {
+  const { view, texts } = watch(
+    [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }, ...electWith('n3', 'n2')],
+    raftWithout['persistent-vote'],
+  );
+  assert.ok(texts.includes('n2 was killed, and had not persisted its vote for n1'));
+  assert.ok(texts.includes('n2 voted for n3 in term 1, although it had voted for n1 in that term'));
+  assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
+});
+
+test('an event has no reason when the node broke the rule', () => {
+  const lastOf = (type: string, { events }: ClusterView) => {
+    const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
+    return [text, reason];
+  };
+  const stale = [...firstWrite, sendAppend('n1', 'n2', { position: 0 })];
+  assert.deepEqual(lastOf('truncated', watch(stale, raftWithout['conflict-truncation']).view), [
+    'n2 dropped entry 1 (term 1) on AppendEntries of term 1 from n1, which has no other term there',
+    undefined,
+  ]);
+  const behind = [...firstWrite, timeoutAt('n3'), timeoutAt('n3'), askVote('n3', 'n2')];
+  assert.deepEqual(lastOf('votedFor', watch(behind, raftWithout['vote-restriction']).view), [
+    "n2 voted for n3 in term 2, although n3's last entry is of term 0, its own of term 1",
+    undefined,
+  ]);
+});
+
+test('intents become steps, or the errors of a cluster', () => {
+  const { view, moment } = watch([...electWith('n1', 'n2'), { type: 'kill', node: 'n3' }]);
+  const stepsOf = (intent: StepIntent) => stepsOfIntent(intent, moment, view);
+  const [message, ...others] = heldEventsOf(moment);
+  assert.ok(message?.type === 'message');
+  assert.deepEqual(
+    others.map(({ type, node }) => `${type} ${node}`),
+    ['timer n1', 'timer n2'],
+  );
+  assert.deepEqual(stepsOf({ type: 'lose', event: `${message.number}` }), [
+    { type: 'drop', from: 'n1', to: 'n2', message: 'AppendEntries', position: -1 },
+  ]);
+  assert.deepEqual(stepsOf({ type: 'run', event: 'n1' }), [{ type: 'heartbeat', node: 'n1' }]);
+  assert.deepEqual(stepsOf({ type: 'restart', target: 'all' }), [{ type: 'restart', node: 'n3' }]);
+  assert.throws(() => stepsOf({ type: 'kill', target: 'n3' }), /n3 is already dead/);
+  assert.throws(() => stepsOf({ type: 'timeout', target: 'n1' }), /n1 leads/);
+  assert.throws(() => stepsOf({ type: 'lose', event: 'n2' }), /a timer cannot lose/);
+  assert.throws(() => stepsOf({ type: 'run', event: '99' }), /nothing called 99 is held/);
+});
+
+test('both screens hide or refuse what a view does not support', () => {
+  const { view } = watch(firstWrite);
+  const scene = sceneOf(view);
+  const shown = [nodeLines(scene, 200, 1), helpLines(scene, 80, 60), logLines(scene, 80, 5)];
+  const text = textOf([...shown.flat(), ...inspectorLines(scene, 80, 24)]);
+  assert.doesNotMatch(`${text}`, /snapshot|learner|disk|recording|session|clients|folder/);
+  const refusals = [decide('D', scene.ui, view), decideCommand('add', scene.ui, view)];
+  assert.deepEqual(
+    refusals.map((decision) => decision.type === 'update' && decision.ui.note?.text),
+    ['this cluster does not support disk', 'this cluster does not support add'],
+  );
+  assert.deepEqual(verbCompletions('s', view), ['speed', 'step', 'stop']);
+  assert.throws(() => readClientLine('incr a', 'n1', view), /other than GET key and SET key value/);
+  assert.equal(readClientLine('SET a 1; get a', 'n1', view).commands.length, 2);
+  const challenge = { ...view, supports: labSupport.challenge };
+  assert.deepEqual(
+    clusterButtons(challenge).map(({ label }) => label),
+    ['Kill leader', 'Restart all'],
+  );
+  assert.deepEqual(
+    challenge.nodes.map((node) => nodeButtons(challenge, node).map(([label]) => label)),
+    [['Kill'], ['Kill', 'Time out'], ['Kill', 'Time out']],
+  );
+  assert.deepEqual(keyBindings('held', 'page', { supports: labSupport.failure }), []);
+});
+
+/** Now and then it does what no Raft does. */
+class WildRaft extends PaperRaft {
+  override answer(input: LabInput): LabAnswer {
+    const dice = Math.floor(input.random * 1000) % 40;
+    const command = { client: 'c0', op: 'set', key: 'x', value: `\x1b${this.id}` } as const;
+    if (dice === 0) this.role = 'leader';
+    if (dice === 1) this.currentTerm += 10 ** 12;
+    if (dice < 8) this.log.push({ term: dice % 3, command });
+    if (dice === 8) this.log = this.log.slice(0, 2);
+    const answer = super.answer(input);
+    const claims = dice > 35 ? { commitIndex: 10 ** 9, lastApplied: dice % 3 } : {};
+    return { ...answer, done: { ...answer.done, ...claims } };
+  }
+}
+
+function randomStep(prng: Prng, { nodes, messages }: LabMoment): LabStep {
+  const pick = <T>(list: readonly T[]) => list[Math.floor(prng.next() * list.length)];
+  const node = pick(nodes)?.id ?? 'n1';
+  const message = pick(messages);
+  if (message && prng.next() < 0.6) {
+    return { type: prng.next() < 0.9 ? 'deliver' : 'drop', ...nameOfMessage(messages, message) };
+  }
+  const type = pick(['timeout', 'heartbeat', 'kill', 'restart', 'restart'] as const) ?? 'timeout';
+  return prng.next() < 0.4 ? setAt(node, `${messages.length}`) : { type, node };
+}
+
+/** Each cell of the logs must show what its own node holds and claims. */
+function checkLog(view: ClusterView, { id, log, commitIndex, isRunning }: LabNodeState): void {
+  const { columns, rows } = logGrid(view, { narrow: 12, wide: 6 }, null);
+  const row = rows.find(({ node }) => node.id === id);
+  for (const [at, column] of columns.entries()) {
+    const cell = row?.cells[at];
+    const entries = log.slice(column.from - 1, column.to);
+    assert.equal(cell?.type, entries.length > 0 ? 'held' : 'missing');
+    if (cell?.type !== 'held' || cell.term === null) continue;
+    assert.ok(entries.every(({ term }) => term === cell.term));
+    if (isFold(column)) continue;
+    if (isRunning) assert.equal(cell.isCommitted, column.from <= commitIndex);
+    const command = labCommandText(entries[0]?.command ?? null).replace('\x1b', '\\x1b');
+    assert.equal(commandsIn(view, new Map())(column.from, cell.term, row?.node), command);
+  }
+}
+
+function checkScreens(view: ClusterView): void {
+  for (const draw of [logLines, eventLines, messageLines, inspectorLines]) {
+    checkFits(draw(sceneOf(view), 80, 12), 80, 12);
+  }
+  const { columnWidths } = logTableLayout(view, 20, null, commandsIn(view, new Map()));
+  assert.ok(columnWidths.every((width) => width > 0));
+  const figure = spaceTimeFigure(['n1', 'n2', 'n3'], view.events, {
+    columnsMax: 50,
+    timeText: String,
+  });
+  assert.doesNotMatch(JSON.stringify(figure), /undefined|NaN/);
+}
+
+test('the screens show random runs of faulty nodes as they are', () => {
+  for (const [seed, NodeClass] of [...Object.values(raftWithout), WildRaft, WildRaft].entries()) {
+    const [prng, run, carryOut] = [new Prng(seed), new JudgedRun(3, seed), nodesOfClass(NodeClass)];
+    const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0 });
+    let folded = watcher.view;
+    for (let count = 0; count < 150; count += 1) {
+      const record = carryOut(count === 0 ? run.start() : run.take(randomStep(prng, run.moment)));
+      folded = watcher.see(record).reduce(foldTelemetry, folded);
+      for (const node of run.moment.nodes) checkLog(folded, node);
+      if (count % 25 === 24) checkScreens({ ...folded, held: heldEventsOf(run.moment) });
+      if (NodeClass === WildRaft) continue;
+      assert.deepEqual(
+        roleHistoryOf(folded, 0).lanes.map(({ intervals }) => intervals.at(-1)?.value),
+        run.moment.nodes.map(({ isRunning, role, currentTerm: term }) => ({
+          phase: isRunning ? role : 'dead',
+          term,
+        })),
+      );
+    }
+    assert.deepEqual(folded, watcher.view);
+  }
+});
+
+test('a cluster whose leader appends no no-op is ready once all nodes follow it', () => {
+  assert.equal(toStatus(watch(electWith('n1', 'n2')).view, 0).ready, false);
+  assert.equal(toStatus(watch([{ type: 'calm', goal: 'leader' }]).view, 0).ready, true);
+});

@@ -1,0 +1,101 @@
+/** What a node writes becomes an answer, or a fault that says what to do. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { AnswerReader, type WireResult } from '../../../src/lab/harness/index.js';
+
+const state = { role: 'follower', currentTerm: 1, votedFor: null, commitIndex: 0, lastApplied: 0 };
+const append = { type: 'AppendEntries', term: 1, leaderId: 'n1', prevLogIndex: 0, prevLogTerm: 0 };
+
+function line(dest: string, body: object, src = 'n1'): string {
+  return `${JSON.stringify({ src, dest, body })}\n`;
+}
+
+const done = (fields = {}) => line('lab', { type: 'Done', ...state, ...fields });
+const sent = (entries: unknown) => line('n2', { ...append, entries, leaderCommit: 0 });
+const vote = (fields: object) => ({ type: 'RequestVoteReply', term: 1, ...fields });
+const granted = vote({ voteGranted: true });
+
+function newReader(): AnswerReader {
+  return new AnswerReader({ nodeId: 'n1', nodeIds: ['n1', 'n2', 'n3'] });
+}
+
+function faultText(result: WireResult | null): string {
+  assert.ok(result && 'fault' in result, `no fault: ${JSON.stringify(result)}`);
+  return result.text;
+}
+
+test('an answer may come in pieces, with a BOM, CRLF, blank lines, nulls and fields of its own', () => {
+  const own = { ...granted, hint: { at: 3 } };
+  const last = done({ log: null, persist: null, electionTimerMs: null, votedFor: undefined });
+  const output = `\ufeff${line('n2', own)}\n${sent(null)}${sent([{ term: 1 }])}${last}`;
+  const reader = newReader();
+  const results = [...output.replaceAll('\n', '\r\n')].map((char) => reader.take(char));
+  const carrying = (entries: object[]) => ({ ...append, entries, leaderCommit: 0 });
+  const bodies = [own, carrying([]), carrying([{ term: 1, command: null }])];
+  assert.deepEqual(results.filter(Boolean), [
+    {
+      messages: bodies.map((body) => ({ src: 'n1', dest: 'n2', body })),
+      done: { type: 'Done', ...state },
+    },
+  ]);
+});
+
+test('a node may name version 1 of the protocol', () => {
+  assert.deepEqual(newReader().take(done({ protocolVersion: 1 })), newReader().take(done()));
+});
+
+test('each breach of the protocol is named, with what to do', () => {
+  const command = { client: 'c1', op: 'set', key: 'x', value: 1 };
+  const deep = JSON.parse(`${'['.repeat(50)}${']'.repeat(50)}`);
+  const cases: [output: string, advice: string][] = [
+    ['became leader\n', '`became leader`. Only messages go to stdout: to debug, print to stderr'],
+    ['{"term":3}\n', 'print to stderr'],
+    ['17\n', 'print to stderr'],
+    [done({ protocolVersion: 99, role: 'witness' }), 'version 99 of the protocol'],
+    ["{'src': 'n1'}\n", 'json.dumps'],
+    ['{\n', 'on one line'],
+    [`${done().trim()}${done()}`, 'End each message with a newline'],
+    ['\n> raft@1.0.0 start\n', '--silent'],
+    [`${JSON.stringify(granted)}\n`, 'no envelope'],
+    [line('n2', vote({ vote_granted: true })), 'did you mean voteGranted?'],
+    [line('n2', vote({ voteGranted: 1 })), 'voteGranted is 1. It must be true or false'],
+    [line('n2', { ...granted, type: 'request_vote_reply' }), 'did you mean RequestVoteReply?'],
+    [line('n2', { type: 'constructor' }), 'A node sends only RequestVote,'],
+    [line('n2', { ...granted, own: deep }), 'levels of nesting'],
+    [line('n2', granted, 'n3'), 'It must be the node\'s id, "n1"'],
+    [line('n1', granted), 'nothing to itself'],
+    [line('n2', { type: 'ClientReply', ok: true }), 'the client of a command'],
+    [sent([{ term: 1, command }]), 'In a command, value is 1. It must be a string'],
+    [sent([null]), 'an entry is null'],
+    [done({ commitIndex: 1e15 }), 'commitIndex is 1000000000000000. It must be a whole number'],
+    [done({ lastApplied: -1 }), 'lastApplied is -1'],
+    [done({ role: 'Leader' }), 'one of "follower", "candidate" and "leader"'],
+    [done({ votedFor: '' }), 'null or one of the nodeIds'],
+    [done({ electionTimerMs: 0.15 }), 'milliseconds from 10'],
+    [done({ election_timer_ms: 150 }), 'did you mean electionTimerMs?'],
+    [done({ persist: ['voted_for'] }), '"currentTerm", "votedFor" and "log"'],
+    [done({ log: [] }), 'an object with from and entries'],
+    [done({ log: { from: 0, entries: [] } }), 'from is 0'],
+    [done({ nextIndex: { n9: 1 } }), 'nextIndex is {"n9":1}'],
+    [done() + line('n2', granted), 'wrote after its Done line'],
+    [line('n2', granted).repeat(3000), 'more than 2000 lines'],
+    ['x'.repeat(17 * 2 ** 20), 'more than 16 MiB'],
+    [`${'x'.repeat(10_000)}\n`, 'x...x'],
+  ];
+  for (const [output, advice] of cases) {
+    const text = faultText(newReader().take(output));
+    assert.ok(text.includes(advice) && text.length < 500, `${advice}: ${text}`);
+  }
+});
+
+test('an answer that does not end is told by what has arrived', () => {
+  const shortfallAfter = (output: string) => {
+    const reader = newReader();
+    assert.equal(reader.take(output), null);
+    return reader.shortfall;
+  };
+  assert.match(shortfallAfter(''), /flush stdout/);
+  assert.match(shortfallAfter(done().trim()), /End each line with a newline/);
+  assert.match(shortfallAfter(line('n2', granted)), /no Done line/);
+});

@@ -1,0 +1,136 @@
+/** The lab's page in a browser: the challenges, and the file that plays a failure. */
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import axe from 'axe-core';
+import type { Browser, Page } from 'playwright-core';
+import { challengesDocument, failureDocument } from '../../../src/lab/page/index.js';
+import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
+import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
+import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { newPage, openBrowser } from '../../screens/web/browser.js';
+import { lostWriteFailure } from './lab-failures.js';
+
+const options = { skip: missing('chromium'), timeout: 300_000 };
+const end = fileEnding();
+let browser: Promise<Browser> | null = null;
+
+afterEach(async () => {
+  for (const context of (await browser)?.contexts() ?? []) await context.close();
+});
+
+async function openAddress(address: string): Promise<Page> {
+  browser ??= openBrowser(end);
+  const page = await newPage(await browser);
+  page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
+  // While a colour fades into another, axe measures the wrong contrast.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(address);
+  return page;
+}
+
+async function openChallenges(fragment: string): Promise<Page> {
+  const started = DocumentServer.start({ document: challengesDocument(), fragment, port: 0 });
+  return openAddress((await endWithTest(end, started)).address);
+}
+
+function button(page: Page, name: string) {
+  return page.getByRole('button', { name, exact: true });
+}
+
+/** `group` is a node, or the start of the name of a message. Of several messages it takes the newest. */
+function move(page: Page, group: string, name: string) {
+  const row = page.getByRole('group', { name: new RegExp(`^${group}(?:$|:| \\()`) }).first();
+  return row.getByRole('button', { name, exact: true });
+}
+
+async function assertAccessible(page: Page): Promise<void> {
+  await page.evaluate(axe.source);
+  const broken = await page.evaluate(async () => {
+    const page = globalThis as unknown as { axe: typeof axe };
+    // Texts of an SVG have no spaces between them, so no name can be the same.
+    const rules = { 'label-content-name-mismatch': { enabled: false } };
+    const { violations } = await page.axe.run('html', { rules });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+  });
+  assert.deepEqual(broken, []);
+  assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
+}
+
+test('a challenge is won on a phone, past a lesser harm and a reload', options, async () => {
+  const page = await openChallenges('');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('link', { name: /Persisting the vote/ }).click();
+  await move(page, 'n1', 'Time out').click();
+  await move(page, 'n3', 'Time out').press('Enter');
+  await move(page, 'n1 to n2', 'Deliver').click();
+  await move(page, 'n2', 'Kill').click();
+  await page.keyboard.press('u');
+  await move(page, 'n2', 'Restart').click();
+  await move(page, 'n3 to n2', 'Deliver').click();
+  await page.getByRole('heading', { name: 'Election Safety is broken' }).waitFor();
+  await assertAccessible(page);
+  await page.reload();
+  await move(page, 'n1', 'Write').click();
+  await move(page, 'n1 to n2', 'Deliver').click();
+  await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
+  await page.getByRole('heading', { name: 'Solved in 7 steps' }).waitFor();
+  await button(page, 'Replay with the rule restored').click();
+  await page.getByText('Step 4 is the first to go differently.').waitFor();
+  await page.getByText('With the rule, n2 has voted for n1.').waitFor();
+  await assertAccessible(page);
+});
+
+test('the search goes on from a link, and its steps can be shared', options, async () => {
+  const page = await openChallenges('#challenge=vote-restriction&v=1&steps=s1_x_1');
+  await page.getByRole('button', { name: /^AppendEntries from n1 to n2/ }).click();
+  await page
+    .getByRole('region', { name: /^Fields/ })
+    .getByText('Deliver')
+    .click();
+  await page.getByRole('region', { name: 'Client' }).getByText('OK').waitFor();
+  await assertAccessible(page);
+  await button(page, 'Find it for me').click();
+  await page.getByText('The search went on from your step 2').waitFor();
+  await page.getByRole('heading', { name: /is broken$/ }).waitFor();
+  await button(page, 'Copy link').click();
+  await page.getByText('It works only on this device.').waitFor();
+  await page.goto(await page.getByRole('dialog').getByLabel('Address').inputValue());
+  await page.getByRole('heading', { name: /^Solved in/ }).waitFor();
+});
+
+test('the main page links to the challenges, where a bad link is explained', options, async () => {
+  const linked = { '?challenges': challengesDocument() };
+  const document = pageDocument({}, null, '?challenges');
+  const started = DocumentServer.start({ document, linked, fragment: '#world', port: 0 });
+  const page = await openAddress((await endWithTest(end, started)).address);
+  await page.getByRole('link', { name: /Break a rule/ }).click();
+  await page.getByRole('link', { name: /Random timeouts/ }).waitFor();
+  await assertAccessible(page);
+  await page.goto(`${page.url()}#challenge=random-timeouts&v=1&steps=k1-alert`);
+  await page.getByText(/This link does not work: its step 2 /).waitFor();
+});
+
+test('a failure plays from a file, and the text of its nodes stays text', options, async (t) => {
+  const file = join(temporaryFolder(t), 'failure.html');
+  writeFileSync(file, failureDocument(lostWriteFailure(hostile), hostile));
+  const page = await openAddress(pathToFileURL(file).href);
+  await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
+  await button(page, 'Next').click();
+  await page.getByLabel(/^n1 term 1 . candidate$/).waitFor();
+  await page.keyboard.press('ArrowRight');
+  await page.getByLabel(/^n1 term 1 . leader$/).waitFor();
+  await button(page, 'Likely cause: step 7').click();
+  await page.getByLabel(/^n3 term 2 . leader$/).click();
+  await page.getByRole('region', { name: 'State of n3' }).waitFor();
+  await page.locator('[aria-current=step]').getByText('n2 voted for n3').waitFor();
+  const text = await page.locator('body').innerText();
+  assert.match(text, /n2 \| .*<img\/src=x/);
+  assertNoControls(text + (await page.title()));
+  assert.equal(await page.locator('img').count(), 0);
+  await assertAccessible(page);
+});

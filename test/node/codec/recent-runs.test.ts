@@ -1,0 +1,67 @@
+/** Entries are encoded once, and bytes that are remembered never stand for other entries. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.js';
+import {
+  ByteReader,
+  ByteWriter,
+  readEntryRun,
+  writeEntryRun,
+} from '../../../src/node/codec/index.js';
+
+function entriesOf(first: number, count: number, term: number, text = 'entry'): Entry[] {
+  return Array.from({ length: count }, (_, at) => ({
+    index: (first + at) as LogIndex,
+    term: term as Term,
+    kind: at === 0 ? 'noop' : 'command',
+    data: `${text} ${at} of term ${term}`,
+  }));
+}
+
+function encode(entries: readonly Entry[]): string {
+  const writer = new ByteWriter();
+  writeEntryRun(writer, entries);
+  return writer.takeString();
+}
+
+const decode = (bytes: string) => readEntryRun(new ByteReader(bytes));
+
+function forbidEncoding(entries: readonly Entry[]): void {
+  const get = () => assert.fail('an entry was encoded again');
+  for (const entry of entries) Object.defineProperty(entry, 'data', { get });
+}
+
+test('entries that were encoded for one peer are not encoded again for the next', () => {
+  const entries = entriesOf(1, 5, 1);
+  const bytes = encode(entries);
+  forbidEncoding(entries);
+  assert.equal(encode([...entries]), bytes);
+});
+
+test('the entries of several messages go to the disk in the bytes that brought them', () => {
+  const messages = [entriesOf(1, 3, 1), entriesOf(4, 2, 2)];
+  const received = messages.flatMap((entries) => decode(encode(entries)));
+  forbidEncoding(received);
+  assert.deepEqual(decode(encode(received)), messages.flat());
+});
+
+test('entries of another cluster in the same thread are encoded anew, though index and term are equal', () => {
+  encode(entriesOf(1, 3, 1));
+  const others = entriesOf(1, 3, 1, 'other');
+  assert.deepEqual(decode(encode(others)), others);
+});
+
+test('any slice of a log whose end is replaced again and again is read as it was written', () => {
+  const prng = new Prng(1);
+  let log = entriesOf(1, 6, 1);
+  for (let term = 2; term < 500; term += 1) {
+    const kept = prng.below(log.length);
+    log = [...log.slice(0, kept), ...entriesOf(kept + 1, 6 - kept, term)];
+    for (let count = 0; count < 3; count += 1) {
+      const slice = log.slice(prng.below(3), 3 + prng.below(4));
+      assert.deepEqual(decode(encode(slice)), slice);
+    }
+  }
+});

@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+test('a process deletes its files and folders at exit, but not what their links lead to', (t) => {
+  const folder = temporaryFolder(t);
+  const at = (name: string) => join(folder, name);
+  for (const name of ['für/速', 'kept']) mkdirSync(at(name), { recursive: true });
+  for (const name of ['für/速/file', 'kept/file', 'é']) writeFileSync(at(name), '');
+  // Windows lets every user make this kind of link.
+  symlinkSync(at('kept'), at('für/link'), 'junction');
+  const module = new URL('../../../src/node/platform/delete-at-exit.js', import.meta.url);
+  const program = `import { deleteAtExit } from ${JSON.stringify(module)};
+    for (const path of process.argv.slice(1)) deleteAtExit(path);`;
+  const paths = ['missing', 'für', 'é'].map(at);
+  execFileSync(process.execPath, ['--input-type=module', '-e', program, ...paths]);
+  assert.deepEqual(readdirSync(folder, { recursive: true }), ['kept', join('kept', 'file')]);
+});

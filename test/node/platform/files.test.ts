@@ -1,0 +1,108 @@
+/** Files and folders as Windows, macOS and their file managers treat them. */
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import {
+  checkPathNames,
+  createFolder,
+  deleteFile,
+  deleteFolder,
+  deleteFolderIfEmpty,
+  isClutter,
+  pathExists,
+  renamePath,
+  renamePathSync,
+} from '../../../src/node/platform/index.js';
+import { deviceOf } from '../../../src/node/platform/special-paths.js';
+import { failCalls } from '../../helpers/failing-files.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+test('a file that another program holds for a moment is renamed and deleted', async (t) => {
+  const folder = temporaryFolder(t);
+  const at = (name: string) => join(folder, name);
+  writeFileSync(at('held-1'), 'text');
+  mkdirSync(at('held-folder'));
+  const path = /held-/;
+  failCalls(t, { call: 'rename', code: 'EPERM', path, times: 2 });
+  await renamePath(at('held-1'), at('held-2'));
+  failCalls(t, { call: 'renameSync', code: 'EACCES', path, times: 1 });
+  renamePathSync(at('held-2'), at('held-3'));
+  assert.equal(readFileSync(at('held-3'), 'utf8'), 'text');
+  const busy = failCalls(t, { call: 'rm', code: 'EBUSY', path, times: 1 });
+  await deleteFile(at('held-3'));
+  busy.end();
+  failCalls(t, { call: 'rm', code: 'ENOTEMPTY', path, times: 1 });
+  await deleteFolder(at('held-folder'));
+  assert.deepEqual(readdirSync(folder), []);
+});
+
+test('any other error of a rename is not retried', async (t) => {
+  const failing = failCalls(t, { call: 'rename', code: 'EIO', path: /^from$/ });
+  await assert.rejects(renamePath('from', 'to'), { code: 'EIO' });
+  assert.equal(failing.count, 1);
+});
+
+test('a file that may not be seen is not missing', (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'file'), '');
+  assert.equal(pathExists(join(folder, 'file', 'below')), false);
+  failCalls(t, { call: 'statSync', code: 'EPERM', path: /hidden$/ });
+  assert.throws(() => pathExists(join(folder, 'hidden')), { code: 'EPERM' });
+});
+
+test('a folder is created where its parent cannot be synced', async (t) => {
+  const folder = join(temporaryFolder(t), 'write-only', 'data');
+  failCalls(t, { call: 'open', code: 'EACCES', path: /write-only$/ });
+  assert.equal(await createFolder(folder, { isDurable: true }), true);
+  assert.equal(await createFolder(folder), false);
+});
+
+test('a folder on a drive that does not exist is refused', async (t) => {
+  t.mock.method(await import('node:fs').then((fs) => fs.default), 'existsSync', () => false);
+  const missing = [
+    failCalls(t, { call: 'mkdir', code: 'ENOENT', path: /./ }),
+    failCalls(t, { call: 'statSync', code: 'ENOENT', path: /./ }),
+  ];
+  await assert.rejects(createFolder('data'), { code: 'ENOENT' });
+  t.mock.restoreAll();
+  for (const each of missing) each.end();
+});
+
+test('clutter is what file managers and file systems leave, in any letter case', () => {
+  const clutter = ['.DS_Store', '._n1', 'Thumbs.db', 'Desktop.ini', 'lost+found', '.Trash-1000'];
+  const content = ['n1', 'cluster.json', '.git', '.env', '_n1', 'notes.DS_Store', '.trashy'];
+  assert.deepEqual([...clutter, ...content].filter(isClutter), clutter);
+});
+
+test('a folder with only clutter is deleted, but none with files of the user', async (t) => {
+  for (const [own, stays] of [
+    [null, false],
+    ['notes.txt', true],
+    ['lost+found/#12', true],
+  ] as const) {
+    const folder = join(temporaryFolder(t), 'data');
+    mkdirSync(join(folder, 'lost+found'), { recursive: true });
+    for (const name of ['.DS_Store', own ?? 'Thumbs.db']) writeFileSync(join(folder, name), '');
+    await deleteFolderIfEmpty(folder);
+    assert.equal(existsSync(join(folder, own ?? '')), stays, `${own}`);
+  }
+});
+
+test('names that Windows reserves or changes are refused there only', () => {
+  const refused = ['C:\\a\\con', 'NUL.txt', 'aux/n1', 'C:\\data.', 'a \\b', 'C:\\10:30', 'why?'];
+  for (const path of refused) {
+    assert.throws(() => checkPathNames(path, true), /Windows does not allow the name/, path);
+    checkPathNames(path, false);
+  }
+  const allowed = ['C:\\', 'c:/console/null', 'D:data', '..\\..\\a.b', '.', '\\\\host\\c$\\com10'];
+  for (const path of [...allowed, '\\\\?\\C:\\data']) checkPathNames(path, true);
+});
+
+test('the devices of scripts have the same names everywhere, and NUL is one on Windows', () => {
+  const paths = ['/dev/null', '/dev/stdout', 'NUL', 'null'];
+  const devicesOn = (onWindows: boolean) => paths.map((path) => deviceOf(path, onWindows));
+  assert.deepEqual(devicesOn(true), ['null', 'stdout', 'null', undefined]);
+  assert.deepEqual(devicesOn(false), ['null', 'stdout', undefined, undefined]);
+});

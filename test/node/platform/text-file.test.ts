@@ -1,0 +1,60 @@
+/** The one reader of users' text files: what it decodes, and what it refuses. */
+
+import assert from 'node:assert/strict';
+import { truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { readTextFile } from '../../../src/node/platform/index.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { savedForms } from '../../helpers/saved-forms.js';
+
+const kind = { label: 'the lesson', bytesMax: 1024 ** 2, code: 'LETO_FILE_UNREADABLE' } as const;
+
+function fileWith(t: TestContext, content: string | Buffer, name = 'file'): string {
+  const file = join(temporaryFolder(t), name);
+  writeFileSync(file, content);
+  return file;
+}
+
+test('a text is the same however it was saved', (t) => {
+  const text = '# Wahl für 5 €\n\n- say: 選挙 😀 \ufffd\n';
+  for (const [form, bytes] of savedForms(text))
+    assert.equal(readTextFile(fileWith(t, bytes), kind).trimEnd(), text.trimEnd(), form);
+  for (const same of ['', '# a stray\0 byte'])
+    assert.equal(readTextFile(fileWith(t, same), kind), same);
+  assert.equal(readTextFile(fileWith(t, '\ufeffa\r\r\n\ufeffb'), kind), 'a\nb');
+});
+
+test('a line that is not UTF-8 is Windows-1252, and the other lines stay UTF-8', (t) => {
+  const bytes = Buffer.concat([
+    Buffer.from('für\n'),
+    Buffer.from('\x93f\xfcr\x94 \x80\x9f', 'latin1'),
+  ]);
+  assert.equal(readTextFile(fileWith(t, bytes), kind), 'für\n“für” €Ÿ');
+});
+
+test('what is not plain text is refused with its cause', (t) => {
+  for (const [content, message] of [
+    ['{\\rtf1\\ansi hello}', /^the lesson .*file is rich text \(RTF\); save it as plain text/],
+    ['PK\x03\x04\0', /is a ZIP archive or a word processor document/],
+    [gzipSync('hello'), /is compressed with gzip/],
+    [Buffer.alloc(100), /is a binary file/],
+    [Buffer.from('a line in UTF-8, and then\ni\0d\0\n\0'), /mixes encodings/],
+  ] as const) {
+    assert.throws(() => readTextFile(fileWith(t, content), kind), { code: kind.code, message });
+  }
+});
+
+test('a file is read up to its limit, and refused beyond it', (t) => {
+  const file = fileWith(t, 'x'.repeat(kind.bytesMax));
+  assert.equal(readTextFile(file, kind).length, kind.bytesMax);
+  truncateSync(file, kind.bytesMax + 1);
+  assert.throws(() => readTextFile(file, kind), { message: /file is larger than 1 MiB; / });
+});
+
+test('an ending that an editor has added to the name is pointed out', (t) => {
+  const file = fileWith(t, '', 'leto.conf.txt');
+  const message = /leto\.conf can't be read \(ENOENT\): no such file, but there is .*conf\.txt$/;
+  assert.throws(() => readTextFile(file.slice(0, -4), kind), { message });
+});

@@ -1,0 +1,37 @@
+/** `~` in paths, and the folders of that literal name that releases created. */
+
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { test } from 'node:test';
+import { choosePath, userPath } from '../../../src/node/platform/index.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+test('the home folder is expanded as each shell spells it, and nothing else is', () => {
+  for (const home of ['~', '$HOME', `\${HOME}`, '%USERPROFILE%', '$env:USERPROFILE']) {
+    assert.equal(userPath(home), homedir());
+    for (const rest of ['/a/b', '\\a\\b'])
+      assert.equal(userPath(home + rest), join(homedir(), 'a', 'b'));
+  }
+  for (const path of ['data', './~/a', '~a', 'a/~', '$HOMER/a', ''])
+    assert.equal(userPath(path), path);
+});
+
+test('a literal path that is in use is kept with a warning, and refused when both are', (t) => {
+  const folder = temporaryFolder(t);
+  const [literal, intended] = [join(folder, '~'), join(folder, 'home')];
+  const warnings: string[] = [];
+  const choose = () => choosePath(literal, intended, { warn: (text) => warnings.push(text) });
+  for (const path of [literal, intended]) mkdirSync(path);
+  assert.equal(choose(), intended);
+  assert.equal(warnings.length, 0);
+  writeFileSync(join(literal, 'node.json'), '');
+  assert.equal(choose(), resolve(literal));
+  assert.match(warnings.join(), /^using ".*~", which already exists; move it to ".*home"/);
+  writeFileSync(join(intended, 'node.json'), '');
+  assert.throws(choose, {
+    code: 'LETO_BAD_OPTION',
+    message: /^both ".*~" and ".*home" are in use/,
+  });
+});

@@ -1,0 +1,173 @@
+/** Tests that a backup is read back, that it can stop before an entry, and what is said of an entry that fails. */
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { crc32cOfString, LetoError } from '../../../src/core/base/index.js';
+import {
+  type CommandSpec,
+  CommandSplitter,
+  encodeCommand,
+  encodePart,
+  entryFailure,
+  findCommand,
+  StateMachine,
+} from '../../../src/core/kv/index.js';
+import {
+  backupFolder,
+  describeData,
+  restoreBackup,
+  writeBackup,
+} from '../../../src/node/runtime/index.js';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
+import { checkBeforeIndex, planBackup } from '../../../src/programs/cli/leto/plan.js';
+import { plain } from '../../core/kv/transcript.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  point,
+  snapshotWrites,
+  withData,
+} from '../storage/fixtures.js';
+
+const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
+const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
+
+const specOf = (name: string) => findCommand(name) as CommandSpec;
+const entryOf = (name: string, ...args: string[]) =>
+  encodeCommand({ spec: specOf(name), args }, plain);
+
+/** Writes a snapshot at index 2, and these entries from index 3 on. */
+async function writeData(t: TestContext, data: readonly string[], snapshot = emptySnapshot) {
+  const folder = join(temporaryFolder(t), 'n1');
+  const log = entries(1, data.length + 2, 1).map((entry, at) => ({
+    ...entry,
+    kind: 'command' as const,
+    data: data[at - 2] ?? 'covered',
+  }));
+  const writes = [
+    logWrite(hardState(1), log),
+    ...snapshotWrites(point(2, 1), [snapshot], point(1, 1)),
+  ];
+  await withData(dataOptions(folder), async ({ store }) => {
+    for (const write of writes) await store.persist(write);
+  });
+  return folder;
+}
+
+async function backUp(t: TestContext, folder: string, beforeIndex?: number) {
+  const file = join(temporaryFolder(t), 'backup');
+  await writeBackup(file, { replaces: false }, (writer) =>
+    backupFolder(folder, writer, source, beforeIndex),
+  );
+  const { index, keys } = await restoreBackup(file, () => []);
+  return { index, keys };
+}
+
+const badBackups = {
+  'is no snapshot': {
+    data: '\x01x',
+    checksum: crc32cOfString('\x01x', 0),
+    reason: /a number is invalid/,
+  },
+  'has a wrong checksum': {
+    data: emptySnapshot,
+    checksum: 1,
+    reason: /the file is damaged: the checksum/,
+  },
+  'is of a newer version': {
+    data: '\x0299',
+    checksum: crc32cOfString('\x0299', 0),
+    reason: /own version of leto$/,
+  },
+};
+for (const [title, { reason, ...chunk }] of Object.entries(badBackups))
+  test(`a backup that ${title} fails, and leaves the earlier file as it was`, async (t) => {
+    const folder = temporaryFolder(t);
+    const file = join(folder, 'monday');
+    writeFileSync(file, 'good');
+    const written = writeBackup(file, { replaces: true }, async (writer) => {
+      const header = { ...point(1, 1), ...source };
+      await writer.begin(header);
+      await writer.add({ ...chunk, isLast: true });
+      return header;
+    });
+    await assert.rejects(written, /monday was not written, because the backup does not restore/);
+    await assert.rejects(written, reason);
+    assert.deepEqual([readdirSync(folder), readFileSync(file, 'utf8')], [['monday'], 'good']);
+  });
+
+test('a check refuses a snapshot that has the right checksum and does not restore', async (t) => {
+  const folder = await writeData(t, [], emptySnapshot.slice(0, -1));
+  await assert.rejects(describeData('n1', folder), {
+    code: 'LETO_DATA_DAMAGED',
+    message: /n1.* is damaged: the snapshot of the keys is damaged: it ends too early/,
+  });
+});
+
+test('a check and a backup name the entry that fails, and a backup can stop before it', async (t) => {
+  t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
+  const folder = await writeData(t, [
+    entryOf('set', 'a', '1'),
+    entryOf('append', 'b', 'secret'),
+    entryOf('set', 'c', '1'),
+  ]);
+  const message =
+    /^cannot apply the log entry at index 4 \(APPEND\): SyntaxError in BigInt\. .* -before-index 4"/;
+  await assert.rejects(describeData('n1', folder), { code: 'LETO_UNEXPECTED', message });
+  await assert.rejects(backUp(t, folder), { message });
+  await assert.rejects(backUp(t, folder, 5), { message });
+  assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
+  assert.deepEqual(await backUp(t, folder, 3), { index: 2, keys: 0 });
+});
+
+test('a command in parts is named at its last part, and a backup before that restores', async (t) => {
+  t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
+  const splitter = new CommandSplitter([entryOf('append', 'b', 'x'.repeat(30))], 30);
+  const folder = await writeData(
+    t,
+    [0, 1].map(() => encodePart(splitter.take(0))),
+  );
+  await assert.rejects(describeData('n1', folder), /at index 4 \(APPEND\)/);
+  assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 0 });
+});
+
+test('an index that the snapshot covers, or that the log does not reach, is refused', async (t) => {
+  const folder = await writeData(t, [entryOf('set', 'a', '1')]);
+  const refusal = (reason: string) => ({
+    code: 'LETO_BAD_OPTION',
+    message: new RegExp(`: ${reason}; choose an index from 3 to 4, or another node$`),
+  });
+  await assert.rejects(
+    backUp(t, folder, 2),
+    refusal('its snapshot covers all entries up to index 2'),
+  );
+  await assert.rejects(backUp(t, folder, 5), refusal('its log ends at index 3'));
+  assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
+});
+
+test('-before-index is refused unless it is an index for an offline backup', () => {
+  const flagsOf = (line: string) => parseFlags(line.split(' ')) ?? assert.fail();
+  for (const others of ['-verify', '-id a', '-backup b -join :1', '-restore b'])
+    assert.throws(() => checkBeforeIndex(flagsOf(`-before-index 4 ${others}`)), /needs -backup/);
+  for (const text of ['0', '-1', '1.5', '1e3', 'x', '9'.repeat(20)])
+    assert.throws(() => planBackup(flagsOf(`-before-index ${text}`), 'b'), /give the index/);
+});
+
+test('the error of an entry quotes no value, whatever was thrown', () => {
+  const thrown = [
+    new RangeError('secret\n    at secret (secret)'),
+    new LetoError('LETO_ASSERTION', 'a key is missing (secret)'),
+    { reply: 'secret' },
+    'secret',
+  ];
+  for (const error of thrown) {
+    const { message } = entryFailure(7, 'transaction', error);
+    assert.match(message, /at index 7 \(EXEC\): \w/);
+    assert.doesNotMatch(message, /secret|object/);
+  }
+});

@@ -1,0 +1,382 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { setImmediate as turnOfTheLoop } from 'node:timers/promises';
+import { MessageChannel } from 'node:worker_threads';
+import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
+import type { Replica } from '../../../src/core/replica/index.js';
+import { ClockReader } from '../../../src/node/runtime/clock-reader.js';
+import { forceEvent } from '../../../src/node/runtime/force-event.js';
+import type { FaultyTransport } from '../../../src/node/transport/index.js';
+import {
+  appendEntries,
+  appendEntriesReply,
+  ofType,
+  rejection,
+  theOnly,
+} from '../../core/raft/messages.js';
+import { n1, n2, n3 } from '../../core/raft/node.js';
+import { connection } from '../../core/replica/replica-node.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { drive, lead, setSpeed, turns } from './driven-node.js';
+import { request } from './requests.js';
+
+test('all inputs since the last turn are one write', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  const client = connection();
+  for (let at = 0; at < 20; at += 1) node.driver.request(request(client, `set key${at} x`));
+  assert.equal(node.world.persists.length, 0, 'nothing is done before the turn');
+  await turns(2);
+  assert.deepEqual(
+    node.world.persists.map(({ entries }) => entries.length),
+    [20],
+  );
+});
+
+test('all effects of a turn come out at once', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  const client = connection();
+  for (let at = 0; at < 20; at += 1) node.driver.request(request(client, `set key${at} x`));
+  await turns(2);
+  node.world.sync();
+  await turns(2);
+  assert.deepEqual(
+    node.world.batches.map((answers) => answers.length),
+    [20],
+  );
+});
+
+test('while a write is in progress, the inputs gather for the next one', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  const client = connection();
+  for (const round of [1, 2, 3]) {
+    node.driver.request(request(client, `set round ${round}`));
+    await turns(2);
+  }
+  assert.deepEqual(
+    node.world.persists.map(({ entries }) => entries.length),
+    [1],
+  );
+  node.world.sync();
+  await turns(2);
+  assert.deepEqual(
+    node.world.persists.map(({ entries }) => entries.length),
+    [1, 2],
+  );
+  assert.equal(node.world.answers.length, 1);
+  node.world.sync();
+  await turns(2);
+  assert.equal(node.world.answers.length, 3);
+});
+
+/** Sends reads; a few thousand of them take far longer than one turn. */
+function flood({ driver }: ReturnType<typeof drive>, count: number): void {
+  const client = connection('local');
+  const line = `mget ${'a '.repeat(50)}a`;
+  for (let at = 0; at < count; at += 1) driver.request(request(client, line));
+}
+
+test('requests that take longer than one turn are spread over several', async (t) => {
+  const node = drive(t);
+  flood(node, 20_000);
+  await turns(2);
+  const answered = node.world.answers.length;
+  assert.ok(answered > 0);
+  assert.ok(answered < 20_000, 'all were taken in one turn');
+  while (node.world.answers.length < 20_000) await turnOfTheLoop();
+  assert.ok(node.world.batches.length > 2);
+});
+
+test('requests that take several turns are handled in their order of arrival', async (t) => {
+  const node = drive(t);
+  const client = connection('local');
+  const sent = Array.from({ length: 20_000 }, () => request(client, `mget ${'a '.repeat(50)}a`));
+  for (const each of sent) node.driver.request(each);
+  while (node.world.answers.length < sent.length) await turnOfTheLoop();
+  assert.ok(node.world.answers.every((answer, at) => answer.request === sent[at]));
+});
+
+test('a leader sends its heartbeats during a flood of requests', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  await lead(node);
+  flood(node, 50_000);
+  node.clock.advance(defaultRaftOptions.heartbeatIntervalMs);
+  while (node.world.messages.length === 0) await turnOfTheLoop();
+  assert.equal(ofType(node.world.messages, 'AppendEntries').length, 2);
+  assert.ok(node.world.answers.length < 40_000, 'the heartbeats waited for the requests');
+});
+
+test('a follower receives heartbeats during a flood of requests', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  flood(node, 50_000);
+  node.driver.message(appendEntries(n2, n1, 1));
+  while (node.replica.raftState.leaderId !== n2) await turnOfTheLoop();
+  assert.ok(node.world.answers.length < 40_000, 'the heartbeat waited for the requests');
+});
+
+test('after a stall, waiting heartbeats are handled before the election timer fires', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  const { port1, port2 } = endWithTest(t, new MessageChannel());
+  port1.on('message', (message: Message) => node.driver.message(message));
+  node.driver.message(appendEntries(n2, n1, 1));
+  await turns(3);
+  node.world.sync();
+  node.clock.advance(10_000);
+  port2.postMessage(appendEntries(n2, n1, 1, { round: 2 }));
+  stall(25);
+  await turns(5);
+  assert.equal(node.replica.raftState.role, 'follower');
+  assert.ok(node.replica.raftState.electionDeadlineMs > 10_000, 'the heartbeat has been heard');
+});
+
+/** Blocks the thread, as a long garbage collection would. */
+function stall(ms: number): void {
+  const endMs = performance.now() + ms;
+  while (performance.now() < endMs);
+}
+
+test('timers fire without any other input', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  node.clock.advance(600);
+  while (node.replica.raftState.role !== 'preCandidate') await turnOfTheLoop();
+  await turns(1);
+  assert.equal(ofType(node.world.messages, 'PreVote').length, 2);
+  assert.deepEqual(
+    node.world.events.map(({ type }) => type),
+    ['becamePreCandidate'],
+  );
+});
+
+test('more committed entries than one turn applies are applied in the next ones', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  const client = connection();
+  const count = 3 * defaultRaftOptions.applyEntriesMax;
+  for (let at = 0; at < count; at += 1) node.driver.request(request(client, `set key${at} x`));
+  while (node.world.answers.length < count) {
+    node.world.sync();
+    await turnOfTheLoop();
+  }
+  assert.ok(node.world.batches.every(({ length }) => length <= defaultRaftOptions.applyEntriesMax));
+});
+
+test('Raft is told of the loss of the connection to the leader', async (t) => {
+  const node = drive(t, [n1, n2, n3], { fastFailover: true });
+  node.driver.message(appendEntries(n2, n1, 1));
+  await turns(3);
+  assert.equal(node.replica.raftState.leaderId, n2);
+  node.driver.peerLost(n2);
+  await turns(3);
+  assert.equal(node.replica.raftState.leaderId, null);
+});
+
+test('a snapshot is written chunk by chunk, and its command is answered at the end', async (t) => {
+  const node = drive(t, [n1], { snapshotChunkBytesMax: 8 });
+  await lead(node);
+  const request = { command: { type: 'snapshot' } } as const;
+  node.driver.admin(request);
+  while (node.world.adminAnswers.length === 0) {
+    await turnOfTheLoop();
+    node.world.sync();
+  }
+  assert.deepEqual(node.world.adminAnswers, [{ request, outcome: { type: 'done' } }]);
+  const chunks = node.world.persists.flatMap(
+    ({ snapshot }) => snapshot?.chunks.map(({ isLast }) => isLast) ?? [],
+  );
+  assert.deepEqual(chunks, [...Array(chunks.length - 1).fill(false), true]);
+});
+
+test('a chunk that Raft requests is read from disk and then sent', async (t) => {
+  const node = drive(t, [n1, n2, n3], { trailingBytesMax: 0 });
+  await lead(node);
+  node.driver.message(appendEntriesReply(n3, n1, 1, { match: 1 }));
+  while (node.replica.raftState.lastApplied === 0) await turnOfTheLoop();
+  node.driver.admin({ command: { type: 'snapshot' } });
+  while (node.replica.raftState.snapshot.index === 0) {
+    await turnOfTheLoop();
+    node.world.sync();
+  }
+  const short = rejection(1, { term: null, index: 1 });
+  node.driver.message(appendEntriesReply(n2, n1, 1, { rejection: short }));
+  await turns(3);
+  const [read] = node.world.chunkReads;
+  assert.deepEqual(read?.request, { peer: n2, snapshotIndex: 1, number: 0 });
+  assert.deepEqual(ofType(node.world.messages, 'InstallSnapshot'), []);
+  const chunk = node.world.persists.at(-1)?.snapshot?.chunks[0];
+  assert.ok(chunk);
+  read?.onRead(chunk);
+  await turns(3);
+  assert.deepEqual(theOnly(node.world.messages, 'InstallSnapshot').chunk, chunk);
+});
+
+test('after stop, inputs have no effect', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  const client = connection();
+  node.driver.request(request(client, 'set a b'));
+  await turns(2);
+  node.driver.request(request(client, 'set a c'));
+  node.driver.stop();
+  node.world.sync();
+  node.driver.request(request(client, 'set a d'));
+  node.driver.message(appendEntriesReply(n2, n1, 9));
+  node.clock.advance(60_000);
+  await turns(5);
+  assert.equal(node.world.persists.length, 1);
+  assert.equal(node.world.answers.length, 0);
+});
+
+test('while the clock is stopped, messages are held and no timer fires', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  setSpeed(node, 0);
+  node.clock.advanceTo(10_000);
+  node.driver.message(appendEntries(n2, n1, 1));
+  node.driver.message(appendEntries(n3, n1, 2));
+  stall(25);
+  await turns(5);
+  assert.equal(node.replica.raftState.role, 'follower');
+  assert.equal(node.replica.raftState.currentTerm, 0);
+  assert.deepEqual(
+    node.held.first(9).map(({ message }) => message.from),
+    [n2, n3],
+  );
+  setSpeed(node, 1);
+  await turns(2);
+  assert.equal(node.replica.raftState.leaderId, n3);
+  assert.deepEqual(node.held.first(9), []);
+});
+
+test('while the clock is stopped, client requests and disk results are handled', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  setSpeed(node, 0);
+  node.driver.request(request(connection(), 'set a b'));
+  await turns(2);
+  node.world.sync();
+  await turns(2);
+  assert.equal(node.world.answers[0]?.outcome.type, 'simple');
+});
+
+test('a forced election timeout has happened before the next message may pause the node', async (t) => {
+  const node = drive(t, [n1, n2]);
+  setSpeed(node, 0);
+  const { driver, replica } = node;
+  const timed = {
+    driver,
+    replica,
+    transport: { nextDueMs: Number.POSITIVE_INFINITY } as FaultyTransport,
+    counts: { sent: new Map(), received: new Map() },
+  };
+  const report = new Promise((resolve) => {
+    forceEvent(timed, { type: 'electionTimeout' }, resolve);
+  });
+  assert.equal(ofType(node.world.messages, 'PreVote').length, 1);
+  await report;
+  assert.equal(ofType(node.world.messages, 'PreVote').length, 1, 'it happens once');
+});
+
+test('a forced election timeout disturbs the time of all nodes, whose leases may rely on this one', async (t) => {
+  const node = drive(t, [n1, n2]);
+  const other = new ClockReader(node.clock);
+  assert.ok(!other.hasNews);
+  node.driver.electionTimeout();
+  assert.ok(other.hasNews);
+});
+
+test('a node that trusts its clock hears of no disturbance', (t) => {
+  const { clock } = drive(t, [n1, n2]);
+  const heard = [false, true].map((isTrusted) => {
+    const reader = new ClockReader(clock, Date.now, isTrusted);
+    const types: string[] = [];
+    clock.countChange();
+    reader.tell({ handle: ({ type }) => void types.push(type) } as Replica);
+    return types;
+  });
+  assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
+});
+
+test('a node is idle when the disk operations of a message are done', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  setSpeed(node, 0);
+  node.driver.deliver(appendEntries(n2, n1, 1));
+  let isIdle = false;
+  node.driver.whenIdle(() => {
+    isIdle = true;
+  });
+  await turns(5);
+  assert.equal(node.world.persists.length, 1);
+  assert.ok(!isIdle, 'the write is still in progress');
+  node.world.sync();
+  await turns(2);
+  assert.ok(isIdle);
+  assert.equal(ofType(node.world.messages, 'AppendEntriesReply').length, 1);
+});
+
+test('events are reported before the messages that follow from them are sent', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  await lead(node);
+  const { sent } = node.world;
+  const at = sent.indexOf('becameLeader');
+  assert.ok(at >= 0 && at < sent.indexOf('AppendEntries'), sent.join(' '));
+});
+
+test('requests with many arguments leave the rest of them for later turns', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  // Each request takes 10 ms by this clock, which the driver reads.
+  let nowMs = 0;
+  t.mock.method(performance, 'now', () => {
+    nowMs += 10;
+    return nowMs;
+  });
+  const client = connection();
+  const line = `del ${'k '.repeat(1000)}k`;
+  for (let at = 0; at < 20; at += 1) node.driver.request(request(client, line));
+  const { log } = node.replica.raftState;
+  for (let before = log.lastIndex; before < 21; before = log.lastIndex) {
+    await turns(1);
+    assert.ok(log.lastIndex <= before + 1, `${log.lastIndex - before} requests in one turn`);
+  }
+});
+
+/** Returns a leader whose real time stands still, and a function that gives it writes promptly. */
+async function leadPromptly(t: TestContext) {
+  const time = { nowMs: 0 };
+  t.mock.method(performance, 'now', () => time.nowMs);
+  const node = drive(t);
+  await lead(node);
+  const { driver, replica } = node;
+  await new Promise<void>((resolve) => driver.whenIdle(resolve));
+  /** Returns how many of the writes were in the log at once. */
+  const write = (count: number) => {
+    const before = replica.raftState.log.lastIndex;
+    driver.promptly(() => {
+      for (let at = 0; at < count; at += 1) driver.request(request(connection(), 'set a b'));
+    });
+    return replica.raftState.log.lastIndex - before;
+  };
+  return { ...node, time, write };
+}
+
+test('a node takes one turn at once for what it is given promptly, until it is busy', async (t) => {
+  const { world, write } = await leadPromptly(t);
+  assert.equal(write(5), 5);
+  assert.deepEqual(
+    world.persists.map(({ entries }) => entries.length),
+    [5],
+  );
+  assert.equal(write(5), 0);
+});
+
+test('what piles up during a stall goes into one turn, though it is given promptly', async (t) => {
+  const { world, write, time } = await leadPromptly(t);
+  time.nowMs += 100;
+  assert.deepEqual([write(1), write(1)], [0, 0]);
+  await turns(2);
+  assert.deepEqual(
+    world.persists.map(({ entries }) => entries.length),
+    [2],
+  );
+});

@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import {
+  GatheredRequests,
+  gatheredWritesMax,
+  gatherMsMax,
+} from '../../../src/node/runtime/gathered-requests.js';
+import { connection } from '../../core/replica/replica-node.js';
+import { request } from './requests.js';
+
+function gather(t: TestContext, uncommitted: number) {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const node = { uncommitted, isTurnDue: false };
+  const requests = new GatheredRequests(
+    () => node.uncommitted,
+    () => {
+      node.isTurnDue = true;
+    },
+  );
+  const add = (line = 'set a b') => requests.add(request(connection(), line));
+  return { node, requests, add };
+}
+
+for (const [uncommitted, count] of [
+  [0, 1],
+  [1, 1],
+  [20, 20],
+  [100_000, gatheredWritesMax],
+] as const) {
+  test(`with ${uncommitted} entries under way, write number ${count} gets a turn`, (t) => {
+    const { node, requests, add } = gather(t, uncommitted);
+    while (!node.isTurnDue) add();
+    assert.equal(requests.all.length, count);
+  });
+}
+
+test('writes wait no longer when those before them are committed', (t) => {
+  const { node, requests, add } = gather(t, 20);
+  add();
+  assert.ok(!requests.isDue);
+  node.uncommitted = 0;
+  assert.ok(requests.isDue);
+});
+
+test('writes get their turn though nothing is ever committed', (t) => {
+  const { node, requests, add } = gather(t, 20);
+  for (let round = 0; round < 2; round += 1) {
+    node.isTurnDue = false;
+    add();
+    assert.ok(!requests.isDue);
+    t.mock.timers.tick(gatherMsMax);
+    assert.ok(node.isTurnDue && requests.isDue);
+    requests.remove(1);
+  }
+});
+
+test('a read does not wait, and neither does what a turn has left over', (t) => {
+  const { node, requests, add } = gather(t, 20);
+  add();
+  add('get a');
+  assert.ok(node.isTurnDue);
+  requests.remove(1);
+  assert.ok(requests.isDue);
+});

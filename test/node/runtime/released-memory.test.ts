@@ -1,0 +1,49 @@
+/** A large value that is gone leaves nothing in memory: no view keeps it, and an idle node collects it. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setTimeout as delay } from 'node:timers/promises';
+import { printable } from '../../../src/core/base/index.js';
+import { CommandSplitter, encodePart } from '../../../src/core/kv/index.js';
+import { IdleCollector } from '../../../src/node/runtime/idle-collector.js';
+import { shownWords } from '../../../src/node/server/statistics/shown-words.js';
+import { usedHeapBytes } from '../../core/kv/heap.js';
+import { atEnd } from '../../helpers/resources.js';
+
+const valueBytes = 32 * 2 ** 20;
+
+function largeValue(): string {
+  return ['x'.repeat(valueBytes), 'y'].join('');
+}
+
+const excerpts: Record<string, (value: string) => unknown> = {
+  'a command in the slow log': (value) => shownWords(['set', 'key', value], false),
+  'the printable start of a value': (value) => printable(value, 100),
+  'a part of a command in the log': (value) =>
+    encodePart(new CommandSplitter([value], 1000).take(0)),
+};
+
+for (const [what, excerptOf] of Object.entries(excerpts)) {
+  test(`${what} does not keep the whole value in memory`, () => {
+    const before = usedHeapBytes();
+    const excerpt = (() => excerptOf(largeValue()))();
+    assert.ok(usedHeapBytes() - before < valueBytes / 2);
+    assert.ok(excerpt);
+  });
+}
+
+test('an idle thread collects its old garbage', { timeout: 30_000 }, async (t) => {
+  const before = usedHeapBytes();
+  t.mock.timers.enable({ apis: ['setInterval'] });
+  const collector = new IdleCollector();
+  atEnd(t, () => collector.stop());
+  const values = [largeValue()];
+  assert.ok(usedHeapBytes() - before > valueBytes / 2);
+  values.length = 0;
+  // V8 may collect by itself, but only after 8 s.
+  for (let check = 0; process.memoryUsage().heapUsed - before > valueBytes / 2; check += 1) {
+    assert.ok(check < 100, 'the garbage is still there');
+    await delay(50);
+    t.mock.timers.tick(5000);
+  }
+});

@@ -1,0 +1,116 @@
+/** Plants a difference in the state of a replica, and lets the replicas compare their digests. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { NodeId } from '../../../src/core/raft/index.js';
+import { StateComparison } from '../../../src/node/runtime/state-comparison.js';
+import { n1, n2, n3 } from '../../core/raft/node.js';
+import { connection, threeReplicas } from '../../core/replica/replica-node.js';
+
+function comparedCluster(peersRunSameVersion = true) {
+  const cluster = threeReplicas({ peersRunSameVersion });
+  const warnings: string[] = [];
+  const comparisons = new Map(
+    [n1, n2, n3].map((id) => {
+      const warn = (message: string) => warnings.push(`${id}: ${message}`);
+      return [id, new StateComparison(cluster.member(id).replica, warn)];
+    }),
+  );
+  const write = (line: string, afterMs = 100) => {
+    cluster.member(n1).send(connection(), line);
+    cluster.advance(afterMs);
+  };
+  const reportsOf = (id: NodeId, isOld = false) => comparisons.get(id)?.reports(() => !isOld) ?? [];
+  /** Returns the errors of the nodes that stop. */
+  const compare = (senders = [n1, n2, n3]) =>
+    senders
+      .flatMap((id) => reportsOf(id))
+      .flatMap((report) => {
+        try {
+          if (senders.includes(report.to)) comparisons.get(report.to)?.hear(report);
+          return [];
+        } catch (error) {
+          const { code, message } = error as { code: string; message: string };
+          return [`${report.to}: ${code}: ${message}`];
+        }
+      });
+  const plant = (id: NodeId, value: string) =>
+    cluster.member(id).replica.machine.store.set('k', value);
+  write('set k right');
+  return { cluster, comparisons, warnings, write, reportsOf, compare, plant };
+}
+
+test('nodes with equal states say nothing, also while one is behind', () => {
+  const { cluster, write, compare, warnings } = comparedCluster();
+  assert.deepEqual(compare(), []);
+  cluster.isolate(n3);
+  for (const value of ['a', 'b', 'c']) write(`set k ${value}`, 700);
+  assert.deepEqual([compare(), warnings], [[], []]);
+});
+
+for (const [role, id, others] of [
+  ['follower', n2, 'n1 and n3'],
+  ['leader', n1, 'n2 and n3'],
+] as const) {
+  test(`a ${role} that differs from the majority stops and names the repair, and no other node stops`, () => {
+    const { compare, plant } = comparedCluster();
+    plant(id, 'wrong');
+    const [error, ...more] = compare();
+    assert.ok(
+      error?.startsWith(
+        `${id}: LETO_STATE_DIVERGED: its state at index 2 differs from that of the majority (${others})`,
+      ),
+      error,
+    );
+    assert.match(`${error}`, new RegExp(`add a new node, .* and then remove ${id}`));
+    assert.deepEqual(more, []);
+  });
+}
+
+test('a difference is found while writes go on, although no two nodes report at the same index', () => {
+  const { comparisons, write, reportsOf, plant } = comparedCluster();
+  plant(n2, 'wrong');
+  const hearAfterWrite = (id: NodeId) => {
+    const report = reportsOf(id).find(({ to }) => to === n2) ?? assert.fail();
+    write('incr n', 50);
+    comparisons.get(n2)?.hear(report);
+  };
+  for (let count = 0; count < 12; count += 1) write('incr n');
+  hearAfterWrite(n1);
+  assert.throws(() => hearAfterWrite(n3), { code: 'LETO_STATE_DIVERGED' });
+});
+
+test('without a majority for one state no node stops, and each warns once', () => {
+  const two = comparedCluster();
+  two.plant(n2, 'wrong');
+  assert.deepEqual([...two.compare([n1, n2]), ...two.compare([n1, n2])], []);
+  assert.deepEqual(
+    two.warnings.map((warning) => warning.split(';')[0]),
+    [
+      'n2: its state at index 2 differs from that of n1',
+      'n1: its state at index 2 differs from that of n2',
+    ],
+  );
+
+  const three = comparedCluster();
+  three.plant(n2, 'wrong');
+  three.plant(n3, 'other');
+  assert.deepEqual(three.compare(), []);
+  assert.equal(three.warnings.length, 6);
+});
+
+test('a node is not stopped for a difference that a later write has replaced', () => {
+  const { write, compare, plant } = comparedCluster();
+  plant(n2, 'wrong');
+  for (let count = 0; count < 3; count += 1) write('incr n', 700);
+  write('set k again');
+  assert.deepEqual(compare(), []);
+});
+
+test('nothing is sent to a peer of 0.1.0, which would hang up, and no digest under the first rule set', () => {
+  const { reportsOf, write } = comparedCluster(false);
+  write('set k v', 1500);
+  assert.deepEqual(reportsOf(n1, true), []);
+  const sizes = reportsOf(n1).map(({ digests }) => digests.size);
+  assert.deepEqual(sizes, [0, 0]);
+});

@@ -1,0 +1,123 @@
+/** Tests CLIENT PAUSE: what waits, what does not, and in which order it goes on. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import type { Connection } from '../../../src/node/server/client/connection.js';
+import { HttpNode } from './http-node.js';
+import { startLeader } from './test-node.js';
+
+async function start(t: TestContext) {
+  const node = await startLeader(t);
+  const [own, other] = [await node.connect(t), await node.connect(t)];
+  const postponed = (count: number) =>
+    node.until(() => node.service.clientPause.postponedCount === count);
+  return { node, own, other, postponed };
+}
+
+test('a pause of writes lets reads go on, and writes wait in their order', async (t) => {
+  const { own, other, postponed } = await start(t);
+  assert.equal(await own.ask('client pause 100000 write'), '+OK');
+  other.send('get a', 'publish', 'set a 1', 'get a');
+  assert.equal(await other.value(), null);
+  assert.match(String(await other.value()), /wrong number of arguments/);
+  await postponed(1);
+  assert.match(String(await own.ask('info clients')), /blocked_clients:1\r\n/);
+  assert.match(String(await own.ask('client list')), /^id=2 .* flags=b /m);
+  assert.equal(await own.ask('get a'), null);
+  assert.equal(await own.ask('client unpause'), '+OK');
+  assert.deepEqual(await other.values(2), ['+OK', '1']);
+});
+
+test('a pause of all commands ends by itself', async (t) => {
+  const { own, other, postponed } = await start(t);
+  // Long enough for both to come during the pause, on a busy machine too.
+  await own.ask('client pause 3000');
+  own.send('client unpause');
+  other.send('ping');
+  await postponed(2);
+  assert.deepEqual([await own.value(), await other.value()], ['+OK', '+PONG']);
+});
+
+test('EXEC and scripts wait when they may write, and a pause begins behind its own transaction', async (t) => {
+  const { own, other, postponed } = await start(t);
+  await other.ask('multi');
+  await other.ask('set a 1');
+  own.send('multi', 'set b 1', 'client pause 100000 write', 'set c 1', 'exec', 'mget b c');
+  assert.deepEqual((await own.values(6)).slice(4), [
+    ['+OK', '+OK', '+OK'],
+    ['1', '1'],
+  ]);
+  other.send('exec', 'eval return(1) 0');
+  await postponed(1);
+  own.write(encodeRequest(['eval', '#!lua flags=no-writes\nreturn 123', '0']));
+  assert.equal(await own.value(), 123);
+  own.send('multi', 'get a', 'exec');
+  assert.deepEqual(await own.values(3), ['+OK', '+QUEUED', [null]]);
+  await own.ask('client unpause');
+  assert.deepEqual(await other.values(2), [['+OK'], 1]);
+});
+
+test('OK to a pause comes after the writes that are under way', async (t) => {
+  const { node, own, other } = await start(t);
+  node.isDiskWorking = false;
+  other.send('set a 1');
+  await node.until(() =>
+    [...node.service.connections].some(({ writesPending }) => writesPending > 0),
+  );
+  own.send('client pause 100000 write');
+  const [{ client }] = [...node.service.connections] as [Connection];
+  await node.until(() => node.service.clientPause.holds(client, ['set', 'a', '2']));
+  other.send('set a 2');
+  await node.until(() => node.service.clientPause.postponedCount === 1);
+  assert.equal(own.received, '');
+  node.mendDisk();
+  assert.deepEqual([await own.value(), await own.ask('get a')], ['+OK', '1']);
+});
+
+test('OK to a pause comes at the latest when it is over, although a write is still under way', async (t) => {
+  const { node, own, other } = await start(t);
+  node.isDiskWorking = false;
+  other.send('set a 1');
+  await node.until(() =>
+    [...node.service.connections].some(({ writesPending }) => writesPending > 0),
+  );
+  assert.equal(await own.ask('client pause 1 write'), '+OK');
+  assert.equal(await own.ask('client pause 0'), '+OK');
+  node.mendDisk();
+  assert.equal(await other.value(), '+OK');
+});
+
+test('the write of a client that leaves during a pause does not happen', async (t) => {
+  const { node, own, other, postponed } = await start(t);
+  const http = await HttpNode.start(t, node);
+  await own.ask('client pause 100000 write');
+  const stays = http.ask('POST /db/b', '1');
+  other.send('set a 1');
+  await postponed(1);
+  other.socket.destroy();
+  await node.until(() => node.service.connections.size === 1);
+  assert.equal((await http.ask('GET /db/b')).status, 404);
+  await own.ask('client unpause');
+  assert.equal((await stays).status, 200);
+  assert.deepEqual(await own.ask('mget a b'), [null, '1']);
+});
+
+test('CLIENT PAUSE and what concerns client-side caching answer as Redis does', async (t) => {
+  const { own } = await start(t);
+  const caching =
+    '-ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled';
+  for (const [line, reply] of [
+    ['client pause 10 x', '-ERR CLIENT PAUSE mode must be WRITE or ALL'],
+    ['client pause x', '-ERR timeout is not an integer or out of range'],
+    ['client pause -1', '-ERR timeout is negative'],
+    ['client pause 0', '+OK'],
+    ['client tracking off', '+OK'],
+    ['client tracking maybe', '-ERR syntax error'],
+    ['client caching yes', caching],
+    ['client getredir', -1],
+    ['client trackinginfo', ['flags', ['off'], 'redirect', -1, 'prefixes', []]],
+  ] as const)
+    assert.deepEqual(await own.ask(line), reply, line);
+  assert.match(String(await own.ask('client tracking on')), /^-ERR client side caching is not/);
+});

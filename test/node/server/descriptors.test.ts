@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { test } from 'node:test';
+import {
+  askShellForLimit,
+  parseDescriptorsMax,
+  readDescriptorsMax,
+} from '../../../src/node/platform/descriptor-limit.js';
+import {
+  admit,
+  clientsWithin,
+  keepReserve,
+  reservedDescriptors,
+} from '../../../src/node/server/descriptors.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+test('the soft limit on open files is read', () => {
+  const head = 'Limit                     Soft Limit           Hard Limit           Units     \n';
+  const line = 'Max open files            4096                 524288               files     \n';
+  assert.equal(parseDescriptorsMax(head + line), 4096);
+  assert.equal(parseDescriptorsMax(line.replace('4096', 'unlimited')), Number.POSITIVE_INFINITY);
+  assert.equal(parseDescriptorsMax(head), 256);
+});
+
+test('a client gets no descriptor of the reserve, and a surplus one not even for the reason', () => {
+  assert.equal(reservedDescriptors(128), 32);
+  assert.equal(reservedDescriptors(20_000), 256);
+  const admissions = [95, 96, 111, 112].map((descriptor) => admit(descriptor, 128));
+  assert.deepEqual(admissions, ['accept', 'refuse', 'refuse', 'hangUp']);
+  assert.equal(admit(-1, 128), 'accept');
+  assert.equal(admit(50_000, Number.POSITIVE_INFINITY), 'accept');
+});
+
+test('the number of clients follows from the limit, and has a limit of its own', () => {
+  assert.equal(clientsWithin(256, 59), 256 - 64 - 60);
+  assert.equal(clientsWithin(64, 60), 0);
+  assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
+});
+
+test('without /proc the limit comes from a shell', () => {
+  assert.equal(askShellForLimit(), readDescriptorsMax());
+});
+
+test('a server hangs up on a silent connection that takes a descriptor of disks and peers', async (t) => {
+  const server = endWithTest(t, createServer());
+  keepReserve(server, 1);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(endWithTest(t, connect(port, '127.0.0.1')).resume(), 'close');
+});

@@ -1,0 +1,38 @@
+/** Tests what a follower serves of the commands that may write. test/product/redis compares it with a Redis replica. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import { n1 } from '../../core/raft/node.js';
+import { startElected } from './test-cluster.js';
+
+const reading = "return redis.call('get', 'k')";
+
+test('a follower runs a script that only reads, by the rules of its user, and refuses one that tries to write', async (t) => {
+  const [leader, follower] = (await startElected(t, { settings: { follower: 'readonly' } })).nodes;
+  const [writer, client] = [await leader.connect(t), await follower.connect(t)];
+  const ask = (...words: string[]) => {
+    client.write(encodeRequest(words));
+    return client.value();
+  };
+  await writer.ask('acl setuser ann on nopass ~k +eval +get');
+  await writer.ask('set k 1');
+  const sha = String(await ask('script', 'load', reading));
+  assert.equal(await ask('evalsha', sha, '0'), '1');
+  assert.match(String(await ask('eval', "redis.pcall('del', 'k') return 1", '0')), /^-READONLY/);
+  assert.match(String(await ask('set', 'k', '2')), /^-READONLY/);
+  await ask('auth', 'ann', 'any');
+  assert.equal(await ask('eval', reading, '0'), '1');
+  assert.match(String(await ask('eval', "return redis.call('get', 'x')", '0')), /can't access/);
+  assert.match(String(await ask('script', 'flush')), /^-NOPERM/);
+});
+
+test('a follower that redirects runs only scripts that declare no-writes, and forwards no write behind SCRIPT', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  const client = await follower.connect(t);
+  for (const header of ['#!lua flags=no-writes\n', ''])
+    client.write(encodeRequest(['eval', `${header}${reading}`, '0']));
+  client.send('script exists a', 'set k 1');
+  const refusal = `-not leader, leader is n1 at 127.0.0.1:${follower.service.addresses.get(n1)?.port}`;
+  assert.deepEqual(await client.values(4), [null, refusal, [0], refusal]);
+});

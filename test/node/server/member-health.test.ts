@@ -1,0 +1,196 @@
+/** Tests when a node takes a member for down, and the events of Sentinel that follow. The clocks are manual. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import type { NodeId } from '../../../src/core/raft/index.js';
+import { healthCheckIntervalMs } from '../../../src/node/server/index.js';
+import { n1, n2, n3 } from '../../core/raft/node.js';
+import { startElected } from './test-cluster.js';
+import { settings, type TestNode } from './test-node.js';
+
+const moved = { settings: { follower: 'moved' } } as const;
+
+/** Lets time pass at one node, without a turn of its replica. The peers in `alive` send their digests meanwhile. */
+function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: readonly NodeId[]) {
+  const { clock, service, replica, id: to } = node;
+  const term = replica.raftState.currentTerm;
+  clock.onAdvance = () => {};
+  node.driver.stop();
+  for (let passed = 0; passed < ms; passed += healthCheckIntervalMs) {
+    clock.advance(healthCheckIntervalMs);
+    for (const from of alive)
+      service.health.heard({ type: 'Digests', from, to, term, digests: new Map() });
+    service.checkHealth((peer) => linked?.includes(peer) ?? false);
+  }
+}
+
+/** Returns a function that resolves with the events for `mymaster` since its last call, with ids for addresses. */
+async function listen(t: TestContext, nodes: readonly TestNode[], at: TestNode) {
+  const client = await at.connect(t);
+  await client.ask('psubscribe *');
+  const idAt = (port: string) => nodes.find((node) => node.port === Number(port))?.id ?? port;
+  return async () => {
+    client.send('ping');
+    const events: string[] = [];
+    for (;;) {
+      const [kind, , channel, text = ''] = (await client.value()) as string[];
+      if (kind === 'pong') return events.filter((event) => event.includes(' mymaster '));
+      const short = text.replace(/127\.0\.0\.1[ :](\d+)/g, (_, port) => idAt(port));
+      events.push(`${channel} ${short.replace(/[0-9a-f]{40} /, '')}`);
+    }
+  };
+}
+
+test('a follower finds out that another is silent, says so in every reply, and takes it back', async (t) => {
+  const { nodes } = await startElected(t, moved);
+  const [leader, follower, silent] = nodes;
+  const events = await listen(t, nodes, follower);
+  const client = await follower.connect(t);
+  const ask = async (line: string) => JSON.stringify(await client.ask(line));
+  const { downAfterMs } = follower.service.health;
+  pass(follower, downAfterMs - healthCheckIntervalMs, [n1]);
+  assert.deepEqual(await events(), []);
+  pass(follower, healthCheckIntervalMs, [n1]);
+  const texts = ['slave n3 n3 @ mymaster n1', 'sentinel n3 @ mymaster n1'];
+  assert.deepEqual(await events(), [`+sdown ${texts[0]}`, `+sdown ${texts[1]}`]);
+  const [[, , ...offered] = []] = (await client.ask('cluster slots')) as unknown[][][];
+  const ports = offered.map(([, port]) => port);
+  assert.deepEqual(ports, [leader.port, follower.port]);
+  const line = new RegExp(`@${silent.port} slave,fail \\w{40} 0 0 1 disconnected`);
+  assert.match(await ask('cluster nodes'), line);
+  assert.match(
+    await ask(`cluster replicas ${await (await leader.connect(t)).ask('cluster myid')}`),
+    line,
+  );
+  assert.match(await ask('cluster shards'), /"online".*"online".*"fail"/);
+  assert.match(await ask('cluster info'), /cluster_state:ok/);
+  assert.match(await ask('sentinel replicas x'), /"flags","slave".*"s_down,slave,disconnected"/);
+  assert.match(await ask('sentinel sentinels x'), /"flags","sentinel".*"s_down,sentinel,disc/);
+  assert.match(await ask('sentinel ckquorum x'), /OK 2 usable/);
+  pass(follower, healthCheckIntervalMs, [n1, n3]);
+  assert.deepEqual(await events(), [`-sdown ${texts[0]}`, `-sdown ${texts[1]}`]);
+  assert.doesNotMatch(await ask('cluster nodes'), /fail/);
+});
+
+test('neither a stall of the node, nor stopped time, nor an announced long turn makes a member down', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  const { service, replica, clock } = follower;
+  pass(follower, 0, []);
+  clock.advance(60_000);
+  for (let count = 0; count < 1000; count += 1) service.checkHealth(() => false);
+  assert.equal(service.health.isDown(n3), false);
+  const term = replica.raftState.currentTerm;
+  service.health.heard({ type: 'LongTurn', from: n1, to: n2, term, forMs: 5000 });
+  pass(follower, 5000, []);
+  assert.deepEqual([service.health.isDown(n1), service.health.isDown(n3)], [false, true]);
+});
+
+test('a follower trusts its connection to a member of an earlier release', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  const { health } = follower.service;
+  pass(follower, 2 * health.downAfterMs, [n1], [n1, n3]);
+  assert.equal(health.isDown(n3), false);
+  pass(follower, health.downAfterMs, [n1], [n1]);
+  assert.equal(health.isDown(n3), true);
+  pass(follower, healthCheckIntervalMs, [n1], [n1, n3]);
+  assert.equal(health.isDown(n3), false);
+});
+
+test('a leader that gets no answers lists no replica, but still offers all nodes to Cluster clients', async (t) => {
+  const cluster = await startElected(t, moved);
+  const [leader] = cluster.nodes;
+  cluster.isolate(n1);
+  const client = await leader.connect(t);
+  await client.ask('ping');
+  pass(leader, leader.service.health.downAfterMs, [n2, n3]);
+  assert.deepEqual(await client.ask('role'), ['master', 1, []]);
+  assert.match(String(await client.ask('info replication')), /connected_slaves:0\r\nmaster_/);
+  assert.equal(((await client.ask('cluster slots')) as unknown[][])[0]?.length, 5);
+  assert.equal(String(await client.ask('cluster nodes')).match(/slave,fail\? /g)?.length, 2);
+  assert.match(String(await client.ask('cluster info')), /^cluster_state:fail.*pfail:16384/s);
+  assert.match(String(await client.ask('sentinel ckquorum x')), /^-NOQUORUM 1 usable/);
+  assert.match(String(await client.ask('sentinel failover mymaster')), /^-NOGOODSLAVE /);
+});
+
+test('the last leader owns the slots until the next is elected, and the events are those of Sentinel', async (t) => {
+  const cluster = await startElected(t, moved);
+  const [old, next, other] = cluster.nodes;
+  const events = await listen(t, cluster.nodes, other);
+  const client = await other.connect(t);
+  cluster.loses = () => true;
+  other.clock.advance(settings.electionTimeoutMsMax);
+  await other.until(() => other.replica.raftState.leaderId === null);
+  assert.equal(((await client.ask('cluster slots')) as unknown[][][])[0]?.[2]?.[1], old.port);
+  assert.match(String(await client.ask('cluster nodes')), /master,fail - .* 0-16383\n/);
+  assert.match(String(await client.ask('sentinel master x')), /^name,x,.*,s_down,master,/);
+  const address = ['127.0.0.1', String(old.port)];
+  assert.deepEqual(await client.ask('sentinel get-master-addr-by-name x'), address);
+  assert.deepEqual(await client.ask('role'), [
+    'slave',
+    '127.0.0.1',
+    old.port,
+    'connect',
+    other.replica.raftState.commitIndex,
+  ]);
+  assert.match(String(await client.ask('cluster failover')), /^-ERR Master is down or failed/);
+  assert.match(String(await client.ask('sentinel failover test')), /^-INPROG /);
+  cluster.isolate(n1);
+  await next.lead();
+  assert.deepEqual(await events(), [
+    '+sdown master mymaster n1',
+    '+sdown sentinel n1 @ mymaster n1',
+    '+odown master mymaster n1 #quorum 2/2',
+    '+switch-master mymaster n1 n2',
+    '+slave slave n1 n1 @ mymaster n2',
+    '+sdown slave n1 n1 @ mymaster n2',
+    '+slave slave n3 n3 @ mymaster n2',
+  ]);
+});
+
+test('SENTINEL FAILOVER announces a switch and no failure, also to the clients of the old leader', async (t) => {
+  const { nodes } = await startElected(t, { settings: { follower: 'readonly' } });
+  const [leader] = nodes;
+  const [client, listener] = [await leader.connect(t), await leader.connect(t)];
+  const events = await listen(t, nodes, nodes[2]);
+  await listener.ask('subscribe +switch-master');
+  assert.equal(await client.ask('sentinel failover other'), '-ERR No such master with that name');
+  assert.equal(await client.ask('sentinel failover mymaster'), '+OK');
+  const next = nodes.find(({ id }) => id === leader.replica.raftState.leaderId) ?? leader;
+  assert.notEqual(next, leader);
+  const moves = `127.0.0.1 ${leader.port} 127.0.0.1 ${next.port}`;
+  const texts = (await listener.values(2)).map((message) => (message as string[])[2]);
+  assert.deepEqual(texts, [`test ${moves}`, `mymaster ${moves}`]);
+  assert.match(String(await client.ask('sentinel ckquorum x')), /^\+OK 3 usable/);
+  await nodes[2].until(() => nodes[2].replica.raftState.leaderId === next.id);
+  const channels = (await events()).map((event) => event.split(' ')[0]);
+  assert.deepEqual(channels, ['+switch-master', '+slave', '+slave']);
+});
+
+test('CLUSTER FAILOVER makes a follower the leader, for users that may run it', async (t) => {
+  const [leader, second, third] = (await startElected(t, moved)).nodes;
+  const admin = await leader.connect(t);
+  const notReplica = '-ERR You should send CLUSTER FAILOVER to a replica';
+  assert.equal(await admin.ask('cluster failover'), notReplica);
+  assert.equal(await admin.ask('acl setuser app on >a +@all -@admin'), '+OK');
+  assert.equal(await admin.ask('acl setuser ops on >o +cluster|failover'), '+OK');
+  const client = await second.connect(t);
+  // A linearizable read brings the follower up to date.
+  await client.ask('get a');
+  assert.equal(await client.ask('auth app a'), '+OK');
+  for (const line of ['cluster failover', 'sentinel failover mymaster', 'debug sleep 0'])
+    assert.match(String(await client.ask(line)), /^-NOPERM /);
+  assert.equal(await client.ask('auth ops o'), '+OK');
+  assert.equal(await client.ask('cluster failover now'), '-ERR syntax error');
+  assert.equal(await client.ask('cluster failover'), '+OK');
+  assert.equal(second.replica.raftState.role, 'leader');
+  await third.until(() => third.replica.raftState.leaderId === n2);
+  assert.equal(await (await third.connect(t)).ask('cluster failover takeover'), '+OK');
+  assert.equal(third.replica.raftState.role, 'leader');
+});
+
+test('the master is listed under the chosen name, that of the cluster, and mymaster', async (t) => {
+  const [leader] = (await startElected(t, { settings: { masterName: 'shop' } })).nodes;
+  const masters = (await (await leader.connect(t)).ask('sentinel masters')) as string[][];
+  const names = masters.map(([, name]) => name);
+  assert.deepEqual(names, ['shop', 'test', 'mymaster']);
+});

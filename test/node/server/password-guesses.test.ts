@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  PasswordGuesses,
+  triesMax,
+  tryIntervalMs,
+  waitingMax,
+} from '../../../src/node/server/access/password-guesses.js';
+import { HttpNode } from './http-node.js';
+import { startLeader } from './test-node.js';
+
+const other = '10.0.0.2';
+
+/** An address that has just used all of its tries, in a time that the test moves on. */
+function guessed(context: { readonly mock: typeof import('node:test').mock }, from = '10.0.0.1') {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  let nowMs = 1000;
+  const guesses = new PasswordGuesses(() => nowMs);
+  for (let count = 0; count < triesMax; count += 1) {
+    assert.equal(guesses.turnOf(from), 'now');
+    guesses.wrongFrom(from);
+  }
+  const seen: string[] = [];
+  const wait = (name: string, isRight = false, isGone = false) =>
+    guesses.wait(from, {
+      look: () => {
+        seen.push(name);
+        if (!isRight) guesses.wrongFrom(from);
+      },
+      isGone: () => isGone,
+    });
+  const pass = (ms: number) => {
+    nowMs += ms;
+    context.mock.timers.tick(ms);
+  };
+  return { guesses, seen, wait, pass };
+}
+
+test('after many wrong passwords an address waits for each further one, and others do not', (t) => {
+  const { guesses, seen, wait, pass } = guessed(t);
+  assert.equal(guesses.turnOf('10.0.0.1'), 'later');
+  assert.equal(guesses.turnOf(other), 'now');
+  for (const name of ['a', 'b', 'c']) wait(name);
+  pass(tryIntervalMs - 1);
+  assert.deepEqual(seen, []);
+  pass(1);
+  assert.deepEqual(seen, ['a']);
+  pass(tryIntervalMs);
+  assert.deepEqual(seen, ['a', 'b']);
+});
+
+test('a right password costs no try, and neither does one whose client has gone', (t) => {
+  const { seen, wait, pass } = guessed(t);
+  wait('gone', false, true);
+  wait('right', true);
+  wait('wrong');
+  wait('late');
+  pass(tryIntervalMs);
+  assert.deepEqual(seen, ['right', 'wrong']);
+});
+
+test('a limited number of passwords waits for one address', (t) => {
+  const { guesses, wait } = guessed(t);
+  for (let count = 0; count < waitingMax; count += 1) wait('x');
+  assert.equal(guesses.turnOf('10.0.0.1'), 'never');
+  assert.equal(guesses.turnOf(other), 'now');
+});
+
+test('IPv6 addresses of one network share their tries', (t) => {
+  const { guesses } = guessed(t, '2001:db8::1');
+  assert.equal(guesses.turnOf('2001:db8:0:0:7::2'), 'later');
+  assert.equal(guesses.turnOf('2001:db8:0:1::1'), 'now');
+});
+
+test('a client that has to wait is answered in order, also when it is right', async (t) => {
+  const node = await startLeader(t, { settings: { password: 'sesame' } });
+  const client = await node.connect(t);
+  const wrong = 'AUTH open\r\n'.repeat(triesMax + 1);
+  client.write(`${wrong}AUTH sesame\r\nECHO ${'x'.repeat(17_000)}\r\nPING\r\n`);
+  for (let count = 0; count <= triesMax; count += 1) {
+    assert.match(String(await client.line()), /^-WRONGPASS /);
+  }
+  assert.equal(await client.line(), '+OK');
+  assert.equal(String(await client.value()).length, 17_000);
+  assert.equal(await client.line(), '+PONG');
+});
+
+test('wrong passwords by HTTP count as well', async (t) => {
+  const node = await startLeader(t, { settings: { password: 'sesame' } });
+  const { port } = await HttpNode.start(t, node);
+  const { guesses } = node.service.access;
+  const wrongFrom = t.mock.method(guesses, 'wrongFrom');
+  const get = async (password: string) => {
+    const headers = { authorization: `Bearer ${password}` };
+    return (await fetch(`http://127.0.0.1:${port}/db/a`, { headers })).status;
+  };
+  assert.equal(await get('open'), 401);
+  assert.equal(wrongFrom.mock.callCount(), 1);
+  for (let count = 0; count < 2 * triesMax; count += 1) guesses.wrongFrom('127.0.0.1');
+  assert.equal(await get('sesame'), 404);
+  t.mock.method(guesses, 'turnOf', () => 'never');
+  assert.equal(await get('sesame'), 429);
+});

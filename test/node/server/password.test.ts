@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { allCommands } from '../../../src/core/kv/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import { connectionCommands } from '../../../src/node/server/commands/connection-commands.js';
+import { startLeader } from './test-node.js';
+
+const password = 'sesame';
+const noAuth = '-NOAUTH Authentication required.';
+const wrong = '-WRONGPASS invalid username-password pair or user is disabled.';
+
+function withPassword(t: TestContext, given = password) {
+  return startLeader(t, { settings: { password: given } });
+}
+
+test('before AUTH every command but AUTH, HELLO, QUIT and RESET is refused', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  const names = [...allCommands(), ...connectionCommands].map(({ name }) => name);
+  for (const name of [...names, 'info', 'config', 'command', 'raft', 'nonsense']) {
+    if (['auth', 'hello', 'quit', 'reset'].includes(name)) continue;
+    assert.equal(await client.ask(`${name} a b`), noAuth, name);
+  }
+});
+
+const ways: readonly [line: string, reply: string | RegExp, isIn: boolean][] = [
+  ['auth sesame', '+OK', true],
+  ['auth default sesame', '+OK', true],
+  ['auth Sesame', wrong, false],
+  ['auth sesame1', wrong, false],
+  ['auth default open', wrong, false],
+  ['auth admin sesame', wrong, false],
+  ['auth default sesame x', '-ERR syntax error', false],
+  ['hello 3 auth default open', wrong, false],
+  ['hello 3 auth admin sesame', wrong, false],
+  ['hello 4 auth default sesame', '-NOPROTO unsupported protocol version', false],
+];
+
+for (const [line, reply, isIn] of ways) {
+  test(`${line} ${isIn ? 'authenticates the client' : 'is refused'}`, async (t) => {
+    const client = await (await withPassword(t)).connect(t);
+    assert.equal(await client.ask(line), reply);
+    assert.equal(await client.ask('ping'), isIn ? '+PONG' : noAuth);
+  });
+}
+
+test('HELLO with AUTH authenticates the client and sets the protocol', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  const hello = await client.ask('hello 3 AUTH default sesame SETNAME bob');
+  assert.ok(hello instanceof Map);
+  assert.equal(hello.get('proto'), 3);
+  assert.equal(await client.ask('client getname'), 'bob');
+});
+
+test('HELLO without AUTH is refused with a hint', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  assert.match(String(await client.ask('hello 3')), /^-NOAUTH HELLO must be called with/);
+  assert.match(String(await client.ask('hello')), /^-NOAUTH HELLO must be called with/);
+});
+
+for (const line of [
+  'auth open',
+  'auth bob sesame',
+  'auth default sesame x',
+  'hello 3 auth bob x',
+]) {
+  test(`what follows a refused ${line} does not run as the earlier user`, async (t) => {
+    const client = await (await withPassword(t)).connect(t);
+    await client.ask('auth sesame');
+    assert.match(String(await client.ask(line)), /^-/);
+    assert.equal(await client.ask('set a b'), noAuth);
+    assert.equal(await client.ask('auth sesame'), '+OK');
+    assert.equal(await client.ask('get a'), null);
+  });
+}
+
+test('a login for which too many wait does not leave the client the earlier user', async (t) => {
+  const node = await withPassword(t);
+  const client = await node.connect(t);
+  await client.ask('auth sesame');
+  t.mock.method(node.service.access.guesses, 'turnOf', () => 'never');
+  assert.match(String(await client.ask('auth bob x')), /^-ERR too many wrong passwords/);
+  assert.equal(await client.ask('set a b'), noAuth);
+});
+
+test('a password can be any text', async (t) => {
+  const client = await (await withPassword(t, 'pässwörd ☃')).connect(t);
+  client.write(encodeRequest(['auth', Buffer.from('pässwörd ☃').toString('latin1')]));
+  assert.equal(await client.line(), '+OK');
+});
+
+test('QUIT works before AUTH', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  client.send('quit');
+  assert.equal(await client.closed(), '+OK\r\n');
+});
+
+const large = 'x'.repeat(16 * 1024 + 1);
+const tooMany = Array.from({ length: 11 }, () => 'x');
+
+const excesses: readonly [what: string, words: readonly string[], error: string][] = [
+  ['a command of more than 10 arguments', tooMany, 'unauthenticated multibulk length'],
+  ['an argument of more than 16 KiB', ['echo', large], 'unauthenticated bulk length'],
+];
+
+for (const [what, words, error] of excesses) {
+  test(`before AUTH, ${what} is a protocol error`, async (t) => {
+    const node = await withPassword(t);
+    const client = await node.connect(t);
+    client.write(encodeRequest(words) + encodeRequest(['auth', password]));
+    assert.equal(await client.closed(), `-ERR Protocol error: ${error}\r\n`);
+  });
+
+  test(`after a wrong password, ${what} is a protocol error`, async (t) => {
+    const client = await (await withPassword(t)).connect(t);
+    client.write(encodeRequest(['auth', 'open']) + encodeRequest(words));
+    assert.equal(await client.closed(), `${wrong}\r\n-ERR Protocol error: ${error}\r\n`);
+  });
+
+  test(`AUTH and ${what} in one write are accepted`, async (t) => {
+    const client = await (await withPassword(t)).connect(t);
+    client.write(
+      encodeRequest(['auth', password]) + encodeRequest(words) + encodeRequest(['ping']),
+    );
+    assert.equal(await client.line(), '+OK');
+    await client.value();
+    assert.equal(await client.line(), '+PONG');
+  });
+}
+
+test('a large command that starts to arrive before the reply to AUTH is accepted', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  const value = 'x'.repeat(1024 * 1024);
+  client.write(
+    encodeRequest(['auth', password]) + encodeRequest(['set', 'a', value]).slice(0, 40_000),
+  );
+  assert.equal(await client.line(), '+OK');
+  client.write(encodeRequest(['set', 'a', value]).slice(40_000));
+  assert.equal(await client.line(), '+OK');
+});
+
+test('the command by which a node logs in at the leader is made once for each password', async (t) => {
+  const { access, settings } = (await startLeader(t, { settings: { password: 'first' } })).service;
+  const before = access.login();
+  assert.deepEqual(before, ['auth', 'first']);
+  assert.equal(access.login(), before);
+  Object.assign(settings, { password: 'second' });
+  assert.deepEqual(access.login(), ['auth', 'second']);
+});

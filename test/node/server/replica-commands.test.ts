@@ -1,0 +1,101 @@
+/** Tests WAIT and FAILOVER on a cluster. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { n1, n2 } from '../../core/raft/node.js';
+import { startElected } from './test-cluster.js';
+
+test('WAIT counts the followers that hold what its connection wrote', async (t) => {
+  const cluster = await startElected(t);
+  const [leader, follower] = cluster.nodes;
+  const client = await leader.connect(t);
+  client.send('set k 1', 'wait 2 0');
+  assert.deepEqual(await client.values(2), ['+OK', 2]);
+  cluster.isolate(n2);
+  client.send('set k 2', 'wait 1 0', 'wait 2 20', 'get k');
+  assert.deepEqual(await client.values(4), ['+OK', 1, 1, '2']);
+  const other = await follower.connect(t);
+  assert.match(String(await other.ask('wait 1 0')), /^-not leader, leader is n1 at /);
+  await other.ask('raft follower readonly');
+  assert.match(String(await other.ask('wait 1 0')), /^-ERR WAIT cannot be used/);
+});
+
+test("WAITAOF also waits for the leader's disk, which a majority need not include", async (t) => {
+  const [leader, follower] = (await startElected(t)).nodes;
+  const [client, other] = [await leader.connect(t), await follower.connect(t)];
+  leader.isDiskWorking = false;
+  client.send('set k 1', 'waitaof 0 2 0', 'waitaof 1 0 10', 'waitaof 1 2 0');
+  assert.deepEqual(await client.values(3), ['+OK', [0, 2], [0, 2]]);
+  await leader.until(() => leader.service.replicaWaits.size === 1);
+  leader.mendDisk();
+  assert.deepEqual(await client.value(), [1, 2]);
+  assert.match(String(await client.ask('waitaof 2 0 0')), /^-ERR value is out of range/);
+  other.send(
+    'raft follower readonly',
+    'waitaof 0 0 0',
+    'raft follower proxy',
+    'set k 2',
+    'waitaof 1 2 0',
+  );
+  const [, refusal, , , forwarded] = await other.values(5);
+  assert.match(String(refusal), /^-ERR WAITAOF cannot be used with replica/);
+  assert.deepEqual(forwarded, [1, 2]);
+});
+
+test('WAIT ends when followers have stored enough, or when its client leaves or is unblocked', async (t) => {
+  const cluster = await startElected(t);
+  const [leader] = cluster.nodes;
+  const [client, other] = [await leader.connect(t), await leader.connect(t)];
+  cluster.isolate(n2);
+  const { replicaWaits } = leader.service;
+  // A timer could not take as long as this.
+  client.send('set k 1', 'wait 2 9000000000000000');
+  assert.equal(await client.value(), '+OK');
+  await leader.until(() => replicaWaits.size === 1);
+  cluster.loses = () => false;
+  leader.clock.advance(50);
+  assert.equal(await client.value(), 2);
+  client.send('client id', 'wait 3 0', 'get k');
+  const id = await client.value();
+  await leader.until(() => replicaWaits.size === 1);
+  assert.equal(await other.ask(`client unblock ${id}`), 1);
+  assert.deepEqual(await client.values(2), [2, '1']);
+  client.send('wait 3 0');
+  await leader.until(() => replicaWaits.size === 1);
+  client.socket.end();
+  await leader.until(() => replicaWaits.size === 0);
+});
+
+test('WAIT asks the next leader when this one leads no more, in mode proxy alone', async (t) => {
+  const { nodes } = await startElected(t);
+  const [leader, follower] = nodes;
+  const [client, forwarded] = [await leader.connect(t), await leader.connect(t)];
+  assert.equal(await forwarded.ask('raft follower proxy'), '+OK');
+  for (const each of [client, forwarded]) each.send('wait 3 0');
+  await leader.until(() => leader.service.replicaWaits.size === 2);
+  assert.equal(await (await leader.connect(t)).ask('raft transfer n2'), '+OK');
+  assert.match(String(await client.value()), /^-not leader/);
+  await follower.until(() => follower.service.replicaWaits.size === 1);
+});
+
+test('WAIT through a follower waits for what was written through it', async (t) => {
+  const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
+  const client = await nodes[1].connect(t);
+  client.send('set k 1', 'wait 2 0', 'get k');
+  assert.deepEqual(await client.values(3), ['+OK', 2, '1']);
+});
+
+test('FAILOVER hands leadership to a follower, or to the one that is named', async (t) => {
+  const { nodes } = await startElected(t);
+  const [leader, , other] = nodes;
+  const client = await leader.connect(t);
+  assert.match(
+    String(await client.ask('failover to 127.0.0.1 1')),
+    /^-ERR FAILOVER target HOST and PORT/,
+  );
+  client.send(`failover to 127.0.0.1 ${other.port}`);
+  await other.until(() => other.replica.raftState.role === 'leader');
+  assert.equal(await client.value(), '+OK');
+  assert.match(String(await client.ask('failover')), /^-ERR FAILOVER is not valid when server/);
+  assert.notEqual(other.replica.raftState.leaderId, n1);
+});

@@ -1,0 +1,366 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import type { TestClient, Value } from './test-client.js';
+import { settings, startLeader, type TestNode } from './test-node.js';
+
+const arity = (name: string) => `-ERR wrong number of arguments for '${name}' command`;
+
+/** Commands and their answers in RESP2. */
+const cases: readonly [line: string, reply: Value][] = [
+  ['ping', '+PONG'],
+  ['PiNg', '+PONG'],
+  ['ping hello', 'hello'],
+  ['ping a b', arity('ping')],
+  ['echo hello', 'hello'],
+  ['echo', arity('echo')],
+  ['ECHO a b', arity('echo')],
+  ['select 0', '+OK'],
+  ['select 15', '+OK'],
+  ['select 16', '-ERR DB index is out of range'],
+  ['select -1', '-ERR DB index is out of range'],
+  ['select x', '-ERR value is not an integer or out of range'],
+  ['select', arity('select')],
+  ['auth', arity('auth')],
+  ['auth a b c', '-ERR syntax error'],
+  ['client', arity('client')],
+  ['client getname', null],
+  ['client getname x', "-ERR wrong number of arguments for 'client|getname' command"],
+  ['client nonsense', "-ERR unknown subcommand 'nonsense'. Try CLIENT HELP."],
+  ['config', arity('config')],
+  ['config get', "-ERR wrong number of arguments for 'config|get' command"],
+  ['config nonsense', "-ERR unknown subcommand 'nonsense'. Try CONFIG HELP."],
+  ['config set a', "-ERR wrong number of arguments for 'config|set' command"],
+  ['config set a b', "-ERR Unknown option or number of arguments for CONFIG SET - 'a'"],
+  [
+    'config set save x',
+    "-ERR CONFIG SET failed (possibly related to argument 'save') - can't set immutable config",
+  ],
+  [
+    'config set slowlog-max-len x',
+    "-ERR CONFIG SET failed (possibly related to argument 'slowlog-max-len') - argument couldn't be parsed into an integer",
+  ],
+  [
+    'config set timeout 0 timeout 0',
+    "-ERR CONFIG SET failed (possibly related to argument 'timeout') - duplicate parameter",
+  ],
+  ['config set timeout 0 MaxMemory-Policy noeviction', '+OK'],
+  ['config rewrite', '-ERR The server is running without a config file'],
+  ['config resetstat', '+OK'],
+  ['time x', arity('time')],
+  ['wait x 0', '-ERR value is not an integer or out of range'],
+  ['wait 0 x', '-ERR timeout is not an integer or out of range'],
+  ['wait 0 -1', '-ERR timeout is negative'],
+  ['wait 0 0', 0],
+  ['wait 1 10', 0],
+  ['latency latest', []],
+  ['latency history x', []],
+  ['latency graph x', "-ERR No samples available for event 'x'"],
+  ['latency reset a b', 0],
+  ['slowlog get x', '-ERR count should be greater than or equal to -1'],
+  ['slowlog get -2', '-ERR count should be greater than or equal to -1'],
+  ['slowlog get -1', []],
+  ['slowlog len', 0],
+  ['slowlog reset', '+OK'],
+  ['memory usage k', null],
+  ['memory usage k samples x', '-ERR value is not an integer or out of range'],
+  ['memory usage k samples', '-ERR syntax error'],
+  ['memory usage k samples -1', '-ERR syntax error'],
+  ['memory usage k foo 1', '-ERR syntax error'],
+  ['memory purge', '+OK'],
+  ['failover', '-ERR FAILOVER requires connected replicas.'],
+  ['failover abort', '-ERR No failover in progress.'],
+  ['failover now', '-ERR syntax error'],
+  ['debug sleep 0', '+OK'],
+  ['debug sleep 61', '-ERR DEBUG SLEEP takes up to 60 seconds'],
+  ['command nonsense', "-ERR unknown subcommand 'nonsense'. Try COMMAND HELP."],
+  ['raft', arity('raft')],
+  ['raft nonsense', "-ERR unknown subcommand 'nonsense'. Try RAFT HELP."],
+  ['get', arity('get')],
+  ['GET a b', arity('get')],
+  ['set a', arity('set')],
+  ['mset a', arity('mset')],
+  ['mset a b c', arity('mset')],
+  ['incrby a', arity('incrby')],
+  ['del', arity('del')],
+  ['DELETE', arity('delete')],
+  ['dbsize x', arity('dbsize')],
+];
+
+for (const [line, reply] of cases) {
+  test(`${line} returns ${reply}`, async (t) => {
+    const client = await (await startLeader(t)).connect(t);
+    assert.deepEqual(await client.ask(line), reply);
+  });
+}
+
+const unknown: readonly [words: readonly string[], text: string][] = [
+  [['foo'], "ERR unknown command 'foo', with args beginning with: "],
+  [['foo', 'a'], "ERR unknown command 'foo', with args beginning with: 'a' "],
+  [['Foo', 'a', 'b c'], "ERR unknown command 'Foo', with args beginning with: 'a' 'b c' "],
+  [[''], "ERR unknown command '', with args beginning with: "],
+  [
+    ['x\r\n+OK', 'a\x00b', '\xff'],
+    "ERR unknown command 'x  +OK', with args beginning with: 'a' '\xff' ",
+  ],
+  [
+    ['foo', 'x'.repeat(120), 'y'.repeat(30), 'z'],
+    `ERR unknown command 'foo', with args beginning with: '${'x'.repeat(120)}' 'yyyyy' `,
+  ],
+];
+
+for (const [words, text] of unknown) {
+  test(`an unknown command gets Redis's own text: ${JSON.stringify(text)}`, async (t) => {
+    const client = await (await startLeader(t)).connect(t);
+    client.write(encodeRequest(words));
+    assert.equal(await client.line(), `-${text}`);
+    assert.equal(await client.ask('ping'), '+PONG');
+  });
+}
+
+test('the error for a huge unknown command is short', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  const long = 'x\r\n'.repeat(350_000);
+  client.write(encodeRequest([long, long, long]));
+  const line = await client.line();
+  assert.ok(line.length < 512);
+  assert.match(line, /^-ERR unknown command 'x {2}x/);
+  assert.equal(await client.ask('ping'), '+PONG');
+});
+
+test('a command with binary words is run unchanged', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  const bytes = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte));
+  client.write(encodeRequest(['SET', bytes, bytes]) + encodeRequest(['GET', bytes]));
+  assert.deepEqual(await client.values(2), ['+OK', bytes]);
+  client.write(encodeRequest(['SET', '', '']) + encodeRequest(['GET', '']));
+  assert.deepEqual(await client.values(2), ['+OK', '']);
+});
+
+async function connected(t: Parameters<typeof startLeader>[0]): Promise<[TestNode, TestClient]> {
+  const node = await startLeader(t);
+  return [node, await node.connect(t)];
+}
+
+test('CONFIG GET finds parameters by name or by pattern', async (t) => {
+  const [node, client] = await connected(t);
+  assert.deepEqual(await client.ask('config get save'), ['save', '']);
+  assert.deepEqual(await client.ask('CONFIG GET AppendOnly'), ['appendonly', 'yes']);
+  assert.deepEqual(await client.ask('config get nothing'), []);
+  assert.deepEqual(await client.ask('config get append*'), [
+    'appendfsync',
+    'always',
+    'appendonly',
+    'yes',
+  ]);
+  assert.deepEqual(await client.ask('config get s?ve p?rt'), [
+    'port',
+    String(node.port),
+    'save',
+    '',
+  ]);
+  assert.deepEqual(await client.ask('config get max*y'), [
+    ...['maxmemory', String(settings.maxMemoryBytes)],
+    ...['maxmemory-policy', 'noeviction'],
+  ]);
+  assert.deepEqual(await client.ask('config get [a].*(b'), []);
+  const all = (await client.ask('config get *')) as Value[];
+  assert.ok(all.length > 40);
+  assert.deepEqual(await client.ask('config get **'), all);
+});
+
+test('CONFIG SET reads a size in the units of Redis, and in no others', async (t) => {
+  const [, client] = await connected(t);
+  const same = await client.ask('config set proto-max-bulk-len 67108864');
+  assert.deepEqual(await client.ask('config set proto-max-bulk-len 64MB'), same);
+  assert.doesNotMatch(String(same), /ERR/);
+  for (const size of ['64m', '64MiB', '0.0625gb']) {
+    assert.match(String(await client.ask(`config set proto-max-bulk-len ${size}`)), /^-ERR CONFIG/);
+  }
+});
+
+test('CONFIG GET answers patterns that would keep a backtracking matcher for ever', async (t) => {
+  const [, client] = await connected(t);
+  assert.deepEqual(await client.ask(`config get ${'*'.repeat(5000)}x`), []);
+  assert.deepEqual(await client.ask(`config get ${'*m'.repeat(5000)}x`), []);
+  assert.deepEqual(await client.ask(`config get ${'*?'.repeat(8)}x`), []);
+});
+
+test('one command can name at most 1,024 names', async (t) => {
+  const [, client] = await connected(t);
+  for (const line of ['command info', 'command docs', 'config get']) {
+    const names = (count: number) => `${line}${' save'.repeat(count)}`;
+    assert.ok(Array.isArray(await client.ask(names(1024))));
+    assert.match(
+      String(await client.ask(names(1025))),
+      /^-ERR too many (names|patterns): at most 1024 are allowed/,
+    );
+  }
+});
+
+test('in RESP3 CONFIG GET, COMMAND DOCS and RAFT STATUS are maps', async (t) => {
+  const [, client] = await connected(t);
+  await client.ask('hello 3');
+  assert.deepEqual(await client.ask('config get save'), new Map([['save', '']]));
+  const docs = (await client.ask('command docs get')) as Map<Value, Value>;
+  assert.ok(docs.get('get') instanceof Map);
+  assert.ok((await client.ask('raft status')) instanceof Map);
+});
+
+test('COMMAND lists every command with its subcommands', async (t) => {
+  const [, client] = await connected(t);
+  const all = (await client.ask('command')) as Value[][];
+  assert.equal(await client.ask('command count'), all.length);
+  assert.deepEqual(all, await client.ask('command info'));
+  const named = all.flatMap((info) => [info, ...(info[9] as Value[][])]).map(([name]) => name);
+  assert.deepEqual(await client.ask('command list'), named);
+  assert.equal(new Set(named).size, named.length);
+  for (const name of ['get', 'raft', 'command', 'client|list', 'script|kill', 'xinfo|stream'])
+    assert.ok(named.includes(name), name);
+  assert.equal(((await client.ask('command docs')) as Value[]).length, 2 * all.length);
+});
+
+test('the HELP that an error names exists', async (t) => {
+  const [, client] = await connected(t);
+  const containers = ((await client.ask('command list')) as string[]).filter((name) =>
+    name.endsWith('|help'),
+  );
+  assert.ok(containers.length > 12);
+  // Others have no CLUSTER.
+  await client.ask('raft follower moved');
+  for (const name of [...containers, 'raft|help', 'command|help']) {
+    const [command] = name.split('|');
+    assert.match(String(await client.ask(`${command} nonsense`)), /Try [A-Z]+ HELP\.$/);
+    assert.ok(Array.isArray(await client.ask(`${command} help`)), name);
+  }
+});
+
+test('COMMAND INFO has the fields of Redis, and null for an unknown name', async (t) => {
+  const [, client] = await connected(t);
+  const [get, nothing, set, mset, auth, encoding, sort, publish, blpop] = (await client.ask(
+    'command info GET nonsense set mset auth object|encoding sort publish blpop',
+  )) as Value[];
+  const categories = ['+@fast', '+@read', '+@string'];
+  assert.deepEqual(get, ['get', 2, ['+readonly', '+fast'], 1, 1, 1, categories, [], [], []]);
+  assert.equal(nothing, null);
+  assert.deepEqual((set as Value[]).slice(0, 6), ['set', -3, ['+write', '+denyoom'], 1, 1, 1]);
+  assert.deepEqual((mset as Value[]).slice(3, 6), [1, -1, 2]);
+  assert.deepEqual((auth as Value[])[2], ['+loading', '+stale', '+no_auth', '+fast']);
+  assert.deepEqual((encoding as Value[]).slice(0, 6), [
+    'object|encoding',
+    3,
+    ['+readonly'],
+    2,
+    2,
+    1,
+  ]);
+  assert.ok(((sort as Value[])[2] as Value[]).includes('+movablekeys'));
+  // Without it a client of a Redis Cluster may look for a key, and fail.
+  assert.ok(((publish as Value[])[2] as Value[]).includes('+pubsub'));
+  assert.ok(((blpop as Value[])[2] as Value[]).includes('+blocking'));
+});
+
+test('SAVE and BGSAVE write a snapshot, also when nothing is new', async (t) => {
+  const [node, client] = await connected(t);
+  await client.ask('set a 1');
+  assert.equal(await client.ask('save'), '+OK');
+  const { index } = node.replica.raftState.snapshot;
+  assert.equal(index, node.replica.raftState.lastApplied);
+  assert.equal(await client.ask('save'), '+OK');
+  node.service.lastSave.atMs = 0;
+  assert.equal(await client.ask('bgsave'), '+Background saving started');
+  await node.until(() => node.service.lastSave.atMs > 0);
+  assert.ok(Math.abs(Number(await client.ask('lastsave')) - Date.now() / 1000) < 3600);
+  assert.match(String(await client.ask('shutdown nosave')), /^-ERR a client cannot stop a node/);
+  assert.equal(await client.ask('replicaof no one'), '+OK');
+  assert.deepEqual(await client.ask('module list'), []);
+});
+
+test('COMMAND DOCS leaves out unknown names', async (t) => {
+  const [, client] = await connected(t);
+  const docs = (await client.ask('command docs nonsense get')) as Value[];
+  assert.equal(docs[0], 'get');
+  const fields = ['summary', 'Returns the string value of a key.', 'since', '1.0.0'];
+  assert.deepEqual(docs[1], [...fields, 'group', 'string']);
+  assert.equal(docs.length, 2);
+});
+
+async function info(client: TestClient, sections = ''): Promise<Map<string, string>> {
+  const text = (await client.ask(`info${sections}`)) as string;
+  const lines = text.split('\r\n').filter((line) => line.includes(':'));
+  return new Map(lines.map((line) => line.split(/:(.*)/s).slice(0, 2) as [string, string]));
+}
+
+async function sections(client: TestClient, names = ''): Promise<string[]> {
+  const text = (await client.ask(`info${names}`)) as string;
+  return [...text.matchAll(/^# (\w+)\r$/gm)].map(([, name]) => name ?? '');
+}
+
+const defaultSections = [
+  ...['Server', 'Clients', 'Memory', 'Persistence', 'Stats', 'Replication', 'CPU', 'Raft'],
+  ...['Errorstats', 'Cluster', 'Keyspace'],
+];
+
+test('INFO has all sections or the named ones', async (t) => {
+  const [, client] = await connected(t);
+  assert.deepEqual(await sections(client), defaultSections);
+  assert.deepEqual(await sections(client, ' DEFAULT'), defaultSections);
+  const everySection = defaultSections.toSpliced(8, 0, 'Commandstats');
+  for (const all of [' all', ' everything']) {
+    assert.deepEqual(await sections(client, all), everySection);
+  }
+  assert.deepEqual(await sections(client, ' raft SERVER'), ['Server', 'Raft']);
+  assert.deepEqual(await sections(client, ' nonsense'), []);
+});
+
+test('INFO shows the state of the node', async (t) => {
+  const [node, client] = await connected(t);
+  await client.ask('set key value');
+  await client.ask('nonsense');
+  const fields = await info(client);
+  const expected = {
+    redis_version: '7.2.0',
+    tcp_port: String(node.port),
+    connected_clients: '1',
+    used_memory: String(3 + 5 + 120),
+    maxmemory: String(settings.maxMemoryBytes),
+    maxmemory_total: String(4 * settings.maxMemoryBytes),
+    total_connections_received: '1',
+    total_commands_processed: '3',
+    rejected_connections: '0',
+    role: 'master',
+    connected_slaves: '0',
+    raft_node_id: 'n1',
+    raft_role: 'leader',
+    raft_current_term: '1',
+    raft_voted_for: 'n1',
+    raft_leader_id: 'n1',
+    raft_leader_address: `127.0.0.1:${node.port}`,
+    raft_last_log_index: '2',
+    raft_last_log_term: '1',
+    raft_commit_index: '2',
+    raft_last_applied: '2',
+    raft_snapshot_index: '0',
+    raft_num_voting_nodes: '1',
+    raft_synced_writes: '7',
+    raft_messages_sent: '8',
+    raft_messages_received: '9',
+    raft_rule_set: '3',
+    raft_rule_set_max: '3',
+    db0: 'keys=1,expires=0,avg_ttl=0',
+  };
+  for (const [name, value] of Object.entries(expected)) assert.equal(fields.get(name), value, name);
+});
+
+test('INFO does not reveal the clusterId', async (t) => {
+  const [, client] = await connected(t);
+  assert.match((await info(client)).get('run_id') ?? '', /^[0-9a-f]{40}$/);
+  assert.doesNotMatch((await client.ask('info')) as string, new RegExp(settings.clusterId));
+});
+
+test('the uptime does not turn negative when the calendar is set back', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  t.mock.method(Date, 'now', () => 0);
+  assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
+});

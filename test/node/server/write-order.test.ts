@@ -1,0 +1,152 @@
+/** Tests that the writes of one client take effect in their order, also when a leader refuses some for a while. */
+
+import assert from 'node:assert/strict';
+import { mock, type TestContext, test } from 'node:test';
+import type { Message } from '../../../src/core/raft/index.js';
+import { CommandRouter } from '../../../src/node/server/forward/command-router.js';
+import { n1, n2 } from '../../core/raft/node.js';
+import { startElected } from './test-cluster.js';
+import { settings, type TestNode } from './test-node.js';
+
+/** More words than the driver handles without a look at the clock. */
+const manyZeros = Array<string>(33).fill('0');
+const writes = [`rpush l ${manyZeros.join(' ')}`, ...[1, 2, 3, 4].map((n) => `rpush l ${n}`)];
+
+/** Begins a transfer to n2, which must be isolated. */
+async function beginTransfer(t: TestContext, leader: TestNode): Promise<void> {
+  (await leader.connect(t)).send('raft transfer n2');
+  await leader.until(() => leader.replica.raftState.leadership?.transfer != null);
+}
+
+/** Makes the node so slow that a long request takes a turn of its own. */
+function slowDown(t: TestContext, { replica }: TestNode): void {
+  let nowMs = performance.now();
+  mock.method(performance, 'now', () => nowMs);
+  const handle = replica.handle.bind(replica);
+  mock.method(replica, 'handle', (input: Parameters<typeof handle>[0]) => {
+    if (input.type === 'request') nowMs += 5;
+    handle(input);
+  });
+  t.after(() => mock.restoreAll());
+}
+
+/** Lets the transfer fail as soon as one write has been refused because of it. */
+function failAfterRefusal({ clock, driver, replica }: TestNode): void {
+  const { handleOutcome } = CommandRouter.prototype;
+  type Args = Parameters<typeof handleOutcome>;
+  mock.method(
+    CommandRouter.prototype,
+    'handleOutcome',
+    function (this: CommandRouter, ...outcome: Args) {
+      handleOutcome.apply(this, outcome);
+      if (outcome[1].type !== 'notLeader' || !replica.raftState.leadership?.transfer) return;
+      clock.advance(1000);
+      driver.tick();
+    },
+  );
+}
+
+for (const [at, place] of ['the leader', 'a follower'].entries()) {
+  test(`a pipeline at ${place} keeps its order when a transfer fails in the midst of it`, async (t) => {
+    const cluster = await startElected(t, {
+      settings: { follower: 'proxy' },
+      raft: { checkQuorum: false },
+    });
+    const [leader, , follower] = cluster.nodes;
+    const client = await (at === 0 ? leader : follower).connect(t);
+    cluster.isolate(n2);
+    await beginTransfer(t, leader);
+    slowDown(t, leader);
+    failAfterRefusal(leader);
+    client.send(...writes, 'llen l');
+    assert.deepEqual(await client.values(6), [33, 34, 35, 36, 37, 37]);
+    const reader = await leader.connect(t);
+    assert.deepEqual(await reader.ask('lrange l 0 -1'), [...manyZeros, '1', '2', '3', '4']);
+  });
+}
+
+test('a write that its deposed leader leaves uncertain is sent before those that it refused', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next, voter] = cluster.nodes;
+  const client = await leader.connect(t);
+  cluster.isolate(n1);
+  client.send('rpush l 1');
+  await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
+  await beginTransfer(t, leader);
+  client.send('rpush l 2');
+  await leader.until(() => [...leader.service.connections].some(({ routes }) => routes.isBusy));
+  // It may vote for another node once it has not heard from its leader for so long.
+  voter.clock.advance(settings.electionTimeoutMsMin);
+  await next.lead();
+  cluster.loses = () => false;
+  next.clock.advance(settings.heartbeatIntervalMs);
+  assert.deepEqual(await client.values(2), [1, 2]);
+  const reader = await leader.connect(t);
+  assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
+});
+
+test('a node that forwards must connect anew after a refusal, so that it can send all in order', async (t) => {
+  const cluster = await startElected(t, { raft: { checkQuorum: false } });
+  const [leader] = cluster.nodes;
+  cluster.isolate(n2);
+  const [node, client] = [await leader.connect(t), await leader.connect(t)];
+  assert.equal(await node.ask('raft follower error forwarder'), '+OK');
+  await beginTransfer(t, leader);
+  for (const each of [node, client]) assert.equal(await each.ask('set a 1'), '-not leader');
+  leader.clock.advance(1000);
+  await leader.until(() => !leader.replica.raftState.leadership?.transfer);
+  assert.equal(await client.ask('set a 2'), '+OK');
+  assert.match(String(await node.ask('set a 3')), /^-not leader/);
+  assert.equal(await node.ask('get a'), '2');
+});
+
+/** Starts a cluster in mode `proxy` whose memory is full, and returns a client of a follower. */
+async function startFull(t: TestContext) {
+  const { nodes } = await startElected(t, {
+    settings: { follower: 'proxy', maxMemoryBytes: 5000 },
+  });
+  const client = await nodes[2].connect(t);
+  assert.equal(await client.ask(`set filler ${'x'.repeat(5000)}`), '+OK');
+  return { leader: nodes[0], client };
+}
+
+test('no write overtakes a refused one whose refusal is lost on the way to the follower', async (t) => {
+  const { leader, client } = await startFull(t);
+  const [forwarder = assert.fail()] = leader.service.connections;
+  forwarder.socket.cork();
+  client.send('set k 1', 'del k filler');
+  await leader.until(() => forwarder.client.lastCommand === 'del' && forwarder.writesPending === 0);
+  forwarder.socket.destroy();
+  const [set, deleted] = await client.values(2);
+  assert.deepEqual([deleted, await client.ask('get k')], [1, null]);
+  assert.match(String(set), /^-UNCERTAIN/);
+});
+
+test('what was held back behind a refusal gets the replies that it would at the leader', async (t) => {
+  const { leader, client } = await startFull(t);
+  const pairs = Array.from({ length: 20 }, () => ['set k 1', 'del k']).flat();
+  client.send(...pairs, 'get k', 'del filler');
+  const replies = (await client.values(42)).map((reply) => String(reply).slice(0, 4));
+  const expected = pairs.map((line) => (line === 'del k' ? '0' : '-OOM'));
+  assert.deepEqual(replies, [...expected, 'null', '1']);
+  assert.ok(leader.service.counters.connectionsReceived <= 2, 'it reconnects for each refusal');
+});
+
+test('a leader that removes itself finishes the writes of its clients at its successor', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next] = cluster.nodes;
+  const [client, operator] = [await leader.connect(t), await leader.connect(t)];
+  const { log } = leader.replica.raftState;
+  const removalIndex = log.lastIndex + 1;
+  // The followers store the write behind the removal, but the leader hears of the removal only.
+  const held: Message[] = [];
+  cluster.loses = (message) => message.to === n1 && held.push(message) > 0;
+  operator.send('leave n1');
+  await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
+  const acknowledgements = [...held];
+  client.send('rpush l 1', 'rpush l 2');
+  await leader.until(() => log.lastIndex === removalIndex + 2);
+  for (const message of acknowledgements) leader.driver.message(message);
+  assert.deepEqual(await client.values(2), [1, 2]);
+  assert.deepEqual(await (await next.connect(t)).ask('lrange l 0 -1'), ['1', '2']);
+});

@@ -1,0 +1,130 @@
+/** Backup files: what is written is read again, and nothing else is taken for a backup. */
+
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { LogIndex, SnapshotChunk, Term } from '../../../src/core/raft/index.js';
+import { type BackupHeader, encodeHeader } from '../../../src/node/storage/backup/backup-format.js';
+import { BackupReader } from '../../../src/node/storage/backup/backup-reader.js';
+import { BackupWriter } from '../../../src/node/storage/backup/backup-writer.js';
+import { restoreFolder } from '../../../src/node/storage/backup/restore-folder.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { chunksOf, dataOptions, withData } from './fixtures.js';
+
+const header: BackupHeader = {
+  index: 7 as LogIndex,
+  term: 2 as Term,
+  takenAt: '2026-01-02T03:04:05.000Z',
+  writtenBy: '0.1.0',
+};
+const chunks = chunksOf(['one\xff', 'two', 'three']);
+
+async function write(path: string, replaces = false): Promise<void> {
+  const writer = await BackupWriter.create(path, { replaces });
+  try {
+    await writer.begin(header);
+    for (const chunk of chunks) await writer.add(chunk);
+    await writer.finish();
+  } finally {
+    await writer.discard();
+  }
+}
+
+async function read(path: string): Promise<SnapshotChunk[]> {
+  const backup = await BackupReader.open(path);
+  try {
+    const found: SnapshotChunk[] = [];
+    for await (const chunk of backup.chunks()) found.push(chunk);
+    return found;
+  } finally {
+    await backup.close();
+  }
+}
+
+async function newBackup(t: TestContext): Promise<{ folder: string; path: string }> {
+  const folder = temporaryFolder(t);
+  const path = join(folder, 'backup');
+  await write(path);
+  return { folder, path };
+}
+
+test('a backup is read as it was written, and nothing else is left in its folder', async (t) => {
+  const { folder, path } = await newBackup(t);
+  assert.deepEqual(await read(path), chunks);
+  assert.deepEqual(readdirSync(folder), ['backup']);
+});
+
+test('a backup replaces a file only when asked, and one that is not finished leaves nothing', async (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, 'backup');
+  const late = await BackupWriter.create(path, { replaces: false });
+  await late.begin(header);
+  for (const chunk of chunks) await late.add(chunk);
+  writeFileSync(path, 'precious');
+  await assert.rejects(write(path), { code: 'LETO_DATA_UNWRITABLE', message: /exists already/ });
+  await assert.rejects(late.finish(), { code: 'LETO_DATA_UNWRITABLE', message: /exists already/ });
+  await late.discard();
+  assert.deepEqual(readdirSync(folder), ['backup']);
+  assert.equal(readFileSync(path, 'utf8'), 'precious');
+  await write(path, true);
+  assert.deepEqual(await read(path), chunks);
+});
+
+test('a backup that is cut at any byte, or changed in any byte, is refused', async (t) => {
+  const { folder, path } = await newBackup(t);
+  const whole = readFileSync(path);
+  const other = join(folder, 'other');
+  const isRefused = async (bytes: Buffer, what: string) => {
+    writeFileSync(other, bytes);
+    await assert.rejects(read(other), { code: /^LETO_DATA_(DAMAGED|FOREIGN)$/ }, what);
+  };
+  for (let at = 0; at < whole.length; at += 1) {
+    await isRefused(whole.subarray(0, at), `cut at ${at}`);
+    const changed = Buffer.from(whole);
+    changed[at] = (whole[at] as number) ^ 1;
+    await isRefused(changed, `changed at ${at}`);
+  }
+  await isRefused(Buffer.concat([whole, Buffer.from('x')]), 'a byte more');
+});
+
+test('other files and newer backups are refused by what they are', async (t) => {
+  const path = join(temporaryFolder(t), 'file');
+  const refusals: [text: string, code: string, message: RegExp][] = [
+    ['', 'LETO_DATA_FOREIGN', /is not a backup; give a file that/],
+    ['REDIS0009\xfa\n', 'LETO_DATA_FOREIGN', /is not a backup/],
+    ['{"some":"json"}\n', 'LETO_DATA_FOREIGN', /is not a backup/],
+    [encodeHeader(header).replace('"index":7', '"index":8'), 'LETO_DATA_DAMAGED', /first line/],
+  ];
+  for (const [text, code, message] of refusals) {
+    writeFileSync(path, text, 'latin1');
+    await assert.rejects(read(path), { code, message });
+  }
+  await assert.rejects(read(join(path, 'none')), { code: 'LETO_FILE_UNREADABLE' });
+});
+
+test('a restored node begins with the backup; a damaged one leaves no data', async (t) => {
+  const { folder, path } = await newBackup(t);
+  const options = dataOptions(join(folder, 'n1'), { isNew: false });
+  const restore = async () => {
+    const backup = await BackupReader.open(path);
+    await restoreFolder(options, backup).finally(() => backup.close());
+  };
+  const whole = readFileSync(path);
+  writeFileSync(path, whole.subarray(0, -1));
+  await assert.rejects(restore(), { code: 'LETO_DATA_DAMAGED' });
+  assert.deepEqual(readdirSync(options.folder), []);
+  writeFileSync(path, whole);
+  // What a restore that was killed has left.
+  mkdirSync(join(options.folder, 'raft-log.new-1'));
+  await restore();
+  assert.deepEqual(readdirSync(options.folder), ['node.json', 'raft-log']);
+  await withData(options, async ({ store }) => {
+    const { snapshot, base, entries, hardState } = await store.load();
+    assert.deepEqual([snapshot.index, snapshot.term, base.index, entries], [7, 2, 7, []]);
+    assert.deepEqual(hardState, { currentTerm: 2, votedFor: null });
+    assert.deepEqual(snapshot.configuration.voters, options.voters);
+    assert.equal((await store.readSnapshotChunk(header.index, 2))?.data, 'three');
+  });
+  await assert.rejects(restore(), { code: 'LETO_DATA_UNWRITABLE', message: /holds data already/ });
+});

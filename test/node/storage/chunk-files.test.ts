@@ -1,0 +1,161 @@
+/** Snapshots that are too large for the database alone: kills, lies, damage, backups and the room they take. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { DataFolder } from '../../../src/node/storage/data-folder.js';
+import {
+  chunkKey,
+  databaseName,
+  openDatabase,
+} from '../../../src/node/storage/leveldb/database.js';
+import { chunkFileNames } from '../../../src/node/storage/snapshots/chunk-files.js';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
+import { visitState } from '../../../src/node/storage/verify/visit-state.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  crashImage,
+  dataOptions,
+  hardState,
+  logWrite,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+/** Returns the pieces of a snapshot, of which the first fills the database and the others go to a file. */
+function large(...filed: string[]): string[] {
+  return ['x'.repeat(databaseBytesMax), ...filed];
+}
+
+const first = large('one', 'two', 'three');
+
+async function install({ store }: DataFolder, index: number, pieces: readonly string[]) {
+  for (const write of snapshotWrites(point(index, 1), pieces)) await store.persist(write);
+}
+
+async function piecesOf({ store }: DataFolder): Promise<string[]> {
+  const { index } = (await store.load()).snapshot;
+  const pieces: string[] = [];
+  for (;;) {
+    const chunk = await store.readSnapshotChunk(index, pieces.length);
+    if (!chunk) return pieces;
+    pieces.push(chunk.data);
+  }
+}
+
+/** Creates data with the snapshot `first` at index 1, in slot 1. */
+async function withFirst(t: TestContext) {
+  const folder = join(temporaryFolder(t), 'n1');
+  const options = dataOptions(folder);
+  await withData(options, async (data) => {
+    await data.store.persist(logWrite(hardState(1), []));
+    await install(data, 1, first);
+  });
+  return { folder, options, file: join(folder, databaseName, chunkFileNames[1]) };
+}
+
+test('a kill after any chunk leaves the last whole snapshot, also in a file that held a longer one', async (t) => {
+  const { folder, options } = await withFirst(t);
+  await withData(options, async (data) => {
+    let inForce = first;
+    for (const [at, pieces] of [large('four', 'five', 'six'), large('seven', 'eight')].entries()) {
+      for (const write of snapshotWrites(point(2 + at, 1), pieces)) {
+        await data.store.persist(write);
+        if (write.snapshot?.install) inForce = pieces;
+        const image = crashImage(folder, join(temporaryFolder(t), 'image'));
+        assert.deepEqual(await withData(dataOptions(image), piecesOf), inForce);
+      }
+    }
+  });
+});
+
+test('a lying disk that loses later snapshots still has the file of the durable one', async (t) => {
+  const { options } = await withFirst(t);
+  await withData(options, async (data) => {
+    data.store.setFault({ type: 'lying' });
+    await install(data, 2, ['small']);
+    await install(data, 3, large('other'));
+    assert.deepEqual(await piecesOf(data), large('other'));
+    await data.store.discardUnsynced();
+    assert.deepEqual(await piecesOf(data), first);
+  });
+});
+
+const damages: Readonly<Record<string, (file: string) => void>> = {
+  'is missing': (file) => rmSync(file),
+  'is cut short': (file) => truncateSync(file, statSync(file).size - 1),
+  'has a wrong byte': (file) => writeFileSync(file, readFileSync(file).fill(0, 5, 6)),
+  'has a huge length': (file) => writeFileSync(file, readFileSync(file).fill(0xff, 0, 4)),
+};
+
+for (const [what, damage] of Object.entries(damages)) {
+  test(`a snapshot whose file ${what} is refused with the name of the file`, async (t) => {
+    const { folder, options, file } = await withFirst(t);
+    damage(file);
+    const refusal = { code: 'LETO_DATA_DAMAGED', message: /snapshot-1\.chunks/ };
+    await assert.rejects(verifyFolder(folder), refusal);
+    await assert.rejects(withData(options, piecesOf), refusal);
+  });
+}
+
+test('a backup of a folder gets the chunks of the database and of the file', async (t) => {
+  const { folder } = await withFirst(t);
+  const taken: unknown[] = [];
+  await visitState(folder, { takeChunk: (...chunk) => taken.push(chunk), takeEntry: () => {} });
+  assert.deepEqual(
+    taken,
+    first.map((data) => [data, data === 'three']),
+  );
+});
+
+test('a large snapshot that an earlier version has kept in the database is read and replaced', async (t) => {
+  const { folder, options, file } = await withFirst(t);
+  rmSync(file);
+  const database = await openDatabase(join(folder, databaseName), { createIfMissing: false });
+  for (const [number, piece] of first.entries())
+    await database.put(chunkKey({ slot: 1, number }), Buffer.from(piece));
+  await database.close();
+  await withData(options, async (data) => {
+    assert.deepEqual(await piecesOf(data), first);
+    for (const index of [2, 3]) await install(data, index, large('new'));
+  });
+  assert.deepEqual(await withData(options, piecesOf), large('new'));
+});
+
+test('the files shrink with the state, and are gone when the database holds all of it', async (t) => {
+  const { options, file } = await withFirst(t);
+  await withData(options, async (data) => {
+    await install(data, 2, large('a'));
+    assert.equal(statSync(file).size, 5);
+    await install(data, 3, ['small']);
+    assert.throws(() => statSync(file), { code: 'ENOENT' });
+    await install(data, 4, first);
+  });
+  assert.deepEqual(await withData(options, piecesOf), first);
+});
+
+test('a start gives back the room of a snapshot that was not written to its end', async (t) => {
+  const { folder, options } = await withFirst(t);
+  await withData(options, async ({ store }) => {
+    for (const write of snapshotWrites(point(2, 1), first).slice(0, -1)) await store.persist(write);
+  });
+  assert.deepEqual(await withData(options, piecesOf), first);
+  assert.throws(() => statSync(join(folder, databaseName, chunkFileNames[0])), { code: 'ENOENT' });
+});
+
+test('a snapshot after lost lies is written to a file that the next start finds', async (t) => {
+  const { options } = await withFirst(t);
+  await withData(options, async (data) => {
+    await install(data, 2, large('second'));
+    await install(data, 3, large('third'));
+    data.store.setFault({ type: 'lying' });
+    await install(data, 4, large('lost'));
+    await data.store.discardUnsynced();
+    data.store.setFault({ type: 'ok' });
+    await install(data, 4, large('fourth'));
+  });
+  assert.deepEqual(await withData(options, piecesOf), large('fourth'));
+});

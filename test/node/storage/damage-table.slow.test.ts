@@ -1,0 +1,191 @@
+/**
+ * Cuts, zeroes, empties and removes each file and folder of a node, one at a time. The next start and the offline check
+ * must either refuse the data with the name of that file and change nothing, or find all that was confirmed.
+ */
+
+import assert from 'node:assert/strict';
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
+import { test } from 'node:test';
+import type { LetoError } from '../../../src/core/base/index.js';
+import type { Persist } from '../../../src/core/raft/index.js';
+import { type DataFolder, readOwner } from '../../../src/node/storage/data-folder.js';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  markIn,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+/** Returns the writes of a snapshot that goes on in a chunk file. It leaves the first segment in use. */
+function snapshotAt(index: number): Persist[] {
+  const pieces = ['s'.repeat(databaseBytesMax), `one ${index}`, `two ${index}`];
+  return snapshotWrites(point(index, 1), pieces, point(1, 1));
+}
+
+function appends(first: number, count: number): Persist[] {
+  return entries(first, count, 1, 'x'.repeat(70_000)).map((entry) => logWrite(null, [entry]));
+}
+
+/** The first run leaves a table. The second fills more than half of segment 2, so that a spare one is made. */
+const firstRun = [logWrite(hardState(1, 'n2'), []), ...appends(1, 5), ...snapshotAt(2)];
+const secondRun = [...appends(6, 7), ...snapshotAt(8), logWrite(hardState(2, 'n3'), [])];
+
+const ends = [
+  { how: 'a clean stop', isKilled: false, hasMark: true, last: [] },
+  { how: 'a clean stop of release eeee35a', isKilled: false, hasMark: false, last: [] },
+  { how: 'a kill that follows a vote', isKilled: true, hasMark: true, last: [] },
+  { how: 'a kill that follows a snapshot', isKilled: true, hasMark: true, last: snapshotAt(11) },
+];
+
+async function contentOf({ store }: DataFolder) {
+  const state = await store.load();
+  const chunks = [0, 1, 2].map((number) => store.readSnapshotChunk(state.snapshot.index, number));
+  return { state, chunks: await Promise.all(chunks) };
+}
+
+type Content = Awaited<ReturnType<typeof contentOf>>;
+
+/** Leaves data in `sound`, and returns what was confirmed. */
+async function writeData(sound: string, end: (typeof ends)[number]): Promise<Content> {
+  const folder = end.isKilled ? `${sound}-running` : sound;
+  await withData(dataOptions(folder), async ({ store }) => {
+    for (const write of firstRun) await store.persist(write);
+  });
+  const content = await withData(dataOptions(folder), async (data) => {
+    for (const write of [...secondRun, ...end.last]) await data.store.persist(write);
+    if (end.isKilled) crashImage(folder, sound);
+    return contentOf(data);
+  });
+  if (!end.hasMark) rmSync(markIn(sound));
+  return content;
+}
+
+/** Returns where records begin: in a segment with the same four bytes, in LevelDB's logs after the one before. */
+function boundariesOf(name: string, bytes: Buffer): number[] {
+  const found: number[] = [];
+  if (name.endsWith('.segment') && bytes.some((byte) => byte !== 0)) {
+    const start = bytes.subarray(0, 4);
+    for (let at = 0; at >= 0; at = bytes.indexOf(start, at + 1)) found.push(at);
+  } else if (/\.log$|MANIFEST/.test(name)) {
+    for (let at = 0; at + 7 <= bytes.length; at += 7 + bytes.readUInt16LE(at + 4)) found.push(at);
+  }
+  return found;
+}
+
+/** Returns each damaged form of a file, by what happened to it. Null is a file that is gone. */
+function damagesOf(name: string, bytes: Buffer): Map<string, Buffer | null> {
+  const used = bytes.findLastIndex((byte) => byte !== 0) + 1;
+  const middle = Math.floor(used / 2);
+  const boundaries = boundariesOf(name, bytes);
+  const places = [0, middle, used - 1, ...boundaries.slice(1, 2), ...boundaries.slice(-3)];
+  const zeroed = (from: number, to?: number) => Buffer.from(bytes).fill(0, from, to);
+  const damages = new Map<string, Buffer | null>([['removed', null]]);
+  for (const at of [...places, used, bytes.length - 1].filter((at) => at >= 0 && at < bytes.length))
+    damages.set(`cut to ${at} bytes`, bytes.subarray(0, at));
+  if (used === 0) return damages;
+  for (const at of places) damages.set(`zeroed from byte ${at} on`, zeroed(at));
+  damages.set('zeroed at its start', zeroed(0, Math.min(middle, 512)));
+  damages.set('zeroed in its middle', zeroed(middle, Math.min(middle + 4096, used - 1)));
+  return damages;
+}
+
+/** Yields a name for each damage of the file or folder `name`, and the function that does it to a path. */
+function* rowsOf(sound: string, name: string): Generator<[string, (path: string) => void]> {
+  const remove = (path: string) => rmSync(path, { recursive: true });
+  if (statSync(join(sound, name)).isFile()) {
+    for (const [what, bytes] of damagesOf(name, readFileSync(join(sound, name))))
+      yield [what, bytes ? (path) => writeFileSync(path, bytes) : remove];
+    return;
+  }
+  yield ['removed', remove];
+  yield [
+    'emptied',
+    (path) => {
+      remove(path);
+      mkdirSync(path);
+    },
+  ];
+}
+
+function namesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
+}
+
+/** Any write changes a time. */
+function stampsIn(folder: string): string[] {
+  return namesIn(folder).map((name) => {
+    const { ino, size, ctimeNs } = statSync(join(folder, name), { bigint: true });
+    return [name, ino, size, ctimeNs].join(' ');
+  });
+}
+
+/** Starts as `leto` does, which takes a folder without an owner for a new one. */
+async function start(folder: string): Promise<Content> {
+  assert.ok(await readOwner(folder));
+  return withData(dataOptions(folder), contentOf);
+}
+
+/** Returns true when the data is refused. */
+async function checkOutcome(folder: string, name: string, confirmed: Content): Promise<boolean> {
+  const stamps = stampsIn(folder);
+  const verified = await verifyFolder(folder).catch((error: LetoError) => error);
+  const found = await start(folder).catch((error: LetoError) => error);
+  if (!(found instanceof Error)) {
+    assert.deepEqual(found, confirmed);
+    assert.ok(!(verified instanceof Error), 'the offline check refuses what a start accepts');
+    return false;
+  }
+  assert.equal(found.code, 'LETO_DATA_DAMAGED');
+  assert.ok(found.message.includes(basename(name)), found.message);
+  assert.match(found.message, /stays down.*to repair it/);
+  assert.equal((verified as LetoError).message, found.message);
+  assert.deepEqual(stampsIn(folder), stamps);
+  return true;
+}
+
+const neededNames = /CURRENT|MANIFEST|\.log|\.ldb|[12]\.segment/;
+
+for (const end of ends) {
+  test(`after ${end.how}, each damaged file is named or loses nothing`, async (t) => {
+    const parent = temporaryFolder(t);
+    const [sound, folder] = [join(parent, 'sound'), join(parent, 'n1')];
+    const confirmed = await writeData(sound, end);
+    const names = namesIn(sound);
+    for (const kind of ['.ldb', '.log', '0.chunks', '1.chunks', '2.segment', 'LOCK'])
+      assert.ok(names.join().includes(kind), `the data has no ${kind}`);
+    const counts = { refused: 0, whole: 0 };
+    cpSync(sound, folder, { recursive: true });
+    for (const name of names) {
+      for (const [what, damage] of rowsOf(sound, name)) {
+        damage(join(folder, name));
+        const isRefused = await checkOutcome(folder, name, confirmed).catch((cause: Error) => {
+          throw new Error(`${name}, ${what}: ${cause.message}`, { cause });
+        });
+        const isShorter = !what.startsWith('zeroed') && neededNames.test(name);
+        if (isShorter && end.hasMark) assert.ok(isRefused, `${name}, ${what}`);
+        counts[isRefused ? 'refused' : 'whole'] += 1;
+        const changed = isRefused ? name : '';
+        rmSync(join(folder, changed), { recursive: true, force: true });
+        cpSync(join(sound, changed), join(folder, changed), { recursive: true });
+      }
+    }
+    t.diagnostic(JSON.stringify(counts));
+  });
+}

@@ -1,0 +1,171 @@
+/**
+ * A node's data has one owner, and one that is refused takes nothing from it. Whole clusters, copies of the package and
+ * earlier releases are in product/releases/data-lock.slow.test.ts.
+ */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
+import { Server } from 'node:net';
+import { dirname, join, relative, sep } from 'node:path';
+import { mock, type TestContext, test } from 'node:test';
+import { Worker } from 'node:worker_threads';
+import { Level } from 'level';
+import { assertPresent } from '../../../src/core/base/index.js';
+import { claimFolder } from '../../../src/node/platform/index.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import { DiskStore } from '../../../src/node/storage/disk-store.js';
+import {
+  deleteUnusedData,
+  verifyFolder,
+  visitState,
+  whileUnused,
+} from '../../../src/node/storage/index.js';
+import { openDatabase } from '../../../src/node/storage/leveldb/database.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { dataOptions, entries, hardState, imageOf, logWrite, withData } from './fixtures.js';
+import { isLevelLocked } from './level-lock.js';
+import { startWriter } from './start-writer.js';
+
+const locked = { code: 'LETO_DATA_LOCKED' };
+
+function newFolder(t: TestContext): string {
+  return join(temporaryFolder(t), 'parent', 'n1');
+}
+
+/** All that wants a node's data. */
+const users: readonly ((folder: string) => Promise<unknown>)[] = [
+  (folder) => withData(dataOptions(folder), async () => {}),
+  (folder) => verifyFolder(folder),
+  (folder) => visitState(folder, { takeChunk: () => {}, takeEntry: () => {} }),
+  (folder) => whileUnused([folder], async () => {}),
+  deleteUnusedData,
+];
+
+async function checkRefused(folder: string): Promise<void> {
+  await Promise.all(users.map((use) => assert.rejects(use(folder), locked, folder)));
+}
+
+test('open data is refused in this process under any name, and keeps its lock', async (t) => {
+  const folder = newFolder(t);
+  const parent = dirname(folder);
+  await withData(dataOptions(folder), async () => {
+    symlinkSync(folder, `${parent}-link`, 'junction');
+    const otherCase = [join(parent, 'N1')].filter((name) => existsSync(name));
+    const names = [folder, `${parent}-link`, relative('.', folder), folder + sep, ...otherCase];
+    await Promise.all(names.map(checkRefused));
+    renameSync(parent, `${parent}-renamed`);
+    await checkRefused(join(`${parent}-renamed`, 'n1'));
+    renameSync(`${parent}-renamed`, parent);
+    assert.equal(await isLevelLocked(folder), true);
+  });
+  assert.equal(await isLevelLocked(folder), false);
+});
+
+test('a claim excludes other threads, and ends with its own', async (t) => {
+  const folder = temporaryFolder(t);
+  const code = `const { parentPort, workerData: [url, folder] } = require('node:worker_threads');
+    parentPort.on('message', () => import(url)
+      .then(({ claimFolder }) => claimFolder(folder))
+      .then((claim) => parentPort.postMessage(claim !== null)));`;
+  const workerData = [new URL('../../../src/node/platform/index.js', import.meta.url).href, folder];
+  const worker = endWithTest(t, new Worker(code, { eval: true, workerData }));
+  const claimInWorker = async () => {
+    worker.postMessage(null);
+    return (await once(worker, 'message'))[0];
+  };
+  const own = assertPresent(await claimFolder(folder), 'a new folder is claimed');
+  assert.equal(await claimInWorker(), false);
+  await own.release();
+  assert.equal(await claimInWorker(), true);
+  assert.equal(await claimFolder(folder), null);
+  await worker.terminate();
+  await assertPresent(await claimFolder(folder), 'a claim outlives its thread').release();
+});
+
+test('a claim on a deleted folder does not hold up a new one', async (t) => {
+  const folder = join(temporaryFolder(t), 'data');
+  mkdirSync(folder);
+  const old = await claimFolder(folder);
+  rmSync(folder, { recursive: true });
+  mkdirSync(folder);
+  const fresh = await claimFolder(folder);
+  await Promise.all([old?.release(), fresh?.release()]);
+  assert.ok(old && fresh);
+});
+
+const onLinux = { skip: process.platform !== 'linux' };
+
+test('the name of a claim fills its address, so every Node binds the same', onLinux, async (t) => {
+  const folder = temporaryFolder(t);
+  const { dev, ino } = statSync(folder, { bigint: true });
+  const claim = await claimFolder(folder);
+  const names = readFileSync('/proc/net/unix', 'latin1').split(/\s/);
+  await claim?.release();
+  assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
+});
+
+test('where no claim can be made, data opens with the lock of LevelDB', onLinux, async (t) => {
+  const folder = newFolder(t);
+  t.mock.method(Server.prototype, 'listen', () => {
+    throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
+  });
+  await withData(dataOptions(folder), async () => {
+    await checkRefused(folder);
+    assert.equal(await isLevelLocked(folder), true);
+  });
+});
+
+test('another process is refused after the owner has read LOCK or lost it', async (t) => {
+  const folder = newFolder(t);
+  await withData(dataOptions(folder), async () => {
+    const lock = join(folder, 'raft-log', 'LOCK');
+    readFileSync(lock);
+    rmSync(lock);
+    const before = imageOf(folder);
+    const [code] = await once(startWriter(t, dataOptions(folder), { silent: true }), 'exit');
+    assert.equal(code, 1);
+    assert.deepEqual(imageOf(folder), before);
+  });
+});
+
+test('of several starts at once exactly one gets the data, new or not', async (t) => {
+  const options = dataOptions(newFolder(t));
+  for (let round = 1; round <= 2; round += 1) {
+    const starts = await Promise.allSettled([1, 2, 3, 4].map(() => DataFolder.open(options)));
+    const outcomes = starts.map((each) => (each.status === 'rejected' ? each.reason.code : 'open'));
+    for (const each of starts) if (each.status === 'fulfilled') await each.value.close();
+    assert.deepEqual(outcomes.sort(), [locked.code, locked.code, locked.code, 'open']);
+  }
+});
+
+test('an owner in this process that makes no claim is respected, and keeps its lock', async (t) => {
+  const folder = newFolder(t);
+  await withData(dataOptions(folder), async () => {});
+  endWithTest(t, await openDatabase(join(folder, 'raft-log'), { createIfMissing: false }));
+  for (const use of users) await assert.rejects(use(folder), locked);
+  assert.equal(await isLevelLocked(folder), true);
+});
+
+test('a start finds what an owner without a claim wrote just before it', async (t) => {
+  const folder = newFolder(t);
+  await withData(dataOptions(folder), async () => {});
+  const native = Level.prototype as unknown as { _open(options: object): Promise<void> };
+  const open = mock.method(native, '_open', async function (this: typeof native, options: object) {
+    open.mock.restore();
+    const other = await DiskStore.open(join(folder, 'raft-log'));
+    await other.persist(logWrite(hardState(1), entries(1, 2, 1)));
+    await other.close();
+    return this._open(options);
+  });
+  const state = await withData(dataOptions(folder), ({ store }) => store.load());
+  assert.deepEqual(state.entries, entries(1, 2, 1));
+});

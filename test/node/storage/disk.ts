@@ -1,0 +1,70 @@
+/** A real disk thread for tests, started and used as a supervisor does. */
+
+import { once } from 'node:events';
+import type { TestContext } from 'node:test';
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import type { LetoError } from '../../../src/core/base/errors.js';
+import { type DataOptions, DiskClient, type DiskReport } from '../../../src/node/storage/index.js';
+import type { DiskThreadCommand } from '../../../src/node/storage/thread/disk-messages.js';
+import { atEnd } from '../../helpers/resources.js';
+
+/** Runs a disk thread until the end of the test. */
+export class Disk {
+  readonly reports: DiskReport[] = [];
+  readonly #port: MessagePort;
+  readonly #closed: Promise<unknown>;
+  readonly #clients: DiskClient[] = [];
+
+  constructor(t: TestContext, options: DataOptions) {
+    const url = new URL('../../../app/storage/disk-worker.js', import.meta.url);
+    const worker = new Worker(url);
+    const exit = once(worker, 'exit');
+    const { port1, port2 } = new MessageChannel();
+    this.#port = port1;
+    this.#port.on('message', (report: DiskReport) => this.reports.push(report));
+    this.#closed = once(this.#port, 'close');
+    post(worker, { type: 'open', port: port2, options }, [port2]);
+    atEnd(t, async () => {
+      for (const client of this.#clients) await client.close();
+      await this.close();
+      post(worker, { type: 'end' });
+      await exit;
+    });
+  }
+
+  /** Attaches a new life. Returns the node's end of its port. */
+  attach(): MessagePort {
+    const { port1, port2 } = new MessageChannel();
+    this.#port.postMessage({ type: 'attach', port: port2 }, [port2]);
+    return port1;
+  }
+
+  /** Attaches a new life with a client in this thread. */
+  attachClient(onFailed: (error: LetoError) => void = unexpected): DiskClient {
+    const client = new DiskClient(this.attach(), onFailed);
+    this.#clients.push(client);
+    return client;
+  }
+
+  /** Resolves when the disk is closed; `reports` is complete then. */
+  async close(): Promise<void> {
+    this.#port.postMessage({ type: 'close' });
+    await this.#closed;
+  }
+}
+
+function post(worker: Worker, command: DiskThreadCommand, transfer: MessagePort[] = []): void {
+  worker.postMessage(command, transfer);
+}
+
+/** Calls `DiskClient.persist`; resolves when the write is confirmed. */
+export function persisted(
+  client: DiskClient,
+  persist: Parameters<DiskClient['persist']>[0],
+): Promise<void> {
+  return new Promise((resolve) => client.persist(persist, resolve));
+}
+
+function unexpected(error: LetoError): void {
+  throw error;
+}

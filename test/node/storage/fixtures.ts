@@ -1,0 +1,174 @@
+/** Entries, writes, snapshots and data folders for the storage tests. */
+
+import { createHash } from 'node:crypto';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ByteString } from '../../../src/core/base/bytes.js';
+import { crc32c, crc32cOfString } from '../../../src/core/base/crc.js';
+import {
+  type Entry,
+  type HardState,
+  type LogBase,
+  type LogIndex,
+  nodeId,
+  type Persist,
+  type SnapshotChunk,
+  type SnapshotInstall,
+  type Term,
+} from '../../../src/core/raft/index.js';
+import { isWindows } from '../../../src/node/platform/system.js';
+import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.js';
+import { databaseName } from '../../../src/node/storage/leveldb/database.js';
+import { segmentPath, segmentsName } from '../../../src/node/storage/log/segment-file.js';
+import { markName } from '../../../src/node/storage/log/synced-mark.js';
+
+/** Returns `count` entries from `first` on, whose data is index and term followed by `pad`. */
+export function entries(first: number, count: number, term: number, pad: ByteString = ''): Entry[] {
+  return Array.from({ length: count }, (_, at) => ({
+    index: (first + at) as LogIndex,
+    term: term as Term,
+    kind: 'command',
+    data: `${first + at}:${term}${pad}`,
+  }));
+}
+
+export function hardState(currentTerm: number, votedFor: string | null = null): HardState {
+  return {
+    currentTerm: currentTerm as Term,
+    votedFor: votedFor === null ? null : nodeId(votedFor),
+  };
+}
+
+/** Returns a write without a snapshot. */
+export function logWrite(state: HardState | null, log: readonly Entry[]): Persist {
+  return { hardState: state, entries: log, snapshot: null };
+}
+
+/** Returns a base whose configuration depends on the index, so that no two are equal. */
+export function point(index: number, term: number): LogBase {
+  const configuration = { voters: [nodeId(`n${index}`), nodeId('n2')], learners: [nodeId('n9')] };
+  return { index: index as LogIndex, term: term as Term, configuration };
+}
+
+/** Returns the chunks of a snapshot whose bytes are `pieces`. */
+export function chunksOf(pieces: readonly ByteString[]): SnapshotChunk[] {
+  let checksum = 0;
+  return pieces.map((data, number) => {
+    checksum = crc32cOfString(data, checksum);
+    return { number, data, checksum, isLast: number === pieces.length - 1 };
+  });
+}
+
+/** Returns the writes of a snapshot, one per chunk. Without `base`, the log is discarded. */
+export function snapshotWrites(
+  snapshot: LogBase,
+  pieces: readonly ByteString[],
+  base?: LogBase,
+): Persist[] {
+  const install: SnapshotInstall = {
+    snapshot,
+    base: base ?? snapshot,
+    keepsLog: base !== undefined,
+  };
+  return chunksOf(pieces).map((chunk) => ({
+    hardState: null,
+    entries: [],
+    snapshot: { chunks: [chunk], install: chunk.isLast ? install : null },
+  }));
+}
+
+export function dataOptions(folder: string, changes: Partial<DataOptions> = {}): DataOptions {
+  return {
+    folder,
+    clusterId: 'c1',
+    nodeId: 'n1',
+    voters: ['n1', 'n2', 'n3'],
+    isNew: true,
+    ...changes,
+  };
+}
+
+/** Opens the data, lets `use` work with it, and closes it cleanly. */
+export async function withData<T>(
+  options: DataOptions,
+  use: (data: DataFolder) => Promise<T>,
+): Promise<T> {
+  const data = await DataFolder.open(options);
+  try {
+    return await use(data);
+  } finally {
+    await data.close();
+  }
+}
+
+/** Returns the path of a segment of the log in a data folder. */
+export function segmentIn(folder: string, number: number): string {
+  return segmentPath(join(folder, databaseName, segmentsName), number);
+}
+
+/** Returns the path of the synced mark in a data folder. */
+export function markIn(folder: string): string {
+  return join(folder, databaseName, markName);
+}
+
+/**
+ * Call it before a write. The function that it returns puts the mark of that time into a later image of the folder,
+ * as a crash in the middle of the write leaves it.
+ */
+export function beforeWrite(folder: string): (image: string) => string {
+  const mark = readFileSync(markIn(folder));
+  return (image) => {
+    writeFileSync(markIn(image), mark);
+    return image;
+  };
+}
+
+/**
+ * Copies what a kill at this moment would leave on the disk. The log renames and deletes segments in the background, so
+ * the copy begins anew when that has happened meanwhile.
+ */
+export function crashImage(folder: string, image: string): string {
+  for (;;) {
+    const names = namesIn(folder);
+    let failure: unknown = null;
+    try {
+      // Windows does not let anyone read the LOCK of an open database, and it holds no data.
+      const filter = (path: string) => !(isWindows && path.endsWith('LOCK'));
+      cpSync(folder, image, { recursive: true, filter });
+    } catch (error) {
+      failure = error;
+    }
+    if (namesIn(folder) === names) {
+      if (failure) throw failure;
+      return image;
+    }
+    rmSync(image, { recursive: true, force: true });
+  }
+}
+
+function namesIn(folder: string): string {
+  return readdirSync(folder, { recursive: true }).sort().join();
+}
+
+/** Lists each file with its time, mode, size and digest. */
+export function imageOf(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
+    .sort()
+    .map((path) => {
+      const { mtimeMs, mode, size } = statSync(path);
+      const isFile = statSync(path).isFile();
+      const digest = isFile ? createHash('sha256').update(readFileSync(path)).digest('hex') : '';
+      return [path, mtimeMs, mode, size, digest].join(' ');
+    });
+}
+
+/** Changes fields of the line of JSON with which a file begins, and keeps its checksum right. */
+export function replaceFields(path: string, change: object): void {
+  const text = readFileSync(path, 'latin1');
+  const end = text.indexOf('\n');
+  const { checksum: _, ...known } = JSON.parse(text.slice(0, end));
+  const content = { ...known, ...change };
+  const checksum = crc32c(Buffer.from(JSON.stringify(content)));
+  writeFileSync(path, JSON.stringify({ ...content, checksum }) + text.slice(end), 'latin1');
+}

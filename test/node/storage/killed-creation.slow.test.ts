@@ -1,0 +1,27 @@
+/** Kills the creation of a data folder, with a process for each moment. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { dataOptions, withData } from './fixtures.js';
+import { startWriter } from './start-writer.js';
+
+test('a creation that is killed at any moment is finished by the next start', async (t) => {
+  let interrupted = 0;
+  // On a busy machine this process may look so late that all the first kills come after a creation.
+  for (let round = 0; round < 16 || (interrupted === 0 && round < 160); round += 1) {
+    const options = dataOptions(join(temporaryFolder(t), 'n1'));
+    const writer = startWriter(t, options);
+    // The folder is the first thing that appears; from then on the kill comes later each round.
+    while (!existsSync(options.folder)) await new Promise((resolve) => setImmediate(resolve));
+    for (let wait = 0; wait < (round % 16) * 4; wait += 1) readdirSync(options.folder);
+    writer.kill('SIGKILL');
+    await once(writer, 'exit');
+    if (!existsSync(join(options.folder, 'node.json'))) interrupted += 1;
+    await withData(options, ({ store }) => store.load());
+  }
+  assert.ok(interrupted > 0, 'no kill came in the middle of a creation');
+});

@@ -1,0 +1,176 @@
+/**
+ * Data of a newer version is reported as newer by everything that reads it, and is left as it is. The same bytes
+ * with a wrong checksum are damage.
+ */
+
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { assertPresent, crc32c } from '../../../src/core/base/index.js';
+import { encodeCommand, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import type { Entry } from '../../../src/core/raft/index.js';
+import { backupFolder, describeData, restoreBackup } from '../../../src/node/runtime/index.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import { BackupWriter } from '../../../src/node/storage/index.js';
+import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  chunksOf,
+  dataOptions,
+  entries,
+  hardState,
+  imageOf,
+  logWrite,
+  markIn,
+  point,
+  replaceFields,
+  segmentIn,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
+const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
+/** A snapshot begins with its version, after the length of that. */
+const newerSnapshot = '\x0299 and what only that version knows';
+
+/** Writes a snapshot and an entry after it, and leaves a snapshot unfinished, which a start would delete. */
+async function writeData(
+  t: TestContext,
+  snapshot = emptySnapshot,
+  last: Partial<Entry> = { kind: 'noop', data: '' },
+): Promise<string> {
+  const folder = join(temporaryFolder(t), 'n1');
+  const log = entries(1, 2, 1).map((entry) => ({ ...entry, ...last }));
+  const writes = [
+    logWrite(hardState(1), log),
+    ...snapshotWrites(point(1, 1), [snapshot], point(1, 1)),
+    ...snapshotWrites(point(2, 1), ['unfinished', '']).slice(0, 1),
+  ];
+  await withData(dataOptions(folder), async ({ store }) => {
+    for (const write of writes) await store.persist(write);
+  });
+  return folder;
+}
+
+async function backUp(t: TestContext, folder: string): Promise<void> {
+  const writer = await BackupWriter.create(join(temporaryFolder(t), 'backup'), { replaces: false });
+  await backupFolder(folder, writer, source).finally(() => writer.discard());
+}
+
+type Reader = (t: TestContext, folder: string) => Promise<unknown>;
+
+const offlineReaders: readonly Reader[] = [(_, folder) => describeData('n1', folder), backUp];
+const readers: readonly Reader[] = [
+  ...offlineReaders,
+  async (_, folder) => (await DataFolder.open(dataOptions(folder))).close(),
+];
+
+/** Appends the checksum, or a wrong one. */
+function withChecksum(bytes: Buffer, isWhole: boolean): Buffer {
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32LE(isWhole ? crc32c(bytes) : 0);
+  return Buffer.concat([bytes, checksum]);
+}
+
+function raiseLine(path: string, isWhole: boolean): void {
+  const text = readFileSync(path, 'latin1');
+  if (isWhole) replaceFields(path, { formatVersion: 99 });
+  else writeFileSync(path, text.replace(/"formatVersion":\d+/, '"formatVersion":99'), 'latin1');
+}
+
+function raiseFile(path: string, isWhole: boolean): void {
+  const header = withChecksum(Buffer.from('leto-version\x63\0\0\0'), isWhole);
+  writeFileSync(path, header, { flag: existsSync(path) ? 'r+' : 'w' });
+}
+
+/** LevelDB moves its write-ahead log to a table when it is opened again. */
+async function raiseMeta(folder: string, isWhole: boolean, isInTable: boolean): Promise<void> {
+  const database = await openDatabase(join(folder, 'raft-log'), { createIfMissing: false });
+  await database.batch([
+    { type: 'del', key: Buffer.from('gone') },
+    { type: 'put', key: Buffer.from('a new kind of record'), value: Buffer.alloc(100_000) },
+    { type: 'put', key: metaKey, value: withChecksum(Buffer.from([99, 1, 2, 3]), isWhole) },
+  ]);
+  await database.close();
+  if (isInTable) await database.open().then(() => database.close());
+}
+
+const raises: Record<string, (folder: string, isWhole: boolean) => void | Promise<void>> = {
+  'an identity': (folder, isWhole) => raiseLine(join(folder, 'node.json'), isWhole),
+  'an identity beside another layout': (folder, isWhole) => {
+    raiseLine(join(folder, 'node.json'), isWhole);
+    renameSync(join(folder, 'raft-log'), join(folder, 'elsewhere'));
+  },
+  'a meta record in the write-ahead log': (folder, isWhole) => raiseMeta(folder, isWhole, false),
+  'a meta record in a table': (folder, isWhole) => raiseMeta(folder, isWhole, true),
+  'a segment of the log': (folder, isWhole) => raiseFile(segmentIn(folder, 1), isWhole),
+  'a segment after the log': (folder, isWhole) => raiseFile(segmentIn(folder, 2), isWhole),
+  'the synced mark': (folder, isWhole) => raiseFile(markIn(folder), isWhole),
+  'the chunk file of the snapshot': (folder, isWhole) =>
+    raiseFile(join(folder, 'raft-log', 'snapshot-1.chunks'), isWhole),
+  'the chunk file of the next snapshot': (folder, isWhole) =>
+    raiseFile(join(folder, 'raft-log', 'snapshot-0.chunks'), isWhole),
+};
+
+const newer = { code: 'LETO_DATA_FOREIGN', message: /^(?!.*damaged).*\b99\b.*newer version/ };
+const damaged = { code: 'LETO_DATA_DAMAGED', message: / is damaged: / };
+
+for (const [what, raise] of Object.entries(raises)) {
+  test(`${what} of a newer version is reported as newer, and no byte changes`, async (t) => {
+    const folder = await writeData(t);
+    await raise(folder, true);
+    const before = imageOf(folder);
+    for (const read of readers) await assert.rejects(read(t, folder), newer);
+    assert.deepEqual(imageOf(folder), before);
+  });
+
+  test(`${what} with a damaged version is reported as damaged`, async (t) => {
+    const folder = await writeData(t);
+    await raise(folder, false);
+    for (const read of readers) await assert.rejects(read(t, folder), damaged);
+  });
+}
+
+test('the offline readers report a snapshot, an entry or a rule set of a newer version', async (t) => {
+  const sound = await writeData(t);
+  for (const read of readers) await read(t, sound);
+  const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };
+  const withRuleSet = encodeCommand(command, { logTimeMs: 0, session: null, ruleSet: 99 });
+  const folders = [
+    await writeData(t, newerSnapshot),
+    await writeData(t, emptySnapshot, { data: String.fromCharCode(99) }),
+    await writeData(t, emptySnapshot, { data: withRuleSet }),
+  ];
+  for (const folder of folders) {
+    const before = imageOf(folder);
+    for (const read of offlineReaders) await assert.rejects(read(t, folder), newer);
+    assert.deepEqual(imageOf(folder), before);
+  }
+});
+
+const newerBackup = { ...newer, message: /backup .*newer version.* use leto 9\.0\.0 or a later/ };
+const backups: Record<string, [snapshot: string, raise: (path: string) => void, error: object]> = {
+  'of a newer version': [emptySnapshot, (path) => raiseLine(path, true), newerBackup],
+  'with a snapshot of a newer version': [newerSnapshot, () => {}, newerBackup],
+  'with a damaged version': [emptySnapshot, (path) => raiseLine(path, false), damaged],
+};
+
+for (const [what, [snapshot, raise, error]] of Object.entries(backups)) {
+  test(`a backup ${what} is reported as such, and nothing is restored`, async (t) => {
+    const folder = temporaryFolder(t);
+    const path = join(folder, 'backup');
+    const writer = await BackupWriter.create(path, { replaces: false });
+    await writer.begin({ ...point(1, 1), ...source });
+    for (const chunk of chunksOf([snapshot])) await writer.add(chunk);
+    await writer.finish();
+    raise(path);
+    const before = imageOf(folder);
+    await assert.rejects(
+      restoreBackup(path, () => [dataOptions(join(folder, 'n1'))]),
+      error,
+    );
+    assert.deepEqual(imageOf(folder), before);
+  });
+}

@@ -1,0 +1,153 @@
+/** Tests how a DiskStore writes its segments: what one write costs, and how segments come and go. */
+
+import assert from 'node:assert/strict';
+import { existsSync, fstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { mock, type TestContext, test } from 'node:test';
+import { Level } from 'level';
+import { beforeLog, type LogIndex } from '../../../src/core/raft/index.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import type { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { countCalls } from './count-calls.js';
+import {
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  markIn,
+  point,
+  segmentIn,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+const kibibyte = 1024;
+const mebibyte = 1024 * kibibyte;
+
+async function openNew(t: TestContext): Promise<{ folder: string; data: DataFolder }> {
+  const folder = join(temporaryFolder(t), 'n1');
+  return { folder, data: await DataFolder.open(dataOptions(folder)) };
+}
+
+test('a write is one record, one sync and then the mark, and LevelDB has no part in it', async (t) => {
+  const { folder, data } = await openNew(t);
+  const writes = countCalls(t, 'writeSync');
+  const marks = new Set<string>();
+  let syncs = 0;
+  countCalls(t, 'fdatasync').mockImplementation((fd: number, done: (error: null) => void) => {
+    setImmediate(done, null);
+    // The mark is synced too, in the background.
+    if (fstatSync(fd).ino !== statSync(segmentIn(folder, 1)).ino) return;
+    syncs += 1;
+    assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');
+    marks.add(readFileSync(markIn(folder), 'hex'));
+  });
+  const batch = mock.method(Level.prototype, 'batch');
+  t.after(() => batch.mock.restore());
+  const { size, blocks } = statSync(segmentIn(folder, 1));
+  for (let index = 1; index <= 100; index += 1) {
+    await data.store.persist(logWrite(hardState(index), entries(index, 1, index)));
+  }
+  assert.deepEqual([writes.callCount(), syncs, batch.mock.callCount()], [200, 100, 0]);
+  assert.equal(marks.size, 100);
+  const after = statSync(segmentIn(folder, 1));
+  assert.deepEqual([after.size, after.blocks], [size, blocks], 'the file grew');
+  await data.close();
+});
+
+test('a log is read in parts of a bounded size', async (t) => {
+  const { data } = await openNew(t);
+  const pad = 'x'.repeat(kibibyte);
+  for (let first = 1; first < 8000; first += 2000) {
+    await data.store.persist(logWrite(hardState(1), entries(first, 2000, 1, pad)));
+  }
+  const { runs } = data.store.readLog(beforeLog);
+  assert.ok(runs.length >= mebibyte && runs.length <= 1.25 * mebibyte, `${runs.length}`);
+  assert.equal((await data.store.load()).entries.length, 8000);
+  await data.close();
+});
+
+/** Appends `count` entries of one MiB, one a write, and returns the next index. */
+async function fill(store: DiskStore, first: number, count: number): Promise<number> {
+  for (let index = first; index < first + count; index += 1) {
+    await store.persist(logWrite(hardState(1), entries(index, 1, 1, 'x'.repeat(mebibyte))));
+  }
+  return first + count;
+}
+
+function segmentsIn(folder: string): string[] {
+  return readdirSync(join(folder, 'raft-log', 'segments')).sort();
+}
+
+test('segments before a snapshot are used again, and their old records never come back', async (t) => {
+  const { folder, data } = await openNew(t);
+  let next = 1;
+  for (let round = 1; round <= 4; round += 1) {
+    next = await fill(data.store, next, 40);
+    const last = point(next - 1, 1);
+    for (const write of snapshotWrites(last, ['state'], last)) await data.store.persist(write);
+    await data.store.persist(logWrite(null, entries(next, 1, 1)));
+    next += 1;
+    const image = crashImage(folder, `${folder}-${round}`);
+    const state = await withData(dataOptions(image), ({ store }) => store.load());
+    assert.deepEqual(state.entries, entries(next - 1, 1, 1));
+  }
+  await data.close();
+  const names = segmentsIn(folder);
+  assert.ok(names.length <= 16, names.join());
+  assert.ok(!existsSync(segmentIn(folder, 1)));
+  const megabytes = names.map((name) => statSync(join(folder, 'raft-log/segments', name)).size);
+  assert.deepEqual(new Set(megabytes), new Set([4 * mebibyte]));
+});
+
+test('an entry larger than a segment makes a segment grow, and only that one', async (t) => {
+  const { folder, data } = await openNew(t);
+  const large = entries(2, 1, 1, 'x'.repeat(20 * mebibyte));
+  const log = [...entries(1, 1, 1), ...large, ...entries(3, 1, 1)];
+  for (const entry of log) await data.store.persist(logWrite(hardState(1), [entry]));
+  assert.deepEqual((await data.store.load()).entries, log);
+  await data.close();
+  const sizes = [1, 2, 3].map((number) => statSync(segmentIn(folder, number)).size / mebibyte);
+  assert.deepEqual([sizes[0], sizes[2]], [0.25, 4]);
+  assert.ok((sizes[1] ?? 0) > 20);
+  assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
+});
+
+test('a run that was cut by a new leader is read without its removed entries', async (t) => {
+  const { folder, data } = await openNew(t);
+  await data.store.persist(logWrite(hardState(1), entries(1, 9, 1)));
+  await data.store.persist(logWrite(hardState(2), entries(4, 1, 2)));
+  await data.store.persist(logWrite(hardState(3), entries(3, 1, 3)));
+  const expected = [...entries(1, 2, 1), ...entries(3, 1, 3)];
+  assert.deepEqual((await data.store.load()).entries, expected);
+  await data.close();
+  const state = await withData(dataOptions(folder), ({ store }) => store.load());
+  assert.deepEqual(state.entries, expected);
+});
+
+test('entries that a snapshot of the leader has replaced do not come back', async (t) => {
+  const { folder, data } = await openNew(t);
+  await data.store.persist(logWrite(hardState(1), entries(1, 9, 1)));
+  for (const write of snapshotWrites(point(5, 1), ['state'])) await data.store.persist(write);
+  const image = crashImage(folder, `${folder}-killed`);
+  await data.store.persist(logWrite(hardState(2), entries(6, 1, 2)));
+  await data.close();
+  const killed = await withData(dataOptions(image), ({ store }) => store.load());
+  assert.deepEqual([killed.entries, killed.hardState], [[], hardState(1)]);
+  const { entries: log } = await withData(dataOptions(folder), ({ store }) => store.load());
+  assert.deepEqual(log, entries(6, 1, 2));
+});
+
+test('a store takes one write at a time', async (t) => {
+  const { data } = await openNew(t);
+  data.store.setFault({ type: 'slow', delayMs: 1 });
+  const write = data.store.persist(logWrite(hardState(1), entries(1, 1, 1)));
+  const second = data.store.persist(logWrite(null, entries(2, 1, 1)));
+  await assert.rejects(second, { code: 'LETO_ASSERTION' });
+  await write;
+  assert.deepEqual((await data.store.load()).entries, entries(1, 1, 1));
+  assert.equal(await data.store.readSnapshotChunk(0 as LogIndex, 0), null);
+  await data.close();
+});

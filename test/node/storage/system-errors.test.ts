@@ -1,0 +1,125 @@
+/** An error of the system is never damage, and never makes data look unused. Clutter is neither. */
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { Level } from 'level';
+import type { LetoError } from '../../../src/core/base/index.js';
+import { toDataError } from '../../../src/node/storage/data-errors.js';
+import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
+import { failCalls } from '../../helpers/failing-files.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { dataOptions, entries, hardState, imageOf, logWrite, withData } from './fixtures.js';
+
+const written = entries(1, 2, 1);
+
+async function usedFolder(t: TestContext, folder = join(temporaryFolder(t), 'n1')) {
+  await withData(dataOptions(folder), ({ store }) =>
+    store.persist(logWrite(hardState(1), written)),
+  );
+  return folder;
+}
+
+async function entriesIn(folder: string) {
+  const options = { ...dataOptions(folder), isNew: false };
+  return (await withData(options, ({ store }) => store.load())).entries;
+}
+
+function levelError(text: string, code = 'LEVEL_IO_ERROR'): Error {
+  return Object.assign(new Error(text), { code });
+}
+
+test('of the errors of LevelDB, only corruption is damage', () => {
+  for (const [cause, code] of [
+    [levelError('IO error: /x/LOCK: Permission denied'), 'LETO_DATA_UNWRITABLE'],
+    [levelError('IO error: /x/000005.ldb: No space left on device'), 'LETO_DATA_UNWRITABLE'],
+    [levelError('IO error: /x/LOCK: Read-only file system'), 'LETO_DATA_UNWRITABLE'],
+    [levelError('IO error: C:\\x/000005.ldb: Access is denied.'), 'LETO_DATA_UNWRITABLE'],
+    [levelError('IO error: C:\\x/000005.ldb: Zugriff verweigert'), 'LETO_UNEXPECTED'],
+    [levelError('IO error: /x/000005.ldb: Input/output error'), 'LETO_UNEXPECTED'],
+    [new RangeError('Array buffer allocation failed'), 'LETO_UNEXPECTED'],
+    [levelError('Corruption: bad record length', 'LEVEL_CORRUPTION'), 'LETO_DATA_DAMAGED'],
+  ] as const) {
+    const error = new Error('Database failed to open', { cause });
+    assert.equal(toDataError('/x', error).code, code, cause.message);
+  }
+});
+
+test('a file that cannot be read is not damaged, and is read once it can be', async (t) => {
+  const folder = await usedFolder(t);
+  const before = imageOf(folder);
+  for (const [call, code, path] of [
+    ['readFile', 'EBUSY', /node\.json$/],
+    ['readFile', 'EIO', /CURRENT$/],
+    ['readFile', 'UNKNOWN', /synced\.mark$/],
+    ['open', 'ENOMEM', /\.segment$/],
+    ['statSync', 'EACCES', /raft-log$/],
+    ['statSync', 'EPERM', /segments$/],
+  ] as const) {
+    const failing = failCalls(t, { call, code, path });
+    await assert.rejects(entriesIn(folder), (error: LetoError) => {
+      assert.match(error.code, /^LETO_(UNEXPECTED|DATA_UNWRITABLE)$/);
+      assert.match(error.message, new RegExp(code));
+      assert.doesNotMatch(error.message, /damage|restore|remove/);
+      return true;
+    });
+    failing.end();
+  }
+  assert.deepEqual(imageOf(folder), before);
+  assert.deepEqual(await entriesIn(folder), written);
+});
+
+test('data whose lock cannot be tested does not count as unused', async (t) => {
+  const folder = await usedFolder(t);
+  for (const code of ['EPERM', 'ENOENT']) {
+    const failing = [
+      failCalls(t, { call: 'mkdtemp', code, path: /leto-lock-/ }),
+      failCalls(t, { call: 'open', code, path: /LOCK$/ }),
+    ];
+    const refusal = { code: 'LETO_DATA_UNWRITABLE', message: /^cannot find out whether .* in use/ };
+    await assert.rejects(whileUnused([folder], assert.fail), refusal);
+    await assert.rejects(verifyFolder(folder), refusal);
+    for (const each of failing) each.end();
+  }
+});
+
+test('data is deleted without a temporary folder', async (t) => {
+  const folder = await usedFolder(t);
+  failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /(?<!raft-log.)leto-lock-/ });
+  await deleteUnusedData(folder);
+  assert.equal(existsSync(folder), false);
+});
+
+test('damage is reported even if the lock cannot be tested', async (t) => {
+  const folder = await usedFolder(t);
+  truncateSync(join(folder, 'raft-log', 'segments', '00000001.segment'), 10);
+  failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /leto-lock-/ });
+  await assert.rejects(entriesIn(folder), { code: 'LETO_DATA_DAMAGED' });
+});
+
+test('data is created while a virus scanner holds each new file', async (t) => {
+  const held = failCalls(t, { call: 'rename', code: 'EPERM', path: /\.new/, times: 2 });
+  const native = Level.prototype as unknown as { _open(): Promise<void> };
+  const refuse = () => Promise.reject(levelError('IO error: RenameFile 000001.dbtmp CURRENT: ?'));
+  t.mock.method(native, '_open', refuse, { times: 1 });
+  assert.deepEqual(await entriesIn(await usedFolder(t)), written);
+  assert.equal(held.count, 2);
+});
+
+test('clutter in any folder of a node is no segment and no damage', async (t) => {
+  const folder = join(temporaryFolder(t), 'n1');
+  mkdirSync(join(folder, 'lost+found'), { recursive: true });
+  await usedFolder(t, folder);
+  const names = [
+    '.DS_Store',
+    'Thumbs.db',
+    '._00000001.segment',
+    '00000001 2.segment',
+    '._000003.log',
+  ];
+  for (const place of ['', 'raft-log', 'raft-log/segments'])
+    for (const name of names) writeFileSync(join(folder, place, name), 'leto-version of nothing');
+  assert.equal((await verifyFolder(folder)).lastIndex, 2);
+  assert.deepEqual(await entriesIn(folder), written);
+});

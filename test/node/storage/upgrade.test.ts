@@ -1,0 +1,171 @@
+/** Upgrades data of version 0.1.0, interrupts the upgrade after each step, and refuses damage. */
+
+import assert from 'node:assert/strict';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { mock, type TestContext, test } from 'node:test';
+import { Level } from 'level';
+import type { DurableState, Entry, LogIndex } from '../../../src/core/raft/index.js';
+import { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { dataOptions, entries, hardState, logWrite, point, withData } from './fixtures.js';
+import {
+  copyVersion1Folder,
+  type Version1Claims,
+  writeVersion1Database,
+} from './version-1-data.js';
+
+/** The state in the folder that version 0.1.0 has written. */
+const written: DurableState = {
+  hardState: hardState(3, 'n2'),
+  snapshot: point(8, 1),
+  base: point(5, 1),
+  entries: [...entries(6, 3, 1), ...entries(9, 7, 3)],
+};
+
+function oldFolder(t: TestContext): string {
+  const folder = join(temporaryFolder(t), 'n1');
+  copyVersion1Folder(folder);
+  return folder;
+}
+
+async function checkUpgraded(folder: string): Promise<void> {
+  await withData(dataOptions(folder), async ({ store }) => {
+    assert.deepEqual(await store.load(), written);
+    const chunk = await store.readSnapshotChunk(8 as LogIndex, 1);
+    assert.equal(chunk?.data, 'two');
+  });
+  assert.match(readFileSync(join(folder, 'node.json'), 'utf8'), /"formatVersion":2/);
+}
+
+test('data of version 0.1.0 is upgraded at the first start, and used from then on', async (t) => {
+  const folder = oldFolder(t);
+  await checkUpgraded(folder);
+  const database = await openDatabase(join(folder, 'raft-log'), { createIfMissing: false });
+  assert.deepEqual(await database.keys({ lt: metaKey }).all(), []);
+  await database.close();
+  const more = entries(12, 2, 4);
+  await withData(dataOptions(folder), ({ store }) => store.persist(logWrite(hardState(4), more)));
+  const state = await withData(dataOptions(folder), ({ store }) => store.load());
+  assert.deepEqual(state.entries, [...written.entries.slice(0, 6), ...more]);
+});
+
+test('the offline check describes data of version 0.1.0, and does not upgrade it', async (t) => {
+  const folder = oldFolder(t);
+  const names = readdirSync(folder, { recursive: true }).map(String);
+  const { identity, hardState, lastIndex, base } = await verifyFolder(folder);
+  assert.equal(identity.formatVersion, 1);
+  assert.deepEqual([hardState, lastIndex, base], [written.hardState, 15, written.base]);
+  assert.deepEqual(readdirSync(folder, { recursive: true }), names);
+});
+
+/** Copies the log, but fails before the batch that makes the copy count. */
+async function interruptBeforeBatch(folder: string): Promise<void> {
+  const batch = mock.method(Level.prototype, 'batch', () => Promise.reject(new Error('killed')));
+  await assert.rejects(DiskStore.open(join(folder, 'raft-log')), /killed/);
+  batch.mock.restore();
+  assert.ok(existsSync(firstSegment(folder)));
+}
+
+function firstSegment(folder: string): string {
+  return join(folder, 'raft-log', 'segments', '00000001.segment');
+}
+
+const interruptions: readonly [after: string, interrupt: (folder: string) => Promise<void>][] = [
+  [
+    'the folder of the segments is created',
+    async (folder) => mkdirSync(join(folder, 'raft-log', 'segments')),
+  ],
+  [
+    'a part of the log is copied',
+    async (folder) => {
+      await interruptBeforeBatch(folder);
+      truncateSync(firstSegment(folder), 100);
+    },
+  ],
+  ['the whole log is copied', interruptBeforeBatch],
+  [
+    'the copy counts',
+    async (folder) => {
+      const identity = readFileSync(join(folder, 'node.json'));
+      await withData(dataOptions(folder), async () => {});
+      writeFileSync(join(folder, 'node.json'), identity);
+    },
+  ],
+];
+
+for (const [after, interrupt] of interruptions) {
+  test(`an upgrade that is interrupted after ${after} is finished by the next start`, async (t) => {
+    const folder = oldFolder(t);
+    await interrupt(folder);
+    await checkUpgraded(folder);
+  });
+}
+
+/** Checks that an old log is refused twice, since the first refusal has left it as it was. */
+async function checkRefused(
+  t: TestContext,
+  runs: readonly (readonly Entry[])[],
+  message: RegExp,
+  claims: Version1Claims = {},
+): Promise<void> {
+  const location = join(temporaryFolder(t), 'log');
+  await writeVersion1Database(location, runs, claims);
+  for (let start = 1; start <= 2; start += 1) {
+    await assert.rejects(DiskStore.open(location), { code: 'LETO_DATA_DAMAGED', message });
+  }
+}
+
+test('a long log of version 0.1.0 is upgraded whole', async (t) => {
+  const location = join(temporaryFolder(t), 'log');
+  const log = [...entries(1, 5000, 1, 'x'.repeat(1000)), ...entries(5001, 9, 2)];
+  await writeVersion1Database(location, [log.slice(0, 10), log.slice(10, 4000), log.slice(4000)]);
+  const store = await DiskStore.open(location);
+  const state = await store.load();
+  assert.deepEqual([state.hardState, state.entries], [hardState(9, 'n2'), log]);
+  await store.close();
+});
+
+test('a damaged log of version 0.1.0 is refused, and left as it is', async (t) => {
+  await checkRefused(t, [entries(1, 3, 1), entries(5, 2, 1)], /gap after index 3/);
+  await checkRefused(t, [entries(2, 3, 1)], /gap after index 0/);
+  await checkRefused(t, [entries(1, 3, 2), entries(4, 2, 1)], /term decreases.* index 4/);
+  await checkRefused(t, [entries(1, 3, 3)], /term 3, which is later than currentTerm/, {
+    currentTerm: 2,
+  });
+  await checkRefused(t, [entries(1, 3, 1)], /written up to index 5, but some writes are missing/, {
+    lastIndex: 5,
+  });
+});
+
+test('each flipped byte of a log of version 0.1.0 is refused', async (t) => {
+  const location = join(temporaryFolder(t), 'log');
+  await writeVersion1Database(location, [entries(1, 1, 1), entries(2, 1, 1)]);
+  const database = await openDatabase(location, { createIfMissing: false });
+  for (const key of await database.keys().all()) {
+    const record = (await database.get(key)) ?? new Uint8Array();
+    for (let at = 0; at < record.length; at += 7) {
+      const flipped = Uint8Array.from(record);
+      flipped[at] = (record[at] ?? 0) ^ 0x10;
+      await database.put(key, flipped);
+      await database.close();
+      await assert.rejects(DiskStore.open(location), { code: 'LETO_DATA_DAMAGED' });
+      await database.open();
+    }
+    await database.put(key, record);
+  }
+  await database.close();
+  const copy = `${location}-copy`;
+  cpSync(location, copy, { recursive: true });
+  await (await DiskStore.open(copy)).close();
+});

@@ -1,0 +1,109 @@
+/** Tests the offline check of a data folder, and that it changes nothing. */
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  dataOptions,
+  entries,
+  hardState,
+  imageOf,
+  logWrite,
+  point,
+  replaceFields,
+  segmentIn,
+  snapshotWrites,
+} from './fixtures.js';
+
+/** Writes a snapshot at 4 and a log from 3 to 12, in tables and in the write-ahead log. */
+async function writeData(t: TestContext): Promise<string> {
+  const folder = join(temporaryFolder(t), 'n1');
+  const pad = 'x'.repeat(1000);
+  const first = await DataFolder.open(dataOptions(folder));
+  await first.store.persist(logWrite(hardState(2, 'n3'), entries(1, 9, 1, pad)));
+  for (const write of snapshotWrites(point(4, 1), ['a', 'b'], point(2, 1))) {
+    await first.store.persist(write);
+  }
+  await first.close();
+  const second = await DataFolder.open(dataOptions(folder));
+  await second.store.persist(logWrite(null, entries(10, 3, 2, pad)));
+  await second.close();
+  return folder;
+}
+
+test('sound data is described, and no byte, time or mode changes', async (t) => {
+  const folder = await writeData(t);
+  const before = imageOf(folder);
+  const { identity, configuration, ...data } = await verifyFolder(folder);
+  assert.deepEqual(imageOf(folder), before);
+  assert.equal(identity.nodeId, dataOptions(folder).nodeId);
+  assert.deepEqual(data.hardState, hardState(2, 'n3'));
+  assert.equal(data.snapshot.lastIncluded.index, 4);
+  assert.deepEqual([data.base.index, data.lastIndex, data.runCount], [2, 12, 2]);
+  assert.deepEqual(configuration, data.snapshot.lastIncluded.configuration);
+});
+
+const damages: readonly [what: string, damage: (folder: string) => void, message: RegExp][] = [
+  ['without its identity', (folder) => rmSync(join(folder, 'node.json')), /node\.json is damaged/],
+  [
+    'without its database',
+    (folder) => rmSync(join(folder, 'raft-log'), { recursive: true }),
+    /n1 is damaged: its database raft-log is missing/,
+  ],
+  [
+    'with a wrong byte in a table',
+    (folder) => flip(folder, '.ldb'),
+    /\.ldb is damaged: .*checksum/,
+  ],
+  [
+    'with an older database',
+    (folder) => replaceFields(join(folder, 'node.json'), { writes: 1000 }),
+    /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes: .*; this node stays down/,
+  ],
+  ['with a missing table', (folder) => rmSync(fileOf(folder, '.ldb')), /raft-log is damaged: /],
+  [
+    'with a missing segment',
+    (folder) => rmSync(segmentIn(folder, 1)),
+    /raft-log is damaged: segments.00000001\.segment is missing/,
+  ],
+];
+
+for (const [what, damage, message] of damages) {
+  test(`a folder ${what} is refused as damaged, and not changed`, async (t) => {
+    const folder = await writeData(t);
+    damage(folder);
+    const before = imageOf(folder);
+    await assert.rejects(verifyFolder(folder), { code: 'LETO_DATA_DAMAGED', message });
+    assert.deepEqual(imageOf(folder), before);
+  });
+}
+
+test('a folder without data is refused, and no temporary files remain', async (t) => {
+  const message = /^there is no data in .*; pass the -raftdir of a node$/;
+  const { TMPDIR: before = tmpdir() } = process.env;
+  t.after(() => {
+    process.env.TMPDIR = before;
+  });
+  const folder = temporaryFolder(t);
+  process.env.TMPDIR = temporaryFolder(t);
+  await assert.rejects(verifyFolder(folder), { code: 'LETO_NODE_STATE', message });
+  assert.deepEqual(readdirSync(process.env.TMPDIR), []);
+});
+
+function fileOf(folder: string, ending: string): string {
+  const name = readdirSync(join(folder, 'raft-log')).find((each) => each.endsWith(ending));
+  assert.ok(name, `no ${ending}`);
+  return join(folder, 'raft-log', name);
+}
+
+function flip(folder: string, ending: string): void {
+  const path = fileOf(folder, ending);
+  const bytes = readFileSync(path);
+  bytes[10] = (bytes[10] as number) ^ 1;
+  writeFileSync(path, bytes);
+}

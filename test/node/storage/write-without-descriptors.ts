@@ -1,0 +1,36 @@
+/**
+ * Fills a store while this process has no file descriptor left, and frees them once the store says
+ * that it waits. descriptor-shortage.slow.test.ts runs it under a low limit.
+ */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { beforeLog, noTerm } from '../../../src/core/raft/index.js';
+import { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { entries, hardState, logWrite } from './fixtures.js';
+import { takeAllDescriptors } from './take-descriptors.js';
+
+/** More than LevelDB writes to one file, so that it must open others. */
+const entryCount = 24;
+const entryBytes = 1024 * 1024;
+
+const location = join(process.argv[2] ?? '', 'raft-log');
+await DiskStore.create(location, 'a'.repeat(32));
+const store = await DiskStore.open(location);
+const configuration = { voters: [], learners: [] };
+await store.initialize({ index: beforeLog, term: noTerm, configuration });
+
+let shortages = 0;
+store.onShortage = () => {
+  shortages += 1;
+  giveDescriptorsBack();
+};
+const giveDescriptorsBack = takeAllDescriptors();
+for (let index = 1; index <= entryCount; index += 1) {
+  const [entry] = entries(index, 1, 1);
+  assert.ok(entry);
+  await store.persist(logWrite(hardState(1), [{ ...entry, data: 'x'.repeat(entryBytes) }]));
+}
+assert.ok(shortages > 0, 'the store never lacked a descriptor');
+assert.equal((await store.load()).entries.length, entryCount);
+await store.close();

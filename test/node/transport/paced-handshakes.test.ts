@@ -1,0 +1,51 @@
+/** Tests that a server begins few TLS handshakes at a time, and only those whose first message is complete. */
+
+import assert from 'node:assert/strict';
+import { createServer } from 'node:net';
+import { PassThrough } from 'node:stream';
+import { test } from 'node:test';
+import { paceHandshakes } from '../../../src/node/transport/index.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+const record = Buffer.from([0x16, 3, 1, 0, 2, 7, 8]);
+
+const turn = () => new Promise(setImmediate);
+
+test('of many handshakes that arrive at once a few begin in each turn', async (t) => {
+  const begun: PassThrough[] = [];
+  const own = endWithTest(
+    t,
+    createServer((socket) => begun.push(socket as never)),
+  );
+  const server = paceHandshakes(own);
+  const sockets = Array.from({ length: 60 }, () => new PassThrough());
+  for (const socket of sockets) {
+    server.emit('connection', socket);
+    socket.write(record);
+  }
+  while (begun.length < sockets.length) {
+    const before = begun.length;
+    await turn();
+    assert.ok(begun.length - before <= 4, `${begun.length - before} began at once`);
+  }
+  assert.deepEqual(begun[0]?.read(), record);
+});
+
+test('a handshake begins when its first message is complete, and never for a client that leaves', async (t) => {
+  const begun: PassThrough[] = [];
+  const own = endWithTest(
+    t,
+    createServer((socket) => begun.push(socket as never)),
+  );
+  const server = paceHandshakes(own);
+  const [slow, gone] = [new PassThrough(), new PassThrough()];
+  for (const socket of [slow, gone]) server.emit('connection', socket);
+  slow.write(record.subarray(0, 6));
+  gone.end(record.subarray(0, 4));
+  while (!gone.destroyed) await turn();
+  assert.equal(begun.length, 0);
+  slow.write(record.subarray(6));
+  while (begun.length === 0) await turn();
+  assert.deepEqual(begun, [slow]);
+  assert.deepEqual(slow.read(), record);
+});

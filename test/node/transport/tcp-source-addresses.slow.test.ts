@@ -1,0 +1,24 @@
+/** Handshakes at a Raft port from several addresses of this host. */
+
+import { test } from 'node:test';
+import { nodeId } from '../../../src/core/raft/index.js';
+import { Endpoint } from './endpoint.js';
+import { receiver, vote } from './messages.js';
+import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { TcpNetwork } from './tcp-network.js';
+
+/** Other systems have only 127.0.0.1. */
+const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };
+
+test('many connections from one address evict none from another', addresses, async (t) => {
+  const endpoint = new Endpoint(receiver);
+  const { port } = await new TcpNetwork(t).start(endpoint);
+  const slow = await Caller.connect(t, port, '127.0.0.2');
+  const hello = helloFrame({ from: nodeId('n5') });
+  slow.say(hello.subarray(0, 5));
+  for (let wave = 0; wave < 4; wave += 1) {
+    await Promise.all(Array.from({ length: 64 }, () => Caller.connect(t, port)));
+  }
+  slow.say(hello.subarray(5), framed(frameOf(vote(2))));
+  await endpoint.heardTerm(2);
+});

@@ -1,0 +1,57 @@
+/** Tests which versions of the protocol and of the rules a node accepts from its peers. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ByteWriter } from '../../../src/node/codec/index.js';
+import { TcpTransport } from '../../../src/node/transport/index.js';
+import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { Endpoint } from './endpoint.js';
+import { receiver, sender, vote } from './messages.js';
+import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { atWork, clusterId, host, open } from './tcp-network.js';
+
+/** Returns a hello as version 6 writes it, with another number at its start or more numbers at its end. */
+function helloOf(version: number, ...added: number[]): Uint8Array {
+  const writer = new ByteWriter();
+  writer.bytes('leto-raft');
+  writer.varint(version);
+  for (const text of [clusterId, sender, receiver, '']) writer.bytes(text);
+  for (const number of [0, 0, 0, 0, 0, ...added]) writer.varint(number);
+  return writer.take();
+}
+
+test('a hello begins with all that version 6 reads', () => {
+  const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...atWork };
+  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 7, 3));
+});
+
+test('the previous and the next release are accepted, and no others', () => {
+  const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello, clusterId, receiver).ruleSetMax;
+  assert.equal(ruleSetMaxIn(helloOf(6)), 1);
+  assert.equal(ruleSetMaxIn(helloOf(7, 8, 2, 99)), 2);
+  assert.throws(() => ruleSetMaxIn(helloOf(5)), { reason: 'version' });
+  assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
+});
+
+test('a node that lacks the current rule set is refused, also on a connection from before', async (t) => {
+  const endpoint = new Endpoint(receiver);
+  const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
+  const claims = { advertisedAddresses: null, protection: open, historyClaim: () => atWork };
+  let ruleSet = 1;
+  const options = { ...place, ...claims, ruleSetMax: 2, currentRuleSet: () => ruleSet };
+  const { port } = await endWithTest(t, TcpTransport.listen(options, endpoint));
+  const earlier = await Caller.connect(t, port);
+  earlier.say(framed(helloOf(6)), framed(frameOf(vote(1))));
+  await endpoint.heardTerm(1);
+  ruleSet = 2;
+  earlier.say(framed(frameOf(vote(2))));
+  await earlier.closed();
+  const later = await Caller.connect(t, port);
+  later.say(framed(helloOf(6)));
+  await later.closed();
+  const upgraded = await Caller.connect(t, port);
+  upgraded.say(helloFrame({ ruleSetMax: 2 }), framed(frameOf(vote(3))));
+  await endpoint.heardTerm(3);
+  assert.equal(endpoint.messages.length, 2);
+});

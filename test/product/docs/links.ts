@@ -1,0 +1,39 @@
+/** The links and headings of a Markdown text, for the documents and for the pages of the site. */
+
+import { posix } from 'node:path';
+import { anchorOf } from '../../../tools/site/site-page.js';
+
+interface Link {
+  /** The linked file, from the same root as the file that links to it. */
+  readonly file: string;
+  /** Empty when the link names no heading. */
+  readonly anchor: string;
+}
+
+export function withoutCode(text: string): string {
+  return text.replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
+}
+
+/** Returns the links and images of the text of a file, except those to other sites. */
+export function linksIn(file: string, text: string): Link[] {
+  return [...withoutCode(text).matchAll(/\]\(([^)\s]+)[^)]*\)/g)]
+    .map(([, target = '']) => target)
+    .filter((target) => !/^[a-z]+:/.test(target))
+    .map((target) => {
+      const [name = '', anchor = ''] = target.split('#');
+      return { file: name === '' ? file : posix.join(posix.dirname(file), name), anchor };
+    });
+}
+
+/** Returns what may follow `#` in a link to this text. A repeated heading gets a number, as on GitHub. */
+export function anchorsIn(text: string): ReadonlySet<string> {
+  const found = new Set(['']);
+  for (const [, heading = ''] of withoutCode(text).matchAll(/^#+ (.+)$/gm)) {
+    const anchor = anchorOf(heading.replace(/\]\([^)]*\)/g, ''));
+    let unique = anchor;
+    for (let count = 1; found.has(unique); count += 1) unique = `${anchor}-${count}`;
+    found.add(unique);
+  }
+  for (const [, id = ''] of text.matchAll(/<a id="([^"]+)">/g)) found.add(id);
+  return found;
+}

@@ -1,0 +1,44 @@
+/** Tests what the generated pages cannot get by an import: the comments on error codes, and reads of the environment. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { documentedVariables } from '../../../tools/reference/environment.js';
+import { errorExplanations } from '../../../tools/reference/errors.js';
+import { sourceFiles } from '../style/source-files.js';
+import { readDocument } from './documents.js';
+
+test('every error code says what happened and what to do', () => {
+  const silent = errorExplanations().filter(({ text }) => !/\. .+\.$/.test(text));
+  assert.deepEqual(silent, []);
+});
+
+test('the page of the environment has every variable that the product reads', () => {
+  const files = [...sourceFiles('src'), 'bin/leto.js', 'bin/leto-cluster.js'];
+  const read = files.flatMap((file) =>
+    variablesIn(readDocument(file)).map((name) => ({ file, name })),
+  );
+  assert.ok(read.some(({ name }) => name === 'LETO_CLUSTER_HOME'));
+  const missing = read.filter(({ name }) => !documentedVariables.includes(name));
+  assert.deepEqual(missing, [], 'add it to tools/reference/environment.ts');
+});
+
+test('a read of the environment is found in each of its forms', () => {
+  const source = `const key = 'B'; process.env.A; process.env[key]; process.env['C']; tmpdir();
+    spawn({ ...process.env }); const { D } = process.env;`;
+  assert.deepEqual(variablesIn(source), ['A', 'B', 'C', 'process.env', 'TMPDIR']);
+});
+
+/** Functions of Node that read a variable. */
+const indirectReads = { tmpdir: 'TMPDIR', homedir: 'HOME', getColorDepth: 'TERM' };
+
+/** A read whose name cannot be determined is returned as it is written, so that it counts as undocumented. */
+function variablesIn(source: string): string[] {
+  const direct = [
+    ...source.matchAll(/(?<!\.\.\.)process\.env(?:\.(\w+)|\['(\w+)'\]|\[(\w+)\])?/g),
+  ].map(
+    ([text, property, literal, constant]) =>
+      property ?? literal ?? new RegExp(`const ${constant} = '(\\w+)'`).exec(source)?.[1] ?? text,
+  );
+  const indirect = Object.entries(indirectReads).filter(([call]) => source.includes(`${call}(`));
+  return [...direct, ...indirect.map(([, name]) => name)];
+}

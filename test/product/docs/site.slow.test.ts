@@ -1,0 +1,54 @@
+/** The pages of the documentation site, before VitePress makes HTML of them. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { homePage } from '../../../tools/site/home-page.js';
+import { buildSite } from '../../../tools/site/site.js';
+import { checkTypes } from '../style/run-check.js';
+import { readDocument } from './documents.js';
+import { anchorsIn, linksIn, withoutCode } from './links.js';
+
+const { pages, sidebar } = await buildSite();
+const anchors = new Map(pages.map(({ path, text }) => [`${path}.md`, anchorsIn(text)]));
+
+test('the code of the site type-checks', () => checkTypes('tools/site'));
+
+test('every link of the site leads to a page, and to a heading on it', () => {
+  const broken = pages.flatMap(({ path, text }) =>
+    linksIn(`${path}.md`, text)
+      .filter(({ file, anchor }) => !file.startsWith('images/') && !anchors.get(file)?.has(anchor))
+      .map(({ file, anchor }) => `${path}: ${file}#${anchor}`),
+  );
+  assert.deepEqual(broken, []);
+});
+
+test('the sidebar leads to every page but the first one and those of the code', () => {
+  const listed = sidebar.flatMap(({ items }) => items.map(({ link }) => link.slice(1)));
+  const missing = pages
+    .map(({ path }) => path)
+    .filter((path) => path !== 'index' && !path.startsWith('source/') && !listed.includes(path));
+  assert.deepEqual(missing, []);
+});
+
+test('the links of the first page and of the navigation bar lead to pages', () => {
+  const texts = [homePage().text, readDocument('docs/.vitepress/config.js')];
+  const links = texts.flatMap((text) => [...text.matchAll(/\blink"?: ['"]\/([^'"]+)/g)]);
+  assert.ok(links.length > 0);
+  const broken = links.map(([, path]) => path).filter((path) => !anchors.has(`${path}.md`));
+  assert.deepEqual(broken, []);
+});
+
+test('no page has a hidden path, which VitePress would skip', () => {
+  const hidden = pages.map(({ path }) => path).filter((path) => /(^|\/)\./.test(path));
+  assert.deepEqual(hidden, []);
+});
+
+test('no page has text that VitePress would take for a tag or an expression', () => {
+  const known = /^<(\/?a\b|br>|!--|LiveCluster )/;
+  const taken = pages.flatMap(({ path, text }) => {
+    const words = withoutCode(text).replace(/^ {4}.*|(`+)(?!`).+?\1/gm, '');
+    const found = words.match(/(?<!\\)<[a-z!/][^\n]{0,20}|\{\{/gi) ?? [];
+    return found.filter((tag) => !known.test(tag)).map((tag) => `${path}: ${tag}`);
+  });
+  assert.deepEqual(taken, [], 'put it into code marks');
+});

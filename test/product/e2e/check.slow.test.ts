@@ -1,0 +1,88 @@
+/** `leto-cluster check` as a process, on its own cluster and on a running one. */
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import type { Status } from '../../../src/core/control/index.js';
+import { judge } from '../../../src/core/linearizability/index.js';
+import { readHistory } from '../../../src/programs/check/index.js';
+import { runLongEnough } from '../../helpers/long-enough.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+
+const program = Program.create(fileEnding());
+
+const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
+
+test('the answers to clients are linearizable while nodes are killed under load', async () => {
+  const file = join(program.home, 'history.jsonl');
+  const load = ['--seed', '11', '--probe', '--transport', 'tcp'];
+  const flags = [...load, '--faults', 'kill', '--history', file, '--json'];
+  const check = async (seconds: number) => {
+    const { code, stdout, stderr } = await program.run(
+      'check',
+      '--seconds',
+      `${seconds}`,
+      ...flags,
+    );
+    assert.equal(code, 0, stderr + stdout);
+    const report = JSON.parse(stdout);
+    assert.equal(report.verdict, 'linearizable');
+    return report;
+  };
+  const report = await runLongEnough(
+    4,
+    check,
+    (it) => it.faults.kill >= 1 && it.operations.ok > 100,
+  );
+  assert.equal(report.seed, 11);
+  assert.ok(report.longestMsWithoutWrite > 0);
+  const { ok, failed, unknown } = report.operations;
+  const history = readHistory(await readFile(file, 'utf8'));
+  assert.equal(history.length, ok + failed + unknown);
+  assert.equal(judge(history, bounds).type, 'linearizable');
+});
+
+test('check finds that local reads are not linearizable', async () => {
+  const flags = ['--faults', 'none', '--reads', 'local', '--probe'];
+  const check = (seconds: number) => program.run('check', '--seconds', `${seconds}`, ...flags);
+  const { code, stdout } = await runLongEnough(3, check, (it) => it.code !== 0);
+  assert.equal(code, 1, stdout);
+  assert.match(stdout, /\nverdict: NOT linearizable\n$/);
+  assert.match(stdout, /no order of these operations explains their answers.*:\n {2}\d+\.\d+ to /);
+});
+
+test('check --attach judges a running cluster, and heals it at the end', async () => {
+  const port = String(await reservePorts(3));
+  assert.equal((await program.run('up', '-d', '--port', port)).code, 0);
+  const flags = ['--seconds', '3', '--faults', 'kill,pause', '--clients', '3'];
+  const { code, stdout, stderr } = await program.run('check', '--attach', ...flags);
+  assert.equal(code, 0, stderr + stdout);
+  assert.match(stdout, /\nverdict: linearizable\n$/);
+  const status = JSON.parse((await program.run('status', '--json')).stdout) as Status;
+  assert.deepEqual(
+    status.nodes.map(({ state }) => state),
+    ['running', 'running', 'running'],
+  );
+  assert.equal((await program.run('down')).code, 0);
+});
+
+const usageErrors: readonly (readonly [args: string[], code: number, says: RegExp])[] = [
+  [['--faults', 'flood'], 2, /some of kill,stop,pause/],
+  [['--clients', '0'], 2, /whole number from 1 to 100/],
+  [['--seconds', 'long'], 2, /must be a number/],
+  [['--attach', '--reads', 'local'], 2, /--reads does not go with --attach/],
+  [['--attach'], 3, /no cluster named default is running/],
+];
+
+for (const [args, expected, says] of usageErrors) {
+  test(`check prints one error line and exits with ${expected}: ${args.join(' ')}`, async () => {
+    const { code, stdout, stderr } = await program.run('check', ...args);
+    assert.equal(code, expected, stderr);
+    assert.match(stderr, says);
+    assert.match(stderr, /^leto-cluster: .*\n$/);
+    assert.equal(stdout, '');
+  });
+}

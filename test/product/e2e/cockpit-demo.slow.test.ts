@@ -1,0 +1,117 @@
+/** Two demonstrations for an audience, driven by keys in a real terminal with five nodes. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { before, test } from 'node:test';
+import { type MessageNote, termOf } from '../../../src/core/control/index.js';
+import { retryUntil } from '../../helpers/leto.js';
+import { turn } from '../../helpers/load.js';
+import { Program } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { Cockpit } from './cockpit.js';
+
+const options = { skip: missing('tmux'), timeout: 240_000 };
+
+const file = fileEnding();
+let program: Program;
+let cockpit: Cockpit;
+
+before(async () => {
+  if (options.skip) return;
+  program = Program.create(file);
+  const size = { columns: 120, rows: 40 };
+  const env = { NO_COLOR: undefined };
+  // An audience sees the product's default timing.
+  cockpit = await Cockpit.open(file, { program, nodes: 5, ...size, env, timing: [] });
+});
+
+const reportOf = (id: string) => cockpit.view().nodes.find((node) => node.id === id)?.report;
+
+test(
+  'entries that a minority could not commit vanish when the network heals',
+  options,
+  async () => {
+    let minority: string[] = [];
+    await cockpit.untilReady();
+    // Slow time, so that the leader still leads when it is cut off and written to.
+    await cockpit.isSeen(/ {2}0\.5x/, '1', '[');
+    await cockpit.isSeen(/ {2}0\.2x/, '[');
+    await cockpit.isSeen(/ {2}0\.1x/, '[');
+    await retryUntil('the leader stepped down before it was written to', async () => {
+      await cockpit.untilReady();
+      const leader = cockpit.leader();
+      const others = cockpit.view().nodes.flatMap(({ id }) => (id === leader ? [] : [id]));
+      minority = [leader, others[0] ?? ''];
+      for (const id of minority) {
+        await cockpit.select(id);
+        for (const other of others.slice(1)) {
+          await cockpit.isSeen(new RegExp(`you did: .* cut ${id} ${other}`), 'c', other.slice(1));
+        }
+      }
+      await cockpit.isSeen(/ {2}writing/, 'w');
+      await cockpit.until(() => isAhead(leader) || reportOf(leader)?.role !== 'leader');
+      const isCut = isAhead(leader);
+      await cockpit.isSeen(/^leto-cluster (?!.*writing)/, 'w');
+      if (!isCut) await cockpit.isSeen(/links, messages per second: no faults/, 'h');
+      return isCut;
+    });
+    for (const speed of ['0.2', '0.5', '1']) {
+      await cockpit.isSeen(new RegExp(`you did: leto-cluster speed ${speed}\n`), ']');
+    }
+    const [deposed = ''] = minority;
+    await cockpit.until(() => !minority.includes(cockpit.leader()) && cockpit.leader() !== '');
+    await cockpit.isSeen(/events matching dropped/, '/', 'dropped', 'Enter');
+    await cockpit.isSeen(new RegExp(`${deposed} dropped entr`), 'h');
+    await cockpit.untilReady();
+    assert.ok(cockpit.terminal.colouredScreen().includes('\x1b['));
+    await cockpit.isSeen(/5 events ─/, 'Escape');
+  },
+);
+
+function isAhead(id: string): boolean {
+  const report = reportOf(id);
+  return report !== undefined && report !== null && report.lastLogIndex > report.commitIndex;
+}
+
+test('an election can be stepped through, message by message', options, async () => {
+  await retryUntil('time stopped during an election', async () => {
+    await cockpit.untilReady();
+    await cockpit.isSeen(/time is stopped: n runs the first/, '1', 'Space');
+    await cockpit.until(({ held }) => held.length > 0);
+    if (cockpit.leader() !== '') return true;
+    await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
+    return false;
+  });
+  const term = termOf(cockpit.view());
+  await cockpit.isSeen(/you did: leto-cluster kill leader/, 'L');
+  await cockpit.until(() => cockpit.leader() === '');
+  await stepTo('PreVote');
+  await stepTo('RequestVote');
+  while (cockpit.leader() === '') await step();
+  assert.ok(termOf(cockpit.view()) > term);
+  await cockpit.isSeen(new RegExp(`★ leader +${cockpit.leader()}`));
+  await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
+});
+
+/** Steps, and waits for the effect. */
+async function step(): Promise<void> {
+  const before = cockpit.view().held;
+  cockpit.press('n');
+  await cockpit.until(({ held }) => held !== before);
+}
+
+/** Steps until the screen shows such a message as the next one. The screen follows the view with a delay. */
+async function stepTo(type: MessageNote['type']): Promise<void> {
+  const line = new RegExp(`next +n\\d → n\\d +${type} `);
+  while (!line.test(cockpit.terminal.screen())) {
+    const [next] = cockpit.view().held;
+    if (next?.type === 'message' && next.message.type === type) await turn();
+    else await step();
+  }
+}
+
+test('Ctrl-C ends the program, and nothing was written to stderr', options, async () => {
+  await cockpit.isSeen(/ended with 0/, 'C-c');
+  assert.equal(readFileSync(`${program.home}/stderr`, 'utf8'), '');
+});

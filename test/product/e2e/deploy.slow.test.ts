@@ -1,0 +1,129 @@
+/**
+ * The files of the folder `deploy` for systemd and Compose: what they start runs, under the conditions that they
+ * are for. Kubernetes is in kubernetes.nightly.test.ts.
+ */
+
+import assert from 'node:assert/strict';
+import { execFile, execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { LetoProcess, until } from '../../helpers/leto.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { root } from '../style/source-files.js';
+import { Hosts, withoutHosts } from './hosts.js';
+
+const run = promisify(execFile);
+
+function deployed(name: string): string {
+  return readFileSync(join(root, 'deploy', name), 'utf8');
+}
+
+/** Resolves with the body and the status of the answer, or with the empty string. */
+async function curl(within: readonly string[], ...words: string[]): Promise<string> {
+  const [program = '', ...rest] = [...within, 'curl', '--noproxy', '*', '-w', ' %{http_code}'];
+  return (await run(program, [...rest, ...words]).catch(() => ({ stdout: '' }))).stdout;
+}
+
+test('systemd accepts the unit', { skip: missing('systemd-analyze') }, (t) => {
+  const unit = join(temporaryFolder(t), 'leto.service');
+  writeFileSync(unit, deployed('leto.service'));
+  const { status, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
+  assert.deepEqual([status, stderr], [0, '']);
+});
+
+test('with the settings for systemd, a first node that loses its disk joins again', {
+  skip: missing('curl') || withoutHosts(),
+}, async (t) => {
+  const folder = temporaryFolder(t, 'machines');
+  const at = (name: string) => join(folder, name);
+  writeFileSync(at('secret'), 'the-password-of-this-test', { mode: 0o600 });
+  const hosts = await Hosts.create(t, 3);
+  for (const host of hosts.numbers) {
+    const settings = deployed('leto.conf')
+      .replace('id1', `id${host}`)
+      .replace('10.0.0.2', hosts.address(host === 1 ? 2 : 1))
+      .replaceAll('10.0.0.1', hosts.address(host))
+      .replaceAll(/\/etc\/leto\/(password|secret)/g, at('secret'));
+    writeFileSync(at(`${host}.conf`), settings);
+  }
+  const start = (host: number, ...more: string[]) => {
+    const flags = ['-config', at(`${host}.conf`), '-raftdir', at(`data${host}`), ...more];
+    return new LetoProcess(t, flags, { within: hosts.on(host) });
+  };
+  const ask = (path: string, expected: RegExp) => {
+    const words = ['--location-trusted', '-u', ':the-password-of-this-test'];
+    const url = `http://${hosts.address(1)}:4001${path}`;
+    return until(async () => expected.test(await curl([], ...words, url)));
+  };
+  const init = start(1, '-init');
+  assert.equal(await init.ended(), 0, init.log);
+  for (const host of hosts.numbers) appendFileSync(at(`${host}.conf`), `cluster-id ${init.stdout}`);
+  const [first, ...others] = hosts.numbers.map((host) => start(host));
+  for (const other of others) await other.says(/has joined/);
+  await ask('/set?key=balance&value=100', / 200$/);
+
+  await first?.end('SIGKILL');
+  rmSync(at('data1'), { recursive: true });
+  const again = start(1);
+  await again.says(/has lost its data.*has joined/s);
+  await ask('/get?key=balance', /^100 200$/);
+
+  const leave = ['-h', hosts.address(1), '-p', '5379', 'leave', 'id1'];
+  const env = { ...process.env, REDISCLI_AUTH: 'the-password-of-this-test' };
+  await until(async () => /OK|no such voter/.test((await run('redis-cli', leave, { env })).stdout));
+  await ask('/readyz', / 503$/);
+});
+
+test('other machines may use any name for probes and protected metrics, and loopback may not', {
+  skip: missing('curl') || withoutHosts(),
+}, async (t) => {
+  const folder = temporaryFolder(t, 'names');
+  writeFileSync(join(folder, 'password'), 'the-password-of-this-test', { mode: 0o600 });
+  const hosts = await Hosts.create(t, 2);
+  const protections = [[], ['-password-file', join(folder, 'password')]];
+  const nodes = protections.map((protection, at) => {
+    const flags = ['-id', 'id1', '-raftdir', join(folder, `${at}`), '-http', '0.0.0.0:4001', '-v'];
+    return new LetoProcess(t, [...flags, '-insecure', ...protection], { within: hosts.on(at + 1) });
+  });
+  for (const node of nodes) await node.says(/won the election/);
+  const statuses = async (host: number, address: string, name: string) => {
+    const words = ['-o', '/dev/null', '-H', `Host: ${name}:4001`];
+    const password = host === 2 ? ['-u', ':the-password-of-this-test'] : [];
+    const ask = (path: string) =>
+      curl(hosts.on(host), ...words, ...password, `http://${address}:4001/${path}`);
+    return (await Promise.all(['healthz', 'metrics', 'status'].map(ask))).join('').trim();
+  };
+  const [open, guarded] = [hosts.address(1), hosts.address(2)];
+  assert.equal(await statuses(1, open, open), '200 200 200');
+  assert.equal(await statuses(1, open, 'any.example'), '200 403 403');
+  assert.equal(await statuses(2, guarded, 'any.example'), '200 200 403');
+  assert.equal(await statuses(2, '127.0.0.1', 'any.example'), '403 403 403');
+  assert.equal(await statuses(2, '127.0.0.1', guarded), '403 403 403');
+});
+
+test('Compose builds the image once, and pulls none', { skip: missing('docker-compose') }, () => {
+  const words = ['--file', join(root, 'deploy/compose.yaml'), 'config', '--format', 'json'];
+  const { services } = JSON.parse(execFileSync('docker-compose', words, { encoding: 'utf8' }));
+  const images = Object.values<Record<string, unknown>>(services).map(
+    (service) => `${service.image} ${service.pull_policy} ${'build' in service}`,
+  );
+  assert.deepEqual(images, ['leto never true', 'leto never false', 'leto never false']);
+});
+
+test('git and Docker ignore the secrets of Compose', { skip: missing('git') }, () => {
+  const files = [...deployed('compose.yaml').matchAll(/^ {4}file: (.+)$/gm)];
+  assert.equal(files.length, 2);
+  const ignored = readFileSync(join(root, '.dockerignore'), 'utf8').split('\n');
+  for (const path of files.map(([, name]) => `deploy/${name}`)) {
+    assert.equal(spawnSync('git', ['check-ignore', path], { cwd: root }).status, 0, path);
+    assert.ok(ignored.includes(path), path);
+  }
+});
+
+test('the pods run the image of this version', () => {
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  assert.equal(/image: (.*)/.exec(deployed('kubernetes.yaml'))?.[1], `leto:${version}`);
+});

@@ -1,0 +1,35 @@
+/** Writes while leaders are killed or stopped again and again. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { isReady } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { testKilledLeaders, testKillOfAll } from './kills.js';
+
+const patienceMs = 60_000;
+
+// With the product's default timing, followers notice a dead leader only by their election timeouts.
+testKilledLeaders('message-port', 20, {});
+testKilledLeaders('tcp', 20);
+testKillOfAll('tcp');
+
+test('leaders are stopped gracefully under writes, and no write is left uncertain (3.10)', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
+  await cluster.waitForReady();
+  const load = new WriteLoad(leaderIn(cluster), 4);
+  for (let round = 0; round < 10; round += 1) {
+    await load.acknowledged(20);
+    const leader = await leaderAfter(cluster, null);
+    await cluster.stop(leader);
+    await load.acknowledged(20);
+    await cluster.restart(leader);
+    await cluster.waitUntil(isReady, patienceMs, `${leader} to catch up`);
+  }
+  const tally = await load.stop();
+  assert.equal(tally.unknown, 0);
+  for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+});

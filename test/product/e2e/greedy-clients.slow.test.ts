@@ -1,0 +1,103 @@
+/** Clients that take all they can get must not cost the leader its term, nor others their writes. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type TestContext, test } from 'node:test';
+import { connect as connectByTls } from 'node:tls';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import { Authority } from '../../helpers/certificates.js';
+import { keepsTerm } from '../../helpers/lasting-leader.js';
+import { leaderIn, WriteLoad } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+const greedyClients = 20;
+const pipelineLength = 4096;
+const idleClients = 2000;
+const handshakes = 1000;
+
+async function connectTo(port: number, t: TestContext): Promise<Socket> {
+  const socket = endWithTest(t, connect({ host: '127.0.0.1', port }));
+  await once(socket, 'connect');
+  return socket;
+}
+
+/** Sends the bytes and resolves when the last command, an ECHO of this call's own, is answered. */
+async function sendPipeline(socket: Socket, pipeline: string, mark: string): Promise<void> {
+  socket.write(pipeline + encodeRequest(['echo', mark]), 'latin1');
+  let tail = '';
+  while (!tail.includes(mark)) {
+    const [chunk] = (await once(socket, 'data')) as [Buffer];
+    tail = (tail + chunk.toString('latin1')).slice(-2 * mark.length - chunk.length);
+  }
+}
+
+const keys = Array.from({ length: 20 }, (_, at) => `key:0:${at}`);
+
+const pipelines = {
+  'unknown commands': encodeRequest(['nosuch', 'a', 'b']),
+  'reads of one key': encodeRequest(['get', 'key:0:0']),
+  'reads of 20 keys': encodeRequest(['mget', ...keys]),
+  'small writes': encodeRequest(['set', 'a', 'b']),
+  'empty lines': '\r\n'.repeat(20),
+};
+
+test('greedy pipelines and idle connections change no term and stop no writes', async (t) => {
+  const options = { port: 0, electionTimeoutMs: [600, 1200] } as const;
+  const cluster = await endWithTest(t, LocalCluster.start(options));
+  await cluster.waitForReady();
+  const load = new WriteLoad(leaderIn(cluster), 2);
+  await load.acknowledged(100);
+  const isCalmWith = (clientCount: number, use: (sockets: Socket[]) => Promise<unknown>) =>
+    keepsTerm(cluster, async (port) => {
+      const { unknown, refused } = load.tally;
+      const connecting = Array.from({ length: clientCount }, () => connectTo(port, t));
+      const sockets = await Promise.all(connecting);
+      await use(sockets);
+      for (const socket of sockets) socket.destroy();
+      assert.deepEqual([load.tally.unknown, load.tally.refused], [unknown, refused]);
+    });
+  for (const [name, command] of Object.entries(pipelines)) {
+    await t.test(name, async () => {
+      const pipeline = command.repeat(pipelineLength);
+      await isCalmWith(greedyClients, async (sockets) => {
+        const sent = sockets.map((socket) => sendPipeline(socket, pipeline, `end of ${name}`));
+        await Promise.all(sent);
+        await load.acknowledged(10);
+      });
+    });
+  }
+  await t.test('idle connections', async () => {
+    await isCalmWith(idleClients, () => load.acknowledged(100));
+  });
+  await load.stop();
+});
+
+/** Returns the first message of a TLS client, which costs a server much and its sender nothing. */
+async function clientHello(t: TestContext): Promise<Buffer> {
+  const server = endWithTest(t, createServer());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  endWithTest(t, connectByTls({ port, host: '127.0.0.1' })).on('error', () => {});
+  const [socket] = (await once(server, 'connection')) as [Socket];
+  const [hello] = (await once(endWithTest(t, socket), 'data')) as [Buffer];
+  return hello;
+}
+
+test('a thousand TLS handshakes at once change no term', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const tls = await (await Authority.create(t)).identity('nodes');
+  const cluster = await endWithTest(t, LocalCluster.start({ port: 0, tls }));
+  const hello = await clientHello(t);
+  await keepsTerm(cluster, async (port) => {
+    const connecting = Array.from({ length: handshakes }, () => connectTo(port, t));
+    const sockets = await Promise.all(connecting);
+    const answers = sockets.map((socket) => once(socket, 'data'));
+    for (const socket of sockets) socket.write(hello);
+    await Promise.all(answers);
+    for (const socket of sockets) socket.destroy();
+  });
+});

@@ -1,0 +1,62 @@
+/** Tests of writes while nodes are killed, for both tiers. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type ClusterOptions,
+  isReady,
+  type TransportKind,
+} from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+const patienceMs = 60_000;
+
+export function testKilledLeaders(
+  transport: TransportKind,
+  rounds: number,
+  timing: ClusterOptions = steadyTiming,
+): void {
+  test(`${transport}: ${rounds} leaders are killed under writes, and no acknowledged write is lost`, async () => {
+    await using cluster = await LocalCluster.start({
+      ...timing,
+      ...(await clusterPorts()),
+      transport,
+    });
+    await cluster.waitForReady();
+    const load = new WriteLoad(leaderIn(cluster), 4);
+    for (let round = 0; round < rounds; round += 1) {
+      await load.acknowledged(20);
+      const leader = await leaderAfter(cluster, null);
+      await cluster.kill(leader);
+      await load.acknowledged(20);
+      await cluster.restart(leader);
+      await cluster.waitUntil(isReady, patienceMs, `${leader} to catch up`);
+    }
+    const tally = await load.stop();
+    assert.ok(tally.acknowledged.size >= rounds * 40);
+    for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+  });
+}
+
+export function testKillOfAll(transport: TransportKind): void {
+  test(`${transport}: all nodes are killed under writes, and no acknowledged write is lost`, async () => {
+    await using cluster = await LocalCluster.start({
+      ...steadyTiming,
+      ...(await clusterPorts()),
+      transport,
+    });
+    await cluster.waitForReady();
+    const load = new WriteLoad(leaderIn(cluster), 4);
+    await load.acknowledged(200);
+    await cluster.kill('all');
+    await cluster.restart('all');
+    await cluster.waitUntil(isReady, patienceMs, 'a leader');
+    await load.acknowledged(50);
+    const tally = await load.stop();
+    for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+  });
+}

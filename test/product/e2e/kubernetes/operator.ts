@@ -1,0 +1,90 @@
+/** A person with kubectl and a namespace of Kubernetes, who types the commands of the manual. */
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual, promisify } from 'node:util';
+import { until } from '../../../helpers/leto.js';
+import { type Ending, temporaryFolder } from '../../../helpers/resources.js';
+import { readDocument } from '../../docs/documents.js';
+import { blocksOf, commandsOf } from '../../docs/markdown.js';
+import { root } from '../../style/source-files.js';
+import type { Hosts } from '../hosts.js';
+import type { ApiServer } from './api-server.js';
+import { shellWords } from './container.js';
+import { Kubelet } from './kubelet.js';
+
+const run = promisify(execFile);
+const manual = 'docs/operating/deploy.md';
+const commandMsMax = 90_000;
+
+export class Operator {
+  readonly kubelet: Kubelet;
+  /** The working directory, in which `deploy` is that of the repository. */
+  readonly folder: string;
+
+  /** The pods run on all `hosts` but the first. */
+  constructor(t: Ending, api: ApiServer, namespace: string, hosts: Hosts) {
+    this.kubelet = new Kubelet(t, api, namespace, hosts, hosts.numbers.slice(1));
+    this.kubelet.start();
+    this.folder = temporaryFolder(t, 'operator');
+    symlinkSync(join(root, 'deploy'), join(this.folder, 'deploy'));
+    mkdirSync(join(this.folder, 'bin'));
+    // The API server would pass `exec` on to a real kubelet.
+    const kubectl = `#!/bin/sh
+      export PATH=${shellWords([process.env.PATH ?? ''])}
+      [ "$1" = exec ] || exec ${shellWords(api.kubectl)} --namespace=${namespace} "$@"
+      if [ "$2" = -i ]; then shift; else exec </dev/null; fi
+      pod=$2; shift 3
+      exec ${shellWords([this.kubelet.entrances])}/"$pod" "$@"`;
+    writeFileSync(join(this.folder, 'bin/kubectl'), kubectl, { mode: 0o700 });
+  }
+
+  /** Resolves with the output of a line of the shell, and rejects when any part of it fails. */
+  async type(line: string): Promise<string> {
+    const env = { PATH: `${join(this.folder, 'bin')}:${process.env.PATH}`, HOME: this.folder };
+    const options = { cwd: this.folder, env, timeout: commandMsMax };
+    return (await run('bash', ['-o', 'pipefail', '-c', line], options)).stdout.trim();
+  }
+
+  /** Types a block of commands from a section of the manual, and checks the output that it shows. */
+  async follow(heading: string, block = 0): Promise<void> {
+    for (const { words, output } of documentedCommands(heading, block)) {
+      const printed = await this.type(words);
+      if (output.length > 0) assert.equal(printed, output.join('\n'), words);
+    }
+  }
+
+  redis(pod: string, command: string): Promise<string> {
+    const line = `REDISCLI_AUTH=$(cat /etc/leto-secret/password) redis-cli -p 5379 ${command}`;
+    return this.type(`kubectl exec ${pod} -- sh -c '${line}'`);
+  }
+
+  /** Repeats the command, because an election may get in its way. */
+  async untilReply(pod: string, command: string, expected: RegExp): Promise<void> {
+    await until(async () => expected.test(await this.redis(pod, command).catch(String)));
+  }
+
+  untilReady(...pods: string[]): Promise<void> {
+    return until(() => isDeepStrictEqual(this.kubelet.ready, pods));
+  }
+
+  untilSays(pod: string, pattern: RegExp): Promise<void> {
+    return until(() => pattern.test(this.kubelet.logOf(pod)));
+  }
+
+  replicas(): Promise<string> {
+    return this.type('kubectl get statefulset/leto -o jsonpath={.spec.replicas}');
+  }
+}
+
+/** Returns the commands of a block in the section of the manual whose heading begins so. */
+export function documentedCommands(heading: string, number = 0) {
+  const section = readDocument(manual)
+    .split(/^#+ /m)
+    .find((text) => text.startsWith(heading));
+  const block = blocksOf(manual, section ?? '')[number];
+  assert.ok(block, `${manual} has no block ${number} under "${heading}"`);
+  return commandsOf(block);
+}

@@ -1,0 +1,183 @@
+/** The programs on the disks of laptops: without LevelDB, among clutter, with few descriptors, and writing to devices. */
+
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import type { Status } from '../../../src/core/control/index.js';
+import { checkHomeVersion } from '../../../src/engines/cluster/socket/home.js';
+import { renamePath } from '../../../src/node/platform/index.js';
+import { ReadyFile } from '../../../src/programs/cli/cluster/up/ready-file.js';
+import { failCalls } from '../../helpers/failing-files.js';
+import { openClient } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program, programFile } from '../../helpers/program.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
+const letoFile = fileOf('bin/leto.js');
+/** Shorter than any of the waits that these failures must not cause. */
+const runMsMax = 25_000;
+
+function run(program: Program, words: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  const [command = '', ...args] = words;
+  const options = { cwd: program.home, env: { ...program.env, ...env }, timeout: runMsMax };
+  return spawnSync(command, args, { ...options, encoding: 'utf8' });
+}
+
+async function succeed(program: Program, ...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await program.run(...args);
+  assert.equal(code, 0, stderr);
+  return stdout;
+}
+
+/** Leaves a stopped cluster with its data in `old`, and its backup in `state.leto`. */
+async function leaveData(program: Program): Promise<void> {
+  await succeed(program, 'up', '-d', '--port', '0', '--data-dir', join(program.home, 'old'));
+  await succeed(program, 'backup', join(program.home, 'state.leto'));
+  await succeed(program, 'down');
+}
+
+test('without a binary of LevelDB, all that needs it says so in one line', async (t) => {
+  const program = Program.create(t);
+  await leaveData(program);
+  const port = await reservePorts(2);
+  const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
+  const start = `require(process.argv[1]).startCluster().catch((error) => {
+    console.error(error.code, error.message); process.exitCode = 1; })`;
+  for (const words of [
+    [programFile, 'up', '--port', '0'],
+    [programFile, 'up', '-d', '--port', '0', '--data-dir', 'old'],
+    [programFile, 'restore', 'state.leto', '--data-dir', 'new'],
+    [letoFile, ...node, '-raftdir', 'new'],
+    [letoFile, ...node, '-raftdir', 'new', '-join', `127.0.0.1:${await reservePorts(1)}`],
+    [letoFile, ...node, '-raftdir', 'new', '-restore', 'state.leto'],
+    [letoFile, '-id', 'n1', '-raftdir', 'old/n1', '-verify'],
+    [letoFile, '-raftdir', 'old/n1', '-backup', 'new'],
+    ['-e', start, fileOf('dist/app/library/index.cjs')],
+  ]) {
+    // The package looks for its binaries in this folder.
+    const env = { CLASSIC_LEVEL_PREBUILD: program.home };
+    const { status, stderr } = run(program, [process.execPath, ...words], env);
+    assert.equal(status, 1, `${words}: ${stderr}`);
+    assert.match(stderr, /^.*LevelDB.* has no prebuilt binary .*npm rebuild classic-level.*\n$/);
+    assert.doesNotMatch(stderr, /damaged/);
+    assert.ok(!existsSync(join(program.home, 'new')), `${words}`);
+  }
+});
+
+function addClutter(folder: string): string {
+  mkdirSync(join(folder, 'lost+found'), { recursive: true });
+  for (const name of ['.DS_Store', '._cluster.json', 'Thumbs.db', 'desktop.ini'])
+    writeFileSync(join(folder, name), 'clutter');
+  return folder;
+}
+
+test('a folder with clutter takes a new cluster or a restore, and destroy removes it', async (t) => {
+  const program = Program.create(t);
+  const home = addClutter(join(program.home, 'home'));
+  const old = addClutter(join(program.home, 'old'));
+  await leaveData(program);
+  const restored = addClutter(join(program.home, 'restored'));
+  await succeed(program, 'restore', join(program.home, 'state.leto'), '--data-dir', restored);
+  assert.doesNotMatch(await succeed(program, 'ps'), /lost\+found/);
+  addClutter(join(old, 'n1'));
+  await succeed(program, 'destroy');
+  assert.deepEqual([old, home].filter(existsSync), []);
+});
+
+function upWithLimit(program: Program, limit: number, ...args: string[]) {
+  const shell = ['sh', '-c', `ulimit -n ${limit} && exec "$0" "$@"`];
+  return run(program, [
+    ...shell,
+    process.execPath,
+    programFile,
+    'up',
+    '-d',
+    '--port',
+    '0',
+    ...args,
+  ]);
+}
+
+test('3, 5 and 9 nodes serve with 256 descriptors', async (t) => {
+  const program = Program.create(t);
+  for (const nodes of ['3', '5', '9']) {
+    const { status, stdout, stderr } = upWithLimit(program, 256, '-n', nodes, '--json');
+    assert.equal(status, 0, stderr);
+    const cluster: Status = JSON.parse(stdout);
+    const client = endWithTest(t, openClient(cluster.nodes[0]?.respPort ?? 0));
+    await client.connect();
+    assert.equal(await client.ping(), 'PONG');
+    client.disconnect();
+    await succeed(program, 'down');
+  }
+});
+
+test('a limit under which no client could be served is named in one line', async (t) => {
+  const program = Program.create(t);
+  await leaveData(program);
+  for (const [limit, ...args] of [
+    [40],
+    [80],
+    [60, '--data-dir', 'old'],
+    [256, '-n', '9', '--transport', 'tcp'],
+  ] as const) {
+    const { status, stderr } = upWithLimit(program, limit, ...args);
+    assert.equal(status, 1);
+    assert.match(stderr, new RegExp(`^.* may open only ${limit} files; .*ulimit -n 4096.*\n$`));
+  }
+});
+
+test('leto names a limit that is too low, too', async (t) => {
+  const words = ['sh', '-c', 'ulimit -n 40 && exec "$0" "$@"', process.execPath, letoFile];
+  const port = await reservePorts(2);
+  const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
+  const { status, stderr } = run(Program.create(t), [...words, ...node]);
+  assert.equal(status, 1);
+  assert.match(stderr, /^leto: cannot start 1 node: .*ulimit -n 4096.*\n$/);
+});
+
+test('a pipe as ready file is written, and neither renamed nor deleted', async (t) => {
+  const folder = temporaryFolder(t);
+  const pipe = join(folder, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  const file = new ReadyFile(pipe);
+  const [text] = await Promise.all([readFile(pipe, 'utf8'), file.write({} as Status)]);
+  file.end(true);
+  assert.equal(text, '{}\n');
+  assert.ok(statSync(pipe).isFIFO());
+  assert.throws(() => new ReadyFile(folder), /it is a folder/);
+  assert.deepEqual(readdirSync(folder), ['pipe']);
+});
+
+test('an output file may be standard output, but a backup may be no pipe', async (t) => {
+  const program = Program.create(t);
+  const url = new URL('../../../src/programs/cli/shell/output-file.js', import.meta.url);
+  const write = `import('${url}').then(async ({ OutputFile }) => {
+    console.log('before');
+    await (await OutputFile.open('/dev/stdout', '--report')).write('report'); })`;
+  assert.equal(run(program, [process.execPath, '-e', write]).stdout, 'before\nreport');
+  await succeed(program, 'up', '-d', '--port', '0');
+  const pipe = join(program.home, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  assert.match((await program.run('backup', pipe, '--force')).stderr, /is a device or a pipe/);
+  assert.ok(statSync(pipe).isFIFO());
+});
+
+test('a rename that is refused for good fails with the error of the system', async (t) => {
+  const failing = failCalls(t, { call: 'rename', code: 'EPERM', path: /^from$/ });
+  await assert.rejects(renamePath('from', 'to'), { code: 'EPERM' });
+  assert.equal(failing.count, 11);
+});
+
+test('the record of a cluster that cannot be read does not count as damaged', async (t) => {
+  failCalls(t, { call: 'readFile', code: 'EBUSY', path: /home\.json$/ });
+  await assert.rejects(checkHomeVersion('held'), {
+    code: 'LETO_DATA_UNWRITABLE',
+    message: /EBUSY/,
+  });
+});

@@ -1,0 +1,107 @@
+/** A lesson below the panels of its cluster, in a real terminal. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { Program, programFile } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { Terminal } from './terminal.js';
+
+const options = { skip: missing('tmux'), timeout: 240_000 };
+const file = fileEnding();
+
+const lessonText = `# Mine
+
+A write and a kill.
+
+- version: 2
+- nodes: 5
+
+## Write
+
+Write a key.
+
+- do: leader> set a 1; get a
+- until: \`SET a 1\` is applied on all nodes
+- answer: All nodes have it.
+
+## Count
+
+Count.
+
+- look: keys
+- do: leader> incr b
+- reply: 1
+- answer: It is counted.
+
+## Kill
+
+Kill n2.
+
+- do: kill n2
+- until: n2 is dead
+- answer: It is gone.
+`;
+
+function open(): { terminal: Terminal; program: Program; lesson: string } {
+  const program = Program.create(file);
+  const lesson = join(program.home, 'mine.md');
+  writeFileSync(lesson, lessonText);
+  const env = { ...program.env, TERM: 'xterm-256color' };
+  const terminal = new Terminal(file, 80, 24, env);
+  return { terminal, program, lesson };
+}
+
+function run(terminal: Terminal, line: string): void {
+  terminal.keys(`${process.execPath} ${programFile} lesson ${line}; echo ended with $?`, 'Enter');
+}
+
+test(
+  'a student types a command as shown, uses another shell and the keys, goes back, and leaves',
+  options,
+  async () => {
+    const { terminal, program, lesson } = open();
+    run(terminal, `${lesson} --port 0`);
+    const [shown = ''] =
+      /:n\d> set a 1; get a/.exec(await terminal.shows(/> set a 1; get a/)) ?? [];
+    terminal.keys(shown, 'Enter');
+    await terminal.shows(/set a 1; get a → OK; "1"[\s\S]*^Enter next: Count/m);
+    terminal.keys('Enter');
+    await terminal.shows(/2\/3 Count /);
+    const { stderr } = await program.run('send', 'leader', 'incr', 'b');
+    const [, advised = ''] = /type: leto-cluster (.+)/.exec(stderr) ?? [];
+    assert.equal((await program.run(...advised.split(' '))).stdout, '(integer) 1\n');
+    await terminal.shows(/b = 1[\s\S]*^Enter next: Kill/m);
+    terminal.keys('Enter');
+    await terminal.shows(/3\/3 Kill /);
+    terminal.keys('Down', 'x');
+    await terminal.shows(/^> n2 ✗ dead[\s\S]*^It is gone/m);
+    terminal.keys('B');
+    await terminal.shows(/2\/3 Count [\s\S]*> incr b/);
+    terminal.keys('q');
+    assert.match(await terminal.shows(/ended with 1/), /leto-cluster: stopped in step 2 of 3/);
+  },
+);
+
+test(
+  'with --auto a presenter goes on with space, and an old report is not lost',
+  options,
+  async () => {
+    const { terminal, program, lesson } = open();
+    const report = join(program.home, 'old.md');
+    writeFileSync(report, 'old');
+    run(terminal, `${lesson} --report ${report}`);
+    await terminal.shows(/Replace it\? \[y\/N\]/);
+    terminal.keys('n', 'Enter');
+    await terminal.shows(/ended with 2/);
+    assert.equal(readFileSync(report, 'utf8'), 'old');
+    run(terminal, `${lesson} --port 0 --auto --pace 1h`);
+    await terminal.shows(/^space /m);
+    terminal.keys('Space');
+    await terminal.shows(/^space next: Count/m);
+    terminal.keys('q');
+    await terminal.shows(/ended with 1/);
+  },
+);

@@ -1,0 +1,160 @@
+/** All lessons with --auto on real clusters, and a lesson with a student. */
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, test } from 'node:test';
+import type { Status } from '../../../src/core/control/index.js';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
+import { retryUntil } from '../../helpers/leto.js';
+import { turn } from '../../helpers/load.js';
+import { Program } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+const program = Program.create(fileEnding());
+const lessons = readLessons();
+
+function notesIn(stdout: string): TimedLessonEvent[] {
+  return stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as TimedLessonEvent);
+}
+
+/** The titles of steps that were complete before anything was done. */
+function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
+  return notes.flatMap((note) => (note.type === 'step' && note.isComplete ? note.title : []));
+}
+
+/** Runs a lesson with --auto to its end. It controls time, so a busy machine changes nothing. */
+async function notesOfWhole(name: string, file: string): Promise<TimedLessonEvent[]> {
+  const flags = ['--auto', '--json', '--report', file, '--name', name];
+  const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
+  assert.equal(code, 0, stderr + stdout);
+  const notes = notesIn(stdout);
+  assert.deepEqual(earlySteps(notes), [], 'complete before anything was done');
+  return notes;
+}
+
+function startLesson(...words: readonly string[]) {
+  const child = program.start('lesson', ...words);
+  let stdout = '';
+  child.stdout?.on('data', (chunk) => {
+    stdout += chunk;
+  });
+  const says = async (text: RegExp) => {
+    const mayCome = () => child.exitCode === null && !stdout.includes('"type":"trouble"');
+    while (!text.test(stdout) && mayCome()) await turn();
+    assert.match(stdout, text);
+  };
+  return { child, closed: program.ended(child), says, output: () => stdout };
+}
+
+describe('lessons', { concurrency: 2 }, () => {
+  for (const lesson of lessons) {
+    const { name, steps } = lesson;
+    const skip = needsRedis(lesson) && missing('redis-server');
+    test(`${name} completes with --auto, and each step has its evidence`, { skip }, async () => {
+      const file = join(program.home, `${name}.md`);
+      const notes = await notesOfWhole(name, file);
+      const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
+      assert.equal(evidence.length, steps.filter(({ answer }) => answer !== '').length);
+      const end = notes.at(-1);
+      assert.ok(end?.type === 'end' && end.outcome.type === 'done');
+      const report = (await readFile(file, 'utf8')).replace(/\\(.)/g, '$1').replaceAll('&lt;', '<');
+      for (const text of evidence.filter(Boolean))
+        assert.ok(report.includes(`**Evidence:** ${text}.`), text);
+    });
+  }
+});
+
+test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', async () => {
+  const { stdout } = await program.run('lesson', 'lost-entry', '--auto');
+  assert.match(stdout, /\(error\) UNCERTAIN /);
+  assert.match(
+    stdout,
+    /\n {2}> leto-cluster --name lesson heal\n[\s\S]*no node\s+holds\s+SET\s+lost\s+yes/,
+  );
+  assert.match(stdout, /\ndone\nnext: leto-cluster lesson log-repair\n$/);
+});
+
+test('with --web the lesson is given on a page, whose address is printed', async () => {
+  const flags = ['--web', '--auto', '--pace', '0', '--json', '--name', 'page'];
+  const { code, stdout, stderr } = await program.run('lesson', 'first-write', ...flags);
+  assert.equal(code, 0, stderr + stdout);
+  assert.match(stderr, /^leto-cluster: page: http:\/\/127\.0\.0\.1:\d+\/#\S+$/m);
+  const end = notesIn(stdout).at(-1);
+  assert.ok(end?.type === 'end' && end.outcome.type === 'done');
+});
+
+test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', async () => {
+  const file = join(program.home, 'student.md');
+  const { child, closed, says, output } = startLesson('election', '--json', '--report', file);
+  await says(/"type":"step","number":1/);
+  // A lesson has its own timing.
+  await retryUntil('there was no leader', async () => {
+    const { code, stderr } = await program.run('--name', 'lesson', 'kill', 'leader');
+    if (stderr.includes('there is no leader now')) return false;
+    assert.equal(code, 0, stderr);
+    return true;
+  });
+  await says(/"type":"step","number":2/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":3/);
+  const by = notesIn(output()).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
+  assert.deepEqual(by, ['student', 'program']);
+  const status = await program.run('status', '--name', 'lesson', '--json');
+  assert.ok((JSON.parse(status.stdout) as Status).nodes.some(({ state }) => state === 'dead'));
+  child.kill('SIGINT');
+  const code = await closed;
+  assert.equal(code, 1);
+  assert.match(
+    await readFile(file, 'utf8'),
+    /## Not finished\n\nThe lesson ended at .*step 3 of 6\.\n$/,
+  );
+  assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
+});
+
+test('a write that a student sends from another terminal is answered in a later step', async () => {
+  const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
+  await says(/"commands":\["leto-cluster --name other send n1 \\"set course raft\\""\]/);
+  const sent = program.run('--name', 'other', 'send', 'n1', 'set course raft');
+  await says(/"type":"step","number":2/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":3/);
+  assert.equal((await sent).stdout, 'OK\n');
+  child.kill('SIGINT');
+  await closed;
+});
+
+test('lesson list has all lessons in teaching order', async () => {
+  const { code, stdout } = await program.run('lesson', 'list');
+  assert.equal(code, 0);
+  const names = stdout.split('\n').flatMap((line) => line.split(' ')[0] || []);
+  assert.deepEqual(names, ['LESSON', ...lessons.map(({ name }) => name)]);
+  const listed = JSON.parse((await program.run('lesson', 'list', '--json')).stdout);
+  assert.deepEqual(
+    listed.map((lesson: { name: string }) => lesson.name),
+    lessons.map(({ name }) => name),
+  );
+});
+
+test('an unknown lesson and the end of the input are wrong usage', async () => {
+  const unknown = await program.run('lesson', 'paxos');
+  assert.equal(unknown.code, 2);
+  assert.match(
+    unknown.stderr,
+    /^leto-cluster: there is no lesson paxos; choose one of basics, .*\n$/,
+  );
+  const child = program.start('lesson', 'election', '--name', 'nobody');
+  let stderr = '';
+  child.stderr?.on('data', (chunk) => {
+    stderr += chunk;
+  });
+  child.stdin?.end();
+  const code = await program.ended(child);
+  assert.equal(code, 2);
+  assert.match(stderr, /Enter cannot be pressed; add --auto/);
+});

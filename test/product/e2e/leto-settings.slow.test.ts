@@ -1,0 +1,76 @@
+/** A `leto` that reads its settings from a file, and reads them again on SIGHUP. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { connect } from 'node:tls';
+import { Authority } from '../../helpers/certificates.js';
+import { LetoNodes } from '../../helpers/leto.js';
+import { connectTo } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+test('SIGHUP renews certificates, password and log level, and ends no connection and no node', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const authority = await Authority.create(t);
+  const [before, after, client] = [
+    await authority.sign('before'),
+    await authority.sign('after'),
+    await authority.identity('client'),
+  ];
+  const nodes = await LetoNodes.create(t);
+  const at = (name: string) => join(nodes.folder, name);
+  const put = (name: string, text: string) => writeFile(at(name), text, { mode: 0o600 });
+  const use = async ({ cert, key }: typeof before) => {
+    await copyFile(cert, at('cert'));
+    await copyFile(key, at('key'));
+  };
+  const config = (...more: string[]) =>
+    put(
+      'leto.conf',
+      [
+        `tls-cert ${at('cert')}`,
+        `tls-key ${at('key')}`,
+        `tls-ca ${before.ca}`,
+        `password-file ${at('password')}`,
+        `http :${nodes.httpPort(1)}`,
+        ...more,
+      ].join('\n'),
+    );
+  await Promise.all([use(before), put('password', 'first'), config()]);
+  const node = nodes.run(1, '-config', at('leto.conf'), '-v=false');
+  await node.says(/id1 is running/);
+
+  const tls = { ...client, checkServerIdentity: () => undefined };
+  const open = connectTo(t, nodes.respPort(1), { password: 'first', tls });
+  await open.connect();
+  const nameAt = async (port: number) => {
+    const socket = endWithTest(t, connect({ port, host: '127.0.0.1', ...tls }));
+    await once(socket, 'secureConnect');
+    return socket.getPeerCertificate().subject.CN;
+  };
+  const ports = [nodes.respPort(1), nodes.httpPort(1), nodes.raftPort(1)];
+  const names = async () => [...new Set(await Promise.all(ports.map(nameAt)))];
+  assert.deepEqual(await names(), ['before']);
+
+  await Promise.all([use(after), put('password', 'second'), config('trace', 'insecure')]);
+  node.signal('SIGHUP');
+  await node.says(/id1 has read its certificates, password and log level again/);
+  assert.deepEqual(await names(), ['after']);
+  assert.equal(await open.ping(), 'PONG');
+  await node.says(/"msg":"[^"]*ping/i);
+  await assert.rejects(open.auth('first'), /WRONGPASS/);
+  assert.equal(await open.auth('second'), 'OK');
+
+  await config('listn :1');
+  node.signal('SIGHUP');
+  await node.says(
+    /id1 keeps its settings: \S+leto\.conf:6: there is no setting listn; the nearest/,
+  );
+  assert.equal(await open.auth('second'), 'OK');
+  assert.ok(!node.log.includes(await readFile(at('password'), 'utf8')), 'the log has the password');
+  assert.equal(await node.end('SIGTERM'), 0);
+});

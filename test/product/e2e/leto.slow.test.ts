@@ -1,0 +1,70 @@
+/** `leto` processes: joining, leaving and coming back. */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { LetoNodes, retryUntil } from '../../helpers/leto.js';
+
+test('raftd: nodes with data come back after a kill of all, with -join or without', async (t) => {
+  const { nodes, first, second, third } = await LetoNodes.three(t);
+  const keys = Array.from({ length: 30 }, (_, at) => `key${at}`);
+  for (const key of keys) await nodes.command(1, 'set', key, key);
+  await Promise.all([first, second, third].map((node) => node.end('SIGKILL')));
+  nodes.run(1);
+  // The member named by -join is not up yet, and need not be.
+  nodes.run(2, '-join', `:${nodes.respPort(3)}`);
+  nodes.run(3);
+  for (const number of [1, 2, 3]) {
+    await nodes.answers(number, keys.length, 'dbsize');
+    assert.deepEqual(await nodes.askPatiently(number, 'mget', ...keys), keys);
+  }
+});
+
+test('Leto: JOIN of a member changes nothing, LEAVE removes a node or the leader, JOIN brings it back', async (t) => {
+  const { nodes, first, second, third } = await LetoNodes.three(t);
+  const address = `127.0.0.1:${nodes.raftPort(3)}`;
+  assert.equal(await nodes.askPatiently(2, 'join', address, 'id3'), 'OK');
+  assert.equal(await nodes.askPatiently(2, 'leave', 'id3'), 'OK');
+  await third.says(/id3 has left the cluster/);
+  await nodes.command(1, 'set', 'a', '1');
+  assert.equal(await nodes.askPatiently(2, 'join', address, 'id3'), 'OK');
+  await nodes.answers(3, '1', 'get', 'a');
+
+  const [leader, one, two] = await nodes.roles();
+  assert.equal(await nodes.askPatiently(leader, 'leave', `id${leader}`), 'OK');
+  await [first, second, third][leader - 1]?.says(/has left the cluster/);
+  await nodes.answers(one, 'OK', 'leave', `id${leader}`);
+  const status = (await nodes.ask(await nodes.leader(one), 'raft', 'status')) as unknown[];
+  assert.deepEqual(status[status.indexOf('voters') + 1], [`id${one}`, `id${two}`]);
+});
+
+test('a node that joins late is sent the snapshot', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  nodes.run(1);
+  await nodes.leader(1);
+  assert.equal(await nodes.ask(1, 'set', 'a', '1'), 'OK');
+  assert.equal(await nodes.ask(1, 'snapshot'), 'OK');
+  assert.equal(await nodes.ask(1, 'snapshot'), 'nothing new to snapshot');
+  await nodes.join(2, 1);
+  await nodes.answers(2, '1', 'get', 'a');
+});
+
+test('a member comes back only with its data, and is found on another port', async (t) => {
+  const { nodes, third } = await LetoNodes.three(t);
+  assert.equal(await third.end('SIGTERM'), 0);
+  const elsewhere = ['-raftdir', join(nodes.folder, 'elsewhere')];
+  const empty = nodes.run(3, ...elsewhere, '-join', `:${nodes.respPort(1)}`);
+  assert.equal(await empty.ended(), 1);
+  assert.match(empty.log, /^leto: id3 is already a member of that cluster, .* send LEAVE id3/m);
+
+  const moved = ['-raftbind', `:${nodes.raftPort(4)}`, '-listen', `:${nodes.respPort(4)}`];
+  nodes.run(3, ...moved);
+  await nodes.leader(4);
+  const hint = `not leader, leader is id3 at 127.0.0.1:${nodes.respPort(4)}`;
+  await retryUntil('a transfer failed', async () => {
+    const leader = await nodes.leader(1);
+    if (leader !== 3) await nodes.ask(leader, 'raft', 'transfer', 'id3');
+    await nodes.leader(1);
+    return (await nodes.ask(1, 'set', 'a', '1')) === hint;
+  });
+});

@@ -1,0 +1,37 @@
+/** Commands that look at a hundred thousand members, which hold up a node for long where the machine is slow. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { keepsTerm } from '../../helpers/lasting-leader.js';
+import { openClient } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+const size = 100_000;
+const membersPerCommand = 10_000;
+
+test('no client deposes a leader by long commands', async (t) => {
+  const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
+  await keepsTerm(cluster, async (port) => {
+    const client = endWithTest(t, openClient(port));
+    await client.connect();
+    await client.flushall();
+    for (let at = 0; at < size; at += membersPerCommand) {
+      const ranks = Array.from({ length: membersPerCommand }, (_, rank) => at + rank);
+      await client.zadd('a', ...ranks.flatMap((rank) => [rank, `m${rank}`]));
+      await client.zadd('b', ...ranks.flatMap((rank) => [rank, `m${rank + size / 2}`]));
+    }
+    assert.equal(await client.zunionstore('both', 2, 'a', 'b'), 1.5 * size);
+    assert.equal((await client.zinter(2, 'a', 'b')).length, size / 2);
+    const results = await client
+      .multi()
+      .zinterstore('shared', 2, 'a', 'b')
+      .zdiffstore('others', 2, 'a', 'b')
+      .zunion(2, 'shared', 'others')
+      .exec();
+    const union = results?.at(-1)?.[1];
+    assert.ok(Array.isArray(union));
+    assert.equal(union.length, size);
+    assert.equal(await client.zremrangebyrank('both', 0, -1), 1.5 * size);
+  });
+});

@@ -1,0 +1,59 @@
+/** Tests what real nodes tell Redis clients about members that are dead, paused or cut off. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { startCluster } from '../../../src/programs/library/index.js';
+import { until } from '../../helpers/leto.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { missing, redisCli } from '../../helpers/tools.js';
+
+const skip = missing('redis-cli');
+
+/** Resolves when each of the nodes at `ports` says that exactly the nodes at `down` have failed. */
+function untilDown(ports: readonly number[], down: readonly number[]): Promise<void> {
+  return until(async () => {
+    const replies = await Promise.all(ports.map((port) => redisCli(port, 'cluster', 'nodes')));
+    const failedIn = (reply: string) => [...reply.matchAll(/@(\d+) \S*fail /g)].map(([, at]) => at);
+    return replies.every((reply) => String(failedIn(reply)) === String(down));
+  });
+}
+
+for (const transport of ['message-port', 'tcp'] as const) {
+  test(`the leader and a follower see a third node fail and return, over ${transport}`, {
+    skip,
+  }, async (t) => {
+    const cluster = await endWithTest(t, startCluster({ follower: 'moved', transport }));
+    const [first, second, third] = ['n1', 'n2', 'n3'].map((id) => cluster.node(id));
+    assert.ok(first && second && third);
+    const faults = [
+      [() => third.kill(), () => third.restart()],
+      [() => third.pause(), () => third.resume()],
+      [() => cluster.isolate(third.id), () => cluster.heal()],
+    ] as const;
+    for (const [fail, mend] of faults) {
+      const { port } = third;
+      await fail();
+      await untilDown([first.port, second.port], [port]);
+      await mend();
+      await untilDown([first.port, second.port, third.port], []);
+    }
+  });
+}
+
+test('a leader in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE needs no live leader', {
+  skip,
+}, async (t) => {
+  const cluster = await endWithTest(t, startCluster({ follower: 'moved' }));
+  const sleeper = await cluster.leader();
+  const slept = redisCli(sleeper.port, 'debug', 'sleep', '2');
+  const next = await cluster.waitForLeader({ not: sleeper });
+  assert.match(await slept, /^OK/);
+  await cluster.waitForReady();
+  await next.kill();
+  await until(
+    async () =>
+      /^OK/.test(await redisCli(sleeper.port, 'cluster', 'failover', 'force')) ||
+      /^master/.test(await redisCli(sleeper.port, 'role')),
+  );
+  assert.match(await redisCli(sleeper.port, 'role'), /^master/);
+});

@@ -1,0 +1,41 @@
+/** Tests that a message which is published at one node of a real cluster is heard at the others. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Redis } from 'ioredis';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { until } from '../../helpers/leto.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+for (const transport of ['message-port', 'tcp'] as const) {
+  test(`a message is heard at every node that the network reaches, over ${transport}`, async (t) => {
+    const cluster = await endWithTest(
+      t,
+      LocalCluster.start({ ...steadyTiming, port: 0, transport }),
+    );
+    await cluster.waitForReady();
+    const [publisher, ...listeners] = cluster
+      .addresses()
+      .map(({ host, port }) => endWithTest(t, new Redis(port, host)));
+    assert.ok(publisher);
+    const heard = listeners.map(() => new Set<string>());
+    for (const [at, listener] of listeners.entries()) {
+      listener.on('message', (channel, message) => heard[at]?.add(`${channel}: ${message}`));
+      await listener.subscribe('news');
+    }
+    /** Repeats the message, since one is lost while nodes connect to each other. */
+    const publish = (message: string, isHeard: () => boolean) =>
+      until(async () => {
+        await publisher.publish('news', message);
+        return isHeard();
+      });
+    const isHeardByAll = (message: string) => heard.every((own) => own.has(`news: ${message}`));
+    await publish('first', () => isHeardByAll('first'));
+    await cluster.cut('n1', 'n2');
+    await publish('lost for n2', () => heard[1]?.has('news: lost for n2') === true);
+    await cluster.heal();
+    await publish('for all', () => isHeardByAll('for all'));
+    assert.deepEqual([...(heard[0] ?? [])], ['news: first', 'news: for all']);
+  });
+}

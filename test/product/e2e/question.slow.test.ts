@@ -1,0 +1,88 @@
+/**
+ * The question of a student who did not watch: which entry vanished, who had it, what was its
+ * client told, and why had it to be so? The terminal alone answers it, with one command or one key.
+ */
+
+import assert from 'node:assert/strict';
+import { before, test } from 'node:test';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
+import { ControlClient } from '../../../src/engines/cluster/index.js';
+import { connectTo, turn } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program, programFile } from '../../helpers/program.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { steadyFlags } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+import { blocksOfDocument } from '../docs/documents.js';
+import { Terminal } from './terminal.js';
+
+const file = fileEnding();
+const program = Program.create(file);
+
+async function done(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await program.run(...args);
+  assert.equal(code, 0, stderr);
+  return stdout;
+}
+
+/** Resolves with the reply or the error of one write. */
+async function set(port: number, value: string): Promise<string> {
+  const client = connectTo(file, port);
+  try {
+    await client.connect();
+    return await client.set('k', value);
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** n1 leads and is cut off with a write; another leader writes; the links heal. */
+before(async () => {
+  const port = await reservePorts(3);
+  await done('up', '-d', '-p', String(port), ...steadyFlags);
+  process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
+  const client = await endWithTest(file, ControlClient.connect('default'));
+  const seen = await client.watch();
+  const until = async (holds: (view: ClusterView) => boolean) => {
+    while (!holds(seen.view())) await turn();
+  };
+  // Any node may win the first election.
+  if (leaderOf(seen.view())?.id !== 'n1') await client.dispatch({ type: 'transfer', target: 'n1' });
+  await client.waitForReady(60_000);
+  await client.dispatch({ type: 'isolate', target: 'n1' });
+  assert.match(await set(port, 'v'), /^UNCERTAIN/);
+  await until((view) => (leaderOf(view)?.id ?? 'n1') !== 'n1');
+  assert.equal(await set(leaderOf(seen.view())?.respPort ?? 0, 'other'), 'OK');
+  await client.dispatch({ type: 'heal' });
+  await until(({ dropped }) => dropped.length > 0);
+});
+
+/** The numbers differ from run to run: times, ports, terms and indexes. */
+const withoutNumbers = (text: string) => text.trim().replaceAll(/(?<!n)\d+/g, '#');
+
+test('why tells which entry vanished, word for word as the tour shows', async () => {
+  const story = await done('why');
+  const [block] = blocksOfDocument('docs/tour.md').filter(({ text }) =>
+    text.startsWith('$ leto-cluster why\n'),
+  );
+  const [, ...shown] = block?.text.split('\n') ?? [];
+  assert.equal(withoutNumbers(story), withoutNumbers(shown.join('\n')));
+  for (const fact of [/SET k v/, /only n1 held it/, /UNCERTAIN/, /dissertation 3\.5/])
+    assert.match(story, fact);
+});
+
+test('on the screen one key tells the same to someone who has just come', {
+  skip: missing('tmux'),
+  timeout: 120_000,
+}, async (t) => {
+  const env = { ...program.env, TERM: 'xterm-256color' };
+  const terminal = new Terminal(t, 80, 24, env);
+  terminal.keys(`${process.execPath} ${programFile} attach`, 'Enter');
+  await terminal.shows(/Enter why it vanished/);
+  terminal.keys('Enter');
+  const screen = await terminal.shows(/was dropped: SET k v/);
+  for (const fact of [/only n1 held it/, /answered UNCERTAIN/, /dissertation 3\.5/])
+    assert.match(screen, fact);
+  terminal.keys('Escape');
+  await terminal.shows(/5 events/);
+});

@@ -1,0 +1,80 @@
+/** The command lines of raftd's README, typed with `leto`. */
+
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { Authority } from '../../helpers/certificates.js';
+import { LetoProcess, until } from '../../helpers/leto.js';
+import { reserveRaftdPorts } from '../../helpers/ports.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+/** Runs lines with raftd's ports, such as 4001 and 4201, on ports that are free. */
+async function terminals(t: TestContext) {
+  const cwd = temporaryFolder(t, 'raftd');
+  const shift = (await reserveRaftdPorts(4)) - 4001;
+  const own = (text: string) => text.replace(/\b4[0-2]0\d\b/g, (port) => `${Number(port) + shift}`);
+  const leto = (line: string, ...more: string[]) => {
+    const node = new LetoProcess(t, [...own(line).split(' '), ...more], { cwd });
+    atEnd(t, () => node.end('SIGKILL'));
+    return node;
+  };
+  const says = (node: LetoProcess, text: string) => node.says(new RegExp(own(text)));
+  const answers = (url: string, text: string, options: RequestInit = {}) =>
+    until(async () => {
+      const reply = await fetch(own(`http://${url}`), options).catch(() => null);
+      return (await reply?.text()) === text;
+    });
+  return { cwd, leto, says, answers };
+}
+
+test('three nodes join by HTTP addresses, and restart without -join in another order', async (t) => {
+  const { leto, says, answers } = await terminals(t);
+  const second = leto('-p 4002 -join localhost:4001 node.2');
+  await says(second, 'cannot join through localhost:4001 yet, .*: nothing listens there');
+  const first = leto('-p 4001 node.1');
+  await says(first, 'node-4001 is running: clients at .*:4101, HTTP at .*:4001, peers at .*:4201');
+  await second.says(/has joined/);
+  const third = leto('-p 4003 -join http://localhost:4002 node.3');
+  await third.says(/has joined/);
+  await answers('localhost:4001/db/foo', '', { method: 'POST', body: 'bar' });
+
+  const mistaken = leto('-p 4004 -join localhost:4201 node.4');
+  assert.equal(await mistaken.ended(), 2);
+  assert.match(mistaken.log, /is the Raft port of a node/);
+  assert.equal(await leto('-backup all.leto -join localhost:4003').ended(), 0);
+
+  await Promise.all([first, second, third].map((node) => node.end('SIGKILL')));
+  assert.equal(await leto('-verify node.2').ended(), 0);
+  await leto('-p 4003 node.3').says(/is running/);
+  await leto('-p 4002 node.2').says(/is running/);
+  await answers('localhost:4002/db/foo', 'bar');
+  await says(leto('-p 4004 node.1'), 'node-4001 is running: .* HTTP at .*:4004');
+  await answers('localhost:4004/db/foo', 'bar');
+});
+
+test('a join by the HTTP address needs the same password and TLS as any other', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const { cwd, leto } = await terminals(t);
+  const { cert, key, ca } = await (await Authority.create(t)).sign('node');
+  const tls = ['-tls-cert', cert, '-tls-key', key, '-tls-ca', ca];
+  await writeFile(join(cwd, 'right'), 'ses:åme\n', { mode: 0o600 });
+  await writeFile(join(cwd, 'wrong'), 'barley\n', { mode: 0o600 });
+  await leto('-p 4001 -password-file right node.1', ...tls).says(/is running/);
+
+  for (const password of ['', ' -password-file wrong']) {
+    const node = leto(`-p 4002 -join localhost:4001 node.2${password}`, ...tls);
+    assert.notEqual(await node.ended(), 0);
+    assert.match(node.log, /give its client password with -password-file/);
+  }
+  const plain = leto('-p 4002 -join localhost:4001 -password-file right node.2');
+  await plain.says(/if it uses TLS, give -tls-cert/);
+  await plain.end('SIGTERM');
+  await leto('-p 4002 -join localhost:4201 node.2', ...tls).says(/is the Raft port of a node/);
+
+  const joiner = leto('-p 4002 -join http://localhost:4001 -password-file right node.2', ...tls);
+  await joiner.says(/has joined/);
+  assert.doesNotMatch(joiner.log, /ses:åme/);
+});

@@ -1,0 +1,145 @@
+/** The programs with files as people save and name them: other encodings, pipes, devices and `~`. */
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
+import { connectTo } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { savedForms } from '../../helpers/saved-forms.js';
+import { releaseBuild } from '../releases/release-build.js';
+
+const password = 'sesame';
+const utf16 = 'UTF-16 LE with a mark';
+
+/** Returns the flags for a password and a secret that were saved in this form. */
+function filesIn(t: TestContext, form: string): string[] {
+  const folder = temporaryFolder(t);
+  return Object.entries({ password, secret: 'a secret of this test' }).flatMap(([name, text]) => {
+    writeFileSync(join(folder, name), savedForms(`${text}\n`).get(form) ?? '', { mode: 0o600 });
+    return [`-${name}-file`, join(folder, name)];
+  });
+}
+
+test('nodes whose files were saved differently join, forward and take the typed password', async (t) => {
+  const nodes = await LetoNodes.create(t, { flags: ['-follower', 'proxy'], client: { password } });
+  const first = nodes.run(1, ...filesIn(t, 'UTF-8'), '-http', `:${nodes.httpPort(1)}`);
+  await nodes.leader(1);
+  const second = nodes.run(2, ...filesIn(t, utf16), '-join', `:${nodes.httpPort(1)}`);
+  await second.says(/has joined/);
+  const third = await nodes.join(3, 2, ...filesIn(t, 'UTF-8 with a mark'));
+  for (const number of [2, 3]) assert.equal(await nodes.ask(number, 'set', 'a', `${number}`), 'OK');
+  assert.equal(await nodes.ask(3, 'auth', `\ufeff${password}`), 'OK');
+  assert.match(`${await nodes.ask(1, 'auth', `\ufeff${password}`)}`, /WRONGPASS/);
+  for (const { log } of [first, second, third]) assert.doesNotMatch(log, /sesame|secret differs/);
+});
+
+test('a password that ACL removes is gone in both readings', async (t) => {
+  const raw = `\ufeff${password}`;
+  for (const [rules, accepted] of [
+    [['>new', `<${password}`], ['new']],
+    [[`<${raw}`, '>new'], ['new']],
+    [[`>${password}`, `<${raw}`], [password]],
+  ] as const) {
+    const flags = filesIn(t, 'UTF-8 with a mark');
+    const nodes = await LetoNodes.create(t, { flags, client: { password } });
+    nodes.run(1);
+    await nodes.leader(1);
+    const client = connectTo(t, nodes.respPort(1), { password });
+    await client.connect();
+    await client.call('acl', 'setuser', 'default', ...rules);
+    const working: string[] = [];
+    for (const each of [password, raw, 'new'])
+      if ((await client.call('auth', each).catch(String)) === 'OK') working.push(each);
+    assert.deepEqual(working, accepted);
+  }
+});
+
+test('a node joins an earlier release that reads the same UTF-16 secret', async (t) => {
+  const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
+  const nodes = await LetoNodes.create(t, { flags, client: { password: `\ufeff${password}` } });
+  nodes.runProgram(join(await releaseBuild('eeee35a'), 'bin', 'leto.js'), 1);
+  await nodes.leader(1);
+  await nodes.join(2, 1);
+  await nodes.command(1, 'set', 'a', '1');
+  await until(async () => (await nodes.leader(2)) > 0);
+});
+
+test('a node keeps the data that a release stored under the literal value of a setting', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
+  writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
+  const [args, cwd] = [['-config', 'leto.conf'], nodes.folder];
+  const program = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
+  const old = new LetoProcess(t, args, { cwd, program });
+  await nodes.command(1, 'set', 'a', 'kept');
+  await old.end('SIGTERM');
+  const node = new LetoProcess(t, args, { cwd });
+  await node.says(/WARNING: leto\.conf:4: using .* # my keys.*, which already exists/);
+  await nodes.answers(1, 'kept', 'get', 'a');
+  await node.end('SIGTERM');
+});
+
+/** Runs lines of bash in `folder`, with the home folder `folder/home`. */
+function shell(folder: string, lines: string) {
+  const bin = fileURLToPath(new URL('../../../../bin/', import.meta.url));
+  const programs = ['leto', 'leto-cluster'].map(
+    (name) => `${name}() { "${process.execPath}" "${bin}${name}.js" "$@"; }`,
+  );
+  const env = { ...process.env, HOME: join(folder, 'home'), LETO_CLUSTER_HOME: '~/c' };
+  mkdirSync(env.HOME, { recursive: true });
+  const script = [...programs, lines].join('\n');
+  return spawnSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8', timeout: 60_000 });
+}
+
+test('a huge file, an endless device and an endless pipe are refused in one line', (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'huge'), '', { mode: 0o600 });
+  truncateSync(join(folder, 'huge'), 3 * 1024 ** 3);
+  for (const [line, message] of [
+    ['leto -config huge', /-config huge is larger than 1 MiB/],
+    ['leto -id a -password-file <(yes)', /-password-file \S+ is larger than 1 MiB/],
+    ['leto -id a -tls-cert /dev/zero -tls-key huge -tls-ca huge', /zero is larger than 4 MiB/],
+    ['leto-cluster lesson /dev/zero --auto', /the lesson \/dev\/zero is larger than 1 MiB/],
+    ['leto-cluster replay huge --json', /the recording huge is a binary file/],
+    ['leto-cluster report /dev/zero --out -', /zero is larger than 256 MiB/],
+    ['leto-cluster bench --save huge', /--save huge is larger than 64 MiB/],
+  ] as const) {
+    const { status, stderr } = shell(folder, line);
+    assert.match(stderr, message);
+    assert.equal(stderr.trimEnd().split('\n').length, 1, stderr);
+    assert.ok(status === 1 || status === 2, line);
+  }
+});
+
+test('settings and secrets may come from pipes', (t) => {
+  const line =
+    'echo horse | leto -config <(echo id = a; echo listen 10.0.0.1:1) -secret-file /dev/stdin';
+  assert.match(shell(temporaryFolder(t), line).stderr, /stdin holds fewer than 16 characters/);
+});
+
+test('up expands ~ in its paths, and takes both readings of its password file', async (t) => {
+  const folder = temporaryFolder(t, 'h');
+  const port = await reservePorts(1);
+  const [, passwordFile] = filesIn(t, 'UTF-8 with a mark');
+  const flags = `-n 1 -p ${port} --data-dir=~/data --record '~/run' --password-file ${passwordFile}`;
+  try {
+    const { status, stderr } = shell(folder, `leto-cluster up -d ${flags}`);
+    assert.equal(status, 0, stderr);
+    for (const each of [password, `\ufeff${password}`]) {
+      const client = connectTo(t, port, { password: each });
+      await client.connect();
+      assert.equal(await client.ping(), 'PONG');
+    }
+  } finally {
+    shell(folder, 'leto-cluster down');
+  }
+  const report = shell(folder, `cat home/run | leto-cluster report /dev/stdin --out '~/run.html'`);
+  assert.equal(report.status, 0, report.stderr);
+  assert.deepEqual(readdirSync(join(folder, 'home')).sort(), ['c', 'data', 'run', 'run.html']);
+  assert.ok(!existsSync(join(folder, '~')));
+});

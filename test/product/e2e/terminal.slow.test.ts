@@ -1,0 +1,192 @@
+/** `leto-cluster up` in a real terminal: resizing, leaving, and the restored screen. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { NodeStatus, Status } from '../../../src/core/control/index.js';
+import { ControlClient } from '../../../src/engines/cluster/index.js';
+import { until } from '../../helpers/leto.js';
+import { turn } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program, programFile } from '../../helpers/program.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { steadyFlags } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+import { Terminal } from './terminal.js';
+
+const skip = missing('tmux');
+const options = { skip, timeout: 120_000 };
+
+const program = Program.create(fileEnding());
+
+async function status(): Promise<Status> {
+  return JSON.parse((await program.run('status', '--json')).stdout) as Status;
+}
+
+async function node(id: string): Promise<NodeStatus | undefined> {
+  return (await status()).nodes.find((each) => each.id === id);
+}
+
+/** Sends a signal to the program that runs the cluster. */
+function signal(name: NodeJS.Signals): void {
+  const record = readFileSync(join(program.home, 'home', 'default', 'home.json'), 'utf8');
+  process.kill(JSON.parse(record).pid, name);
+}
+
+async function open(t: TestContext, columns: number, rows: number): Promise<Terminal> {
+  const terminal = new Terminal(t, columns, rows, {
+    ...program.env,
+    TERM: 'xterm-256color',
+  });
+  const port = await reservePorts(3);
+  const flags = ['-p', port, ...steadyFlags].join(' ');
+  terminal.keys(`${process.execPath} ${programFile} up ${flags}; echo ended with $?`, 'Enter');
+  await terminal.shows(/serving, (\d) of \1 nodes/);
+  return terminal;
+}
+
+test('the terminal UI works in a real terminal, driven by its keys', options, async (t) => {
+  const terminal = await open(t, 80, 24);
+  const leader = (await status()).leader ?? '';
+
+  terminal.keys('L');
+  await terminal.shows(/you did: leto-cluster kill leader/);
+  assert.equal((await node(leader))?.state, 'dead');
+  await terminal.shows(/★ leader .*\n/);
+
+  terminal.keys('r');
+  await terminal.shows(new RegExp(`you did: leto-cluster restart ${leader}`));
+  await terminal.shows(new RegExp(`> ${leader} +● follower`));
+  const lastIndexes = async () => (await status()).nodes.map(({ lastLogIndex }) => lastLogIndex);
+  while (new Set(await lastIndexes()).size > 1);
+
+  terminal.keys('k', 'k', 'k');
+  await terminal.shows(/> n1/);
+  terminal.keys('j');
+  await terminal.shows(/> n2/);
+  terminal.keys('Down');
+  await terminal.shows(/> n3/);
+  terminal.keys('x');
+  await terminal.shows(/you did: leto-cluster kill n3/);
+  assert.equal((await node('n3'))?.state, 'dead');
+
+  terminal.keys('?');
+  await terminal.shows(/in any panel:/);
+  terminal.keys('Escape');
+  await terminal.shows(/▶1 id /);
+
+  terminal.resize(59, 14);
+  await terminal.shows(/at least 60x15/);
+  terminal.resize(60, 15);
+  await terminal.shows(/> n3/);
+
+  terminal.keys('q');
+  const restored = await terminal.shows(/ended with 0/);
+  assert.doesNotMatch(restored, /▶1 id /);
+  assert.equal((await program.run('status')).code, 3);
+});
+
+test(
+  '`down` in another process ends the terminal UI and restores the screen',
+  options,
+  async (t) => {
+    const terminal = await open(t, 120, 40);
+    assert.equal((await program.run('down')).code, 0);
+    const restored = await terminal.shows(/ended with 0/);
+    assert.doesNotMatch(restored, /▶1 id /);
+  },
+);
+
+const shellSession = `$ leto-cluster kill leader
+$ redis-cli -p 5379 set a 1
+OK
+xLdy
+q
+y
+exit
+`;
+
+test('a pasted shell session changes nothing, in a prompt neither', options, async (t) => {
+  const terminal = await open(t, 80, 24);
+  const before = await status();
+  terminal.paste(shellSession);
+  await terminal.shows(/to paste a command, press : first/);
+  terminal.keys('d');
+  await terminal.shows(/remove n1 from the cluster\?/);
+  terminal.paste(shellSession);
+  terminal.keys('n', ':');
+  await terminal.shows(/n1> _/);
+  terminal.paste(shellSession);
+  await terminal.shows(/n1> \$ leto-cluster kill leader_/);
+  terminal.keys('Escape');
+  await terminal.shows(/x kill/);
+  const after = await status();
+  assert.deepEqual([after.leader, after.term], [before.leader, before.term]);
+  assert.deepEqual(
+    after.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
+    before.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
+  );
+  terminal.keys('q');
+  await terminal.shows(/ended with 0/);
+});
+
+test('q asks before temporary data with keys in them are deleted', options, async (t) => {
+  const terminal = await open(t, 80, 24);
+  const { leader } = await status();
+  terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
+  terminal.keys(':', 'set a 1', 'Enter');
+  await terminal.shows(/> set a 1\nOK/);
+  // Nodes report their keys a moment later.
+  process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
+  const client = await endWithTest(t, ControlClient.connect('default'));
+  const seen = await client.watch();
+  while (!seen.view().nodes.some(({ report }) => report?.keys === 1)) await turn();
+  terminal.keys('q');
+  await terminal.shows(/1 key will be lost \(y\/N\)/);
+  terminal.keys('q');
+  await terminal.shows(/x kill/);
+  terminal.keys('q');
+  await terminal.shows(/stop the cluster\?/);
+  terminal.keys('y');
+  await terminal.shows(/ended with 0/);
+});
+
+test(
+  'Ctrl-Z and SIGTSTP give the terminal to the shell, and fg brings it back',
+  options,
+  async (t) => {
+    const terminal = await open(t, 80, 24);
+    for (const stop of [() => terminal.keys('C-z'), () => signal('SIGTSTP')]) {
+      stop();
+      await terminal.shows(/Stopped/);
+      terminal.keys('echo shell $((6 * 7))', 'Enter');
+      await terminal.shows(/shell 42/);
+      terminal.keys('fg', 'Enter');
+      await terminal.shows(/▶1 id /);
+      terminal.keys('j');
+      await terminal.shows(/^> n2/m);
+      terminal.keys('k');
+      await terminal.shows(/^> n1/m);
+    }
+    terminal.keys('q');
+    await terminal.shows(/stopping default/);
+  },
+);
+
+test('after kill -9 the documented line restores the terminal', options, async (t) => {
+  const terminal = await open(t, 80, 24);
+  signal('SIGKILL');
+  await terminal.shows(/ended with 137/);
+  terminal.keys('reset; tput rmcup', 'C-j');
+  await until(() => !terminal.modes().isAlternate);
+  terminal.keys('clear; echo shell $((6 * 7))', 'Enter');
+  await terminal.shows(/^shell 42/);
+  assert.deepEqual(terminal.modes(), { isAlternate: false, hasCursor: true, hasMouse: false });
+});
+
+test('Ctrl-C quits like q', options, async (t) => {
+  const terminal = await open(t, 60, 15);
+  terminal.keys('C-c');
+  await terminal.shows(/ended with 0/);
+});

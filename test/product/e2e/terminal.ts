@@ -1,0 +1,76 @@
+/** A real terminal of a given size: tmux, with a server of its own. */
+
+import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { atEnd, type Ending } from '../../helpers/resources.js';
+
+/** Each look at the screen starts a process, which takes CPU time from the program under test. */
+const lookIntervalMs = 25;
+
+export class Terminal {
+  /** No name is used twice: a server that is still ending would take the new session with it. */
+  readonly #server = `leto-test-${randomUUID()}`;
+
+  constructor(t: Ending, columns: number, rows: number, env: NodeJS.ProcessEnv) {
+    const size = ['-x', String(columns), '-y', String(rows)];
+    const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
+    execFileSync('tmux', ['-L', this.#server, ...session], { env });
+    atEnd(t, () => this.#tmux('kill-server'));
+    // The server is a daemon, which would outlive a test that is killed.
+    const wait = `while kill -0 ${process.pid} && tmux -L ${this.#server} has-session; do sleep 1; done`;
+    this.#tmux('run-shell', '-b', `(${wait}; tmux -L ${this.#server} kill-server) >/dev/null 2>&1`);
+  }
+
+  keys(...keys: string[]): void {
+    this.#tmux('send-keys', '-t', '0', ...keys);
+  }
+
+  /** Pastes text, which tmux marks if the program has asked for it. */
+  paste(text: string): void {
+    this.#tmux('set-buffer', text);
+    this.#tmux('paste-buffer', '-p', '-t', '0');
+  }
+
+  resize(columns: number, rows: number): void {
+    this.#tmux('resize-window', '-t', '0', '-x', String(columns), '-y', String(rows));
+  }
+
+  screen(): string {
+    return this.#tmux('capture-pane', '-t', '0', '-p');
+  }
+
+  /** Returns what a program may have left behind in the terminal. */
+  modes(): Readonly<Record<'isAlternate' | 'hasCursor' | 'hasMouse', boolean>> {
+    const format = '#{alternate_on} #{cursor_flag} #{mouse_any_flag}';
+    const flags = this.#tmux('display-message', '-p', '-t', '0', format).trim().split(' ');
+    const [isAlternate = false, hasCursor = false, hasMouse = false] = flags.map(
+      (it) => it === '1',
+    );
+    return { isAlternate, hasCursor, hasMouse };
+  }
+
+  /** Returns the screen with its escape sequences. */
+  colouredScreen(): string {
+    return this.#tmux('capture-pane', '-t', '0', '-p', '-e');
+  }
+
+  /** Writes to the terminal as another program would. */
+  overwrite(text: string): void {
+    writeFileSync(this.#tmux('display-message', '-p', '-t', '0', '#{pane_tty}').trim(), text);
+  }
+
+  /** Resolves with the screen when it matches the pattern. */
+  async shows(pattern: RegExp): Promise<string> {
+    for (;;) {
+      const screen = this.screen();
+      if (pattern.test(screen)) return screen;
+      await pause(lookIntervalMs);
+    }
+  }
+
+  #tmux(...args: string[]): string {
+    return execFileSync('tmux', ['-L', this.#server, ...args], { encoding: 'utf8' });
+  }
+}

@@ -1,0 +1,52 @@
+/** The ports of `leto-cluster up --tls-cert --tls-key --tls-ca`, asked by redis-cli, ioredis and curl. */
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import type { Status } from '../../../src/core/control/index.js';
+import { Authority } from '../../helpers/certificates.js';
+import { curl } from '../../helpers/http.js';
+import { connectTo } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
+import { steadyFlags } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+
+const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
+
+test('up --tls-cert serves all clients by TLS, and status says so', { skip }, async (t) => {
+  const program = Program.create(t);
+  const { cert, key, ca } = await (await Authority.create(t)).sign('nodes');
+  const ports = await reservePorts(6);
+  const tls = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca];
+  const half = await program.run('up', '-d', ...tls.slice(0, 4));
+  assert.match(half.stderr, /TLS needs all of --tls-cert, --tls-key and --tls-ca/);
+  const flags = ['-p', `${ports}`, '--http-port', `${ports + 3}`, ...steadyFlags];
+  const up = await program.run('up', '-d', ...flags, ...tls);
+  assert.equal(up.code, 0, up.stderr);
+  assert.match(
+    up.stdout,
+    new RegExp(` rediss://127.0.0.1:${ports} +https://127.0.0.1:${ports + 3} `),
+  );
+
+  const { nodes, leader } = JSON.parse((await program.run('status', '--json')).stdout) as Status;
+  const leading = nodes.find(({ id }) => id === leader);
+  const port = leading?.respPort ?? 0;
+  assert.equal(await askByTls({ cert, key, ca }, port, 'set', 'a', '1'), 'OK');
+  const [certText, keyText, caText] = await Promise.all(
+    [cert, key, ca].map((file) => readFile(file, 'utf8')),
+  );
+  const identity = {
+    cert: certText,
+    key: keyText,
+    ca: caText,
+    checkServerIdentity: () => undefined,
+  };
+  const redis = connectTo(t, port, { tls: identity as object });
+  await redis.connect();
+  assert.equal(await redis.get('a'), '1');
+  const files = ['--cert', cert, '--key', key, '--cacert', ca, '--insecure'];
+  assert.equal((await curl(...files, `https://127.0.0.1:${leading?.httpPort}/db/a`)).body, '1');
+  await assert.rejects(connectTo(t, port).connect());
+});

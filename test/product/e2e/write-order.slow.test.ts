@@ -1,0 +1,110 @@
+/**
+ * Pipelines of clients whose nodes pass writes on to the leader, while leadership changes or fails to.
+ * Each client's writes must take effect in the order in which it sent them, and once.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Redis } from 'ioredis';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { retryUntil } from '../../helpers/leto.js';
+import { turn } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+/** More than a node sends to the leader at once, so that some always wait behind them. */
+const openMax = 400;
+
+/** What became of a write: its reply, or the error that its client got. */
+type Fate = number | 'open' | 'refused' | 'uncertain';
+
+/** Appends the numbers from 0 on to a list of its own, many at a time, until `check` is called. */
+class Writer {
+  readonly #client: Redis;
+  readonly #list: string;
+  readonly #fates: Fate[] = [];
+  #openCount = 0;
+  #isOn = true;
+  readonly #done: Promise<void>;
+
+  constructor(client: Redis, list: string) {
+    this.#client = client;
+    this.#list = list;
+    this.#done = this.#write();
+  }
+
+  /** Resolves when so many more writes have been answered. */
+  async answered(count: number): Promise<void> {
+    const goal = this.#fates.length - this.#openCount + count;
+    while (this.#fates.length - this.#openCount < goal) await turn();
+  }
+
+  /** Stops to write, and checks what is in the list. */
+  async check(): Promise<void> {
+    this.#isOn = false;
+    await this.#done;
+    const numbers = (await this.#client.lrange(this.#list, 0, -1)).map(Number);
+    assert.equal(new Set(numbers).size, numbers.length, 'a write has taken effect twice');
+    const certain = numbers.filter((number) => this.#fates[number] !== 'uncertain');
+    const expected = [...this.#fates.keys()].filter((n) => typeof this.#fates[n] === 'number');
+    // The lists are too long to be shown.
+    const wrongAt = expected.findIndex((number, at) => certain[at] !== number);
+    const found = certain.slice(wrongAt, wrongAt + 5).join();
+    assert.equal(wrongAt, -1, `${found} in ${this.#list} instead of ${expected[wrongAt]}`);
+    assert.equal(certain.length, expected.length, 'a refused write has taken effect');
+    for (const [at, number] of numbers.entries())
+      if (this.#fates[number] !== 'uncertain') assert.equal(this.#fates[number], at + 1);
+  }
+
+  async #write(): Promise<void> {
+    for (; this.#isOn || this.#openCount > 0; await turn())
+      while (this.#isOn && this.#openCount < openMax) void this.#push();
+  }
+
+  async #push(): Promise<void> {
+    const number = this.#fates.push('open') - 1;
+    this.#openCount += 1;
+    try {
+      this.#fates[number] = await this.#client.rpush(this.#list, number);
+    } catch (error) {
+      const isRefused = /^(CLUSTERDOWN|BUSY)/.test((error as Error).message);
+      this.#fates[number] = isRefused ? 'refused' : 'uncertain';
+    }
+    this.#openCount -= 1;
+  }
+}
+
+/** Transfers the leadership to a node, which may be too late to take over within the short timeout. */
+function transferTo(cluster: LocalCluster, id: string): Promise<void> {
+  const leads = async () => (await leaderAfter(cluster, null)) === id;
+  return retryUntil('a transfer failed', async () => {
+    if (!(await leads())) await cluster.transfer(id).catch(() => {});
+    return leads();
+  });
+}
+
+const failuresPerLeader = 3;
+
+test('writes that are passed on keep their order through transfers', async (t) => {
+  // Each transfer that is made to fail lasts an election timeout.
+  const options = { port: 0, follower: 'proxy', electionTimeoutMs: [100, 200] } as const;
+  const cluster = await endWithTest(t, LocalCluster.start(options));
+  await cluster.waitForReady();
+  const nodes = cluster.addresses();
+  const writers = nodes.map(({ id, port }) => {
+    const client = endWithTest(t, new Redis(port, '127.0.0.1', { maxRetriesPerRequest: 0 }));
+    return new Writer(client, id);
+  });
+  for (const { id } of nodes) {
+    await transferTo(cluster, id);
+    for (let failures = 0; failures < failuresPerLeader; failures += 1) {
+      const leader = await leaderAfter(cluster, null);
+      const target = nodes.find((node) => node.id !== leader)?.id ?? '';
+      await cluster.cut(leader, target);
+      await cluster.transfer(target).catch(() => {});
+      await cluster.heal();
+      await Promise.all(writers.map((writer) => writer.answered(openMax)));
+    }
+  }
+  for (const writer of writers) await writer.check();
+});

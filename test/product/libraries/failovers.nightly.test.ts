@@ -1,0 +1,24 @@
+/** Checks the table of clients and faults in docs/guides/clients.md against the clients. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { missing } from '../../helpers/tools.js';
+import { pythonWithRedis } from './failovers/client-processes.js';
+import { documentedCell, documentedTable, measureTable } from './failovers/table.js';
+
+const skip = missing('redis-server') || (!pythonWithRedis && 'python3-redis is not installed');
+
+/** A client that should recover has all the time it needs. One that should be stuck is watched only briefly. */
+const patienceMs = { recovers: 60_000, stuck: 2000 };
+
+test('clients get through faults as the docs say', { skip }, async () => {
+  const measured = await measureTable((row, setup, fault) =>
+    documentedCell(row, setup, fault)?.startsWith('stuck') ? patienceMs.stuck : patienceMs.recovers,
+  );
+  assert.deepEqual(
+    measured.split('\n'),
+    documentedTable().split('\n'),
+    'run `npm run tool -- failovers`',
+  );
+  assert.doesNotMatch(measured, /\| leto-cluster \|.*loses writes/);
+});

@@ -1,0 +1,63 @@
+/** The table of clients and faults in docs/guides/clients.md: how it is measured, written and read. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { Endings } from '../../../helpers/resources.js';
+import { type ClientRow, clientRows } from './client-rows.js';
+import { type Setup, setups, type TableFault, tableFaults } from './servers.js';
+import { type Patience, runTrials, type TableCell } from './trial.js';
+
+const page = new URL('../../../../../docs/guides/clients.md', import.meta.url);
+const tablePattern = /(?<=<!-- npm run tool -- failovers writes this table -->\n)(\|.*\n)*/;
+
+export function documentedTable(): string {
+  return tablePattern.exec(readFileSync(page, 'utf8'))?.[0] ?? '';
+}
+
+export function documentTable(table: string): void {
+  writeFileSync(page, readFileSync(page, 'utf8').replace(tablePattern, table));
+}
+
+/** Writes an option as its language does. */
+function optionText({ library }: ClientRow, [name, value]: [string, unknown]): string {
+  if (library === 'redis-py') return `${name}=${value === true ? 'True' : value}`;
+  const text = JSON.stringify(value)
+    .replace(/"(\w+)":/g, ' $1: ')
+    .replaceAll('}', ' }');
+  return `${name}: ${text.replaceAll('"', "'")}`;
+}
+
+/** Returns the cells that tell a line from all others. */
+function headOf(row: ClientRow, { server }: Setup): string {
+  const options = Object.entries(row.options).map((option) => `\`${optionText(row, option)}\``);
+  return `| ${row.library}, ${row.mode} | ${options.join(', ') || 'none'} | ${server} |`;
+}
+
+/** Returns what the docs say now; undefined for a new line. */
+export function documentedCell(row: ClientRow, setup: Setup, fault: TableFault) {
+  const head = headOf(row, setup);
+  const line = documentedTable()
+    .split('\n')
+    .find((each) => each.startsWith(head));
+  return line?.slice(head.length).split('|')[tableFaults.indexOf(fault)]?.trim();
+}
+
+export async function measureTable(patienceMs: Patience): Promise<string> {
+  const measured: TableCell[] = [];
+  for (const setup of setups) {
+    const endings = new Endings();
+    measured.push(...(await runTrials(endings, setup, patienceMs).finally(() => endings.run())));
+  }
+  const lines = clientRows.flatMap((row) =>
+    setups
+      .filter(({ mode }) => mode === row.mode)
+      .map((setup) => {
+        const cellOf = (fault: TableFault) =>
+          measured.find((cell) => cell.row === row && cell.setup === setup && cell.fault === fault)
+            ?.text;
+        const cells = tableFaults.map((fault) => cellOf(fault) ?? 'not measured');
+        return `${headOf(row, setup)} ${cells.join(' | ')} |`;
+      }),
+  );
+  const titles = ['client', 'options', 'server', ...tableFaults];
+  return [`| ${titles.join(' | ')} |`, `|${'---|'.repeat(titles.length)}`, ...lines, ''].join('\n');
+}

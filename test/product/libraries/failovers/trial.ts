@@ -1,0 +1,92 @@
+/** Runs all clients of one mode through the faults of a setup, and says what became of each. */
+
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { connectTo } from '../../../helpers/load.js';
+import type { Ending } from '../../../helpers/resources.js';
+import { type RunningClient, startClientProcesses } from './client-processes.js';
+import { type ClientRow, clientRows } from './client-rows.js';
+import type { Setup, TableFault } from './servers.js';
+
+/** This many rounds without an error reach every replica that a client may choose. */
+const goodRoundsMin = 15;
+const pollIntervalMs = 100;
+const startMsMax = 120_000;
+
+/** Returns how long after the failover a client is watched before it counts as stuck. */
+export type Patience = (row: ClientRow, setup: Setup, fault: TableFault) => number;
+
+export interface TableCell {
+  readonly row: ClientRow;
+  readonly setup: Setup;
+  readonly fault: TableFault;
+  readonly text: string;
+}
+
+/** The faults happen at the same time, each to servers of its own. */
+export async function runTrials(
+  t: Ending,
+  setup: Setup,
+  patienceMs: Patience,
+): Promise<TableCell[]> {
+  const starts = setup.faults.map(async (fault) => ({ fault, ...(await setup.start(t)) }));
+  // Nothing may start after the test has ended.
+  await Promise.allSettled(starts);
+  const started = await Promise.all(starts);
+  const startClient = startClientProcesses(t);
+  const rows = clientRows.filter(({ mode }) => mode === setup.mode);
+  const trials = started.map(async ({ fault, ports, inject }) => {
+    const clients = rows.map((row) => startClient(row, ports));
+    await untilWorking(clients);
+    const master = connectTo(t, await inject(fault));
+    await master.connect();
+    // On Redis, timing decides whether a kill or a pause loses writes, and whether a client leaves an isolated master.
+    const isRedis = setup.server === 'Redis';
+    const countsLoss = !isRedis || (fault !== 'kill' && fault !== 'pause');
+    // So it does for a client of Redis Cluster anywhere, because an isolated node goes on naming itself.
+    const countsRecovery = fault !== 'isolate' || (!isRedis && setup.mode !== 'Cluster');
+    const cellOf = async (client: RunningClient): Promise<TableCell> => {
+      const { row } = client;
+      const words: string[] = [];
+      if (countsRecovery) {
+        const isBack = await recovers(client, master, patienceMs(row, setup, fault));
+        words.push(isBack ? 'recovers' : 'stuck');
+      }
+      if (countsLoss && (await hasLostWrites(client, master))) words.push('**loses writes**');
+      return { row, setup, fault, text: words.join(', ') || 'loses nothing' };
+    };
+    return Promise.all(clients.map(cellOf));
+  });
+  await Promise.allSettled(trials);
+  return (await Promise.all(trials)).flat();
+}
+
+async function untilWorking(clients: readonly RunningClient[]): Promise<void> {
+  const failing = () => clients.filter(({ goodRounds }) => goodRounds < goodRoundsMin);
+  for (const endMs = performance.now() + startMsMax; failing().length > 0; ) {
+    await delay(pollIntervalMs);
+    if (performance.now() < endMs) continue;
+    const reasons = failing().map(({ row, lastFailure }) => ({ ...row, lastFailure }));
+    throw new Error(`clients fail without a fault: ${JSON.stringify(reasons)}`);
+  }
+}
+
+/** Resolves with true when the client works again, and its writes reach the master. */
+async function recovers(client: RunningClient, master: Redis, msMax: number): Promise<boolean> {
+  client.goodRounds = 0;
+  for (const endMs = performance.now() + msMax; performance.now() < endMs; ) {
+    await delay(pollIntervalMs);
+    if (client.goodRounds < goodRoundsMin) continue;
+    if (await master.sismember(client.key, client.acknowledged.at(-1) ?? '')) return true;
+  }
+  return false;
+}
+
+async function hasLostWrites(
+  { key, acknowledged }: RunningClient,
+  master: Redis,
+): Promise<boolean> {
+  const expected = [...acknowledged];
+  const stored = new Set(await master.smembers(key));
+  return expected.some((member) => !stored.has(member));
+}

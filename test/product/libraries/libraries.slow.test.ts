@@ -1,0 +1,132 @@
+/**
+ * Popular libraries on a cluster, unchanged. Each program runs on Redis, where it is installed, and then on
+ * a cluster whose leader dies meanwhile.
+ */
+
+import assert from 'node:assert/strict';
+import { before, describe, test } from 'node:test';
+import { startCluster } from '../../../src/programs/library/index.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { countRetry } from '../../helpers/retries.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+import { cacheManager, keyv, unstorage } from './caches.js';
+import { ioredis, iovalkey, nodeRedis, scanIterators, streams, watch } from './clients.js';
+import { beeQueue, bull, bullmq } from './job-queues.js';
+import { bottleneck, rateLimiterFlexible, rateLimitRedis } from './limiters.js';
+import { redisSemaphore, redlock4, redlock5 } from './locks.js';
+import { pubSub, socketIo } from './messages.js';
+import { connectRedis } from './sessions.js';
+import { host, type Program, runTogether, startRedis } from './target.js';
+
+const programs: Readonly<Record<string, Program>> = {
+  ioredis,
+  'node-redis': nodeRedis,
+  iovalkey,
+  WATCH: watch,
+  'scan iterators': scanIterators,
+  streams,
+  'pub/sub': pubSub,
+  'the Redis adapter of socket.io': socketIo,
+  'connect-redis with express-session': connectRedis,
+  'rate-limiter-flexible': rateLimiterFlexible,
+  'rate-limit-redis': rateLimitRedis,
+  bottleneck,
+  'redlock 4': redlock4,
+  'redlock 5': redlock5,
+  'redis-semaphore': redisSemaphore,
+  keyv,
+  'cache-manager': cacheManager,
+  unstorage,
+  'bee-queue': beeQueue,
+  bull,
+  bullmq,
+};
+
+/** Those that allow for clients which lose their connection together with the leader. */
+const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
+
+const file = fileEnding();
+
+async function runOnRedis() {
+  const port = await startRedis(file);
+  return runTogether(programs, { port, sentinels: null, killLeader: async () => {} });
+}
+
+/**
+ * An election takes a tenth of this. On a machine that is so busy, commands may be refused that waited for a
+ * leader for too long, and that says nothing about a library.
+ */
+const electionMsMax = 2000;
+const attemptsMax = 2;
+
+/** Runs the programs at a follower, which passes on what the leader must do. */
+async function runAtFollower() {
+  for (let attempt = 1; ; attempt += 1) {
+    const cluster = await endWithTest(file, startCluster({ ...steadyTiming, follower: 'proxy' }));
+    await cluster.waitForReady();
+    const { leader, nodes } = cluster.status();
+    const port = nodes.find(({ id }) => id !== leader)?.respPort;
+    assert.ok(port);
+    assert.ok(leader);
+    const gap = new LeaderlessTime(() => cluster.status().leader !== null);
+    // By its name, since the programs' own node may lead by then, and must live on.
+    const killLeader = () => cluster.kill(leader);
+    const outcomes = await runTogether(programs, { port, sentinels: null, killLeader });
+    const longestMs = gap.end();
+    const hasFailed = [...outcomes.values()].some(({ status }) => status === 'rejected');
+    if (!hasFailed || longestMs < electionMsMax || attempt === attemptsMax) return outcomes;
+    countRetry('an election took too long');
+    await cluster.close();
+  }
+}
+
+/** Measures the longest time without a leader. */
+class LeaderlessTime {
+  #sinceMs: number | null = null;
+  #longestMs = 0;
+  readonly #timer: NodeJS.Timeout;
+
+  constructor(hasLeader: () => boolean) {
+    this.#timer = setInterval(() => {
+      const nowMs = performance.now();
+      this.#sinceMs = hasLeader() ? null : (this.#sinceMs ?? nowMs);
+      this.#longestMs = Math.max(this.#longestMs, nowMs - (this.#sinceMs ?? nowMs));
+    }, 20);
+  }
+
+  end(): number {
+    clearInterval(this.#timer);
+    return this.#longestMs;
+  }
+}
+
+async function runWithSentinel() {
+  const cluster = await endWithTest(file, startCluster({ ...steadyTiming, follower: 'readonly' }));
+  await cluster.waitForReady();
+  const { port } = await cluster.leader();
+  const sentinels = cluster.status().nodes.map((node) => ({ host, port: node.respPort ?? 0 }));
+  const killLeader = async () => (await cluster.leader()).kill();
+  return runTogether(reconnecting, { port, sentinels, killLeader });
+}
+
+const servers = [
+  ['works on Redis', programs, missing('redis-server'), runOnRedis],
+  ['works on a cluster whose leader dies', programs, false, runAtFollower],
+  ['finds the next leader by Redis Sentinel', reconnecting, false, runWithSentinel],
+] as const;
+
+for (const [does, those, skip, runAll] of servers) {
+  describe(`each library ${does}`, { skip }, () => {
+    let outcomes: Awaited<ReturnType<typeof runTogether>>;
+    before(async () => {
+      outcomes = await runAll();
+    });
+    for (const name of Object.keys(those)) {
+      test(`${name} ${does}`, () => {
+        const outcome = outcomes.get(name);
+        if (outcome?.status === 'rejected') throw outcome.reason;
+      });
+    }
+  });
+}

@@ -1,0 +1,83 @@
+/** `npm ls` and `npm audit` tell users the truth: what runs at run time is declared, and is not bundled. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { pageDocument } from '../../../src/screens/web/index.js';
+import { root } from '../style/source-files.js';
+import { declaredPackages } from './packed.js';
+
+const pureEntries = ['library/raft.js', 'library/replica.js', 'library/world.js'];
+const entries = [
+  ...[
+    'cli/index.js',
+    'node/worker.js',
+    'node/node.cjs',
+    'storage/disk-worker.js',
+    'sentinel/index.js',
+  ],
+  ...['library/index.cjs', 'library/lab.js', ...pureEntries],
+];
+
+/** `import` in its three forms, and `require`, also one made by `createRequire`. */
+const imports =
+  /(?:^(?:import|export|\}).*?\bfrom |^import |\b(?:import|require\d*)\(|createRequire\)?\(.*?\)\()"([^"]+)"/gm;
+
+function importsOf(code: string): string[] {
+  return [...code.matchAll(imports)].map(([, name = '']) => name);
+}
+
+/** Returns the code of these files of dist/app, and of all files there that they load. */
+function bundles(names: readonly string[]): string[] {
+  const files = new Set(names.map((name) => join(root, 'dist/app', name)));
+  const found: string[] = [];
+  for (const file of files) {
+    const code = readFileSync(file, 'utf8');
+    found.push(code);
+    for (const name of importsOf(code))
+      if (name.startsWith('.')) files.add(join(dirname(file), name));
+  }
+  return found;
+}
+
+test('the bundles import exactly the dependencies and the peers', () => {
+  const packages = bundles(entries)
+    .flatMap(importsOf)
+    .filter((name) => !/^(\.|node:)/.test(name))
+    .map((name) => /^(@[^/]+\/)?[^/]+/.exec(name)?.[0]);
+  assert.deepEqual([...new Set(packages)].sort(), declaredPackages);
+});
+
+test('the bundles hold only our own code', () => {
+  // esbuild names each source file in a comment.
+  const sources = bundles(entries).flatMap((code) => code.match(/^\/\/ \S+\.\w+$/gm) ?? []);
+  assert.ok(sources.length > 0);
+  assert.deepEqual(
+    sources.filter((source) => !source.startsWith('// src/')),
+    [],
+  );
+});
+
+test("a node's bundle is ASCII, since one other character doubles its size in each thread", () => {
+  assert.deepEqual(
+    bundles(['node/node.cjs'])
+      .join('')
+      .match(/\P{ASCII}/gu),
+    null,
+  );
+});
+
+test('the pure entry points import nothing of Node or npm, so a browser loads them', () => {
+  const pure = bundles(pureEntries);
+  assert.deepEqual(
+    pure.flatMap(importsOf).filter((name) => !name.startsWith('.')),
+    [],
+  );
+});
+
+test('the page carries the licenses of the code in it', () => {
+  const { html } = pageDocument();
+  for (const name of ['leto-cluster', 'react', 'react-dom', 'scheduler', 'uqr'])
+    assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
+});

@@ -1,0 +1,97 @@
+/** The package as its users get it. examples.nightly.test.ts installs it in a project for each example. */
+
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import { before, test } from 'node:test';
+import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
+import { publint } from 'publint';
+import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { root } from '../style/source-files.js';
+import { createProject, execute, executeLine, pack, unpack } from './packed.js';
+
+const folder = temporaryFolder(fileEnding());
+const unpacked = join(folder, 'unpacked');
+let tarball: string;
+before(async () => {
+  tarball = await pack(folder);
+  await unpack(tarball, unpacked);
+});
+
+test('every kind of resolution finds the code and the types of the package', async () => {
+  const data = await readFile(tarball);
+  const { messages } = await publint({ pack: { tarball: new Uint8Array(data).buffer } });
+  assert.deepEqual(messages, []);
+  const analysis = await checkPackage(createPackageFromTarballData(data));
+  assert.ok(analysis.types);
+  // The pure core is modules only, which `require` takes from Node 20.19 on.
+  const problems = analysis.problems.filter(({ kind }) => kind !== 'CJSResolvesToESM');
+  assert.deepEqual(problems, []);
+});
+
+test('links of the README, and links between the pages of the manual, lead to shipped files', () => {
+  const manual = join(unpacked, 'docs');
+  const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join(manual, name));
+  const fromReadme = linkedFiles(join(unpacked, 'README.md'));
+  const withinManual = pages.flatMap(linkedFiles).filter((file) => file.startsWith(manual));
+  assert.ok(fromReadme.length > 0 && withinManual.length > 0);
+  const missing = [...fromReadme, ...withinManual].filter((file) => !existsSync(file));
+  assert.deepEqual([...new Set(missing.map((file) => relative(unpacked, file)))], []);
+});
+
+function linkedFiles(document: string): string[] {
+  const text = readFileSync(document, 'utf8').replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
+  return [...text.matchAll(/(?:\]\(|\b(?:src|href)=")(?![a-z]+:)([^)"#\s]+)/g)].map(
+    ([, target = '']) => join(dirname(document), target),
+  );
+}
+
+const compiler = join(root, 'test/node_modules/typescript/bin/tsc');
+const strictWithoutNode = ['--strict', '--noEmit', '--module', 'nodenext', '--typeRoots', 'none'];
+
+/** It uses every export of release 7d4de23. */
+const oldProgram = `
+import {
+  type Cluster, type ClusterEvent, type ClusterOptions, type ClusterView, ControlClient, ControlServer,
+  clusterHome, deleteClusterData, type DiskFault, DiskThread, forgetCluster, type Intent, knownNames,
+  LetoError, logPath, type NodeStatus, readHomeRecord, startCluster, type Status,
+} from 'leto-cluster';
+
+const options: ClusterOptions = { port: 0, name: 'old' };
+const cluster: Cluster = await startCluster(options);
+const fault: DiskFault = { type: 'full' };
+const intent: Intent = { type: 'disk', target: 'n1', fault };
+const server: ControlServer = await ControlServer.take(cluster.name, () => {});
+const client: ControlClient = await ControlClient.connect(cluster.name);
+const status: Status = await client.status();
+export const node: NodeStatus | undefined = status.nodes[0];
+export const pending: Promise<void>[] = [
+  server.serve(cluster), client.dispatch(intent), cluster.dispatch(intent), cluster.waitForReady(1000),
+  cluster.waitUntil((view: ClusterView) => view.speed === 1, 1000, 'real time'),
+  deleteClusterData(cluster.dataDir), forgetCluster('old'),
+];
+export const stops: (() => void)[] = [
+  cluster.onEvent(({ event }: ClusterEvent) => event), cluster.onChange(() => {}),
+  cluster.onLines('n1', (lines) => lines.length), cluster.watch((it) => it.type === 'event' && it.later),
+];
+export const port: number = cluster.addresses()[0].port;
+export const count: number = (await cluster.ask({ type: 'keys', node: 'n1', prefix: '', max: 1 })).count;
+export const texts: string[] = [clusterHome('old'), logPath('old'), ...(await knownNames())];
+export const pid: number | undefined = (await readHomeRecord('old'))?.pid;
+export const isCrash = (it: unknown) => it instanceof LetoError && it.code === 'LETO_NODE_CRASHED';
+export const disk: DiskThread = new DiskThread(new URL('file:///disk-worker.js'), {
+  folder: 'n1', clusterId: 'old', nodeId: 'n1', voters: ['n1'], isNew: true,
+});
+`;
+
+test('a recipe passes and an old program compiles in a project that has the packed package', async () => {
+  const project = await createProject('node-test', folder, tarball);
+  const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
+  const { stdout } = await executeLine('npm test', { cwd: project, env });
+  assert.match(stdout, /pass 1\b/);
+  await writeFile(join(project, 'old.mts'), oldProgram);
+  await execute(process.execPath, [compiler, ...strictWithoutNode, 'old.mts'], { cwd: project });
+});

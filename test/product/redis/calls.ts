@@ -1,0 +1,71 @@
+/** Draws calls of commands for the differential test, with arguments that are often valid. */
+
+import { fc } from '../../helpers/fast-check.js';
+
+type Word = fc.Arbitrary<string>;
+
+/** A call, and in which groups its reply is unordered: 0 when its order counts. */
+export interface Call {
+  readonly words: readonly string[];
+  readonly unordered: number;
+}
+
+/** Few names, so that calls meet; each key mostly holds one type, and sometimes another. */
+export const keyOf = (type: string): Word =>
+  fc.oneof(
+    { weight: 20, arbitrary: fc.constantFrom(`${type}1`, `${type}2`, `${type}3`) },
+    { weight: 1, arbitrary: fc.constantFrom('hash1', 'list1', 'set1', 'zset1', 'string1') },
+  );
+export const key = {
+  hash: keyOf('hash'),
+  list: keyOf('list'),
+  set: keyOf('set'),
+  zset: keyOf('zset'),
+  string: keyOf('string'),
+};
+
+const long = 'x'.repeat(70);
+export const member = fc.oneof(
+  { weight: 6, arbitrary: fc.constantFrom('a', 'b', 'c', 'd', 'ab', '1', '2', '10', '-3') },
+  { weight: 1, arbitrary: fc.constantFrom('', '007', long, 'A', '\u00ff\r\n') },
+);
+export const integer = fc.oneof(
+  { weight: 8, arbitrary: fc.integer({ min: -6, max: 6 }).map(String) },
+  { weight: 1, arbitrary: fc.constantFrom('', 'x', '1.5', '9223372036854775807', '+1', ' 1') },
+);
+export const float = fc.oneof(
+  { weight: 4, arbitrary: fc.integer({ min: -4, max: 4 }).map(String) },
+  { weight: 4, arbitrary: fc.constantFrom('0.1', '1.5', '-2.25', '3e2', '1e20', '.5', '1e-5') },
+  { weight: 1, arbitrary: fc.constantFrom('inf', '-inf', 'nan', 'x', '', '-0', '1e400') },
+);
+
+/** Returns a word that is in upper case at times. */
+export function word(...words: readonly string[]): Word {
+  return fc.constantFrom(...words, ...words.map((each) => each.toUpperCase()));
+}
+
+/** Returns a part of a call that is there at times. */
+export function maybe(...parts: readonly Word[]): fc.Arbitrary<string[]> {
+  return fc.oneof(fc.constant<string[]>([]), fc.tuple(...parts));
+}
+
+export function some(part: Word, maxLength = 4): fc.Arbitrary<string[]> {
+  return fc.array(part, { minLength: 1, maxLength });
+}
+
+type Part = Word | fc.Arbitrary<readonly string[]>;
+
+/** Draws a call of a command. A part may be one word or several. */
+export function call(name: string, ...parts: readonly Part[]): fc.Arbitrary<Call> {
+  return unorderedCall(0, name, ...parts);
+}
+
+export function unorderedCall(
+  unordered: number,
+  name: string,
+  ...parts: readonly Part[]
+): fc.Arbitrary<Call> {
+  return fc
+    .tuple(...(parts as readonly fc.Arbitrary<string | readonly string[]>[]))
+    .map((drawn) => ({ words: [name, ...drawn.flat()], unordered }));
+}

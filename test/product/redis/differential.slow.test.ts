@@ -1,0 +1,78 @@
+/**
+ * Sends the same random calls to the state machine and to redis-server 7.0, and compares all replies to
+ * the byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
+ */
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { fc } from '../../helpers/fast-check.js';
+import { missing } from '../../helpers/tools.js';
+import { bitmapCalls } from './bitmap-calls.js';
+import type { Call } from './calls.js';
+import {
+  hashCalls,
+  lexicalCalls,
+  listCalls,
+  setCalls,
+  sortedSetCalls,
+} from './collection-calls.js';
+import { geoCalls, hyperLogLogCalls } from './estimate-calls.js';
+import { functionCalls } from './function-calls.js';
+import { MachinePeer, RedisPeer } from './peers.js';
+import { replyText } from './reply-text.js';
+import { streamCalls, streamGroupCalls } from './stream-calls.js';
+import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.js';
+
+/** The calls of all tests together. */
+const callCount = Number(process.env.CALLS ?? 5000);
+const callsPerRun = 30;
+
+const groups = {
+  strings: stringCalls,
+  dates: dateCalls,
+  bitmaps: bitmapCalls,
+  hyperloglogs: hyperLogLogCalls,
+  places: geoCalls,
+  keys: keyCalls,
+  databases: databaseCalls,
+  functions: functionCalls,
+  hashes: hashCalls,
+  lists: listCalls,
+  sets: setCalls,
+  'sorted sets': sortedSetCalls,
+  'sorted sets by member': lexicalCalls,
+  streams: streamCalls,
+  'consumer groups': streamGroupCalls,
+};
+
+const skip = missing('redis-server');
+const redis = skip ? null : RedisPeer.start({ after });
+const machine = new MachinePeer();
+
+for (const [what, calls] of Object.entries(groups)) {
+  test(`Redis replies the same to calls on ${what}`, { skip }, async () => {
+    const drawn = fc.array(fc.oneof(...calls), { minLength: 1, maxLength: callsPerRun });
+    const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(groups).length);
+    await fc.assert(fc.asyncProperty(drawn, fc.constantFrom(2, 3), compare), {
+      numRuns,
+      includeErrorInReport: true,
+    });
+  });
+}
+
+async function compare(calls: readonly Call[], protocol: 2 | 3): Promise<void> {
+  const peer = await redis;
+  assert.ok(peer);
+  machine.reset(await peer.version());
+  const start = [['hello', String(protocol)], ['select', '0'], ['flushall'], ['function', 'flush']];
+  const replies = (await peer.ask([...start, ...calls.map(({ words }) => words)])).slice(4);
+  const [ours, theirs] = [[] as string[], [] as string[]];
+  calls.forEach(({ words, unordered }, at) => {
+    const shown = words.map((word) => JSON.stringify(word)).join(' ');
+    const theirReply = replies[at];
+    assert.ok(theirReply);
+    ours.push(`${shown} -> ${replyText(machine.ask(words, protocol), unordered)}`);
+    theirs.push(`${shown} -> ${replyText(theirReply, unordered)}`);
+  });
+  assert.deepEqual(ours, theirs);
+}

@@ -1,0 +1,110 @@
+/** The two servers that the differential test compares: Redis itself, and the state machine. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { setTimeout } from 'node:timers/promises';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { encodeReply } from '../../../src/node/resp/index.js';
+import { MachineClient } from '../../core/kv/transcript.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type ReplyTree, splitReplies } from './reply-text.js';
+
+type Words = readonly string[];
+
+/** A connection to a redis-server that belongs to the test. */
+export class RedisPeer {
+  readonly #socket: Socket;
+
+  private constructor(socket: Socket) {
+    this.#socket = socket;
+  }
+
+  /** Connects to a server that runs already, ours or Redis. */
+  static async connect(t: Ending, port: number): Promise<RedisPeer> {
+    const socket = endWithTest(t, connect(port, '127.0.0.1'));
+    await once(socket, 'connect');
+    return new RedisPeer(socket);
+  }
+
+  static async start(t: Ending, ...more: readonly string[]): Promise<RedisPeer> {
+    const port = await reservePorts(1);
+    const flags = ['--port', String(port), '--save', '', '--appendonly', 'no', ...more];
+    endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
+    for (;;) {
+      const socket = connect(port, '127.0.0.1');
+      try {
+        await once(socket, 'connect');
+        return new RedisPeer(endWithTest(t, socket));
+      } catch {
+        await setTimeout(20);
+      }
+    }
+  }
+
+  get port(): number {
+    return this.#socket.remotePort ?? 0;
+  }
+
+  /** Opens another connection to the same server. */
+  async another(t: Ending): Promise<RedisPeer> {
+    const socket = endWithTest(t, connect(this.port, '127.0.0.1'));
+    await once(socket, 'connect');
+    return new RedisPeer(socket);
+  }
+
+  async version(): Promise<string> {
+    const [info] = await this.ask([['info', 'server']]);
+    return /redis_version:([0-9.]+)/.exec(JSON.stringify(info))?.[1] ?? '';
+  }
+
+  /** Sends commands at once, and returns a reply for each. */
+  ask(commands: readonly Words[]): Promise<ReplyTree[]> {
+    return this.#converse(commands, (replies) => replies.length >= commands.length);
+  }
+
+  /** Sends commands at once, and returns all that comes until a last reply. */
+  until(commands: readonly Words[], isLast: (reply: ReplyTree) => boolean): Promise<ReplyTree[]> {
+    return this.#converse(commands, (replies) => replies.some(isLast));
+  }
+
+  async #converse(
+    commands: readonly Words[],
+    isOver: (replies: readonly ReplyTree[]) => boolean,
+  ): Promise<ReplyTree[]> {
+    this.#socket.write(commands.map(encode).join(''), 'latin1');
+    let text = '';
+    let replies: ReplyTree[] = [];
+    while (!isOver(replies)) {
+      const [chunk] = (await once(this.#socket, 'data')) as [Buffer];
+      text += chunk.toString('latin1');
+      const split = splitReplies(text);
+      replies = [...replies, ...split.replies];
+      text = split.rest;
+    }
+    return replies;
+  }
+}
+
+function encode(words: Words): string {
+  return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+}
+
+/** The state machine behind the encoder of replies, without a cluster. */
+export class MachinePeer {
+  #client = new MachineClient();
+
+  /** Starts empty, under the latest rule set that replies as this version of Redis does. */
+  reset(version: string): void {
+    const isOld = version.startsWith('7.0.');
+    this.#client = new MachineClient(
+      allRuleSets.filter(({ redisVersion }) => !isOld || redisVersion === '7.0.0'),
+    );
+  }
+
+  ask(words: Words, protocol: 2 | 3): ReplyTree {
+    const text = encodeReply(this.#client.run(words), protocol);
+    return splitReplies(text).replies[0] as ReplyTree;
+  }
+}

@@ -1,0 +1,71 @@
+/** The commands of the applied logs: all commands and Lua libraries, on small and large keys, and at the limits. */
+
+import { probeFiles, readProbes } from '../../core/lua/probes.js';
+import { fc } from '../../helpers/fast-check.js';
+import { bitmapCalls } from '../redis/bitmap-calls.js';
+import * as collections from '../redis/collection-calls.js';
+import { geoCalls, hyperLogLogCalls } from '../redis/estimate-calls.js';
+import { functionCalls } from '../redis/function-calls.js';
+import { streamCalls, streamGroupCalls } from '../redis/stream-calls.js';
+import * as strings from '../redis/string-calls.js';
+
+type Words = readonly string[];
+
+const callsPerCommand = 12;
+const fill = (body: string, count = 1500): Words => [
+  'eval',
+  `for i = 1, ${count} do ${body} end`,
+  '0',
+];
+
+/** The cost of a command on more than 1,024 elements is estimated in another way. */
+const largeKeys = [
+  fill("redis.call('rpush', 'list1', i % 50) redis.call('sadd', 'set1', i)"),
+  fill("redis.call('hset', 'hash1', i, i) redis.call('zadd', 'zset1', i % 7, i)"),
+  fill("redis.call('xadd', 'stream1', i .. '-1', 'a', 'b')"),
+  ['setrange', 'string1', '100000', 'x'],
+];
+
+const repeated = (count: number, ...words: string[]) => Array<string[]>(count).fill(words).flat();
+
+/** What these leave behind depends on where exactly a limit ends them. */
+const atLimits = [
+  ...largeKeys,
+  fill("redis.call('incr', 'until the steps end') local text = ('x'):rep(50000)", 1e9),
+  [
+    'eval',
+    "local t = {} for i = 1, 1e9 do t[i] = ('x'):rep(1e6) .. i redis.call('incr', 'until memory ends') end",
+    '0',
+  ],
+  fill("redis.call('sort', 'list1', 'get', '#', 'get', 'w_*') redis.call('incr', 'sorts')", 1e9),
+  ['sunionstore', 'too many', ...repeated(2797, 'set1')],
+  ['sort', 'list1', ...repeated(2796, 'get', '#'), 'store', 'too many'],
+  ['transaction', '0', '2', 'incr', 'refused', ...repeated(2797, '2', 'smembers', 'set1')],
+];
+
+/** Returns the commands of each log by its name. */
+export function commandsOfLogs(): Map<string, readonly Words[]> {
+  const logs = new Map<string, readonly Words[]>();
+  const others = {
+    bitmapCalls,
+    geoCalls,
+    hyperLogLogCalls,
+    functionCalls,
+    streamCalls,
+    streamGroupCalls,
+  };
+  for (const [name, calls] of Object.entries({ ...strings, ...collections, ...others })) {
+    const draw = (count: number) =>
+      fc
+        .sample(fc.oneof(...calls), { numRuns: count * calls.length, seed: count })
+        .map(({ words }) => words);
+    logs.set(name, draw(callsPerCommand));
+    logs.set(`${name} on large keys`, [...largeKeys, ...draw(callsPerCommand / 4)]);
+  }
+  for (const file of probeFiles)
+    logs.set(
+      file,
+      readProbes(file).map(({ words }) => words),
+    );
+  return logs.set('limits', atLimits);
+}

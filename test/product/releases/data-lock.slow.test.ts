@@ -1,0 +1,102 @@
+/** The data of a cluster has one owner among threads, copies of the package, programs and releases. */
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { deleteClusterData } from '../../../src/engines/cluster/index.js';
+import type * as Library from '../../../src/programs/library/index.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { isLevelLocked } from '../../node/storage/level-lock.js';
+import { releaseBuild } from './release-build.js';
+
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const locked = 'LETO_DATA_LOCKED';
+
+function libraryIn(folder: string): string {
+  return join(folder, 'dist', 'app', 'library', 'index.cjs');
+}
+
+function start(t: TestContext, folder: string, dataDir: string) {
+  const { startCluster }: typeof Library = createRequire(import.meta.url)(libraryIn(folder));
+  return endWithTest(t, startCluster({ nodes: 1, port: 0, dataDir }));
+}
+
+/** Returns a script that starts a cluster, closes it, and passes `started` or the code of the error to `report`. */
+function startScript(folder: string, dataDir: string, report: string): string {
+  const options = JSON.stringify({ nodes: 1, port: 0, dataDir });
+  return `require(${JSON.stringify(libraryIn(folder))}).startCluster(${options})
+    .then((cluster) => cluster.close().then(() => 'started'), (error) => error.code)
+    .then((outcome) => ${report}(outcome))`;
+}
+
+/** Resolves with all that a process has printed. */
+async function run(...args: string[]): Promise<string> {
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, args).catch((end) => end);
+  return `${stdout}${stderr}`.trim();
+}
+
+function startInProcess(folder: string, dataDir: string): Promise<string> {
+  return run('-e', startScript(folder, dataDir, 'console.log'));
+}
+
+/** Installs the package again, with a native module of its own. */
+function copyPackage(t: TestContext): string {
+  const copy = temporaryFolder(t);
+  const copied = ['level', 'classic-level'];
+  mkdirSync(join(copy, 'node_modules'));
+  for (const name of ['package.json', 'dist/app', ...copied.map((name) => `node_modules/${name}`)])
+    cpSync(join(root, name), join(copy, name), { recursive: true });
+  for (const name of readdirSync(join(root, 'node_modules')).filter((n) => !copied.includes(n)))
+    symlinkSync(join(root, 'node_modules', name), join(copy, 'node_modules', name));
+  return copy;
+}
+
+async function checkProgramsRefused(t: TestContext, dataDir: string): Promise<void> {
+  const leto = [join(root, 'bin', 'leto.js'), '-raftdir', join(dataDir, 'n1')];
+  const backup = join(temporaryFolder(t), 'backup');
+  assert.match(await run(...leto, '-id', 'n1', '-verify'), /is in use by another process/);
+  assert.match(await run(...leto, '-backup', backup), /is in use by another process/);
+  assert.equal(await startInProcess(root, dataDir), locked);
+}
+
+test('a cluster keeps its data against threads, another copy of the package and other processes', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const first = await start(t, root, dataDir);
+  symlinkSync(dataDir, `${dataDir}-link`, 'junction');
+  for (const folder of [root, copyPackage(t)])
+    for (const name of [dataDir, `${dataDir}-link`])
+      await assert.rejects(start(t, folder, name), { code: locked });
+  const script = startScript(
+    root,
+    dataDir,
+    "require('node:worker_threads').parentPort.postMessage",
+  );
+  const worker = endWithTest(t, new Worker(script, { eval: true }));
+  assert.deepEqual(await once(worker, 'message'), [locked]);
+  await assert.rejects(deleteClusterData(dataDir), { code: locked });
+  await checkProgramsRefused(t, dataDir);
+  assert.equal(await startInProcess(await releaseBuild('eeee35a'), dataDir), locked);
+  await first.close();
+  assert.equal(await startInProcess(root, dataDir), 'started');
+  await deleteClusterData(dataDir);
+  assert.equal(existsSync(dataDir), false);
+});
+
+test('a cluster of release eeee35a keeps its data, and the mark stays true after it has run', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const release = await releaseBuild('eeee35a');
+  const old = await start(t, release, dataDir);
+  await assert.rejects(start(t, root, dataDir), { code: locked });
+  await checkProgramsRefused(t, dataDir);
+  assert.equal(await isLevelLocked(join(dataDir, 'n1')), true);
+  await old.close();
+  for (const folder of [root, release, root])
+    assert.equal(await startInProcess(folder, dataDir), 'started');
+});

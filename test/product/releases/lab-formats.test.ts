@@ -1,0 +1,73 @@
+/**
+ * A challenge link and a saved failure hold steps, and today's code replays them. When a test here fails, a change
+ * to the harness, the paper's Raft or an opening has altered what users have kept: leave the fixture.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  nodesOfClass,
+  playChallenge,
+  raftWithout,
+  replayTrace,
+} from '../../../src/lab/harness/index.js';
+import {
+  fromChallengeLink,
+  toChallengeLink,
+} from '../../../src/lab/page/browser/challenge-link.js';
+import { traceOfFailureDocument } from '../../../src/lab/page/index.js';
+import { replayLab } from '../../../src/programs/library/lab.js';
+import { fixtureText, newerError } from './format-fixtures.js';
+import { releasedStarter } from './released-starters.js';
+
+const links = ['363f56d', 'e392ced'].flatMap((commit) =>
+  Object.entries<{ step: number }>(JSON.parse(fixtureText(commit, 'challenge-links.json'))),
+);
+const failures = [
+  fixtureText('363f56d', 'failure-without-player.html'),
+  fixtureText('e392ced', 'failure.html.gz'),
+];
+
+test('each link to a solved challenge wins at its step, and is shared again as it was', () => {
+  assert.ok(links.length > 0);
+  for (const [link, { step }] of links) {
+    const position = fromChallengeLink(`${link.replaceAll('&', '&amp;')}).`);
+    assert.ok(position);
+    const { win, start } = playChallenge(position.challenge, position.steps);
+    assert.equal(win?.step, start + step, link);
+    assert.equal(toChallengeLink(position), link);
+  }
+});
+
+test('a bad link to a challenge says what is wrong', () => {
+  const start = '#challenge=vote-restriction&v=1&steps=';
+  const cases = [
+    ['#challenge=votes', /there is no challenge "votes"/],
+    ['#steps=t1', /a part of it is missing/],
+    ['#challenge=vote-restriction&v=x', /a part of it is missing/],
+    [`${start}t1-t4`, /its step 2 was cut or changed/],
+    [`${start}t1-d12`, /its step 2 was cut or changed/],
+    [`${start}${'t1-'.repeat(200)}t1`, /more than 200 steps/],
+  ] as const;
+  for (const [link, message] of cases) assert.throws(() => fromChallengeLink(link), { message });
+  assert.throws(() => fromChallengeLink('#v=99'), newerError);
+});
+
+test('a saved failure still does its harm, and a newer one is called newer', () => {
+  for (const failure of failures) {
+    const trace = traceOfFailureDocument(failure);
+    assert.ok(trace);
+    const { harms } = nodesOfClass(raftWithout['vote-restriction'])(replayTrace(trace));
+    assert.ok(harms.some(({ losesWrite }) => losesWrite));
+    const newer = failure.replace('{"version":1,', '{"version":99,');
+    assert.throws(() => traceOfFailureDocument(newer), newerError);
+  }
+});
+
+test('the solution of 0.2.0 serves a read after the steps of a failure that 0.2.0 saved', async (t) => {
+  const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
+  assert.ok(saved);
+  const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
+  const { passed } = await replayLab({ ...releasedStarter(t, 'js', 'solution'), trace });
+  assert.ok(passed);
+});

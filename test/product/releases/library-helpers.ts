@@ -1,0 +1,93 @@
+/**
+ * What the files library-*.test.ts share. They are the tests of the library of release 7d4de23, and stand for
+ * the programs that were written against it. So they keep the calls of that release and load the built package
+ * by its name. Change a message in them when it is reworded, but never a call.
+ */
+
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import type { Redis } from 'ioredis';
+import { leaderOf } from '../../../src/core/control/index.js';
+import type * as library from '../../../src/programs/library/index.js';
+import { openClient, turn } from '../../helpers/load.js';
+import { countRetry } from '../../helpers/retries.js';
+
+/** The types come from the source, since the tests do not build the declarations of the package. */
+export const leto: typeof library = createRequire(import.meta.url)('leto-cluster');
+export const { startCluster } = leto;
+export type Cluster = library.Cluster;
+
+export const patienceMs = 60_000;
+
+/** The id of the node that leads, once it is another than `before`. */
+export async function leaderAfter(cluster: Cluster, before: string | null): Promise<string> {
+  const id = () => leaderOf(cluster.view())?.id ?? before;
+  await cluster.waitUntil(() => id() !== before, patienceMs, 'a leader');
+  return id() ?? '';
+}
+
+export async function untilRole(cluster: Cluster, id: string, ...roles: string[]): Promise<void> {
+  const role = () => cluster.status().nodes.find((node) => node.id === id)?.role ?? '';
+  await cluster.waitUntil(() => roles.includes(role()), patienceMs, `${id} to be ${roles}`);
+}
+
+export function othersThan(cluster: Cluster, ...ids: readonly string[]): string[] {
+  return cluster.status().nodes.flatMap(({ id }) => (ids.includes(id) ? [] : [id]));
+}
+
+export async function withClient<T>(
+  cluster: Cluster,
+  id: string,
+  use: (client: Redis) => Promise<T>,
+): Promise<T> {
+  const client = openClient(cluster.addresses().find((node) => node.id === id)?.port ?? 0);
+  await client.connect();
+  try {
+    return await use(client);
+  } finally {
+    client.disconnect();
+  }
+}
+
+export async function write(cluster: Cluster, id: string, key: string, value: string) {
+  await withClient(cluster, id, async (client) => {
+    assert.equal(await client.set(key, value), 'OK');
+  });
+}
+
+/** By whoever leads, again and again until it is acknowledged: links may be slow or lossy. */
+export async function writeAnyhow(cluster: Cluster, key: string, value: string): Promise<void> {
+  for (let look = 0; look < looksMax; look += 1) {
+    try {
+      await write(cluster, await leaderAfter(cluster, null), key, value);
+      return;
+    } catch (error) {
+      if (error instanceof assert.AssertionError) throw error;
+      countRetry('a write was refused');
+      await turn();
+    }
+  }
+  assert.fail(`${key} is never written`);
+}
+
+const looksMax = 2000;
+
+/** Every node comes to have the same log, and all of it in effect. */
+export async function assertEqualLogs(cluster: Cluster): Promise<void> {
+  await cluster.waitForReady(patienceMs);
+  let logs = await logsOf(cluster);
+  for (let look = 0; look < looksMax && new Set(logs).size > 1; look += 1) {
+    await turn();
+    logs = await logsOf(cluster);
+  }
+  for (const log of logs) assert.equal(log, logs[0]);
+}
+
+/** An entry a line. */
+function logsOf(cluster: Cluster): Promise<string[]> {
+  const logOf = async (client: Redis) => {
+    const entries = (await client.call('raft', 'log')) as unknown[][];
+    return entries.map((entry) => entry.join(' ')).join('\n');
+  };
+  return Promise.all(cluster.addresses().map(({ id }) => withClient(cluster, id, logOf)));
+}

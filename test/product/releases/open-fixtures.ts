@@ -1,0 +1,116 @@
+/** Tests that what an earlier build has stored opens in today's, whole. data-fixture.ts says what a fixture is. */
+
+import assert from 'node:assert/strict';
+import { basename, join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { createClusterData } from '../../../src/engines/cluster/index.js';
+import { describeData, restoreBackup } from '../../../src/node/runtime/index.js';
+import { startCluster } from '../../../src/programs/library/index.js';
+import { LetoNodes } from '../../helpers/leto.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import {
+  backupName,
+  type DataFixture,
+  dataFixtures,
+  dataName,
+  readFiles,
+  unpackFixture,
+} from './data-fixture.js';
+import { readState, type StoredState, withConnection } from './stored-state.js';
+import { nodeFolders } from './stored-versions.js';
+
+export function unpack(t: TestContext, fixture: DataFixture): string {
+  const folder = temporaryFolder(t);
+  unpackFixture(fixture, folder);
+  return folder;
+}
+
+/** Compares the whole state of the leader at `port`. */
+async function checkState(port: number, expected: StoredState): Promise<void> {
+  assert.deepEqual(await readState(port, expected.probes), expected);
+}
+
+/** Compares the state without the key that it then writes, so that it can be repeated. */
+async function checkAndWrite(port: number, expected: StoredState): Promise<void> {
+  await withConnection(port, async (ask) => {
+    await ask('del', 'today');
+    await checkState(port, expected);
+    await ask('set', 'today', 'written');
+    assert.equal(await ask('get', 'today'), 'written');
+  });
+}
+
+/** Returns the state after `checkAndWrite`. */
+function withMore(state: StoredState): StoredState {
+  const { size = 0, keys = {} } = state.databases[0] ?? {};
+  const first = { size: size + 1, keys: { ...keys, today: ['string', null, 'written'] as const } };
+  return { ...state, databases: { ...state.databases, 0: first } };
+}
+
+type Use = (port: number) => Promise<void>;
+
+/** Runs a `leto`, and stops it cleanly after `use`. */
+async function withLeto(t: TestContext, flags: readonly string[], use: Use): Promise<void> {
+  const nodes = await LetoNodes.create(t);
+  const node = nodes.run(1, ...flags);
+  await node.says(/id1 is running/);
+  await use(nodes.respPort(await nodes.leader(1)));
+  assert.equal(await node.end('SIGTERM'), 0, node.log);
+}
+
+/** Runs a cluster, and calls `use` for each of `leaders` while it leads. */
+async function withCluster(dataDir: string, leaders: readonly string[], use: Use): Promise<void> {
+  await using cluster = await startCluster({ ...steadyTiming, dataDir });
+  for (const id of leaders) {
+    if ((await cluster.leader()).id !== id) await cluster.transfer(id);
+    await use(cluster.node(id).port);
+  }
+}
+
+function testData(fixture: DataFixture): void {
+  const { commit, name, program, state } = fixture;
+  // The other fixtures are named after a version of a format.
+  const isOfRelease = name === 'leto' || name === 'cluster';
+
+  test(`the data "${name}" of ${commit} passes -verify, opens whole, and takes a write`, async (t) => {
+    const data = join(unpack(t, fixture), dataName);
+    const run = (leaders: readonly string[], use: Use) =>
+      program === 'leto' ? withLeto(t, ['-raftdir', data], use) : withCluster(data, leaders, use);
+    const files = readFiles(data);
+    for (const node of nodeFolders(data)) {
+      const lines = await describeData(node === data ? 'id1' : basename(node), node);
+      assert.equal(lines.at(-1), 'ok');
+    }
+    assert.deepEqual(readFiles(data), files);
+    await run(state.voters, (port) => checkAndWrite(port, state));
+    if (isOfRelease) await run(state.voters.slice(-1), (port) => checkState(port, withMore(state)));
+  });
+}
+
+function testBackup(fixture: DataFixture): void {
+  const { commit, name, state } = fixture;
+  test(`the backup "${name}" of ${commit} is restored whole, and takes a write`, async (t) => {
+    const folder = unpack(t, fixture);
+    const dataDir = join(folder, 'restored');
+    await createClusterData({ dataDir, nodes: 1 }, (clusterId, nodes) =>
+      restoreBackup(join(folder, backupName), () =>
+        nodes.map((node) => ({ ...node, clusterId, voters: ['n1'] })),
+      ),
+    );
+    await withCluster(dataDir, ['n1'], (port) => checkAndWrite(port, { ...state, voters: ['n1'] }));
+  });
+}
+
+/** Defines the tests of the fixtures whose commit is chosen. */
+export function testDataFixtures(isChosen: (commit: string) => boolean): void {
+  // Clusters of one size follow each other, so that each takes over the threads of the one before.
+  const fixtures = dataFixtures()
+    .filter(({ commit }) => isChosen(commit))
+    .sort(
+      (a, b) => a.program.localeCompare(b.program) || a.state.voters.length - b.state.voters.length,
+    );
+  assert.ok(fixtures.length > 0);
+  for (const fixture of fixtures) testData(fixture);
+  for (const fixture of fixtures) if (fixture.hasBackup) testBackup(fixture);
+}

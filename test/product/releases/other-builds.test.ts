@@ -1,0 +1,142 @@
+/**
+ * What this build does with the clusters of other builds: their control socket, which a fake plays here,
+ * their home.json and their cluster.json. control-socket.slow.test.ts has the real programs.
+ */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { dirname, join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { planCluster } from '../../../src/core/control/index.js';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import {
+  ControlClient,
+  ControlServer,
+  deleteClusterData,
+  readHomeRecord,
+  stoppedDataDirOf,
+} from '../../../src/engines/cluster/index.js';
+import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.js';
+import { socketPath, writeHomeRecord } from '../../../src/engines/cluster/socket/home.js';
+import { Program } from '../../helpers/program.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { fixtureText, newerError } from './format-fixtures.js';
+
+const name = 'default';
+
+/** Makes `home` the folder of clusters, and returns the path of the cluster's home.json. */
+function setHome(home: string): string {
+  process.env.LETO_CLUSTER_HOME = home;
+  const folder = dirname(socketPath(name));
+  mkdirSync(folder, { recursive: true });
+  return join(folder, 'home.json');
+}
+
+/** Serves a control socket that knows these methods and `down`. Returns those that were called. */
+async function fakeCluster(t: TestContext, answers: Record<string, unknown>): Promise<string[]> {
+  const called: string[] = [];
+  const server = endWithTest(t, createServer());
+  server.on('connection', (socket) => {
+    const connection = toMessageConnection(socket.on('error', () => {}));
+    for (const [method, answer] of Object.entries(answers)) {
+      connection.onRequest(method, () => {
+        called.push(method);
+        return answer;
+      });
+    }
+    connection.onRequest('down', () => {
+      server.close();
+      socket.destroy();
+    });
+    connection.listen();
+  });
+  await once(server.listen(socketPath(name)), 'listening');
+  return called;
+}
+
+function statusOf(commit: string): unknown {
+  return JSON.parse(fixtureText(commit, 'control-status.json'));
+}
+
+/** Returns a data folder with one node and this cluster.json. */
+function dataWith(t: TestContext, record: string): string {
+  const dataDir = join(temporaryFolder(t), 'data');
+  mkdirSync(join(dataDir, 'n1'), { recursive: true });
+  writeFileSync(join(dataDir, 'cluster.json'), record);
+  return dataDir;
+}
+
+const kill = { type: 'kill', target: 'n1' } as const;
+
+test('a cluster that serves this version is used, whether it says so or not', async (t) => {
+  for (const versions of [{}, { versions: [2, 99] }]) {
+    setHome(temporaryFolder(t));
+    await fakeCluster(t, { ...versions, status: statusOf('eeee35a'), dispatch: ['n1'] });
+    const client = await endWithTest(t, ControlClient.connect(name));
+    assert.deepEqual(await client.dispatch(kill), ['n1']);
+    assert.deepEqual(await client.status(), statusOf('eeee35a'));
+  }
+});
+
+test('nothing is done to a cluster of 7d4de23 but to list it and to stop it', async (t) => {
+  setHome(temporaryFolder(t));
+  const called = await fakeCluster(t, { status: statusOf('7d4de23'), dispatch: null });
+  const client = await endWithTest(t, ControlClient.connect(name));
+  const message = /started by an older leto-cluster; restart the cluster: leto-cluster down, /;
+  for (const request of [() => client.dispatch(kill), () => client.status(), () => client.watch()])
+    await assert.rejects(request, { code: 'LETO_DATA_FOREIGN', message });
+  assert.deepEqual(called, ['status']);
+  assert.equal((await client.overview())?.leader, 'n1');
+  await client.down();
+});
+
+test('a cluster of a newer build is called newer, and can be listed and destroyed', async (t) => {
+  const program = Program.create(t);
+  const homeFile = setHome(program.env.LETO_CLUSTER_HOME ?? '');
+  const dataDir = dataWith(t, '{"formatVersion":99,"nodes":["n1"],"former":[]}');
+  writeFileSync(homeFile, JSON.stringify({ formatVersion: 99, dataDir, isTemporary: false }));
+  const called = await fakeCluster(t, { versions: [99], status: 'other', dispatch: 'other' });
+  const { code, stderr } = await program.run('kill', 'n1');
+  assert.equal(code, 1);
+  assert.match(
+    stderr,
+    /^leto-cluster: .* by a newer leto-cluster; upgrade this one, or restart.*\n$/,
+  );
+  assert.deepEqual(JSON.parse((await program.run('ps', '--json')).stdout), [
+    { name, state: 'running', nodes: null, leader: null, port: null, dataDir },
+  ]);
+  assert.equal((await program.run('destroy')).code, 0);
+  assert.deepEqual([existsSync(dataDir), existsSync(homeFile)], [false, false]);
+  assert.deepEqual(new Set(called), new Set(['versions']));
+});
+
+test('the home.json and cluster.json of each release are read', async (t) => {
+  for (const commit of ['7d4de23', 'eeee35a']) {
+    writeFileSync(setHome(temporaryFolder(t)), fixtureText(commit, 'home.json'));
+    assert.equal(stoppedDataDirOf(await readHomeRecord(name)), '/tmp/leto-demo');
+    const dataDir = dataWith(t, fixtureText(commit, 'cluster.json'));
+    const { ids, isComplete } = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
+    assert.deepEqual([ids, isComplete], [['n1'], true]);
+  }
+});
+
+test('a home.json has a version, and no cluster starts over a newer one', async (t) => {
+  const file = setHome(temporaryFolder(t));
+  await writeHomeRecord(name, { pid: 1, dataDir: 'data', isTemporary: false });
+  const newer = readFileSync(file, 'utf8').replace('"formatVersion":1', '"formatVersion":99');
+  writeFileSync(file, newer);
+  const claimed = ControlServer.claim(name, () => {});
+  atEnd(t, () => claimed.then((server) => server.release(true)).catch(() => {}));
+  await assert.rejects(claimed, newerError);
+  assert.equal(readFileSync(file, 'utf8'), newer);
+});
+
+test('a newer cluster.json is called newer, and stays unless it names its nodes', async (t) => {
+  const record = '{"formatVersion":99,"nodes":[{"id":"n1"}],"former":[]}';
+  const dataDir = dataWith(t, record);
+  await assert.rejects(openClusterFolder(planCluster({ dataDir })), newerError);
+  await assert.rejects(deleteClusterData(dataDir), newerError);
+  assert.equal(readFileSync(join(dataDir, 'cluster.json'), 'utf8'), record);
+});

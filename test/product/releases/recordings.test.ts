@@ -1,0 +1,155 @@
+/**
+ * Recordings of each version open whole. Both fixtures are a run with partitions, kills, a crash, pauses,
+ * faults of links and disks, snapshots, transfers, changes of members and steps in stopped time.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { biographyInView, type ClusterEvent, toStatus } from '../../../src/core/control/index.js';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
+import { reportPage, summarize } from '../../../src/screens/report/index.js';
+import { fixtureText, newerError } from './format-fixtures.js';
+
+const version1 = fixtureText('7d4de23', 'recording.jsonl.gz');
+const version2 = fixtureText('eeee35a', 'recording.jsonl.gz');
+
+function open(text: string): Recording {
+  return new Recording(linesOfText('run.jsonl', text));
+}
+
+function linesOf(text: string) {
+  return text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+}
+
+function eventsOf(recording: Recording): ClusterEvent[] {
+  return summarize(recording).events.map(({ event }) => event);
+}
+
+/** Returns the events as they stand in the file. */
+function writtenEvents(text: string): Record<string, unknown>[] {
+  return linesOf(text).flatMap(({ view, telemetry }) => view?.events ?? telemetry?.event ?? []);
+}
+
+/** Returns the head and first view of version 1, and other lines after them. */
+function version1With(...lines: readonly object[]): string {
+  const all = [...linesOf(version1).slice(0, 2), ...lines];
+  return all.map((line) => `${JSON.stringify(line)}\n`).join('');
+}
+
+const [, { t: firstMs, view: firstView }] = linesOf(version1);
+
+function oldEvent(event: string, details: object = {}) {
+  return { at: '2030-01-01T00:00:00.000Z', node: 'n1', event, ...details };
+}
+
+function oldEventLine(event: object, later?: number) {
+  return { t: firstMs, telemetry: { type: 'event', event, later } };
+}
+
+for (const [at, text] of [version1, version2].entries()) {
+  test(`a recording of version ${at + 1} has a status at every moment, and a report`, () => {
+    const recording = open(text);
+    assert.equal(recording.head.version, at + 1);
+    assert.equal(recording.durationMs, linesOf(text).at(-1).t);
+    const lastViews = new Map([...recording.moments()].map(({ t, view }) => [t, view]));
+    for (const [t, view] of [...lastViews].filter((_, count) => count % 20 === 0).reverse()) {
+      assert.deepEqual(recording.viewAt(t), view);
+      const { nodes } = toStatus(view, recording.clockMsAt(t));
+      assert.ok(nodes.every(({ uptimeMs }) => uptimeMs >= 0 && uptimeMs <= t + 1000));
+    }
+    assert.doesNotMatch(reportPage(summarize(recording)), /undefined|NaN|null|\[object/);
+  });
+}
+
+test('the events of version 2 are those of the file', () => {
+  assert.deepEqual(eventsOf(open(version2)), writtenEvents(version2));
+});
+
+test('each event of version 1 keeps its facts, and gets an order and a sentence', () => {
+  const events = eventsOf(open(version1));
+  const written = writtenEvents(version1);
+  assert.equal(events.length, written.length);
+  assert.equal(new Set(events.map(({ event }) => event)).size, 25);
+  for (const [at, { order, text, reason, ...facts }] of events.entries()) {
+    const { reason: message, ...old } = written[at] ?? {};
+    const asked = facts.event === 'becamePreCandidate' ? { term: Number(old.term) + 1 } : {};
+    assert.deepEqual(facts, { ...old, ...asked });
+    if (message !== undefined) assert.deepEqual(reason, { type: 'error', message });
+    if (/^(became|steppedDown|votedFor|truncated)/.test(facts.event)) assert.ok(!reason, text);
+  }
+});
+
+test('the events of version 1 stand in the order in which that version showed them', () => {
+  const [, { view }, ...lines] = linesOf(version1);
+  const shown: ClusterEvent[] = view.events;
+  for (const { telemetry } of lines.filter((line) => line.telemetry.type === 'event')) {
+    shown.splice(shown.length - telemetry.later, 0, telemetry.event);
+  }
+  const { events } = open(version1).viewAt(Number.POSITIVE_INFINITY);
+  assert.deepEqual(
+    events.map(({ order, at, node, event }) => [order, at, node, event]),
+    shown.map(({ at, node, event }, place) => [place + 1, at, node, event]),
+  );
+});
+
+test('version 1 shows faults of disks while they last, and held messages', () => {
+  const views = [...open(version1).moments()].map(({ view }) => view);
+  const faults = views.map(({ faults }) => faults.disks.map(({ type }) => type).join());
+  const changes = faults.filter((now, at) => now !== faults[at - 1]);
+  assert.deepEqual(changes, ['', 'slow', 'slow,failing', 'slow']);
+  const held = views.flatMap((view) => view.held).filter((event) => event.type === 'message');
+  assert.ok(held.length > 0 && held.every(({ number }) => number > 0));
+});
+
+test('version 1 says that it lacks the story of a dropped entry', () => {
+  const { note } = biographyInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
+  assert.match(note ?? '', /^n1 dropped an entry at this index/);
+});
+
+test('after a gap in version 1, each event counts once and a missed disk fault shows', () => {
+  const warning = oldEvent('warned', { reason: 'a stranger called' });
+  const missedEvent = oldEvent('diskChanged', { fault: 'slow', delayMs: 5 });
+  const recording = open(
+    version1With(
+      oldEventLine(warning),
+      { t: firstMs, missed: { messages: 2, changes: 1 } },
+      { t: firstMs, view: { ...firstView, events: [...firstView.events, warning, missedEvent] } },
+    ),
+  );
+  assert.deepEqual(
+    eventsOf(recording)
+      .slice(firstView.events.length)
+      .map(({ text }) => text),
+    ['n1 warns: a stranger called', "n1's disk is slow: every write takes 5 ms longer"],
+  );
+  assert.deepEqual(summarize(recording).missed, { messages: 2, changes: 1 });
+  const { disks } = recording.viewAt(firstMs).faults;
+  assert.deepEqual(disks, [{ node: 'n1', type: 'slow', delayMs: 5 }]);
+});
+
+test("a file of version 1 that has today's events keeps them", () => {
+  const relabelled = version2.replace('"version":2', '"version":1');
+  assert.deepEqual(eventsOf(open(relabelled)), writtenEvents(version2));
+});
+
+test('a damaged line of version 1 is named', () => {
+  const lines = [
+    { t: firstMs, view: { events: [null] } },
+    { t: firstMs, telemetry: { type: 'event' } },
+    { t: firstMs, telemetry: { type: 'node', id: 'n1', change: null } },
+    oldEventLine(oldEvent('exploded')),
+    oldEventLine(oldEvent('crashed')),
+    { t: firstMs },
+  ];
+  for (const line of lines) {
+    const expected = { code: 'LETO_DATA_DAMAGED', message: /line 3: this is not a line/ };
+    assert.throws(() => open(version1With(line)), expected, JSON.stringify(line));
+  }
+});
+
+test('a newer recording is called newer, whatever it holds', () => {
+  assert.throws(() => open('{"format":"leto-cluster recording","version":99}\n?\n'), newerError);
+});

@@ -1,0 +1,65 @@
+/**
+ * Builds an earlier commit from the history, so that tests can run its programs beside today's. It needs git and a
+ * full clone. The build uses today's packages, and is kept in dist/releases for later runs.
+ */
+
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+
+const run = promisify(execFile);
+
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const builds = join(root, 'dist', 'releases');
+
+/** Returns a folder in which the programs in `bin` are those of the commit. */
+export async function releaseBuild(commit: string): Promise<string> {
+  const folder = join(builds, commit);
+  if (existsSync(folder)) return folder;
+  await mkdir(builds, { recursive: true });
+  // Test files run concurrently, so a build gets its name only when it is complete.
+  const draft = await mkdtemp(`${folder}-`);
+  try {
+    await checkOut(commit, draft);
+    await compile(draft);
+    await rename(draft, folder).catch((error) => {
+      if (!existsSync(folder)) throw error;
+    });
+    return folder;
+  } finally {
+    await rm(draft, { recursive: true, force: true });
+  }
+}
+
+async function checkOut(commit: string, folder: string): Promise<void> {
+  const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(folder, 'index') } };
+  await run('git', ['read-tree', commit], options).catch((cause) => {
+    const advice = 'install git, and run "git fetch --unshallow" in a shallow clone';
+    throw new Error(`commit ${commit} cannot be read from the history; ${advice}`, { cause });
+  });
+  await run('git', ['checkout-index', '--all', `--prefix=${folder}/`], options);
+  await rm(join(folder, 'test'), { recursive: true });
+}
+
+/** Later commits run from a bundle, earlier ones from the output of the compiler. */
+async function compile(folder: string): Promise<void> {
+  if (existsSync(join(folder, 'tools/bundle.mjs'))) {
+    // Some used rollup, which is among the packages of the tests.
+    await symlink(join(root, 'test/node_modules'), join(folder, 'tools/node_modules'), 'junction');
+    await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
+    return;
+  }
+  const files = await readdir(join(folder, 'src'), { recursive: true });
+  await build({
+    absWorkingDir: folder,
+    entryPoints: files.filter((file) => /(?<!\.d)\.tsx?$/.test(file)).map((file) => `src/${file}`),
+    outbase: 'src',
+    outdir: 'dist/src',
+    format: 'esm',
+    target: 'node20',
+  });
+}

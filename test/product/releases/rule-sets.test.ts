@@ -1,0 +1,29 @@
+/** The rule sets stay as they were released. replay-logs.ts says what to do when a log replays differently. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { restore } from '../../core/kv/machine-state.js';
+import { latestRelease } from './format-fixtures.js';
+import { logsByCommit, testReplay } from './replay-logs.js';
+
+testReplay(latestRelease);
+
+test('every rule set has applied logs', () => {
+  const snapshots = [...logsByCommit.values()].map(([log]) => log?.snapshot ?? '');
+  const applied = new Set(snapshots.map((snapshot) => restore([snapshot]).keyspace.rules));
+  assert.deepEqual(applied, new Set(allRuleSets));
+  allRuleSets.forEach(({ number }, at) => {
+    assert.equal(number, at + 1);
+  });
+});
+
+test('the rule sets keep the limits that are too large for a fixture', () => {
+  assert.deepEqual(
+    allRuleSets.slice(0, 2).map((rules) => [rules.grownBytesMax, rules.publishedBytesMax]),
+    [
+      [134_217_728, Number.POSITIVE_INFINITY],
+      [134_217_728, 134_217_728],
+    ],
+  );
+});

@@ -1,0 +1,185 @@
+/**
+ * Lets the build of a commit write fixtures of data directories and backups (data-fixture.ts):
+ *
+ *     node tools/transpile.mjs && node dist/test/product/releases/run-write-fixtures.js <commit> [<name of one fixture>]
+ *
+ * A commit that is not listed here counts as a release with all features of data-contents.ts. No `leto-cluster` or
+ * `leto` is stopped cleanly: each fixture is what `kill -9` has left.
+ */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { until } from '../../helpers/leto.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Endings } from '../../helpers/resources.js';
+import {
+  allFeatures,
+  type FeatureName,
+  largeValue,
+  type Phase,
+  probesOf,
+  writesOf,
+} from './data-contents.js';
+import { backupName, dataName, readFiles, saveFixture } from './data-fixture.js';
+import { EarlierBuild, leaderAmong } from './earlier-build.js';
+import { releaseBuild } from './release-build.js';
+import { raftStatus, readState, withConnection } from './stored-state.js';
+import { versionsIn } from './stored-versions.js';
+
+interface Recipe {
+  readonly features: readonly FeatureName[];
+  /** `leto` and a cluster of three also change their members. By default it is a cluster of one node. */
+  readonly nodes?: 'leto' | 'cluster';
+  /** When to take the snapshot: between two parts of a large command, or never. By default, between the phases. */
+  readonly snapshot?: 'inCommand' | 'never';
+  readonly hasBackup?: boolean;
+  /** True when the build cannot open the data again, so that it must write the backup before the kill. */
+  readonly isUnreadable?: boolean;
+}
+
+const basics: FeatureName[] = ['strings', 'lifetimes', 'sessions'];
+const typed: FeatureName[] = [...basics, 'types'];
+/** Those of the builds since 78518a3. */
+const untilUsers: FeatureName[] = [...typed, 'scripts', 'databases', 'functions', 'users'];
+
+function release(features: readonly FeatureName[], hasBackup: boolean): Record<string, Recipe> {
+  return {
+    leto: { features, hasBackup, nodes: 'leto' },
+    cluster: { features, hasBackup, nodes: 'cluster' },
+  };
+}
+
+/** A build writes the lowest version of a snapshot that can hold its state. */
+const recipes: Record<string, Record<string, Recipe>> = {
+  '7d4de23': release([...basics, 'large'], false),
+  d13269b: { 'snapshot-2': { features: basics, snapshot: 'inCommand' } },
+  e8a33c9: { 'node-data-2': { features: [...basics, 'large'] } },
+  '78518a3': {
+    'snapshot-3': { features: [...basics, 'many'] },
+    'snapshot-4': { features: typed },
+    'snapshot-5': { features: [...typed, 'scripts'] },
+    'snapshot-6': { features: [...typed, 'scripts', 'databases'] },
+    'snapshot-7': { features: [...typed, 'scripts', 'databases', 'functions'] },
+    'snapshot-8': { features: untilUsers, hasBackup: true },
+  },
+  fbc74b8: { 'chunk-file': { features: [...untilUsers, 'many', 'large'] } },
+  '5805094': { 'snapshot-9': { features: [...basics, 'many'] } },
+  eeee35a: {
+    ...release([...untilUsers, 'many', 'large'], true),
+    'awkward-users': { features: ['strings', 'awkward'], hasBackup: true, isUnreadable: true },
+  },
+  '833874d': {
+    'entry-6': { features: basics, snapshot: 'never' },
+    'snapshot-10': { features: allFeatures, hasBackup: true },
+  },
+};
+
+/** What differs between the programs. */
+interface Nodes {
+  readonly ports: readonly number[];
+  start(): Promise<void>;
+  /** Takes a snapshot on all nodes, with changes of the members before and after it. */
+  snapshot(): Promise<void>;
+  /** Writes the backup after the kill. */
+  backUp(): Promise<void>;
+}
+
+function letoNodes(build: EarlierBuild, port: number): Nodes {
+  const flags = (number: number, folder: string) =>
+    `-id id${number} -raftdir ${folder} -listen :${port + number} -raftbind :${port + 5 + number}`;
+  return {
+    ports: [port + 1],
+    start: () => build.start('leto', flags(1, dataName), /id1 /),
+    snapshot: async () => {
+      await build.start('leto', `${flags(2, 'other')} -join :${port + 1}`, /has joined/);
+      await withConnection(port + 1, async (ask) => {
+        await ask('snapshot');
+        await ask('leave', 'id2');
+      });
+    },
+    backUp: () => build.run('leto', `-raftdir ${dataName} -backup ${backupName}`),
+  };
+}
+
+function clusterNodes(build: EarlierBuild, port: number, count: number): Nodes {
+  const verb = (line: string) => build.run('leto-cluster', line);
+  // No election may come between the writes, however busy the machine is.
+  const up = `up --headless --data-dir ${dataName} --port ${port} --election-timeout 2000-4000`;
+  return {
+    ports: [0, 1, 2, 3].map((at) => port + at),
+    start: () => build.start('leto-cluster', `${up} -n ${count}`, /ready/),
+    snapshot: async () => {
+      if (count > 1) await verb('add');
+      await verb('snapshot all');
+      if (count > 1) await verb('remove n2');
+    },
+    backUp: async () => {
+      await build.start('leto-cluster', up, /ready/);
+      await verb(`backup ${backupName}`);
+    },
+  };
+}
+
+async function write(port: number, features: readonly FeatureName[], phase: Phase): Promise<void> {
+  await withConnection(port, async (ask) => {
+    for (const words of writesOf(features, phase)) await ask(...words);
+    await until(async () => (await ask('exists', `${phase}:brief`)) === 0);
+  });
+}
+
+/** Asks for the snapshot as soon as the first part of a large command is applied. */
+async function snapshotWithinCommand(build: EarlierBuild, port: number): Promise<void> {
+  await build.run('leto-cluster', 'disk n1 slow 300');
+  await withConnection(port, async (ask) => {
+    const applied = async () => (await raftStatus(ask)).lastApplied as number;
+    const before = await applied();
+    const written = withConnection(port, (other) => other('set', 'parts', largeValue(3072)));
+    // An entry for the log time may come first.
+    await until(async () => (await applied()) > before + 1);
+    await Promise.all([ask('snapshot'), written]);
+  });
+  await build.run('leto-cluster', 'disk n1 ok');
+}
+
+async function writeFixture(build: EarlierBuild, commit: string, name: string, recipe: Recipe) {
+  const { features, snapshot, hasBackup = false } = recipe;
+  const port = await reservePorts(10);
+  const program = recipe.nodes === 'leto' ? 'leto' : 'leto-cluster';
+  const nodes =
+    program === 'leto' ? letoNodes(build, port) : clusterNodes(build, port, recipe.nodes ? 3 : 1);
+  await nodes.start();
+  await write(await leaderAmong(nodes.ports), features, 's');
+  if (snapshot === 'inCommand') await snapshotWithinCommand(build, port);
+  else if (snapshot !== 'never') await nodes.snapshot();
+  const leader = await leaderAmong(nodes.ports);
+  await write(leader, features, 't');
+  const words = [...writesOf(features, 's'), ...writesOf(features, 't')].flat();
+  const candidates = ['parts', ...words.filter((word) => word.length < 100)];
+  const state = await readState(leader, probesOf(features), candidates);
+  for (const { size, keys } of Object.values(state.databases)) {
+    assert.ok(features.includes('many') || Object.keys(keys).length === size, 'a key was not read');
+  }
+  if (recipe.isUnreadable) await build.run('leto-cluster', `backup ${backupName}`);
+  await build.kill();
+  const files = new Map([...readFiles(build.folder)].filter(([path]) => path.startsWith(dataName)));
+  const versions = [...(await versionsIn(join(build.folder, dataName)))].sort().join(', ');
+  if (hasBackup) {
+    if (!recipe.isUnreadable) await nodes.backUp();
+    files.set(backupName, readFileSync(join(build.folder, backupName)));
+  }
+  for (const [path, file] of files) assert.ok(!file.includes(build.folder), `${path} holds a path`);
+  saveFixture({ commit, name, program, hasBackup, state }, files);
+  process.stdout.write(`${commit} ${name}: ${versions}\n`);
+}
+
+const [commit = '', only] = process.argv.slice(2);
+assert.match(commit, /^[0-9a-f]{7}$/, 'give the first seven digits of a commit');
+const built = await releaseBuild(commit);
+for (const [name, recipe] of Object.entries(recipes[commit] ?? release(allFeatures, true))) {
+  if (only !== undefined && name !== only) continue;
+  const endings = new Endings();
+  await writeFixture(new EarlierBuild(endings, built), commit, name, recipe).finally(() =>
+    endings.run(),
+  );
+}

@@ -1,0 +1,79 @@
+/** The versions of the formats that stored data holds, and the latest ones that today's build reads. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { encodeNumber, LetoError } from '../../../src/core/base/index.js';
+import { StateMachine, StateMachineRestorer } from '../../../src/core/kv/index.js';
+import { beforeLog, noTerm } from '../../../src/core/raft/index.js';
+import { encodeHeader } from '../../../src/node/storage/backup/backup-format.js';
+import { visitState } from '../../../src/node/storage/index.js';
+import { formatVersion } from '../../../src/node/storage/leveldb/format-version.js';
+import { markName } from '../../../src/node/storage/log/synced-mark.js';
+import { backupName } from './data-fixture.js';
+
+/** Returns the data folders of all nodes below `folder`. */
+export function nodeFolders(folder: string): string[] {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return paths
+    .filter((path) => path.endsWith('node.json'))
+    .map((path) => join(folder, dirname(path)));
+}
+
+/** Returns names such as `snapshot 4`. Only the entries that a start applies count. */
+export async function versionsIn(folder: string): Promise<Set<string>> {
+  const found = new Set<string>();
+  const backup = join(folder, backupName);
+  if (existsSync(backup)) found.add(`backup ${versionInLine(readFileSync(backup, 'latin1'))}`);
+  for (const node of nodeFolders(folder)) {
+    found.add(`node data ${versionInLine(readFileSync(join(node, 'node.json'), 'latin1'))}`);
+    if (readdirSync(join(node, 'raft-log')).some((name) => name.endsWith('.chunks'))) {
+      found.add('chunk file 1');
+    }
+    if (existsSync(join(node, 'raft-log', markName))) found.add('synced mark 1');
+    let isFirst = true;
+    await visitState(node, {
+      takeChunk: (data) => {
+        if (isFirst) found.add(`snapshot ${data.slice(1, 1 + data.charCodeAt(0))}`);
+        isFirst = false;
+      },
+      takeEntry: ({ kind, data }) => {
+        if (kind === 'command') found.add(`entry ${data.charCodeAt(0)}`);
+      },
+    });
+  }
+  return found;
+}
+
+function versionInLine(text: string): number {
+  return JSON.parse(text.slice(0, text.indexOf('\n'))).formatVersion;
+}
+
+/** Returns the names of all versions. Those of the state machine are found by trying, so none can be forgotten. */
+export function knownVersions(): string[] {
+  const header = encodeHeader({ index: beforeLog, term: noTerm, takenAt: '', writtenBy: '' });
+  const latest = {
+    'node data': formatVersion,
+    'chunk file': 1,
+    'synced mark': 1,
+    backup: versionInLine(header),
+    entry: latestReadBy((version) => new StateMachine().apply(String.fromCharCode(version))),
+    snapshot: latestReadBy((version) =>
+      new StateMachineRestorer().take(`${encodeNumber(`${version}`.length)}${version}`),
+    ),
+  };
+  return Object.entries(latest).flatMap(([format, count]) =>
+    Array.from({ length: count }, (_, at) => `${format} ${at + 1}`),
+  );
+}
+
+/** `read` gets nothing but a version, and may fail for that: what counts is whether it calls the version newer. */
+function latestReadBy(read: (version: number) => unknown): number {
+  for (let version = 1; version <= 0xff; version += 1) {
+    try {
+      read(version);
+    } catch (error) {
+      if (error instanceof LetoError && error.code === 'LETO_DATA_FOREIGN') return version - 1;
+    }
+  }
+  throw new Error('no version is reported as newer');
+}

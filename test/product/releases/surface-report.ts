@@ -1,0 +1,64 @@
+/** Makes the report of the public surface from the code. surface.slow.test.ts says what it is for. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startCluster } from '../../../src/programs/library/index.js';
+import { openClient } from '../../helpers/load.js';
+import { root } from '../style/source-files.js';
+import { jsonLines, jsonText, otherWriters } from './surface-json.js';
+import { helpTexts, namesInHelp, programLines } from './surface-programs.js';
+import { httpLines, respLines } from './surface-server.js';
+import { programOf } from './surface-source.js';
+import { declarationsOf, entryPoints, exportLines } from './surface-types.js';
+
+interface SurfaceReport {
+  /** The text of each file, by its name. */
+  readonly files: Readonly<Record<string, string>> & { readonly 'types.txt': string };
+  /** Everything but the declarations, as one line for each thing that a program may rely on. */
+  readonly names: readonly string[];
+}
+
+export async function makeReport(): Promise<SurfaceReport> {
+  const { resp, http } = await serverLines();
+  const sources = [
+    ...entryPoints.values(),
+    'src/programs/cli/index.ts',
+    ...Object.keys(otherWriters),
+  ];
+  const program = programOf(sources);
+  const [exported, json, programs] = [exportLines(program), jsonLines(program), programLines()];
+  const helps = [...helpTexts()];
+  const flags = helps.flatMap(([command, help]) => namesInHelp(command, help));
+  return {
+    files: {
+      'exports.txt': toText(exported),
+      'types.txt': await declarationsOf(program),
+      'help.txt': helps.map(([command, help]) => `$ ${command} --help\n${help}`).join('\n'),
+      'programs.txt': toText(programs),
+      'json.txt': jsonText(json),
+      'resp.txt': toText(resp),
+      'http.txt': toText(http),
+    },
+    names: [exported, flags, programs, json, resp, http].flat(),
+  };
+}
+
+/** The only voter stays the leader however busy the machine is, and a learner is its peer. */
+async function serverLines(): Promise<{ resp: string[]; http: string[] }> {
+  await using cluster = await startCluster({ nodes: 1, httpPort: 0, follower: 'moved' });
+  await cluster.add({ learner: true });
+  await cluster.waitForReady();
+  const { respPort, httpPort } = cluster.node('n1').status();
+  const routes = readFileSync(join(root, 'src/node/server/http/http-routes.ts'), 'utf8');
+  const client = openClient(respPort ?? 0);
+  try {
+    await client.connect();
+    return { resp: await respLines(client), http: await httpLines(httpPort ?? 0, routes) };
+  } finally {
+    client.disconnect();
+  }
+}
+
+export function toText(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join('');
+}

@@ -1,0 +1,123 @@
+/** Lessons, settings, saved figures and histories: those of releases are read, and newer ones called newer. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { readHistory, toHistoryRecord } from '../../../src/programs/check/history.js';
+import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
+import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { savedForms } from '../../helpers/saved-forms.js';
+import { fixtureText, newerError } from './format-fixtures.js';
+
+function fileWith(t: TestContext, text: string): string {
+  const file = join(temporaryFolder(t), 'file');
+  writeFileSync(file, text);
+  return file;
+}
+
+function lessonOf(text: string): Lesson {
+  return parseLesson(text, 'my.md', 'my');
+}
+
+function settingsOf(t: TestContext, text: string): Record<string, string> {
+  const flags = withConfigFile(new Map([['config', fileWith(t, text)]]));
+  const { config: _, ...settings } = Object.fromEntries(flags);
+  return settings;
+}
+
+const everyForm = fixtureText('eeee35a', 'lesson-every-form.md');
+
+function lessonWithVersion(version: string): string {
+  return everyForm.replace('- nodes: 5', `- nodes: 5\n- version: ${version}`);
+}
+
+test('lessons of eeee35a are read, with every form of their language', () => {
+  const conditionsOf = ({ steps }: Lesson) => steps.map(({ until }) => until.length);
+  const lesson = lessonOf(everyForm);
+  assert.deepEqual(lesson.settings, { nodes: 5, preVote: false, checkQuorum: false });
+  assert.deepEqual(conditionsOf(lesson), [1, 1, 30]);
+  const figure8 = lessonOf(fixtureText('eeee35a', 'lesson-figure-8.md'));
+  assert.deepEqual(conditionsOf(figure8), [2, 2, 2, 2, 2, 3, 3, 2]);
+});
+
+test('tabs, no-break spaces and capital letters in the names of items change no lesson', () => {
+  const typed = everyForm.replace(/^- (\w+):/gm, (item) => item.toUpperCase());
+  const shown = (text: string) => JSON.stringify(lessonOf(text));
+  for (const space of ['\t', '\u00a0'])
+    assert.equal(shown(typed.replaceAll(' ', space)), shown(everyForm));
+});
+
+test('a lesson may name its version, and a newer one gets no list of mistakes', () => {
+  assert.equal(lessonOf(lessonWithVersion('1')).steps.length, 3);
+  assert.throws(() => lessonOf('# New\n\n- colour: red\n- version: 99\n\n### More'), newerError);
+  assert.throws(() => lessonOf(lessonWithVersion('0.1.0')), {
+    code: 'LETO_BAD_OPTION',
+    message: 'my.md:10: version is 0.1.0; write: - version: 2',
+  });
+});
+
+test('settings of eeee35a are read, with or without a version', (t) => {
+  const text = fixtureText('eeee35a', 'leto.conf');
+  const expected = {
+    id: 'id1',
+    listen: '10.0.0.1:5379',
+    raftbind: '10.0.0.1:15379',
+    http: '10.0.0.1:4001',
+    'password-file': '/etc/leto/password',
+    'secret-file': '/etc/leto/secret',
+    v: 'true',
+  };
+  assert.deepEqual(settingsOf(t, text), expected);
+  assert.deepEqual(settingsOf(t, `version 1\n${text}`), expected);
+});
+
+test('newer settings are called newer, wherever their version stands', (t) => {
+  assert.throws(() => settingsOf(t, 'colour red\nversion 99\n'), newerError);
+  assert.throws(() => settingsOf(t, 'version one'), {
+    code: 'LETO_BAD_OPTION',
+    message: /:1: version is "one"; write: version 1$/,
+  });
+});
+
+test('figures that eeee35a saved are read, and new ones follow in the same form', async (t) => {
+  const text = fixtureText('eeee35a', 'figures.jsonl');
+  const file = fileWith(t, text);
+  const saved = await SavedFigures.open(file);
+  await saved.append(JSON.parse(text)).finally(() => saved.close());
+  assert.deepEqual(saved.latest, JSON.parse(text));
+  const added = JSON.parse(readFileSync(file, 'utf8').slice(text.length));
+  assert.deepEqual(added, JSON.parse(text));
+});
+
+test('figures are read however they were saved, and new ones follow in the same encoding', async (t) => {
+  const text = fixtureText('eeee35a', 'figures.jsonl');
+  const file = fileWith(t, '');
+  const next = { ...JSON.parse(text), throughput: [] };
+  for (const [form, bytes] of savedForms(text)) {
+    writeFileSync(file, bytes);
+    for (const expected of [JSON.parse(text), next]) {
+      const saved = await SavedFigures.open(file);
+      await saved.append(next).finally(() => saved.close());
+      assert.deepEqual(saved.latest, expected, form);
+    }
+  }
+});
+
+test('newer figures are called newer', async (t) => {
+  await assert.rejects(SavedFigures.open(fileWith(t, '{"formatVersion":99}\n')), newerError);
+});
+
+test('histories of releases are read whole, and a newer one is called newer', () => {
+  for (const commit of ['7d4de23', 'eeee35a']) {
+    const text = fixtureText(commit, 'history.jsonl');
+    const lines = text.trimEnd().split('\n');
+    assert.deepEqual(
+      readHistory(text).map(toHistoryRecord),
+      lines.map((line) => JSON.parse(line)),
+    );
+  }
+  assert.throws(() => readHistory('{"formatVersion":99}'), newerError);
+});

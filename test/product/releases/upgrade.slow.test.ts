@@ -1,0 +1,146 @@
+/** Upgrades clusters of `leto` processes that the releases run, as docs/operating/upgrade.md tells operators to. */
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
+import { missingOn, WriteLoad } from '../../helpers/load.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { releaseBuild } from './release-build.js';
+
+const numbers = [1, 2, 3];
+
+/** Three nodes that begin with the program of a release. */
+class MixedCluster {
+  readonly processes = new Map<number, LetoProcess>();
+
+  private constructor(
+    readonly nodes: LetoNodes,
+    readonly oldProgram: string,
+    readonly flags: readonly string[],
+  ) {}
+
+  static async start(t: TestContext, commit: string, ...flags: string[]): Promise<MixedCluster> {
+    const oldProgram = join(await releaseBuild(commit), 'bin', 'leto.js');
+    const cluster = new MixedCluster(await LetoNodes.create(t), oldProgram, flags);
+    cluster.run(1, 'old');
+    await cluster.nodes.leader(1);
+    for (const number of [2, 3])
+      await cluster.run(number, 'old', '-join', `:${cluster.nodes.respPort(1)}`).says(/has joined/);
+    return cluster;
+  }
+
+  run(number: number, version: 'old' | 'new', ...args: string[]): LetoProcess {
+    const process =
+      version === 'old'
+        ? this.nodes.runProgram(this.oldProgram, number, ...this.flags, ...args)
+        : this.nodes.run(number, ...this.flags, ...args);
+    this.processes.set(number, process);
+    return process;
+  }
+
+  async stop(number: number): Promise<void> {
+    assert.equal(await this.processes.get(number)?.end('SIGTERM'), 0);
+  }
+
+  /** Resolves when the node serves a linearizable read again. */
+  async replace(number: number, version: 'old' | 'new'): Promise<void> {
+    await this.stop(number);
+    this.run(number, version);
+    await this.nodes.answers(number, 0, 'exists', 'no such key');
+  }
+
+  async lead(number: number): Promise<void> {
+    await until(async () => {
+      const leader = await this.nodes.leader(number);
+      if (leader !== number) await this.nodes.ask(leader, 'raft', 'transfer', `id${number}`);
+      return leader === number;
+    });
+  }
+
+  async leaderPort(): Promise<number | null> {
+    for (const number of numbers) {
+      const leader = await this.nodes.ask(number, 'raft', 'leader').catch(() => null);
+      if (Array.isArray(leader)) return this.nodes.respPort(Number(leader[0].replace('id', '')));
+    }
+    return null;
+  }
+}
+
+for (const commit of ['eeee35a', 'e392ced']) {
+  test(`three nodes of ${commit} are upgraded one by one under writes, and one goes back in between`, async (t) => {
+    const secret = join(temporaryFolder(t), 'secret');
+    writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
+    const cluster = await MixedCluster.start(t, commit, '-secret-file', secret);
+    const load = new WriteLoad(() => cluster.leaderPort(), 4);
+    t.after(() => load.stop());
+    const steps = [
+      () => cluster.replace(3, 'new'),
+      () => cluster.lead(3),
+      () => cluster.nodes.command(3, 'snapshot'),
+      () => cluster.replace(3, 'old'),
+      ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
+    ];
+    for (const step of steps) {
+      await load.acknowledged(200);
+      await step();
+    }
+    await load.acknowledged(200);
+    const tally = await load.stop();
+    for (const number of numbers)
+      assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
+  });
+}
+
+test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTINEL FAILOVER', async (t) => {
+  const cluster = await MixedCluster.start(t, 'eeee35a');
+  const { nodes } = cluster;
+  await cluster.replace(2, 'new');
+  const usable = (count: number) =>
+    until(async () =>
+      String(await nodes.ask(2, 'sentinel', 'ckquorum', 'x').catch(String)).startsWith(
+        `OK ${count} `,
+      ),
+    );
+  await cluster.lead(1);
+  await cluster.stop(3);
+  await usable(2);
+  cluster.run(3, 'old');
+  await usable(3);
+  await cluster.lead(1);
+  assert.equal(await nodes.ask(2, 'sentinel', 'failover', 'mymaster'), 'OK');
+  assert.equal(await nodes.leader(2), 2);
+});
+
+test('a node of 7d4de23 converts its data only when a majority runs the new version', async (t) => {
+  const cluster = await MixedCluster.start(t, '7d4de23');
+  const { nodes } = cluster;
+  await nodes.command(1, 'set', 'greeting', 'hello');
+  await cluster.stop(3);
+  const early = cluster.run(3, 'new');
+  await early.says(/id3 has data of an older version .* stop the others \(id1, id2\)/);
+  await early.says(/cannot connect to id1: it speaks another protocol version/);
+  await cluster.replace(3, 'old');
+  await nodes.answers(3, 'hello', 'get', 'greeting');
+
+  for (const number of numbers) await cluster.stop(number);
+  await cluster.run(1, 'new').says(/has data of an older version/);
+  cluster.run(2, 'new');
+  await nodes.answers(1, 'hello', 'get', 'greeting');
+  cluster.run(3, 'new');
+  await nodes.answers(3, 'hello', 'get', 'greeting');
+});
+
+test('a node of 7d4de23 that knows none of the other voters converts its data for their leader', async (t) => {
+  const cluster = await MixedCluster.start(t, '7d4de23');
+  const { nodes } = cluster;
+  await nodes.command(1, 'set', 'greeting', 'hello');
+  for (const number of numbers) await cluster.stop(number);
+  for (const number of [1, 2]) cluster.run(number, 'new');
+  for (const number of [4, 5]) await nodes.join(number, 1);
+  for (const number of [1, 2]) await nodes.command(4, 'leave', `id${number}`);
+  for (const number of [1, 2]) await cluster.stop(number);
+  cluster.run(3, 'new');
+  await nodes.answers(3, 'hello', 'get', 'greeting');
+});

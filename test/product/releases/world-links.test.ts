@@ -1,0 +1,75 @@
+/**
+ * A link holds a seed and acts, and today's code replays them. When a test here fails, a change has moved
+ * the moment of every link that was shared: leave the fixture, and see src/engines/world/recipe.ts.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  createWorld,
+  replayWorld,
+  type World,
+  type WorldRecipe,
+} from '../../../src/engines/world/index.js';
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
+import {
+  fromWorldLink,
+  linkToShare,
+  toWorldLink,
+} from '../../../src/screens/web/page/sources/world-link.js';
+import { fixtureText, newerError } from './format-fixtures.js';
+import { momentOf } from './world-moment.js';
+
+const links: Record<string, { link: string; moment: unknown }> = {
+  ...linksOf('eeee35a', 'world-links.json'),
+  ...linksOf('eeee35a', 'world-links-with-lifetimes.json'),
+  ...linksOf('833874d', 'world-links.json'),
+  ...linksOf('ba1587c', 'world-links.json'),
+  ...linksOf('8f183a8', 'world-links.json'),
+};
+
+function linksOf(commit: string, file: string): typeof links {
+  const named = Object.entries<(typeof links)[string]>(JSON.parse(fixtureText(commit, file)));
+  return Object.fromEntries(named.map(([name, link]) => [`${name} (${commit})`, link]));
+}
+
+async function open(link: string): Promise<World> {
+  const linked = await fromWorldLink(link);
+  assert.ok(linked);
+  return replayWorld(linked.recipe, linked.atMs ?? undefined);
+}
+
+for (const [name, { link, moment }] of Object.entries(links)) {
+  test(`a link reaches its moment: ${name}`, async () => {
+    assert.deepEqual(momentOf(await open(link)), moment);
+  });
+}
+
+test('an old link reaches its moment when it is shared again', async () => {
+  const [first] = Object.values(links);
+  assert.ok(first);
+  const { recipe } = await open(first.link);
+  assert.deepEqual(momentOf(await open(await linkToShare(recipe))), first.moment);
+});
+
+test('a lesson link reaches its step, with its predictions', () => {
+  const lesson = parseLesson(fixtureText('ba1587c', 'lesson-quiz.md'), 'quiz', 'quiz');
+  const bookmarks = Object.entries(JSON.parse(fixtureText('ba1587c', 'lesson-links.json')));
+  assert.ok(bookmarks.length > 0);
+  for (const [link, bookmark] of bookmarks) {
+    assert.deepEqual(fromLessonLink(link, [lesson]), { bookmark, problem: null });
+  }
+});
+
+test('a new link has a version, and so has its recipe', async () => {
+  const link = await linkToShare(createWorld().recipe);
+  assert.match(link, /^#world=2\./);
+  assert.equal(typeof (await fromWorldLink(link))?.recipe.version, 'number');
+});
+
+test('a newer link is called newer, whatever it holds', async () => {
+  await assert.rejects(open(toWorldLink({ version: 99 } as WorldRecipe)), newerError);
+  await assert.rejects(open('#world=99.x'), newerError);
+  assert.throws(() => fromLessonLink('#lesson=x&v=99', []), newerError);
+});

@@ -1,0 +1,21 @@
+/** What the maker of a world link has seen, and whoever opens the link must see too. */
+
+import type { World } from '../../../src/engines/world/index.js';
+
+/** Returns the terms, leaders, logs and keys of a world, and when each election was won. */
+export function momentOf(world: World): unknown {
+  const { nodes, events } = world.view;
+  const won = events.filter(({ event }) => event === 'becameLeader');
+  return {
+    elections: won.map(({ at, node, term }) => `${Date.parse(at)} ms: ${node} in term ${term}`),
+    nodes: nodes.map(({ id: node, state, report }) => {
+      if (state === 'dead' || !report) return { node, state };
+      const { role, term, leader, commitIndex } = report;
+      const { entries } = world.ask({ type: 'log', node, from: null, to: null });
+      const { pairs } = world.ask({ type: 'keys', node, prefix: '', max: 100 });
+      const log = entries.map((entry) => `${entry.index}/${entry.term} ${entry.command}`);
+      const keys = pairs.map(({ key, value }) => `${key}=${value}`);
+      return { node, state, role, term, leader, commitIndex, log: log.join('; '), keys };
+    }),
+  };
+}

@@ -1,0 +1,238 @@
+/**
+ * The layer rules: the order of the groups, which folder of src may import which, and where each npm package may be
+ * used. Type-only imports count. Run by imports.slow.test.ts.
+ */
+
+/** The groups in order, and for each of their folders the folders that it may import. */
+export const groups = {
+  core: {
+    base: [],
+    raft: ['base'],
+    lua: ['base'],
+    kv: ['base', 'lua'],
+    control: ['base', 'raft'],
+    replica: ['base', 'raft', 'kv'],
+    telemetry: ['base', 'raft', 'kv', 'control', 'replica'],
+    linearizability: ['base'],
+  },
+  node: {
+    platform: ['base'],
+    codec: ['base', 'raft'],
+    resp: ['base', 'kv'],
+    client: ['base', 'control', 'resp'],
+    storage: ['base', 'raft', 'control', 'platform', 'codec'],
+    transport: ['base', 'raft', 'control', 'platform', 'codec'],
+    server: [
+      'base',
+      'raft',
+      'kv',
+      'control',
+      'replica',
+      'telemetry',
+      'platform',
+      'resp',
+      'transport',
+    ],
+    runtime: [
+      'base',
+      'raft',
+      'kv',
+      'control',
+      'replica',
+      'telemetry',
+      'platform',
+      'storage',
+      'transport',
+      'server',
+    ],
+  },
+  engines: {
+    recording: ['base', 'control'],
+    cluster: ['base', 'control', 'platform', 'recording'],
+    sentinel: ['base', 'control', 'client', 'transport'],
+    remote: ['base', 'control', 'client', 'cluster'],
+    world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
+  },
+  screens: {
+    picture: ['base', 'control'],
+    lesson: ['base', 'control'],
+    report: ['base', 'control', 'recording', 'picture'],
+    tui: ['base', 'control', 'platform', 'picture'],
+    web: ['base', 'control', 'platform', 'recording', 'world', 'picture', 'lesson'],
+  },
+  lab: {
+    harness: ['base', 'raft', 'control', 'linearizability'],
+    page: ['base', 'control', 'picture', 'web', 'harness'],
+    grader: ['base', 'kv', 'control', 'platform', 'resp', 'transport', 'server', 'harness', 'page'],
+  },
+  programs: {
+    check: ['base', 'control', 'linearizability', 'platform', 'client'],
+    export: ['base', 'control', 'platform', 'resp', 'client'],
+    library: [
+      'base',
+      'raft',
+      'kv',
+      'control',
+      'replica',
+      'cluster',
+      'world',
+      'harness',
+      'page',
+      'grader',
+    ],
+    cli: [
+      'base',
+      'control',
+      'linearizability',
+      'platform',
+      'client',
+      'runtime',
+      'recording',
+      'cluster',
+      'remote',
+      'picture',
+      'lesson',
+      'report',
+      'tui',
+      'web',
+      'harness',
+      'page',
+      'grader',
+      'check',
+      'export',
+    ],
+  },
+};
+
+const layers = Object.assign({}, ...Object.values(groups));
+
+function pathOf(folder) {
+  return `src/${Object.keys(groups).find((group) => folder in groups[group])}/${folder}`;
+}
+
+/** Returns a pattern for the files of some folders. */
+function within(...folders) {
+  return `^(${folders.map(pathOf).join('|')})/`;
+}
+
+/** Returns rules that let each part of a folder import only the parts before it. */
+function inOrder(parent, parts) {
+  return parts.map((part, at) => ({
+    name: `order-of-${parent}/${part}`,
+    comment: `The order in ${parent} is ${parts.join(', ')}: move what both need to the earlier one.`,
+    severity: 'error',
+    from: { path: `^${parent}/${part}[/.]` },
+    to: { path: `^${parent}/`, pathNot: `^${parent}/(${parts.slice(0, at + 1).join('|')})[/.]` },
+  }));
+}
+
+const pure = [...Object.keys(groups.core), 'world', 'harness'];
+
+export const homes = {
+  'redis-parser': ['resp'],
+  'prom-client': ['server'],
+  level: ['storage'],
+  piscina: ['cluster'],
+  'vscode-jsonrpc': ['cluster'],
+  valibot: ['library', 'recording', 'web', 'page'],
+  'fastest-levenshtein': ['library', 'cli'],
+  ioredis: ['library'],
+  ink: ['tui'],
+  react: ['tui', 'web', 'page'],
+  'react-dom': ['web', 'page'],
+  ws: ['web'],
+  uqr: ['web'],
+  commander: ['cli'],
+  open: ['cli'],
+  pino: ['cli'],
+};
+
+const forbidden = [
+  {
+    name: 'no-circles',
+    comment:
+      'Two files that need each other are one idea, or hide a third: move what both need down.',
+    severity: 'error',
+    from: { path: '^src/' },
+    to: { circular: true },
+  },
+  {
+    name: 'no-orphans',
+    comment:
+      'Nothing imports this file: delete it, or name it as an entry in test/product/style/layers.mjs.',
+    severity: 'error',
+    from: {
+      orphan: true,
+      path: '^src/',
+      pathNot: '/(runtime/(cached-)?worker|storage/disk-worker|web/page/page)\\.tsx?$',
+    },
+    to: {},
+  },
+  {
+    name: 'no-unresolvable',
+    comment: 'Unresolved import: fix the path, or add the package to package.json.',
+    severity: 'error',
+    from: { path: '^(src|test)/' },
+    to: { couldNotResolve: true },
+  },
+  {
+    name: 'pure-is-pure',
+    comment: 'A pure folder has no I/O: return an effect, and let the driver carry it out.',
+    severity: 'error',
+    from: { path: within(...pure) },
+    to: { dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'] },
+  },
+  {
+    name: 'src-without-test',
+    comment: 'What ships does not import from test: move the shared piece into src.',
+    severity: 'error',
+    from: { path: '^src/' },
+    to: { path: '^test/' },
+  },
+  {
+    name: 'same-inputs',
+    comment: 'Import test/helpers/fast-check.js, which draws the same inputs in every run.',
+    severity: 'error',
+    from: { path: '^test/', pathNot: '^test/helpers/fast-check\\.ts$' },
+    to: { path: 'node_modules/fast-check/' },
+  },
+  ...inOrder('src', Object.keys(groups)),
+  ...Object.entries(layers).map(([layer, allowed]) => ({
+    name: `layer-${layer}`,
+    comment: `${pathOf(layer)} may import ${allowed.join(', ') || 'nothing'} of src: give it the value or a callback, or move the piece down.`,
+    severity: 'error',
+    from: { path: within(layer) },
+    to: { path: '^src/', pathNot: within(layer, ...allowed) },
+  })),
+  // The browser code of `web` has a second index, in page/.
+  ...Object.keys(layers).map((layer) => ({
+    name: `index-of-${layer}`,
+    comment: `Import ${pathOf(layer)}/index.ts: export there what you need.`,
+    severity: 'error',
+    from: { path: '^src/', pathNot: within(layer) },
+    to: { path: within(layer), pathNot: `${within(layer)}(page/)?index\\.ts$` },
+  })),
+  ...Object.entries(homes).map(([name, folders]) => ({
+    name: `home-of-${name}`,
+    comment: `${name} is used in ${folders.map(pathOf).join(', ')} only: ask that folder for what you need.`,
+    severity: 'error',
+    from: { path: '^src/', pathNot: within(...folders) },
+    to: { path: `node_modules/(@types/)?${name}(/|$)` },
+  })),
+];
+
+export default {
+  forbidden,
+  options: {
+    tsPreCompilationDeps: true,
+    skipAnalysisNotInRules: true,
+    tsConfig: { fileName: 'tsconfig.json' },
+    doNotFollow: { path: 'node_modules' },
+    // These files are copied elsewhere before they run.
+    exclude: { path: '^test/product/(releases/fixtures/|windows/user-checks)' },
+    enhancedResolveOptions: {
+      exportsFields: ['exports'],
+      conditionNames: ['import', 'types', 'node', 'default'],
+    },
+  },
+};

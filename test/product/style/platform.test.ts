@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { root, sourceFiles } from './source-files.js';
+
+test('only src/node/platform asks which system this is', () => {
+  const files = sourceFiles('src').filter((file) =>
+    /process\.platform|\bis(Windows|MacOs)\b|['`]\/proc\//.test(
+      readFileSync(join(root, file), 'utf8'),
+    ),
+  );
+  assert.ok(files.includes('src/node/platform/system.ts'));
+  const others = files.filter((file) => !file.startsWith('src/node/platform/'));
+  assert.deepEqual(others, []);
+});
+
+// On Windows, with a path that is not ASCII, they do nothing or abort the process: rmSync in Node 23.0 to 24.13
+// (nodejs/node#56049), and cpSync in Node 22 and 24 (nodejs/node#61878). Use rm, cp, unlinkSync or copyFileSync.
+test('what runs on Windows calls neither rmSync nor cpSync', () => {
+  const files = ['src', 'bin', 'starters', 'test/product/windows'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.[cm]?[jt]sx?$/.test(name))
+      .map((name) => join(folder, name)),
+  );
+  const callers = [...files, 'test/helpers/resources.ts'].filter((file) =>
+    /\b(rm|cp)Sync\b/.test(readFileSync(join(root, file), 'utf8')),
+  );
+  assert.deepEqual(callers, []);
+});
+
+test('no example takes a port that macOS holds for AirPlay', () => {
+  const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join('docs', name));
+  const files = [...sourceFiles('src'), ...pages, 'README.md'].filter((file) =>
+    /(port|-p|--web) [57]000\b|\S:[57]000\b/.test(readFileSync(join(root, file), 'utf8')),
+  );
+  assert.deepEqual(files, []);
+});

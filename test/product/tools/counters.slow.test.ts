@@ -1,0 +1,141 @@
+/**
+ * What a write costs in counts, which do not depend on the speed of the machine. A change that passes
+ * a bound has made every write dearer: lower the cost, or say in the change why it is worth it.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ClientConnection } from '../../../src/node/client/index.js';
+import { allocationTree, totalOf } from '../../../tools/profile/call-tree.js';
+import type { Measurement, ThreadCounts } from '../../../tools/profile/probe.js';
+import { ProfiledProcess, type ThreadResults } from '../../../tools/profile/profiled-process.js';
+import { fileEnding } from '../../helpers/resources.js';
+
+/** The cost of one write when a client waits for each before it sends the next. */
+const alone = {
+  syncsMax: 1.1,
+  writtenBytesMax: 160,
+  messagesOfLeaderMax: 2.2,
+  messagesOfFollowerMax: 1.2,
+  immediatesOfLeaderMax: 2.5,
+};
+
+const pipeline = 16;
+/** The cost of one write in a pipeline, whose writes are synced and sent to the peers together. */
+const piped = {
+  syncsMax: 1.1 / pipeline,
+  writtenBytesMax: 100,
+  messagesOfLeaderMax: 2.2 / pipeline,
+};
+
+/** The cost of one write where so many come at once that only they count. */
+const crowded = { pipeline: 500, allocatedBytesOfLeaderMax: 4000 };
+
+/**
+ * How many messages and turns of its event loop a node needs for heartbeats and reports. The slower the
+ * machine, the more of them come between two writes.
+ */
+const idleHopsPerMsMax = 0.1;
+
+const value = 'x'.repeat(64);
+const replyTimeoutMs = 60_000;
+const t = fileEnding();
+const cluster = await ProfiledProcess.start(t, {
+  isLeto: false,
+  nodes: 3,
+  transport: 'message-port',
+});
+const connection = await ClientConnection.open(cluster.address, replyTimeoutMs);
+t.after(async () => connection.close());
+
+async function write(writes: number, atOnce: number): Promise<void> {
+  const commands = Array.from({ length: atOnce }, (_, at) => ['SET', `key:${at}`, value]);
+  for (let written = 0; written < writes; written += atOnce) {
+    for (const { type } of await connection.askAll(commands)) assert.notEqual(type, 'error');
+  }
+}
+
+async function readInfo(): Promise<ReadonlyMap<string, string>> {
+  const reply = await connection.ask(['INFO', 'raft']);
+  assert.equal(reply.type, 'bulk');
+  const lines = reply.bytes.split('\r\n').map((line) => line.split(':', 2));
+  return new Map(lines.map(([field = '', value = '']) => [field, value]));
+}
+
+async function measure<M extends Measurement>(measurement: M, writes: number, atOnce: number) {
+  const end = await cluster.begin(measurement);
+  await write(writes, atOnce);
+  return end();
+}
+
+/** Returns the hops for one write: to other threads, and to the next turns of the own event loop. */
+function hopsOf({ messages, immediates, elapsedMs }: ThreadCounts, writes: number) {
+  const idleHops = elapsedMs * idleHopsPerMsMax;
+  return { messages: (messages - idleHops) / writes, immediates: (immediates - idleHops) / writes };
+}
+
+function countsOf(results: ThreadResults<'counts'>, name: string): ThreadCounts {
+  const counts = results.get(name);
+  assert.ok(counts, `${name} has counts`);
+  return counts;
+}
+
+function nodesIn(results: ThreadResults<'counts'>, except = ''): ThreadCounts[] {
+  const nodes = [...results].filter(([name]) => /^n\d$/.test(name) && name !== except);
+  assert.ok(nodes.length > 0);
+  return nodes.map(([, counts]) => counts);
+}
+
+test('a write that is sent alone is synced by a majority, and costs few syncs, bytes and hops', async () => {
+  const writes = 200;
+  const results = await measure('counts', writes, 1);
+  const nodes = nodesIn(results);
+  const syncs = nodes.map((node) => node.syncs);
+  // Which nodes are the majority may change with each write.
+  const sum = syncs.reduce((total, count) => total + count, 0);
+  assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
+  assert.ok(Math.max(...syncs) <= alone.syncsMax * writes, `${syncs} syncs`);
+  for (const { writtenBytes } of nodes) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
+  assert.ok(countsOf(results, 'disk').messages <= 3, 'the disk thread is off the path of a write');
+  const leader = hopsOf(countsOf(results, cluster.leader), writes);
+  assert.ok(leader.messages <= alone.messagesOfLeaderMax, `${leader.messages} messages`);
+  assert.ok(leader.immediates <= alone.immediatesOfLeaderMax, `${leader.immediates} immediates`);
+  for (const follower of nodesIn(results, cluster.leader)) {
+    const { messages } = hopsOf(follower, writes);
+    assert.ok(messages <= alone.messagesOfFollowerMax, `${messages} messages of a follower`);
+  }
+});
+
+test('INFO counts the syncs and messages of a node', async () => {
+  const writes = 20;
+  const before = await readInfo();
+  await write(writes, 1);
+  const after = await readInfo();
+  const grown = (field: string) => Number(after.get(field)) - Number(before.get(field));
+  assert.ok(grown('raft_synced_writes') > 0);
+  // A majority of three is the leader and at least one of the others, or both others.
+  assert.ok(grown('raft_messages_sent') >= writes);
+  assert.ok(grown('raft_messages_received') >= writes);
+});
+
+test('writes in a pipeline share syncs and messages', async () => {
+  const writes = 200 * pipeline;
+  const results = await measure('counts', writes, pipeline);
+  for (const { syncs, writtenBytes } of nodesIn(results)) {
+    assert.ok(syncs <= piped.syncsMax * writes, `${syncs} syncs`);
+    assert.ok(writtenBytes <= piped.writtenBytesMax * writes, `${writtenBytes} bytes`);
+  }
+  const { messages } = hopsOf(countsOf(results, cluster.leader), writes);
+  assert.ok(messages <= piped.messagesOfLeaderMax, `${messages} messages`);
+});
+
+test('a write costs the leader little memory, which the garbage collector must free', async () => {
+  const writes = 40 * crowded.pipeline;
+  // V8 allocates more before it has optimized the code.
+  await write(writes, crowded.pipeline);
+  const results = await measure('allocations', writes, crowded.pipeline);
+  const allocations = results.get(cluster.leader);
+  assert.ok(allocations);
+  const bytes = totalOf(allocationTree(allocations)) / writes;
+  assert.ok(bytes > value.length && bytes <= crowded.allocatedBytesOfLeaderMax, `${bytes} bytes`);
+});

@@ -1,0 +1,54 @@
+/** `npm run bench:peers`, in a size so small that only the form of its tables counts. */
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+
+const script = fileURLToPath(new URL('../../../tools/peers/run-peers.js', import.meta.url));
+const tinySize = ['--rounds', '1', '--seconds', '0.01', '--keys', '100'];
+/** Speed does not count here, so two runs share the work. */
+const halves = [
+  ['start', 'test', 'failover'],
+  ['first', 'throughput', 'restart', 'value'],
+];
+const skip = missing('redis-server') || missing('etcd');
+
+test('every row has figures for us and for a peer, and nothing is left', { skip }, async (t) => {
+  const folder = temporaryFolder(t);
+  const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
+  const runs = halves.map((sections) =>
+    promisify(execFile)(process.execPath, [script, ...tinySize, '--only', ...sections], options),
+  );
+  const stdout = (await Promise.all(runs)).map((run) => run.stdout).join('\n');
+  const tables = stdout.split('\n\n').filter((block) => block.startsWith('|'));
+  const bodies = tables.map((table) => table.trim().split('\n').slice(2));
+  assert.deepEqual(
+    bodies.map((rows) => rows.length),
+    [4, 5, 2, 2, 16, 16, 6, 3],
+  );
+  for (const row of bodies.flat()) {
+    const [label = '', ...cells] = row.slice(2, -2).split(' | ');
+    const figures = cells.map((cell) => Number(cell.replaceAll(',', '')));
+    assert.ok(figures.length >= 3, row);
+    // What is still held is a difference, which may be zero and then has no ratio.
+    if (label.startsWith('Still held')) assert.ok(figures.slice(0, 2).every(Number.isFinite), row);
+    else assert.ok(Math.min(...figures) >= 0 && Math.min(...figures.slice(0, 2)) > 0, row);
+  }
+  assert.deepEqual(readdirSync(folder), []);
+});
+
+test('the deprecated --json and --save run the verb bench beside Redis', { skip }, async (t) => {
+  const folder = temporaryFolder(t);
+  const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
+  const flags = ['--rounds', '1', '--seconds', '0.1', '--json', '--save', join(folder, 'saved')];
+  const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
+  assert.match(run.stderr, /deprecated/);
+  assert.ok(JSON.parse(run.stdout).against, run.stdout);
+  assert.deepEqual(readdirSync(folder), ['saved']);
+});

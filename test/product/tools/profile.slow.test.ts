@@ -1,0 +1,36 @@
+/** `npm run tool -- profile`, with measurements so short that only their form counts. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Profiler } from '../../../tools/profile/measure.js';
+import { profileText } from '../../../tools/profile/profile-report.js';
+import { ProfiledProcess } from '../../../tools/profile/profiled-process.js';
+import { whyNoSyscalls } from '../../../tools/profile/syscalls.js';
+import { runLongEnough } from '../../helpers/long-enough.js';
+
+const cell = { op: 'set', clients: 4, pipeline: 4, valueBytes: 64 } as const;
+
+test('a profile shows what each thread of a leto does and where its time goes', async (t) => {
+  const leto = await ProfiledProcess.start(t, {
+    isLeto: true,
+    nodes: 1,
+    transport: 'tcp',
+  });
+  const countsSyscalls = whyNoSyscalls() === null;
+  const measure = async (seconds: number) => {
+    const profiler = new Profiler(leto, cell, { leadSeconds: seconds, seconds });
+    const run = await profiler.run(t, countsSyscalls);
+    return { run, text: profileText(run, leto.leader) };
+  };
+  // A short time on a busy machine may hold no sample of our code, or no write.
+  const isEnough = ({ text }: { text: string }) =>
+    / src\//.test(text) && (!countsSyscalls || text.includes('pwrite'));
+  const { run, text } = await runLongEnough(0.3, measure, isEnough);
+  assert.match(text, /^\d+ commands\/s, p50 [\d.]+ ms, p99 [\d.]+ ms; the leader is n1\n/);
+  assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|disk) +[-\d].*){2}/m);
+  assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/\w+\/[\w-]+\.ts:\d+$/m);
+  await t.test('it counts system calls', { skip: whyNoSyscalls() ?? false }, () => {
+    assert.match(text, /^n1: system calls .*pwrite/m);
+  });
+  assert.ok(run.cpu.result.get('n1')?.samples?.length);
+});

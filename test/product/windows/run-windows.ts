@@ -1,0 +1,98 @@
+/**
+ * `npm run tool -- windows`: runs user-checks.mjs against the packed package with a Windows build of Node. On Linux
+ * that runs under Wine. With `--native`, and on Windows, the same checks run with this Node.
+ */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { isWindows } from '../../../src/node/platform/system.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Endings, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { pack, unpack } from '../package/packed.js';
+import { root } from '../style/source-files.js';
+import { type Machine, startWine } from './wine.js';
+
+const checksMsMax = 15 * 60_000;
+const portsOfChecks = 60;
+/** Users' paths have spaces and accents. */
+const projectName = 'Raft für alle';
+
+const endings = new Endings();
+const stop = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
+
+try {
+  const isNative = isWindows || process.argv.includes('--native');
+  // The control sockets lie 82 bytes below the parent. A Mac's TMPDIR has 48, and a socket's path at most 103.
+  const parent = isNative && !isWindows ? '/tmp' : tmpdir();
+  const folder = temporaryFolder(endings, 'windows', parent);
+  const machine = isNative
+    ? { drive: folder, node: [process.execPath] as const, env: process.env }
+    : await startWine(endings, folder);
+  const project = join(machine.drive, projectName);
+  await install(await pack(folder), project);
+  process.exitCode = await runChecks(machine, project);
+} catch (error) {
+  process.stderr.write(`${(error as Error).message}\n`);
+  process.exitCode = 1;
+} finally {
+  await endings.run();
+}
+
+/** Copies the packages from this clone, which needs no registry. LevelDB's package has the binaries of all systems. */
+async function install(tarball: string, project: string): Promise<void> {
+  const modules = join(project, 'node_modules');
+  mkdirSync(modules, { recursive: true });
+  await unpack(tarball, join(modules, 'leto-cluster'));
+  for (const path of packagesAtRunTime()) {
+    await cp(path, join(project, relative(root, path)), { recursive: true });
+  }
+  for (const file of ['user-checks.mjs', 'programs.mjs'])
+    await cp(join(root, 'test/product/windows', file), join(project, file));
+}
+
+/** Returns the folders of the dependencies, of ioredis, and of all that they need. */
+function packagesAtRunTime(): Set<string> {
+  const folders = new Set([root]);
+  for (const folder of folders) {
+    const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    const peers = folder === root ? manifest.peerDependencies : {};
+    for (const name of Object.keys({ ...manifest.dependencies, ...peers }))
+      folders.add(folderOfPackage(name, folder));
+  }
+  folders.delete(root);
+  return folders;
+}
+
+function folderOfPackage(name: string, user: string): string {
+  const places = createRequire(join(user, 'package.json')).resolve.paths(`${name}/`) ?? [];
+  const found = places.map((place) => join(place, name)).find((path) => existsSync(path));
+  if (found === undefined) throw new Error(`${name} is not installed; run npm ci`);
+  return found;
+}
+
+async function runChecks({ node, env }: Machine, project: string): Promise<number> {
+  // Under Wine, Node cannot write to a pipe of Linux.
+  const outputPath = join(project, 'output.txt');
+  const output = openSync(outputPath, 'w');
+  const [program, ...words] = node;
+  const child = spawn(program, [...words, '--test-reporter=spec', 'user-checks.mjs'], {
+    cwd: project,
+    env: { ...env, FIRST_PORT: String(await reservePorts(portsOfChecks)) },
+    stdio: ['ignore', output, output],
+    timeout: checksMsMax,
+    signal: stop.signal,
+  });
+  try {
+    const [code] = await once(endWithTest(endings, child), 'exit');
+    return code === 0 ? 0 : 1;
+  } finally {
+    closeSync(output);
+    process.stdout.write(readFileSync(outputPath));
+  }
+}

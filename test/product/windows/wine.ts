@@ -1,0 +1,59 @@
+/** Sets up a new Windows installation under Wine, with a Windows build of Node. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join, resolve } from 'node:path';
+import { atEnd, type Ending } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { execute } from '../package/packed.js';
+
+export interface Machine {
+  /** A folder on the machine's own disk. */
+  readonly drive: string;
+  /** The command that starts Node. */
+  readonly node: readonly [string, ...string[]];
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** The oldest line that the package supports. Its libuv is also the strictest about deleting open files. */
+const nodeVersion = '20';
+
+export async function startWine(owner: Ending, folder: string): Promise<Machine> {
+  if (missing('wine')) throw new Error('install Wine: apt-get install wine wine64');
+  const nodeFile = await findWindowsNode(folder);
+  const prefix = join(folder, 'wine');
+  const env = {
+    PATH: process.env.PATH,
+    HOME: folder,
+    LANG: 'C.UTF-8',
+    WINEPREFIX: prefix,
+    WINEDEBUG: '-all',
+    // No .NET, browser, desktop menus or crash dialog.
+    WINEDLLOVERRIDES: 'mscoree=;mshtml=;winemenubuilder.exe=d;winedbg.exe=d',
+  };
+  // Wine's server would keep a pipe open.
+  const run = (program: string, ...words: string[]) =>
+    once(spawn(program, words, { env, stdio: 'ignore' }), 'exit');
+  atEnd(owner, async () => {
+    // Ends the programs of this prefix only.
+    await run('wineserver', '-k');
+    await run('wineserver', '-w');
+  });
+  // Without the waits, Node finds an old version of Windows and refuses to run.
+  await run('wineboot', '-i');
+  await run('wineserver', '-w');
+  await run('wine', 'winecfg', '-v', 'win10');
+  await run('wineserver', '-w');
+  // On drive Z, programs would find Linux's /proc.
+  return { drive: join(prefix, 'drive_c'), node: ['wine', nodeFile], env };
+}
+
+async function findWindowsNode(folder: string): Promise<string> {
+  if (process.env.WINDOWS_NODE) return resolve(process.env.WINDOWS_NODE);
+  if (missing('micromamba'))
+    throw new Error('install micromamba, or set WINDOWS_NODE to the path of a node.exe for x64');
+  const prefix = join(folder, 'node');
+  const source = ['--platform', 'win-64', '--override-channels', '-c', 'conda-forge'];
+  await execute('micromamba', ['create', '-y', '-p', prefix, ...source, `nodejs=${nodeVersion}`]);
+  return join(prefix, 'node.exe');
+}

@@ -1,0 +1,66 @@
+/** Tests of when the keys of a run may and must expire. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Operation } from '../../../src/core/linearizability/index.js';
+import {
+  type FaultChange,
+  type SpeedChange,
+  withExpiries,
+} from '../../../src/programs/check/expiry-times.js';
+import { set } from '../../core/linearizability/operations.js';
+
+const msNs = 1e6;
+const always: readonly SpeedChange[] = [{ fromNs: 0, speed: 1 }];
+
+/** A write of a lock at 1 s, and other writes every 10 ms that last 1 ms, but not in the pause. */
+function expiryOf(
+  ttlMs: number,
+  speeds: readonly SpeedChange[] = always,
+  [pauseFromMs, pauseToMs]: readonly [number, number] = [0, 0],
+  changes: readonly FaultChange[] = [],
+) {
+  const times = Array.from({ length: 1000 }, (_, at) => 10 * at);
+  const others = times
+    .filter((ms) => ms < pauseFromMs || ms >= pauseToMs)
+    .map((ms) => set(`v${ms}`, ms * msNs, (ms + 1) * msNs));
+  const lock: Operation = { ...set('lock', 1000 * msNs, 1001 * msNs), ttlMs };
+  const expiry = withExpiries([...others, lock], speeds, changes).at(-1)?.expiry;
+  return { fromMs: (expiry?.fromNs ?? 0) / msNs, toMs: (expiry?.toNs ?? 0) / msNs };
+}
+
+test('a key may expire half a second early, and must be gone a second after its deadline', () => {
+  assert.deepEqual(expiryOf(2000), { fromMs: 2500, toMs: 4001 });
+});
+
+test('the time without an acknowledged write does not count', () => {
+  assert.deepEqual(expiryOf(2000, always, [2000, 5000]), { fromMs: 2500, toMs: 7011 });
+});
+
+test('slow time does not count, and makes no key expire early', () => {
+  const speeds = [
+    ...always,
+    { fromNs: 1500 * msNs, speed: 0.1 },
+    { fromNs: 2500 * msNs, speed: 1 },
+  ];
+  const { fromMs, toMs } = expiryOf(2000, speeds);
+  assert.equal(fromMs, 2500);
+  assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
+});
+
+test('a key may expire at any time from a stop on, since steps move time', () => {
+  const stopped = { fromNs: 1500 * msNs, speed: 0 };
+  assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
+  const before = { fromNs: 500 * msNs, speed: 0 };
+  assert.equal(expiryOf(2000, [...always, before]).fromMs, 1000);
+  assert.equal(expiryOf(2000, [...always, before, { fromNs: 600 * msNs, speed: 1 }]).fromMs, 2500);
+});
+
+test('the time in which faults change does not count', () => {
+  const changes = [{ fromNs: 2000 * msNs, toNs: 5000 * msNs }];
+  assert.deepEqual(expiryOf(2000, always, [0, 0], changes), { fromMs: 2500, toMs: 7011 });
+});
+
+test('a key that is due after the history need not expire in it', () => {
+  assert.equal(expiryOf(20_000).toMs, 0);
+});

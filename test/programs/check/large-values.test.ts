@@ -1,0 +1,44 @@
+/** Tests of the short names by which a history shows large values. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  nameLargeValue,
+  toSentValue,
+  toShortValue,
+} from '../../../src/programs/check/large-values.js';
+
+const bytes = 300_001;
+const name = nameLargeValue('v17', bytes);
+const sent = toSentValue(name);
+
+test('a large value is sent in full, and read back by its name', () => {
+  assert.equal(sent.length, bytes);
+  assert.equal(toShortValue(sent), name);
+});
+
+test('small values stand in a history as they are', () => {
+  for (const value of ['', 'v17', 'x'.repeat(2000)]) {
+    assert.equal(toSentValue(value), value);
+    assert.equal(toShortValue(value), value);
+  }
+});
+
+const partBytes = 100_000;
+const parts = [0, 1, 2].map((at) => sent.slice(at * partBytes, (at + 1) * partBytes));
+const other = toSentValue(nameLargeValue('v18', bytes));
+const damaged: readonly (readonly [name: string, value: string])[] = [
+  ['a part is missing', sent.slice(partBytes)],
+  ['the end is missing', sent.slice(0, -1)],
+  ['two parts are exchanged', [parts[0], parts[2], parts[1], sent.slice(-1)].join('')],
+  ['a part belongs to another value', sent.slice(0, partBytes) + other.slice(partBytes)],
+  ['the first byte is another', `w${sent.slice(1)}`],
+];
+
+for (const [what, value] of damaged) {
+  test(`a damaged value is unlike every written one: ${what}`, () => {
+    const shown = toShortValue(value);
+    assert.ok(shown.length < 100);
+    assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);
+  });
+}

@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { BackgroundLog } from '../../../src/programs/cli/cluster/up/background-log.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+const mebibyte = 1024 * 1024;
+
+test('the log of a cluster in the background begins again at 8 MiB, and keeps the part before', (t) => {
+  const path = join(temporaryFolder(t), 'up.log');
+  writeFileSync(path, 'small');
+  const log = new BackgroundLog(path);
+  log.lineWritten();
+  assert.equal(readFileSync(path, 'utf8'), 'small');
+  assert.ok(!existsSync(`${path}.1`));
+  writeFileSync(path, 'x'.repeat(8 * mebibyte));
+  for (let line = 0; line < 500; line += 1) log.lineWritten();
+  assert.deepEqual([statSync(path).size, statSync(`${path}.1`).size], [0, 8 * mebibyte]);
+});

@@ -1,0 +1,167 @@
+/** The file of `leto -config`: what it may hold, and what is said about the rest. */
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { savedForms } from '../../helpers/saved-forms.js';
+
+/** Returns the flags of a command line behind which stands a file with this text. */
+function read(
+  t: TestContext,
+  text: string | Buffer,
+  line = '',
+  warnings: string[] = [],
+): Record<string, string> {
+  const file = join(temporaryFolder(t), 'leto.conf');
+  writeFileSync(file, text);
+  const flags = parseFlags(['-config', file, ...line.split(' ').filter((word) => word !== '')]);
+  assert.ok(flags);
+  const { config, ...settings } = Object.fromEntries(
+    withConfigFile(flags, {
+      warn: (text) => warnings.push(text),
+      isInUse: (folder) => existsSync(join(folder, 'node.json')),
+    }),
+  );
+  assert.equal(config, file);
+  return settings;
+}
+
+test('each line is a flag and its value; comments, blanks and quotes are not in the value', (t) => {
+  const text = '# id1\n\n  id id1\r\nraftdir  "/my data/id1"\nv\ndebug false\ncluster 1,:1;2,:2\n';
+  const expected = { id: 'id1', raftdir: '/my data/id1', v: 'true', debug: '' };
+  assert.deepEqual(read(t, text), { ...expected, cluster: '1,:1;2,:2' });
+});
+
+test('a flag of the command line counts more than the file', (t) => {
+  assert.deepEqual(read(t, 'id id1\nv', '-id id2 -v=false'), { id: 'id2', v: '' });
+});
+
+const refusals: readonly [text: string, message: RegExp][] = [
+  ['id id1\nraftbnd :1', /leto\.conf:2: there is no setting raftbnd; the nearest is raftbind$/],
+  ['[leto]', /leto\.conf:1: this is not a setting; write a name and its value/],
+  ['raftdir "data', /leto\.conf:1: the value begins with a quote but does not end with one/],
+  ['raftdir "my" data', /the value begins with a quote but does not end with one/],
+  ['raftdir data"', /does not look like a path/],
+  ['raftdir :data', /does not look like a path/],
+  ['raftdir # later', /raftdir needs a path/],
+  ['raftdir /home/$USER/data', /\$USER is not expanded/],
+  ['raftdir "%APPDATA%\\leto"', /%APPDATA% is not expanded/],
+  ['raftdir ~leto/data', /~leto is not expanded/],
+  ['-raftdir data -id id1', /-id needs a separate line/],
+  ['raftdir a\nRaftDir b', /leto\.conf:2: raftdir is set twice$/],
+  [`id ${'x'.repeat(9000)}`, /leto\.conf:1: the line is longer than 8192 characters$/],
+  ['id id1\n\nid id2', /leto\.conf:3: id is set twice$/],
+  ['listen', /leto\.conf:1: flag needs an argument: -listen; leto -h lists the flags$/],
+  ['v perhaps', /leto\.conf:1: invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
+  ['config other.conf', /leto\.conf:1: a file of settings cannot name another one$/],
+];
+
+test('a line that is wrong is named with its number, an unknown name with the nearest one', (t) => {
+  for (const [text, message] of refusals) {
+    assert.throws(() => read(t, text), { code: 'LETO_BAD_OPTION', message });
+  }
+});
+
+const spellings: Readonly<Record<string, readonly string[]>> = {
+  'my data': [
+    'raftdir my data # keys',
+    'raftdir my data\t#keys',
+    'raftdir my data ; keys',
+    'raftdir my data // keys',
+    'raftdir my data;',
+    'raftdir = my data',
+    'raftdir=my data',
+    'raftdir: my data',
+    'raftdir : my data',
+    'raftdir => my data',
+    '--raftdir my data \\',
+    '–raftdir=my data',
+    '\tRaft_Dir\u00a0my data\u00a0\u200b',
+    "raftdir 'my data' # 'keys'",
+    'raftdir “my data”',
+    'raftdir „my data“',
+    'raftdir ‘my data’',
+    '"raftdir": "my data",',
+    '; old\n// older\n---\nraftdir my data',
+  ],
+  'a # b': ['raftdir "a # b"', "raftdir = 'a # b' # c"],
+  'a#b=c': ['raftdir a#b=c'],
+  "Bob's $data": ["raftdir 'Bob's $data'"],
+  '//server/share': ['raftdir //server/share'],
+  'C:\\my data\\new\\': ['raftdir C:\\my data\\new\\', 'raftdir: "C:\\my data\\new\\"'],
+  [join(homedir(), 'no such data')]: ['raftdir ~/no such data', 'raftdir "$HOME/no such data"'],
+};
+
+test('a path means the same in each style of writing', (t) => {
+  for (const [raftdir, texts] of Object.entries(spellings))
+    for (const text of texts) assert.deepEqual(read(t, text), { raftdir }, text);
+});
+
+test('colons and semicolons stay in addresses, and switches take the usual words', (t) => {
+  const text =
+    'listen :1\nhttp: :2\njoin:3\nCLUSTER 1,:1 ; 2,:2;  3,:3 # all\nv = Yes\ndebug OFF\ntrace # all';
+  assert.deepEqual(read(t, text), {
+    ...{ listen: ':1', http: ':2', join: ':3', cluster: '1,:1 ; 2,:2;  3,:3' },
+    ...{ v: 'true', debug: '', trace: 'true' },
+  });
+});
+
+test('a file means the same however it was saved', (t) => {
+  for (const [form, bytes] of savedForms('id id1\n# für alle\nraftdir “Bücher”\n'))
+    assert.deepEqual(read(t, bytes), { id: 'id1', raftdir: 'Bücher' }, form);
+});
+
+function workIn(t: TestContext): void {
+  const before = process.cwd();
+  t.after(() => process.chdir(before));
+  process.chdir(temporaryFolder(t));
+}
+
+function putFile(path: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, '');
+}
+
+test('a node stays in the folder that a release made from the literal value', (t) => {
+  workIn(t);
+  const values = [
+    'data # keys',
+    '= data',
+    "'data'",
+    '“data”',
+    '~/no such data',
+    '#data',
+    '"data',
+    '$DATA',
+  ];
+  for (const value of values) {
+    putFile(join(value, 'node.json'));
+    const warnings: string[] = [];
+    assert.deepEqual(read(t, `raftdir ${value}`, '', warnings), { raftdir: resolve(value) });
+    assert.match(warnings.join(), /leto\.conf:1: using ".*", which already exists; /);
+    assert.deepEqual(read(t, `raftdir ${value}`, '-raftdir other'), { raftdir: 'other' });
+  }
+  putFile('B\ufffdcher/node.json');
+  assert.equal(read(t, Buffer.from('raftdir B\xfccher', 'latin1')).raftdir, resolve('B\ufffdcher'));
+  putFile('~/kept/node.json');
+  assert.deepEqual(read(t, '', '-raftdir=~/kept'), { raftdir: resolve('~/kept') });
+  putFile('pw #1');
+  assert.equal(read(t, 'password-file pw #1')['password-file'], resolve('pw #1'));
+});
+
+test('when both readings hold data, the line is refused, and its advice selects either', (t) => {
+  workIn(t);
+  putFile('data # keys/notes.txt');
+  putFile('data/node.json');
+  assert.deepEqual(read(t, 'raftdir data # keys'), { raftdir: 'data' });
+  putFile('data # keys/node.json');
+  const message = /:1: both ".*data # keys" and ".*data" are in use; write the full path/;
+  assert.throws(() => read(t, 'raftdir data # keys'), { code: 'LETO_BAD_OPTION', message });
+  for (const raftdir of [resolve('data'), resolve('data # keys')])
+    assert.deepEqual(read(t, `raftdir "${raftdir}"`), { raftdir });
+});

@@ -1,0 +1,66 @@
+/** `lab init` writes a whole starter or nothing. */
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { labStages } from '../../../src/lab/harness/index.js';
+import { shellWord } from '../../../src/node/platform/index.js';
+import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.js';
+import { starterLanguages, starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
+import { Program } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+
+const program = Program.create(fileEnding());
+
+test('a starter is written to a new folder, and the next commands are printed', async () => {
+  const folder = join(program.home, 'new/my raft');
+  const { code, stdout } = await program.run('lab', 'init', folder);
+  assert.equal(code, 0);
+  assert.deepEqual(readdirSync(folder).sort(), ['README.md', 'plumbing.mjs', 'raft.mjs']);
+  assert.match(stdout, /cd ['"].*my raft['"]\n.* lab check --stage election -- node raft\.mjs\n$/);
+});
+
+test('a folder may hold other files, but none is overwritten', async () => {
+  const dir = join(program.home, 'used');
+  mkdirSync(dir);
+  writeFileSync(join(dir, 'raft.mjs'), 'mine');
+  const refused = await program.run('lab', 'init', dir, '--solution');
+  assert.equal(refused.code, 1);
+  assert.match(refused.stderr, /already has raft\.mjs, so nothing was written; choose another/);
+  assert.deepEqual(readdirSync(dir), ['raft.mjs']);
+  const { stdout } = await program.run('lab', 'init', dir, '--lang', 'python', '--json');
+  assert.deepEqual(JSON.parse(stdout), { dir, files: ['README.md', 'raft.py', 'plumbing.py'] });
+  assert.equal(readFileSync(join(dir, 'raft.mjs'), 'utf8'), 'mine');
+});
+
+test('a write that fails leaves neither files nor folders', async () => {
+  const files = new Map(['first', 'no/second'].map((name) => [name, '']));
+  await assert.rejects(
+    writeNewFiles(join(program.home, 'half/done'), files),
+    /nothing was written/,
+  );
+  assert.equal(existsSync(join(program.home, 'half')), false);
+});
+
+test('each README has every stage, and names only what its starter has', () => {
+  for (const language of starterLanguages) {
+    const { files, program: command } = starterOf(language, false);
+    const [readme = '', ...code] = files.values();
+    assert.doesNotMatch(readme, /\{\{|\}\}|¦|PROGRAM/);
+    for (const stage of labStages) assert.ok(readme.includes(`--stage ${stage} -- ${command}\n`));
+    const names = [...readme.matchAll(/`([a-z]+(?:[A-Z_]\w+))[`(]/g)].map(([, name = '']) => name);
+    assert.ok(names.length > 30);
+    assert.deepEqual(
+      names.filter((name) => !code.join('').includes(name)),
+      [],
+    );
+  }
+});
+
+test('a word is quoted for the shell of the system', () => {
+  assert.equal(shellWord('über/raft-1', false), 'über/raft-1');
+  assert.equal(shellWord("it's $HOME", false), "'it'\\''s $HOME'");
+  assert.equal(shellWord('C:\\raft', true), 'C:\\raft');
+  assert.equal(shellWord('C:\\my raft', true), '"C:\\my raft"');
+});

@@ -1,0 +1,98 @@
+/** How the programs are launched: through `npm start`, unbuilt, in a developer's environment, or with an early SIGHUP. */
+
+import assert from 'node:assert/strict';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { LetoProcess, patiently, until } from '../../helpers/leto.js';
+import { connectTo } from '../../helpers/load.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program, programFile } from '../../helpers/program.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { Terminal } from '../../product/e2e/terminal.js';
+import { execute, executeLine } from '../../product/package/packed.js';
+import { root } from '../../product/style/source-files.js';
+
+/** What is typed when the shell has removed `--`, and what the program then names. */
+const lostOptions = {
+  '-n 5': 'an option',
+  '-n5': '--nodes',
+  '--nodes=5': '--nodes',
+  '--data-dir x --web': '--data-dir, --web',
+  '--no-pre-vote': '--no-pre-vote',
+};
+
+/** `rest` always ends the program with a usage error, so no cluster starts if a check fails. */
+function npmStart(typed: string, rest = '--speed fast') {
+  return executeLine(`npm start ${typed} -- ${rest}`, { cwd: root });
+}
+
+for (const [typed, named] of Object.entries(lostOptions)) {
+  test(`"npm start ${typed}" says what to type instead`, async () => {
+    const stderr = new RegExp(`did not pass on ${named}; .*"node bin/leto-cluster.js up"`);
+    await assert.rejects(npmStart(typed), { code: 2, stderr });
+  });
+}
+
+test('"npm start -d" warns, and options after -- arrive', async () => {
+  await assert.rejects(npmStart('-d'), { stderr: /if you typed -d, npm did not pass it on/ });
+  await assert.rejects(npmStart('', '-n 10'), { stderr: /^leto-cluster: (?!npm|if).*nodes/m });
+});
+
+test('a clone that is not built says what to run', async (t) => {
+  const cwd = temporaryFolder(t);
+  for (const name of ['bin', 'package.json'])
+    cpSync(join(root, name), join(cwd, name), { recursive: true });
+  for (const program of ['leto', 'leto-cluster']) {
+    const stderr = new RegExp(
+      `^${program}: the package is not built; in a clone run "npm ci".*\n$`,
+    );
+    await assert.rejects(execute(process.execPath, [`bin/${program}.js`], { cwd }), { stderr });
+  }
+});
+
+test('the terminal UI ignores the variables that its packages read', {
+  skip: missing('tmux'),
+  timeout: 120_000,
+}, async (t) => {
+  const terminal = new Terminal(t, 100, 30, {
+    ...Program.create(t).env,
+    ...{ DEV: 'true', CI: 'true', INK_SCREEN_READER: 'true', NODE_ENV: 'development' },
+    ...{ DEBUG: '*', PISCINA_ENABLE_ASYNC_ATOMICS: '1' },
+  });
+  terminal.keys(`"${process.execPath}" "${programFile}" up -p 0; echo "exit $?"`, 'Enter');
+  assert.match(await terminal.shows(/serving, 3 of 3|exit \d/), /serving/);
+  terminal.keys('q');
+  const screen = await terminal.shows(/exit \d/);
+  assert.match(screen, /exit 0/);
+  assert.doesNotMatch(screen, /devtools/i);
+});
+
+/** Sends the signal at the moment when `leto` loads its logger, which is before it reads its flags. */
+const earlyHangUp = `
+const { _extensions: loaders } = require('node:module');
+const load = loaders['.js'];
+loaders['.js'] = (module, file) => {
+  if (file.endsWith('/pino/pino.js')) process.kill(process.pid, 'SIGHUP');
+  return load(module, file);
+};`;
+
+test('a SIGHUP while leto loads does not end it, and is honoured afterwards', async (t) => {
+  const cwd = temporaryFolder(t);
+  writeFileSync(join(cwd, 'hang-up.cjs'), earlyHangUp);
+  const port = await reservePorts(2);
+  const addresses = ['-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
+  const within = ['env', 'NODE_OPTIONS=--require ./hang-up.cjs'];
+  const node = new LetoProcess(t, ['-id', 'n1', '-raftdir', 'data', ...addresses], { cwd, within });
+  await node.says(/has read its certificates, password and log level again/);
+  const client = connectTo(t, port);
+  await until(() =>
+    client.connect().then(
+      () => true,
+      () => false,
+    ),
+  );
+  assert.equal(await patiently(() => client.set('a', 'b')), 'OK');
+  assert.equal(await node.end('SIGTERM'), 0);
+});

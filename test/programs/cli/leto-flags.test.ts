@@ -1,0 +1,192 @@
+/** The flags of `leto`: their syntax, the plan they make, and what they refuse. */
+
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { test } from 'node:test';
+import { parseFlags, usage } from '../../../src/programs/cli/leto/flags.js';
+import { planLeto } from '../../../src/programs/cli/leto/plan.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+function plan(line: string) {
+  const flags = parseFlags(line.split(' '));
+  assert.ok(flags);
+  return planLeto(flags);
+}
+
+const spellings = [
+  '-id id1 -raftdir ./id1 -v',
+  '--id id1 --raftdir ./id1 --v',
+  '-id=id1 -raftdir=./id1 -v=true',
+  '--id=id1 --raftdir=./id1 --v=1',
+  '-v -raftdir wrong -id id1 -raftdir ./id1',
+];
+
+for (const line of spellings) {
+  test(`${line} is parsed as Go does, with Leto's defaults for the rest`, () => {
+    assert.deepEqual(plan(line), {
+      id: 'id1',
+      folder: resolve('id1'),
+      listen: { host: '127.0.0.1', port: 5379 },
+      http: null,
+      raftBind: { host: '127.0.0.1', port: 15_379 },
+      advertised: {
+        raft: { host: '127.0.0.1', port: 15_379 },
+        respHost: '127.0.0.1',
+        httpHost: '127.0.0.1',
+      },
+      cluster: null,
+      join: null,
+      protection: {
+        password: null,
+        passwordAlias: null,
+        secret: null,
+        secretAlias: null,
+        tls: null,
+      },
+      follower: 'error',
+      level: 'v',
+      warnings: [],
+    });
+  });
+}
+
+const refusals: readonly [line: string, message: RegExp][] = [
+  ['-id', /^flag needs an argument: -id; leto -h lists the flags$/],
+  ['-nonsense', /^flag provided but not defined: -nonsense; leto -h lists the flags$/],
+  ['-id id1 more', /^"more" is not a flag; for a data directory, write \.\/more; leto -h/],
+  ['---id id1', /^"---id" is not a flag; leto -h lists the flags$/],
+  ['-id id1 -v=perhaps', /^invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
+  ['-v', /^-id is needed/],
+  ['status', /^"status" is not a flag/],
+  ['-p 4001 -v true', /^"true" is not a flag/],
+  ['-p 4002 localhost:4001', /^"localhost:4001" is not a flag/],
+  ['-p 4001 ./a ./b', /^"\.\/a" and "\.\/b" are two data directories/],
+  ['-raftdir a ./b', /are two data directories/],
+  ['–p 4001 ./a', /^–p has an en dash, .*; type -p$/],
+  ['-p 4001 —jion', /^"—jion" is not a flag/],
+  ['-p :4001', /^-p is ":4001"; it must be a port from 1 to 65335/],
+  ['-p 65336', /^-p is "65336"/],
+  ['-p 4001 -http :4002', /give only one of them$/],
+  ['-h localhost:4001 ./a', /^-h is "localhost:4001"; it must be a host name/],
+  ['-h 10.0.0.7 -p 4001', /can be reached from other machines/],
+  ['-p 4002 -join https://localhost:4001', /which needs TLS; give -tls-cert/],
+  [
+    '-p 4002 -join http://:sesame@localhost:4001',
+    /^-join takes no user or password; give the password with -password-file$/,
+  ],
+  ['-id a/b', /^-id is needed/],
+  ['-id id1 -listen 5379', /^-listen is "5379"; it must be host:port/],
+  ['-id id1 -join nowhere', /^-join is "nowhere"/],
+  ['-id id1 -listen 0.0.0.0:5379', /^-listen 0\.0\.0\.0:5379 can be reached from .* -insecure$/],
+  ['-id id1 -raftbind 10.0.0.7:15379', /^-raftbind .* or add -insecure$/],
+  ['-id id1 -raftbind 0.0.0.0:15379 -insecure', /^-advertise is needed/],
+  ['-id id1 -tls-cert a -tls-ca b', /^TLS needs all of -tls-cert, -tls-key and -tls-ca$/],
+  [
+    '-id id1 -secret-file /nowhere',
+    /^-secret-file \/nowhere can't be read \(ENOENT\): no such file$/,
+  ],
+  [
+    '-id id1 -password-file /nowhere',
+    /^-password-file \/nowhere can't be read \(ENOENT\): no such file$/,
+  ],
+  ['-id id1 -http nowhere', /^-http is "nowhere"/],
+  ['-id id1 -follower no', /^-follower is "no"; it must be one of error, readonly, moved, proxy$/],
+  ['-id id1 -http 0.0.0.0:80', /^-http .* can read and write all keys; .* -insecure$/],
+];
+
+for (const [line, message] of refusals) {
+  test(`leto ${line} is refused`, () => {
+    assert.throws(() => plan(line), { code: 'LETO_BAD_OPTION', message });
+  });
+}
+
+const raftdLines: readonly [line: string, summary: string, folder: string][] = [
+  ['-p 4001 ~/node.1', 'node-4001 4001 4101 4201 -', join(homedir(), 'node.1')],
+  ['-p 4002 -join localhost:4001 data', 'node-4002 4002 4102 4202 4001', 'data'],
+  ['./a -join http://localhost:4001/ -p=4003 -v', 'node-4003 4003 4103 4203 4001', 'a'],
+  ['node.1', 'node-4001 4001 4101 4201 -', 'node.1'],
+  ['-h localhost -p 4002', 'node-4002 4002 4102 4202 -', 'node-4002'],
+  ['-h 10.0.0.7 -insecure ./a', '10-0-0-7-4001 4001 4101 4201 -', 'a'],
+  ['-p 4001 -id a -listen :1 -raftbind :2 -raftdir b', 'a 4001 1 2 -', 'b'],
+  ['-id a ./b', 'a - 5379 15379 -', 'b'],
+  ['-p 4001 -node N1 -cluster n1,:3031', 'n1 4001 0 3031 -', 'node-n1'],
+];
+
+test("raftd's command lines give the id, the ports for HTTP, Redis and Raft, and the folder", () => {
+  for (const [line, summary, folder] of raftdLines) {
+    const made = plan(line);
+    const ports = [made.http, made.listen, made.raftBind, made.join].map((at) => at?.port ?? '-');
+    assert.deepEqual(
+      [[made.id, ...ports].join(' '), made.folder],
+      [summary, resolve(folder)],
+      line,
+    );
+  }
+});
+
+test('an open address causes a warning, and is advertised with the host of -advertise', () => {
+  const { advertised, warnings } = plan(
+    '-id id1 -insecure -listen 0.0.0.0:5379 -http 0.0.0.0:80 -raftbind 0.0.0.0:15379 -advertise 10.0.0.7:15379',
+  );
+  assert.deepEqual(advertised, {
+    raft: { host: '10.0.0.7', port: 15_379 },
+    respHost: '10.0.0.7',
+    httpHost: '10.0.0.7',
+  });
+  assert.equal(warnings.length, 3);
+});
+
+const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379';
+
+test('ports may be open when clients need a password and peers a secret', async (t) => {
+  const folder = temporaryFolder(t, 'flags');
+  const file = join(folder, 'file');
+  await writeFile(file, 'a secret of this test', { mode: 0o600 });
+  const [password, secret] = [`-password-file ${file}`, `-secret-file ${file}`];
+  const open = /^-listen 10\.0\.0\.7:5379 can be .* give -password-file or -tls-cert, or add/;
+  assert.throws(() => plan(`${everywhere} ${secret}`), { message: open });
+  const openRaft = /^-raftbind 10\.0\.0\.7:15379 can be .* give -secret-file or -tls-cert, or add/;
+  assert.throws(() => plan(`${everywhere} ${password}`), { message: openRaft });
+  const { protection, warnings } = plan(`${everywhere} ${password} ${secret}`);
+  const text = 'a secret of this test';
+  assert.deepEqual(protection, {
+    password: text,
+    passwordAlias: null,
+    secret: text,
+    secretAlias: null,
+    tls: null,
+  });
+  assert.deepEqual(warnings, []);
+  const half = plan(`${everywhere} ${secret} -insecure`).warnings;
+  assert.equal(half.length, 1);
+  assert.match(half[0] ?? '', /^-listen .*: there is no password and no encryption$/);
+});
+
+test('-trace logs the most, then -debug, then -v', () => {
+  const levels = ['-v', '-v -debug', '-trace -v', '-v=false'].map(
+    (switches) => plan(`-id id1 ${switches}`).level,
+  );
+  assert.deepEqual(levels, ['v', 'debug', 'trace', 'quiet']);
+});
+
+test('-h asks for the usage, which names every flag with its default', () => {
+  for (const word of ['-h', '--help']) assert.equal(parseFlags(['-id', 'id1', word]), null);
+  for (const line of ['-h', '-h -p 4001', '-p 4001 ./a -h', '-h join'])
+    assert.equal(parseFlags(line.split(' ')), null, line);
+  const lines = usage().split('\n');
+  assert.equal(lines[0], 'Usage of leto:');
+  const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
+  const expected =
+    'advertise backup before-index cluster cluster-id config debug follower h http id init insecure join listen master-name node p password-file ' +
+    'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace v verify';
+  assert.equal(names.join(' '), expected);
+  for (const initial of [':5379', ':15379', './']) {
+    assert.ok(usage().includes(`(default "${initial}")`), initial);
+  }
+});
+
+test('adding -p to a command line with -id keeps its data directory', () => {
+  assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
+});

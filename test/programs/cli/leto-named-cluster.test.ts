@@ -1,0 +1,115 @@
+/** `leto -init` and `-cluster-id`: when a node may create or enter a cluster. The member is a fake. */
+
+import assert from 'node:assert/strict';
+import { createServer } from 'node:net';
+import { type TestContext, test } from 'node:test';
+import { listen } from '../../../src/node/transport/index.js';
+import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
+import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
+import { initCluster } from '../../../src/programs/cli/leto/init-cluster.js';
+import { checkOwnData, NamedCluster } from '../../../src/programs/cli/leto/named-cluster.js';
+import { checkInit, checkRestore, planLeto } from '../../../src/programs/cli/leto/plan.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+
+function flagsOf(line: string, ...more: string[]) {
+  const flags = parseFlags([...line.split(' '), ...more]);
+  assert.ok(flags);
+  return flags;
+}
+
+function encode(value: unknown): string {
+  if (typeof value === 'number') return `:${value}\r\n`;
+  if (Array.isArray(value)) return `*${value.length}\r\n${value.map(encode).join('')}`;
+  return `$${String(value).length}\r\n${value}\r\n`;
+}
+
+const host = '127.0.0.1';
+
+/** Returns the Raft address of id1, at which a node answers or nothing does. */
+async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> {
+  const refusal = encodeFrame(encodeHelloAnswer({ type: 'refusal', reason: 'version' }));
+  const server = createServer((socket) => {
+    socket.on('error', () => {});
+    socket.once('data', () => socket.end(isRunning ? refusal : ''));
+  });
+  return `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '-raftbind' })}`;
+}
+
+const usual = { clusterId: 'c1', voters: ['id2'], term: 1, lastLogIndex: 5, commitIndex: 5 };
+
+/** A member whose answers to RAFT STATUS differ so from the usual, one after the other. */
+async function member(t: TestContext, ...changes: object[]) {
+  const asked: string[] = [];
+  const server = createServer((socket) => {
+    socket.on('error', () => {});
+    socket.on('data', (chunk) => {
+      const [name = 'read'] = /status|leave/.exec(chunk.toString()) ?? [];
+      if (name !== 'read') asked.push(name);
+      const status = () => encode(Object.entries({ ...usual, ...changes.shift() }).flat());
+      socket.write(name === 'status' ? status() : '+OK\r\n');
+    });
+  });
+  const port = await listen(endWithTest(t, server), { host, port: 0, flag: '-listen' });
+  const untilNoMember = (raft: string) => {
+    const plan = planLeto(flagsOf(`-id id1 -cluster-id c1 -join :${port} -raftbind ${raft}`));
+    const endpoint = { host, port, password: null, tls: null };
+    return new NamedCluster(plan, endpoint, t.signal, () => {}).untilNoMember();
+  };
+  return { asked, port, untilNoMember };
+}
+
+test('a member without data starts only when its removal is committed', async (t) => {
+  const raft = await raftAddress(t, false);
+  const { asked, untilNoMember } = await member(
+    t,
+    { voters: ['id1', 'id2'], addresses: ['id1', raft] },
+    { lastLogIndex: 6 },
+    { term: 2, lastLogIndex: 8, commitIndex: 7 },
+    { term: 2, lastLogIndex: 9, commitIndex: 8 },
+  );
+  await untilNoMember(raft);
+  assert.deepEqual(asked, ['status', 'leave', 'status', 'status', 'status']);
+});
+
+test('a member with the same id at another address is not removed', async (t) => {
+  const addresses = ['id1', '127.0.0.1:16379'];
+  const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses });
+  await assert.rejects(untilNoMember(await raftAddress(t, false)), /already a member/);
+  assert.deepEqual(asked, ['status']);
+});
+
+test('a member that still runs is not removed by a second start with an empty folder', async (t) => {
+  const raft = await raftAddress(t, true);
+  const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
+  await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
+  assert.deepEqual(asked, ['status']);
+});
+
+test('the answer of another cluster does not count', async (t) => {
+  const { asked, untilNoMember } = await member(t, { clusterId: 'c2' }, {});
+  await untilNoMember(await raftAddress(t, false));
+  assert.deepEqual(asked, ['status', 'status']);
+});
+
+test('-init creates a cluster once, and none beside a known one', async (t) => {
+  const folder = temporaryFolder(t, 'init');
+  const init = (line: string) =>
+    initCluster(planLeto(flagsOf(line, '-raftdir', folder)), undefined);
+  const { port } = await member(t);
+  await assert.rejects(init(`-id id1 -join :${port}`), /second cluster: the cluster c1 runs at/);
+  await assert.rejects(init('-id id1 -cluster-id c1'), /second cluster: this node belongs to/);
+  const id = await init('-id id1');
+  assert.equal(await init(`-id id1 -cluster-id ${id}`), id);
+  await assert.rejects(init('-id id1 -cluster-id c1'), { code: 'LETO_DATA_FOREIGN' });
+});
+
+test('flags that would create a cluster despite -cluster-id are refused', () => {
+  const plan = planLeto(flagsOf('-id id1 -cluster-id c1'));
+  assert.throws(() => checkOwnData(plan, null), /creates no cluster; give -join/);
+  assert.throws(() => checkRestore(plan), /does not go with -cluster-id/);
+  assert.throws(() => planLeto(flagsOf('-id id1 -cluster-id=')), /the id that leto -init prints/);
+  const fixed = '-node 1 -cluster 1,:3031 -http :2021';
+  assert.throws(() => planLeto(flagsOf(`${fixed} -cluster-id c1`)), /does not go with --cluster/);
+  assert.throws(() => checkInit(flagsOf(`${fixed} -init`)), /does not go with -cluster/);
+});

@@ -1,0 +1,146 @@
+/** The files of -secret-file and -password-file. */
+
+import assert from 'node:assert/strict';
+import { chmod, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { isOpenToOthers } from '../../../src/node/platform/index.js';
+import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { savedForms } from '../../helpers/saved-forms.js';
+
+async function fileWith(t: TestContext, text: string | Buffer, mode = 0o600): Promise<string> {
+  const folder = temporaryFolder(t, 'secret');
+  const file = join(folder, 'file');
+  await writeFile(file, text);
+  await chmod(file, mode);
+  return file;
+}
+
+const secret = 'sixteen letters.';
+
+for (const text of [secret, `${secret}\n`, `\n  ${secret}\r\n\n`]) {
+  test(`the secret in ${JSON.stringify(text)} is read without white space around it`, async (t) => {
+    for (const mode of [0o600, 0o400]) {
+      assert.equal(readSecret(await fileWith(t, text, mode), '-secret-file').value, secret);
+    }
+  });
+}
+
+const refusals: readonly [what: string, text: string, mode: number, message: RegExp][] = [
+  [
+    'is too short',
+    secret.slice(1),
+    0o600,
+    / holds fewer than 16 characters; make one with openssl /,
+  ],
+  ['is empty', ' \n', 0o600, / holds fewer than 16 characters/],
+  ['the group can read', secret, 0o640, /other users of this machine; run chmod 600 /],
+  ['everybody can read', secret, 0o644, /other users of this machine; run chmod 600 /],
+];
+
+for (const [what, text, mode, message] of refusals) {
+  test(`a secret that ${what} is refused, and is not in the error`, async (t) => {
+    const file = await fileWith(t, text, mode);
+    assert.throws(
+      () => readSecret(file, '-secret-file'),
+      (error: Error) => {
+        assert.match(error.message, message);
+        assert.ok(error.message.startsWith(`-secret-file ${file} `));
+        return !error.message.includes('sixteen');
+      },
+    );
+  });
+}
+
+test('a missing file, or a folder, is reported with its flag', () => {
+  for (const [file, code] of [
+    ['/nowhere/secret', '(ENOENT): no such file'],
+    [tmpdir(), '(EISDIR): it is a folder; give a file'],
+  ] as const) {
+    const message = `-secret-file ${file} can't be read ${code}`;
+    assert.throws(() => readSecret(file, '-secret-file'), { code: 'LETO_BAD_OPTION', message });
+  }
+});
+
+test('a password is the unchanged first line; an empty first line is refused', async (t) => {
+  assert.equal(readPassword(await fileWith(t, ' päss \r\nmore'), '-password-file').value, ' päss ');
+  const empty = await fileWith(t, '\nmore');
+  const message = `-password-file ${empty} has no password on its first line`;
+  assert.throws(() => readPassword(empty, '-password-file'), { code: 'LETO_BAD_OPTION', message });
+});
+
+test('a password that other users can read is refused', async (t) => {
+  const message = /^--password-file .* can be read by other users .*; run chmod 600 /;
+  for (const mode of [0o640, 0o604]) {
+    const file = await fileWith(t, 'sesame', mode);
+    assert.throws(() => readPassword(file, '--password-file'), { message });
+  }
+});
+
+test('root may lend a file to the group of a service, and nobody else may', () => {
+  const service = 1000;
+  assert.ok(!isOpenToOthers({ mode: 0o100440, uid: 0, nlink: 1 }, service));
+  for (const [mode, uid, ownUid] of [
+    [0o444, 0, service],
+    [0o460, 0, service],
+    [0o440, service, service],
+    [0o440, 0, 0],
+  ] as const) {
+    assert.ok(isOpenToOthers({ mode, uid, nlink: 1 }, ownUid), `${mode.toString(8)} of ${uid}`);
+  }
+});
+
+test('a pipe without a name is private, whatever its mode', () => {
+  assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
+});
+
+test('however a file was saved, both its bytes as UTF-8 and its visible text are accepted', async (t) => {
+  for (const [form, bytes] of savedForms(`${secret}\n`)) {
+    const file = await fileWith(t, bytes);
+    const literal = bytes.toString('utf8');
+    for (const [read, value] of [
+      [readPassword(file, '-password-file'), literal.split(/\r?\n/)[0]],
+      [readSecret(file, '-secret-file'), literal.trim()],
+    ] as const) {
+      const alias = value === secret ? null : secret;
+      assert.deepEqual(read, { value, alias, warnings: [] }, form);
+    }
+  }
+});
+
+const doubts: readonly [bytes: Buffer, value: string, alias: string | null, cause: RegExp][] = [
+  [Buffer.from('horse \r\n'), 'horse ', null, /a space or an invisible character/],
+  [Buffer.from('horse\u200b'), 'horse\u200b', null, /a space or an invisible character/],
+  [Buffer.from('"horse"'), '"horse"', null, /quotes around it/],
+  [Buffer.from('horse # mine'), 'horse # mine', null, /a comment/],
+  [Buffer.from('horse\xe4\x80', 'latin1'), 'horse\ufffd', 'horseä€', /read as Windows-1252/],
+  [Buffer.from('h\rorse\0\0\x01'), 'h\rorse\0\0\x01', null, /is a binary file/],
+];
+
+test('a doubtful password keeps its value, with a warning that names the cause and hides the value', async (t) => {
+  for (const [bytes, value, alias, cause] of doubts) {
+    const { warnings, ...read } = readPassword(await fileWith(t, bytes), '-password-file');
+    assert.deepEqual(read, { value, alias });
+    assert.match(warnings.join(), cause);
+    assert.doesNotMatch(warnings.join(), /orse/);
+  }
+});
+
+test('rich text, or a byte order mark alone, is no password', async (t) => {
+  for (const [text, message] of [
+    ['{\\rtf1\\ansi\nhorse}', /is rich text/],
+    ['\ufeff\r\n', /has no password/],
+  ] as const) {
+    const file = await fileWith(t, text);
+    assert.throws(() => readPassword(file, '-password-file'), { message });
+  }
+});
+
+test('a short secret in UTF-16 keeps working, but its visible text is not accepted', async (t) => {
+  const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
+  const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
+  assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });
+  assert.match(warnings.join(), /fewer than 16 characters/);
+});

@@ -1,0 +1,80 @@
+/** `world` writes a page with a teacher's own lessons, or says what is wrong and writes nothing. */
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { Program } from '../../helpers/program.js';
+import { fileEnding } from '../../helpers/resources.js';
+import { quizText } from '../../screens/web/quiz-lesson.js';
+
+const program = Program.create(fileEnding());
+
+function folderWith(name: string, files: Readonly<Record<string, string>>): string {
+  const folder = join(program.home, name);
+  mkdirSync(folder);
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+  return folder;
+}
+
+test("a teacher's lessons come first, and one with a built-in name takes its place", async () => {
+  const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
+  const folder = folderWith('good', { ...files, 'README.md': 'Hello', 'notes.txt': '' });
+  const out = join(program.home, 'some/folder/index.html');
+  const { code, stderr } = await program.run(
+    ...['world', '--lesson', folder, '--lesson', join(folder, '9-first.md'), '--out', out],
+    ...['--base-url', 'https://example.org/a"b/?c&lt;#world'],
+  );
+  assert.equal(code, 0, stderr);
+  assert.match(stderr, /election\.md replaces the built-in lesson election/);
+  const html = readFileSync(out, 'utf8');
+  const lessons = JSON.parse(/id="lessons">(.*)<\/script>/.exec(html)?.[1] ?? '');
+  assert.deepEqual(Object.keys(lessons), [
+    'first',
+    'last-one',
+    ...Object.keys(readWorldLessonTexts()),
+  ]);
+  assert.equal(lessons.election, quizText);
+  assert.ok(html.includes('content="https://example.org/a%22b/?c&amp;lt;">'));
+});
+
+test('wrong lessons and addresses are explained, and nothing is written', async () => {
+  const wrong = quizText.replace('- reply', '- replay');
+  const cases = [
+    ['--lesson', folderWith('bad', { 'a.md': wrong, 'b.md': 'x' }), /a\.md:\d+: .*\n.*b\.md:1: /s],
+    ['--lesson', folderWith('twins', { '1-a.md': quizText, 'A.md': quizText }), /both be the/],
+    ['--lesson', folderWith('empty', {}), /has no lesson/],
+    ['--lesson', join(program.home, 'missing'), /can't read/],
+    ['--base-url', 'javascript:alert(1)', /must be an http or https address/],
+    ['--base-url', 'https://me:secret@example.org/', /^(?!.*secret).*a user name or a password/],
+  ] as const;
+  const site = join(program.home, 'site');
+  for (const [flag, value, message] of cases) {
+    const { code, stderr } = await program.run('world', flag, value, '--out', `${site}/`);
+    assert.notEqual(code, 0);
+    assert.match(stderr, message);
+    assert.equal(existsSync(site), false);
+  }
+});
+
+test('a site gets the challenges beside its page, and no file of the user is replaced', async () => {
+  const site = folderWith('with-challenges', {});
+  const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
+  const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');
+  writeFileSync(challenges, 'mine');
+  assert.match((await write()).stderr, /break-a-rule\.html exists already/);
+  assert.equal(existsSync(page), false);
+  for (const removed of [challenges, page]) {
+    rmSync(removed);
+    assert.equal((await write()).code, 0);
+  }
+  assert.match(readFileSync(page, 'utf8'), /name="challenges-url" content="break-a-rule\.html"/);
+  assert.match(readFileSync(challenges, 'utf8'), /"https:\/\/example\.org\/a\/break-a-rule\.html"/);
+});
+
+test('lab break names the challenges when it does not know one', async () => {
+  const { code, stderr } = await program.run('lab', 'break', 'votes');
+  assert.notEqual(code, 0);
+  assert.match(stderr, /no challenge "votes"; the challenges are vote-restriction, /);
+});

@@ -1,0 +1,96 @@
+/** The parts of a transfer that need no server: the argument, unusual sources, and the count of keys. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  okReply,
+} from '../../../src/core/kv/index.js';
+import type { RespReply } from '../../../src/node/client/index.js';
+import { readUrlOrFile } from '../../../src/programs/export/index.js';
+import { KeyReader } from '../../../src/programs/export/key-reader.js';
+import { KeyTally } from '../../../src/programs/export/key-tally.js';
+import type { TransferStep } from '../../../src/programs/export/steps.js';
+
+test('an argument is a URL or a file, and what may be a mistyped URL is neither', () => {
+  const address = { host: '::1', port: 6379, usesTls: true, user: 'a@b' };
+  assert.deepEqual(readUrlOrFile('rediss://a%40b@[::1]/0'), address);
+  for (const file of ['data.resp', 'C:\\data.resp', './host:6379', 'redis'])
+    assert.equal(readUrlOrFile(file), null);
+  const refusals = {
+    'redis://:horse@host': /shows in ps/,
+    'redis://user:horse/#?@host': /shows in ps/,
+    'redis://host?password=horse': /shows in ps/,
+    'redis://host/3': /all databases/,
+    'redis:/host': /must have the form/,
+    'http://host': /must have the form/,
+    'user:horse@localhost:6379': /write a server as redis:/,
+  };
+  for (const [text, message] of Object.entries(refusals)) {
+    const isRight = (error: Error) => message.test(error.message) && !/horse/.test(error.message);
+    assert.throws(() => readUrlOrFile(text), isRight, text);
+  }
+});
+
+/** Reads the key `k` from a server that answers each command with the next of its replies, and then with the last. */
+async function stepsFrom(replies: Record<string, RespReply[]>): Promise<TransferStep[]> {
+  const answer = ([name = '']: readonly string[]) => {
+    const left = replies[name] ?? [errorReply('ERR unknown command')];
+    return (left.length > 1 ? left.shift() : left[0]) as RespReply;
+  };
+  const reader = await KeyReader.of({ label: 'a server', askAll: async (all) => all.map(answer) });
+  const steps: TransferStep[] = [];
+  for await (const piece of reader.read(['k'])) steps.push(...piece);
+  return steps;
+}
+
+const texts = (...words: string[]) => arrayReply(words.map(bulkReply));
+
+test('a module type and the TTL of a hash field are reported, not dropped', async () => {
+  const PTTL = [integerReply(-1)];
+  assert.deepEqual(await stepsFrom({ TYPE: [bulkReply('ReJSON-RL')], PTTL }), [
+    { what: 'keys of type ReJSON-RL', name: 'k' },
+  ]);
+  const hash = {
+    TYPE: [bulkReply('hash')],
+    HSCAN: [arrayReply([bulkReply('0'), texts('f', 'v')])],
+    HPTTL: [okReply, arrayReply([integerReply(500)])],
+  };
+  assert.deepEqual(await stepsFrom({ ...hash, PTTL }), [
+    ['DEL', 'k'],
+    { what: 'TTLs of hash fields', name: 'k' },
+    ['HMSET', 'k', 'f', 'v'],
+  ]);
+});
+
+test('a key that changes its type while it is read is read again, with its TTL as a date', async () => {
+  const steps = await stepsFrom({
+    TYPE: [bulkReply('list'), bulkReply('string')],
+    LRANGE: [errorReply('WRONGTYPE')],
+    GET: [bulkReply('v')],
+    TIME: [texts('1000', '5000')],
+    PTTL: [integerReply(70)],
+  });
+  assert.deepEqual(steps.slice(-3), [
+    ['DEL', 'k'],
+    ['SET', 'k', 'v'],
+    ['PEXPIREAT', 'k', '1000075'],
+  ]);
+});
+
+test('a key that expires after its value was read does not become permanent', async () => {
+  const replies = { TYPE: [bulkReply('string')], GET: [bulkReply('v')], PTTL: [integerReply(-2)] };
+  assert.deepEqual((await stepsFrom(replies)).at(-1), ['PEXPIREAT', 'k', '1']);
+});
+
+test('a target must hold the keys that cannot have expired yet', () => {
+  const tally = new KeyTally(100_000);
+  for (const dateMs of [1, 103_000, 110_500, 200_000, 2 ** 60]) {
+    tally.addKey();
+    tally.addExpiry(dateMs);
+  }
+  assert.deepEqual([tally.expiredBy(110_000), tally.remainingAt(110_000)], [2, 2]);
+});

@@ -1,0 +1,81 @@
+/** Whatever ends a program, nothing of its clusters stays. */
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+
+const program = fileURLToPath(new URL('./program.js', import.meta.url));
+const folder = temporaryFolder(fileEnding());
+
+/** Where the programs put their clusters. */
+const clusters = join(folder, 'clusters');
+mkdirSync(clusters);
+
+function start(t: TestContext, end: string) {
+  const env = { ...process.env, TMPDIR: clusters, NODE_TEST_CONTEXT: undefined };
+  return endWithTest(t, spawn(process.execPath, [program, end], { cwd: folder, env }));
+}
+
+async function run(t: TestContext, end: string) {
+  const child = start(t, end);
+  const [stdout, stderr, [code]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ]);
+  return { code, stdout, stderr };
+}
+
+test('a test that fails before it closes its cluster ends the run with its message', async (t) => {
+  const { code, stdout } = await run(t, 'fails');
+  assert.equal(code, 1);
+  assert.match(stdout, /as planned/);
+  assert.deepEqual(readdirSync(clusters), []);
+});
+
+test('a cluster that was never closed says in one line where it was started', async (t) => {
+  const { code, stderr } = await run(t, 'forgets');
+  assert.equal(code, 0);
+  assert.match(stderr, /^leto-cluster: the cluster started at \S+program\.js:\d+:\d+ .*\n$/);
+  assert.deepEqual(readdirSync(clusters), []);
+});
+
+test('a client whose handshake was cut off lets the program end', async (t) => {
+  const { code, stdout } = await run(t, 'reconnects');
+  assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });
+});
+
+test('a listener keeps the program alive until it is removed, or the cluster is closed', async (t) => {
+  const listening = await run(t, 'listens');
+  assert.deepEqual([listening.code, listening.stdout], [0, 'killed']);
+  assert.deepEqual(await run(t, 'closes while it listens'), { code: 0, stdout: '', stderr: '' });
+});
+
+test('what a listener throws is an uncaught exception, and the cluster goes on', async (t) => {
+  const { code, stdout } = await run(t, 'has a listener that throws');
+  assert.deepEqual({ code, stdout }, { code: 0, stdout: 'as planned' });
+});
+
+test('signals end a program as they would without a cluster, and the next start clears up', async (t) => {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
+  const ends = signals.map(async (signal) => {
+    const child = start(t, 'waits');
+    await once(child.stdout, 'data');
+    child.kill(signal);
+    assert.deepEqual(await once(child, 'exit'), [null, signal]);
+  });
+  await Promise.all(ends);
+  assert.ok(readdirSync(clusters).length > 0);
+  const exiting = start(t, 'waits');
+  await once(exiting.stdout, 'data');
+  exiting.stdin.end('exit');
+  assert.deepEqual(await once(exiting, 'exit'), [3, null]);
+  assert.equal((await run(t, 'closes')).code, 0);
+  assert.deepEqual(readdirSync(clusters), []);
+});

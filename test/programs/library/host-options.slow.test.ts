@@ -1,0 +1,53 @@
+/** The library works whatever options the host's Node was started with. */
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { execute } from '../../product/package/packed.js';
+import { root } from '../../product/style/source-files.js';
+
+const folder = temporaryFolder(fileEnding());
+const library = JSON.stringify(join(root, 'dist/app/library/index.cjs'));
+
+/** It fails if a thread runs it, instead of starting clusters without end. */
+const job = (require: string) => `
+if (!${require}('node:worker_threads').isMainThread) throw new Error('a thread ran the set-up');
+${require}(${library}).startCluster({ nodes: 1 }).then(async (cluster) => {
+  await cluster.kill('n1');
+  await cluster.restart('n1');
+  await cluster.close();
+  process.stdout.write('done');
+})`;
+const moduleJob = `import { createRequire } from 'node:module';${job('createRequire(import.meta.url)')}`;
+
+writeFileSync(join(folder, 'job.cjs'), job('require'));
+writeFileSync(join(folder, 'job.mjs'), moduleJob);
+writeFileSync(join(folder, 'empty.cjs'), '');
+writeFileSync(join(folder, 'job.env'), 'NODE_OPTIONS="--import ./job.mjs"');
+
+const hosts: Record<string, { args: string[]; env?: NodeJS.ProcessEnv }> = {
+  'in a file of --import': { args: ['--import', './job.mjs', 'empty.cjs'] },
+  'in a file of --require': { args: ['-r', './job.cjs', 'empty.cjs'] },
+  'in a file that NODE_OPTIONS loads': {
+    args: ['empty.cjs'],
+    env: { NODE_OPTIONS: '--require=./job.cjs' },
+  },
+  'in a file that --env-file loads': {
+    args: ['--env-file=job.env', 'empty.cjs'],
+    env: { NODE_OPTIONS: undefined },
+  },
+  'under --input-type': { args: ['--input-type=module', '-e', moduleJob] },
+  'under options that a thread would refuse': {
+    args: ['--expose-gc', '--title=host', 'job.cjs'],
+    env: { NODE_OPTIONS: '--max-old-space-size=500 --use-openssl-ca' },
+  },
+};
+
+for (const [where, { args, env }] of Object.entries(hosts)) {
+  test(`one cluster starts ${where}`, async () => {
+    const options = { cwd: folder, env: { ...process.env, ...env } };
+    assert.equal((await execute(process.execPath, args, options)).stdout, 'done');
+  });
+}

@@ -1,0 +1,194 @@
+/** What `startCluster` of the package returns. Most tests of this file share one cluster. */
+
+import assert from 'node:assert/strict';
+import { before, test } from 'node:test';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+const ending = fileEnding();
+let cluster: Cluster;
+before(async () => {
+  cluster = await endWithTest(ending, startCluster(steadyTiming));
+});
+
+test('a cluster serves writes as soon as it has started, without any option', async () => {
+  await using cluster = await startCluster();
+  assert.equal(await cluster.client().set('a', 'b'), 'OK');
+  assert.equal(cluster.urls.length, 3);
+  assert.ok(cluster.urls.includes(cluster.url));
+  assert.ok(cluster.status().ready);
+});
+
+test('the client follows the leader through a kill and a transfer', async () => {
+  const client = cluster.client();
+  assert.equal(await client.incr('count'), 1);
+  const old = await cluster.leader();
+  await old.kill();
+  assert.equal(await client.incr('count'), 2);
+  await old.restart();
+
+  await cluster.waitForReady();
+  await cluster.transfer(old.id);
+  assert.equal(await client.incr('count'), 3);
+});
+
+test('a node that was killed while leading is met, replaced, and comes back on its port', async () => {
+  await cluster.leader();
+  const { nodes: killed } = await cluster.kill('leader');
+  const old = cluster.node(killed[0] ?? '');
+  const { url } = old;
+  const next = await cluster.waitForLeader({ not: old });
+  assert.notEqual(next.id, old.id);
+  assert.equal(cluster.url, next.url);
+  await cluster.waitForQuorum();
+  assert.equal(old.status().state, 'dead');
+  await old.restart();
+  await cluster.waitForReady();
+  assert.equal(old.url, url);
+});
+
+test('a node shows its log and the story of an entry', async () => {
+  const leader = await cluster.leader();
+  const [first] = await leader.log({ from: 1, to: 1 });
+  assert.equal(first?.index, 1);
+  assert.equal((await leader.why(1)).index, 1);
+  assert.equal((await cluster.why(1)).index, 1);
+  assert.throws(() => cluster.node('n7'), { code: 'LETO_NO_SUCH_NODE' });
+});
+
+test('a fault is taken back, whatever the function does during it', async () => {
+  const broken = new Error('broken');
+  await cluster.leader();
+  const during = cluster.during(cluster.isolate('leader'), async ({ nodes: [lonely = ''] }) => {
+    assert.equal(cluster.status().links.length, 4);
+    await cluster.waitForLeader({ not: lonely });
+    throw broken;
+  });
+  await assert.rejects(during, broken);
+  assert.deepEqual(cluster.status().links, []);
+  const result = await cluster.during(cluster.node('n2').kill(), () => cluster.node('n2').status());
+  assert.equal(result.state, 'dead');
+  assert.equal(cluster.node('n2').status().state, 'running');
+});
+
+test('faults that overlap are each taken back alone', async () => {
+  await cluster.during(cluster.cut('n1', 'n2'), async () => {
+    const inner = await cluster.cut('n2', 'n3');
+    await cluster.during(inner, () => cluster.heal('n1', 'n2'));
+    assert.deepEqual(cluster.status().links, []);
+    await cluster.cut('n1', 'n3');
+  });
+  assert.deepEqual(
+    cluster.status().links.map(({ from, to }) => `${from} ${to}`),
+    ['n1 n3', 'n3 n1'],
+  );
+  await cluster.heal();
+  await assert.rejects(
+    cluster.during(cluster.speed(1), () => {}),
+    { code: 'LETO_BAD_OPTION' },
+  );
+});
+
+test('faults that are made at the same time are each taken back alone', async () => {
+  const [cut] = await Promise.all([cluster.cut('n1', 'n2'), cluster.cut('n2', 'n3')]);
+  await cluster.during(cut, () => {});
+  const left = cluster.status().links.map(({ from, to }) => `${from} ${to}`);
+  await cluster.heal();
+  assert.deepEqual(left, ['n2 n3', 'n3 n2']);
+});
+
+test('a predicate that throws rejects its own wait, and the cluster goes on', async () => {
+  const broken = new Error('broken');
+  const thrower = (isDue: () => boolean) => () => {
+    if (isDue()) throw broken;
+    return false;
+  };
+  const isDead = () => cluster.node('n1').status().state === 'dead';
+  const waits = [thrower(() => true), thrower(isDead)].map((predicate) =>
+    assert.rejects(cluster.waitFor(predicate), broken),
+  );
+  await cluster.kill('n1');
+  await cluster.restart('n1');
+  await Promise.all(waits);
+  await cluster.waitForReady();
+});
+
+test('a wait that asks for the impossible says what it waited for', async () => {
+  const wait = cluster.waitFor(() => false, { timeoutMs: 20, what: 'a miracle' });
+  await assert.rejects(wait, {
+    code: 'LETO_TIMED_OUT',
+    message: 'timed out after 0.02 s waiting for a miracle',
+  });
+});
+
+test('every wait takes a number as its limit', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  await cluster.kill('n1');
+  const timedOut = { code: 'LETO_TIMED_OUT', message: /after 0\.01 s/ };
+  await assert.rejects(
+    cluster.waitFor(() => false, 10),
+    timedOut,
+  );
+  for (const wait of ['leader', 'waitForLeader', 'waitForQuorum', 'waitForReady'] as const) {
+    await assert.rejects(cluster[wait](10), timedOut);
+  }
+});
+
+test('events come in order from the call on, also before somebody reads them', async () => {
+  const events = cluster.events();
+  await cluster.pause('n3');
+  await cluster.resume('n3');
+  const seen: string[] = [];
+  for await (const { event, node } of events) {
+    if (node === 'n3' && ['paused', 'resumed'].includes(event)) seen.push(event);
+    if (event === 'resumed') break;
+  }
+  assert.deepEqual(seen, ['paused', 'resumed']);
+});
+
+test('events and clients outlive a node that is stopped', async () => {
+  const [events, client] = [cluster.events(), cluster.client()];
+  await client.set('a', 'b');
+  await cluster.stop('n3');
+  assert.equal(await client.get('a'), 'b');
+  await cluster.restart('n3');
+  const seen = new Set<string>();
+  for await (const { event } of events) if (seen.add(event).has('restarted')) break;
+  assert.ok(seen.has('stopped') && seen.has('restarted'));
+});
+
+test('a method refuses an option that it does not know, since it would do nothing', async () => {
+  const misspelt = { delay: 100 } as object;
+  const code = 'LETO_BAD_OPTION';
+  for (const call of [
+    () => cluster.link('n1', 'n2', misspelt),
+    () => cluster.cut('n1', 'n2', misspelt),
+    () => cluster.add(misspelt),
+    () => cluster.waitForReady(misspelt),
+    () => cluster.leader(misspelt),
+    () => cluster.node('n1').log(misspelt),
+  ]) {
+    await assert.rejects(call, { code, message: /^there is no option delay; use / });
+  }
+  assert.deepEqual(cluster.status().links, []);
+});
+
+test('a transfer to a dead node is refused at once, and says what to do', async () => {
+  await cluster.kill('n3');
+  const message = 'n3 is dead; restart it';
+  await assert.rejects(cluster.transfer('n3'), { code: 'LETO_NODE_STATE', message });
+  await cluster.restart('n3');
+  await cluster.waitForReady();
+});
+
+test('an aborted signal closes the cluster, and a start that was aborted leaves none', async (t) => {
+  const controller = new AbortController();
+  const other = await endWithTest(t, startCluster({ nodes: 1, signal: controller.signal }));
+  const events = other.events();
+  controller.abort(new Error('enough'));
+  for await (const event of events) assert.ok(event);
+  await assert.rejects(other.kill('n1'), { code: 'LETO_CLUSTER_GONE' });
+  const late = endWithTest(t, startCluster({ nodes: 1, signal: controller.signal }));
+  await assert.rejects(late, /enough/);
+});

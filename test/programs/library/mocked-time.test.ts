@@ -1,0 +1,32 @@
+/** The library as it ships keeps real time in a test that mocks the timers. */
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { temporaryFolder } from '../../helpers/resources.js';
+
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
+
+const program = `
+  const { mock } = require('node:test');
+  const { ControlClient, ControlServer, startCluster } = require('leto-cluster');
+  mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'setImmediate'] });
+  globalThis.queueMicrotask = () => {};
+  startCluster({ nodes: 1 }).then(async (cluster) => {
+    await cluster.waitFor(() => false, { timeoutMs: 1 }).catch(({ code }) => console.log(code));
+    const server = await ControlServer.take('mocked', () => {});
+    await server.serve(cluster);
+    const client = await ControlClient.connect('mocked');
+    console.log((await client.status()).leader);
+    client.close();
+    await server.release(false);
+    await cluster.close();
+  });`;
+
+test('a cluster starts, waits, answers on its control socket and ends while all timers are mocked', async (t) => {
+  const options = { cwd: root, env: { ...process.env, LETO_CLUSTER_HOME: temporaryFolder(t) } };
+  const { stdout } = await promisify(execFile)(process.execPath, ['-e', program], options);
+  assert.equal(stdout, 'LETO_TIMED_OUT\nn1\n');
+});

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inLibraryWords } from '../../../src/programs/library/library-words.js';
+import { checkOptions, type StartOptions } from '../../../src/programs/library/options.js';
+
+const refused: readonly (readonly [options: unknown, message: string])[] = [
+  [{ nodez: 3 }, 'there is no option nodez; the nearest is nodes'],
+  [{ datadir: 'x' }, 'there is no option datadir; the nearest is dataDir'],
+  [{ port: '5379' }, 'port is "5379"; it must be a port number'],
+  [{ follower: 'ask' }, 'follower is "ask"; it must be one of error, readonly, moved, proxy'],
+  [
+    { electionTimeoutMs: 5 },
+    'electionTimeoutMs is 5; it must be a pair of numbers, such as [300, 600]',
+  ],
+  [{ signal: {} }, 'signal is Object; it must be an AbortSignal'],
+  ['three', 'options is "three"; it must be an object'],
+];
+
+for (const [options, message] of refused) {
+  test(`the options ${JSON.stringify(options)} are refused with what is meant`, () => {
+    assert.throws(() => checkOptions(options as StartOptions), {
+      code: 'LETO_BAD_OPTION',
+      message,
+    });
+  });
+}
+
+test('an option that is undefined counts as absent', () => {
+  assert.deepEqual(checkOptions({ nodes: 5, port: undefined } as unknown as StartOptions), {
+    nodes: 5,
+  });
+});
+
+test('null stands for no HTTP port, no data folder and no password', () => {
+  const options = { httpPort: null, dataDir: null, password: null };
+  assert.deepEqual(checkOptions(options as unknown as StartOptions), {});
+});
+
+test('messages speak of options and methods, not of flags and verbs', () => {
+  assert.equal(inLibraryWords('choose another --data-dir'), 'choose another `dataDir`');
+  assert.equal(inLibraryWords('clear them: leto-cluster heal'), 'clear them: cluster.heal()');
+  assert.equal(
+    inLibraryWords('clear them: leto-cluster --name a heal'),
+    'clear them: cluster.heal()',
+  );
+  assert.equal(inLibraryWords('let it run: leto-cluster speed 1'), 'let it run: cluster.speed(1)');
+  assert.equal(inLibraryWords('n1 is already dead'), 'n1 is already dead');
+});

@@ -1,0 +1,48 @@
+/** A program that starts a cluster and ends as its argument says. endings.slow.test.ts runs it. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { test } from 'node:test';
+import { startCluster } from '../../../src/programs/library/index.js';
+
+const [, , end] = process.argv;
+
+if (end === 'fails') {
+  test('a test that fails before it closes its cluster', async () => {
+    await startCluster({ nodes: 1 });
+    throw new Error('as planned');
+  });
+} else {
+  const cluster = await startCluster({ nodes: 1 });
+  if (end === 'closes') await cluster.close();
+  if (end === 'reconnects') {
+    const client = cluster.client();
+    client.once('connect', () => client.stream.destroy());
+    process.stdout.write(await client.set('a', 'b'));
+  }
+  if (end === 'listens') {
+    const stop = cluster.onEvent(({ event }) => {
+      if (event !== 'killed') return;
+      process.stdout.write(event);
+      stop();
+    });
+    setTimeout(() => cluster.kill('n1'), 200).unref();
+  }
+  if (end === 'closes while it listens') {
+    cluster.watch(() => {});
+    await cluster.close();
+    cluster.onLines('n1', () => {});
+  }
+  if (end === 'has a listener that throws') {
+    process.on('uncaughtException', ({ message }) => process.stdout.write(message));
+    cluster.onEvent(({ event }) => assert.notEqual(event, 'killed', 'as planned'));
+    await cluster.kill('n1');
+    await cluster.restart('n1');
+    await cluster.close();
+  }
+  if (end === 'waits') {
+    process.stdout.write('ready');
+    await once(process.stdin, 'data');
+    process.exit(3);
+  }
+}

@@ -1,0 +1,40 @@
+/**
+ * Makes each condition of the lessons false in turn, on a fake cluster: the lesson must then fail.
+ * That the conditions hold on a real cluster is shown by test/product/e2e/lesson.slow.test.ts.
+ */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { runLesson } from '../../../src/screens/lesson/index.js';
+import type { Condition, Lesson, Step } from '../../../src/screens/lesson/lesson.js';
+import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
+
+const holds: Condition = () => ({ holds: true, text: 'so it is' });
+const fails: Condition = () => ({ holds: false, text: 'it is not so' });
+
+/** The step alone, with every condition true but the one at `falseAt`. */
+function lessonOf(lesson: Lesson, step: Step, falseAt: number | null): Lesson {
+  const until = step.until.map((_condition, at) => (at === falseAt ? fails : holds));
+  const rest = { when: [], show: [], actions: () => [], repeated: () => [], remember: {} };
+  const alone = { ...step, ...rest, until, play: null, preparation: [] };
+  return { ...lesson, controlsTime: false, steps: [alone] };
+}
+
+async function outcomeOf(lesson: Lesson, stepTimeoutMs: number): Promise<string> {
+  const { signal } = new AbortController();
+  const options = { isAuto: true, stepTimeoutMs, signal };
+  const { type } = await runLesson(lesson, new FakeCluster(), new FakeLessonUi(true), options);
+  return type;
+}
+
+for (const lesson of readLessons()) {
+  test(`${lesson.name} fails when any of its conditions is false`, async () => {
+    for (const step of lesson.steps) {
+      assert.equal(await outcomeOf(lessonOf(lesson, step, null), 60_000), 'done', step.title);
+      for (const at of step.until.keys()) {
+        assert.equal(await outcomeOf(lessonOf(lesson, step, at), 1), 'timedOut', step.title);
+      }
+    }
+  });
+}

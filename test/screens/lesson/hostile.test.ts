@@ -1,0 +1,118 @@
+/** A lesson may come from anybody: its text stays text, and its size is limited. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { shownLimits } from '../../../src/core/base/index.js';
+import { parseVerbLine } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { lessonLimits } from '../../../src/screens/lesson/lesson-limits.js';
+import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
+import { type MarkdownBlock, toMarkdown } from '../../../src/screens/lesson/markdown.js';
+import { assertInertMarkdown, hostile } from '../../helpers/hostile-text.js';
+
+const head = '# Title\n\nTeaches.\n\n';
+const step = '## Step\n\nDo it.\n\n- until: there is a leader\n';
+
+function assertRefused(text: string, message: RegExp): void {
+  assert.throws(() => parseLesson(text, 'l.md', 'l'), { code: 'LETO_BAD_OPTION', message });
+}
+
+test('a lesson beyond a limit is refused with the line and the limit', () => {
+  const { stepsMax, itemsMax, textLengthMax, namesMax } = lessonLimits;
+  assert.equal(parseLesson(head + step.repeat(stepsMax), 'l.md', 'l').steps.length, stepsMax);
+  assertRefused(head + step.repeat(stepsMax + 1), /^l.md:1005: a lesson has at most 200 steps/);
+  assertRefused(head + step + '- do: heal\n'.repeat(itemsMax), /^l.md:109: .* at most 100 items/);
+  assertRefused(
+    `${head + step}- hint: ${'x'.repeat(textLengthMax + 1)}`,
+    /^l.md:10: .* 10000 char/,
+  );
+  const remembering = `${step}- remember: a = leader\n- remember: b = leader\n`;
+  assertRefused(head + remembering.repeat(namesMax / 2 + 1), /at most 200 names/);
+  assertRefused(`${head + step}- remember: ${'a'.repeat(65)} = leader`, /at most 64 characters/);
+});
+
+test('an action is limited in what it sends, and in the words that it names', () => {
+  const refusals = {
+    '99999999999 x leader> incr a': /at most 100000 commands/,
+    '50001 x leader> incr a; incr b': /at most 100000 commands/,
+    'leader> mset a <1 bytes> b <99999999999 bytes>': /at most 10000000 bytes/,
+    '27 x leader> set a <10000000 bytes>': /at most 268435456 bytes/,
+    'lose 1&calc': /lose needs the number of a message/,
+  };
+  for (const [action, message] of Object.entries(refusals)) {
+    assertRefused(`${head + step}- do: ${action}`, message);
+  }
+  parseLesson(`${head + step}- do: record --stop\n- do: run n1`, 'l.md', 'l');
+});
+
+test('a lesson records under any name, but never to another host or to a file that a program would run', () => {
+  const files = {
+    '../out/run.jsonl': '../out/run.jsonl',
+    'run.log': 'run.log',
+    demo: 'demo.jsonl',
+    '.zshenv': '.zshenv.jsonl',
+    "bob's&.jsonl": 'bob_s_.jsonl',
+    '//host/share/run.jsonl': '/host/share/run.jsonl',
+    '\\\\host\\share\\run.jsonl': '/host\\share\\run.jsonl',
+  };
+  for (const [written, file] of Object.entries(files)) {
+    const { steps } = parseLesson(`${head + step}- do: record ${written}`, 'l.md', 'l');
+    const scene = { view: createWorld().view } as LessonScene;
+    assert.deepEqual(steps[0]?.actions(scene), [
+      { type: 'intent', intent: { ...parseVerbLine('record'), file } },
+    ]);
+  }
+});
+
+test('text that would take hours to parse in quadratic time is refused', () => {
+  const count = 2 ** 19;
+  for (const text of [
+    '<!--'.repeat(count),
+    `#${' '.repeat(count)}${'a'.repeat(count)}\rb`,
+    `- do:${' '.repeat(count)}${'a'.repeat(count)}\rb`,
+    `- hint: a\n${' bcdefgh\n'.repeat(count / 4)}`,
+  ]) {
+    assertRefused(`${head}## Step\n${text}`, /at most 10000 characters/);
+  }
+});
+
+test('a list of long mistakes ends with the number of the others', () => {
+  const lines = `- until: ${'word '.repeat(1000)}\n`.repeat(12);
+  assert.throws(
+    () => parseLesson(head + step + lines, 'l.md', 'l'),
+    ({ message }: Error) =>
+      message.split('\n').every(({ length }) => length <= shownLimits.messageLengthMax) &&
+      /the nearest is: .*\nand 2 more$/.test(message),
+  );
+});
+
+test('no text of a block becomes HTML, a link or another block', () => {
+  const texts = [hostile, `a\n\n${hostile}`, '``<b>`', '\\`<b>`', '`a`<b>`', '[a]: b'];
+  const blocks = texts.flatMap((text): MarkdownBlock[] => [
+    { type: 'heading', parts: [{ prose: text }, text] },
+    { type: 'paragraph', parts: [text, ' ', { prose: text }] },
+    { type: 'code', text },
+    { type: 'item', parts: [text] },
+  ]);
+  assertInertMarkdown(toMarkdown(blocks));
+});
+
+test('prose keeps its code spans and emphasis, and a value keeps every character', () => {
+  const paragraph = (part: string | { prose: string }) =>
+    toMarkdown([{ type: 'paragraph', parts: [part] }]).trimEnd();
+  const prose = 'Type `kill <node>`, *now*: n1 > n2 & so on.';
+  assert.equal(paragraph({ prose }), prose);
+  assert.equal(
+    paragraph('SET my_key *a* _b_ `c` &lt; a|b'),
+    'SET my_key \\*a\\* \\_b\\_ \\`c\\` &amp;lt; a\\|b',
+  );
+  assert.equal(paragraph('see http://a.test'), 'see http\\://a.test');
+  assert.deepEqual(['# a', '> a', '- a', '1. a', '1.5 s'].map(paragraph), [
+    '\\# a',
+    '\\> a',
+    '\\- a',
+    '1\\. a',
+    '1.5 s',
+  ]);
+});

@@ -1,0 +1,121 @@
+/** Tests of what a lesson shows below the panels of its cluster, and of its keys. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
+import {
+  type LessonCard,
+  type LessonEvent,
+  LessonPace,
+  lessonCard,
+} from '../../../src/screens/lesson/index.js';
+import { clusterView } from '../../core/control/fixtures.js';
+
+const begin: readonly LessonEvent[] = [
+  {
+    type: 'lesson',
+    name: 'first',
+    title: 'What happens?',
+    teaches: 'It.',
+    section: '3.5',
+    steps: 2,
+    nodes: [],
+  },
+  {
+    type: 'step',
+    number: 1,
+    title: 'Write',
+    words: 'Write a key.',
+    question: 'Who has it?',
+    commands: ['redis-cli -p 5379 set a 1', 'leto-cluster kill leader', 'printf x | redis-cli'],
+    choices: [],
+    look: null,
+    isDiscussion: false,
+    isDoneHere: false,
+    isComplete: false,
+  },
+];
+
+function texts(...more: readonly LessonEvent[]) {
+  const card = lessonCard([...begin, ...more], clusterView(), 'Enter');
+  const news = card?.news.map(({ text }) => text) ?? [];
+  return card && [card.text, card.question, ...card.commands, ...news, ...card.evidence];
+}
+
+const keysOf = (card: LessonCard | null) =>
+  card?.actions.map(({ key, text }) => `${key} ${text}`) ?? [];
+
+test('a step shows what to do, the question, and how to type the commands here', () => {
+  const card = lessonCard(begin, clusterView(), 'Enter');
+  assert.deepEqual([card?.title, card?.step], ['What happens?', '1/2 Write']);
+  assert.deepEqual(keysOf(card).slice(0, 2), ['Enter do it for me', 'H hint']);
+  assert.deepEqual(texts(), [
+    'Write a key.',
+    'Who has it?',
+    ':n1> set a 1',
+    ':kill leader',
+    '$ printf x | redis-cli',
+  ]);
+  assert.equal(lessonCard(begin.slice(0, 1), clusterView(), 'Enter'), null);
+});
+
+test('a student who has left the path reads why, and the commands that fit now', () => {
+  const news = texts(
+    { type: 'commands', commands: ['leto-cluster restart all'] },
+    { type: 'hint', text: 'Restart it.' },
+    { type: 'reply', command: 'x', text: '(error) ERR no' },
+    { type: 'notYet', why: 'n1 is dead' },
+    { type: 'notYet', why: 'n2 is dead' },
+  );
+  assert.deepEqual(news?.slice(2), [
+    ':restart all',
+    'hint: Restart it.',
+    'the reply was: (error) ERR no',
+    'not yet: n2 is dead',
+  ]);
+});
+
+test('a step that is done shows the answer, the evidence and what comes next', () => {
+  const place = { number: 1, by: 'student', next: 'Kill' } as const;
+  const done: LessonEvent = {
+    type: 'evidence',
+    correct: null,
+    ...place,
+    text: 'n1 has it',
+    answer: 'Two.',
+  };
+  assert.deepEqual(texts(done), ['Two.', 'Who has it?', 'n1 has it']);
+  assert.equal(keysOf(lessonCard([...begin, done], clusterView(), 'space'))[0], 'space next: Kill');
+  assert.equal(lessonCard([...begin, done], clusterView(), 'space')?.question, 'Who has it?');
+  const renewed = (isReplayed: boolean) =>
+    texts(done, { type: 'newCluster', number: 2, isReplayed })?.[0] ?? '';
+  assert.match(renewed(true), /^A new cluster starts for step 2, and the steps before/);
+  assert.equal(renewed(false), 'A new cluster starts for step 2 ...');
+  const end = texts(done, { type: 'end', outcome: { type: 'done', promises: ['one leader'] } });
+  assert.equal(end?.at(-1), 'one leader');
+});
+
+test('keys become requests, and other keys are left to the panels', () => {
+  const guide = new LessonGuide(clusterView, null);
+  assert.equal(guide.takeRequest(), null);
+  assert.equal(guide.press('x'), false);
+  assert.equal(guide.press(' '), false);
+  for (const [key, request] of [
+    ['Enter', 'go'],
+    ['N', 'go'],
+    ['H', 'hint'],
+    ['B', 'back'],
+    ['O', 'repeat'],
+  ]) {
+    assert.equal(guide.press(key ?? ''), true);
+    assert.equal(guide.takeRequest(), request);
+  }
+});
+
+test('a presenter is asked for nothing, and space goes on before the pace is over', () => {
+  const guide = new LessonGuide(clusterView, new LessonPace(3_600_000));
+  assert.equal(guide.takeRequest(), null);
+  assert.equal(guide.press(' '), true);
+  assert.equal(guide.takeRequest(), 'go');
+  assert.equal(new LessonGuide(clusterView, new LessonPace(0)).takeRequest(), 'go');
+});

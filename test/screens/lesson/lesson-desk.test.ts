@@ -1,0 +1,72 @@
+/** Tests of a desk: a page gives one lesson after the other. The runner has run-lesson.test.ts. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type DeskState, LessonDesk, parseLesson } from '../../../src/screens/lesson/index.js';
+import { turn } from '../../helpers/load.js';
+import { FakeCluster } from './fake-cluster.js';
+
+const step = `## Read a value
+
+Set it.
+
+- question: Who has it?
+- do: n1> set a 1
+- until: the key \`a\` is \`1\` on n1
+- answer: All of them.
+- hint: Ask n1.
+`;
+const lessons = ['first', 'second'].map((name) =>
+  parseLesson(`# The ${name} one\n\nIt.\n\n${step}`, name, name),
+);
+
+function open() {
+  const cluster = new FakeCluster();
+  const desk = new LessonDesk({ lessons, cluster, pace: null });
+  const shows = async (isSo: (state: DeskState) => boolean) => {
+    while (!isSo(desk.state())) await turn();
+  };
+  const goKeyDoes = (text: string) => shows(({ card }) => card?.actions[0]?.text === text);
+  return { cluster, desk, shows, goKeyDoes };
+}
+
+test('a student goes from a step to its answer, to the end, and to the next lesson', async () => {
+  const { cluster, desk, goKeyDoes } = open();
+  desk.take({ type: 'begin', name: 'first' });
+  await goKeyDoes('do it for me');
+  assert.deepEqual(
+    desk.state().notes.map(({ label, text }) => `${label}: ${text}`),
+    ['Ask: Who has it?', 'Say: All of them.', 'If it goes wrong: Ask n1.'],
+  );
+  cluster.values.a = '1';
+  await goKeyDoes('finish');
+  desk.take({ type: 'ask', request: 'go' });
+  await goKeyDoes('next lesson: The second one');
+  assert.deepEqual(desk.state().notes, []);
+  desk.take({ type: 'ask', request: 'go' });
+  assert.equal(desk.state().current, 'second');
+  await goKeyDoes('do it for me');
+  assert.equal(cluster.renewed.length, 2);
+  desk.take({ type: 'leave' });
+  assert.equal(desk.state().card, null);
+  assert.equal((await desk.close())?.type, 'stopped');
+});
+
+test('another lesson begins when the last one has let go of the cluster', async () => {
+  const { cluster, desk, goKeyDoes } = open();
+  desk.take({ type: 'begin', name: 'first' });
+  desk.take({ type: 'begin', name: 'second' });
+  await goKeyDoes('do it for me');
+  assert.equal(desk.state().card?.title, 'The second one');
+  assert.equal(cluster.renewed.length, 1);
+  assert.throws(() => desk.take({ type: 'begin', name: 'third' }), { code: 'LETO_BAD_OPTION' });
+  await desk.close();
+});
+
+test('a cluster that does not start is an end that says why', async () => {
+  const { cluster, desk, goKeyDoes } = open();
+  cluster.renew = () => Promise.reject(new Error('no memory'));
+  desk.take({ type: 'begin', name: 'first' });
+  await goKeyDoes('next lesson: The second one');
+  assert.match(desk.state().card?.news[0]?.text ?? '', /^Not finished: .*no memory/);
+});

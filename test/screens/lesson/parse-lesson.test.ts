@@ -1,0 +1,171 @@
+/** Tests of reading lesson files: what each part becomes, and the line of each kind of mistake. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseLesson } from '../../../src/screens/lesson/parse-lesson.js';
+import { sceneOf } from './scenes.js';
+
+const good = `# A title
+
+What it teaches.
+
+- section: 3.5
+- nodes: 5
+- cluster: --no-pre-vote
+
+<!-- A remark of the teacher,
+on two lines. -->
+
+## Kill it
+
+Kill the leader,
+and wait.
+
+- question: What now?
+- do: kill leader
+- do: 2 x follower> set a <3 bytes>; get a
+- until: n1 is not the leader
+- show: there is a leader
+- remember: old = dead
+- answer: An election, which
+  takes a moment.
+- hint: Try it.
+
+## Restart it
+
+Restart it.
+
+- cluster: default
+- do: restart old
+- reply: OK
+`;
+
+test('a file becomes a lesson with its settings, steps and texts', () => {
+  const lesson = parseLesson(good, 'x.md', 'x');
+  const [kill, restart] = lesson.steps;
+  assert.ok(kill && restart);
+  assert.deepEqual(
+    [lesson.name, lesson.title, lesson.teaches, lesson.section, lesson.settings],
+    ['x', 'A title', 'What it teaches.', '3.5', { nodes: 5, preVote: false }],
+  );
+  assert.equal(kill.instructions, 'Kill the leader, and wait.');
+  assert.equal(kill.answer, 'An election, which takes a moment.');
+  assert.deepEqual(kill.remember, { old: 'dead' });
+  assert.deepEqual(restart.newCluster, {
+    nodes: 5,
+    engine: 'raft',
+    preVote: true,
+    checkQuorum: true,
+    oneEntryPerMessage: false,
+    logTail: true,
+    trustClocks: false,
+  });
+  assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
+  assert.deepEqual(kill.until[0]?.(sceneOf()), {
+    holds: false,
+    text: 'n1 is leader in term 2',
+    wanted: 'n1 is not the leader',
+  });
+});
+
+test('a lesson may name nodes in any letter case', () => {
+  const capitalised = good.replace('follower>', 'Follower>').replace('until: n1', 'until: N1');
+  const [plain, other] = [good, capitalised.replace('kill leader', 'kill Leader')].map((text) => {
+    const [kill] = parseLesson(text, 'x.md', 'x').steps;
+    return JSON.stringify([kill?.actions(sceneOf()), kill?.until[0]?.(sceneOf()).text]);
+  });
+  assert.equal(other, plain);
+  const dashed = good.replace('--no-pre-vote', '–no-pre-vote');
+  assert.throws(() => parseLesson(dashed, 'x.md', 'x'), /an en dash, .*; type --no-pre-vote$/);
+});
+
+test('the actions of a step name the nodes of the scene', () => {
+  const [kill] = parseLesson(good, 'x.md', 'x').steps;
+  const [first, second] = kill?.actions(sceneOf()) ?? [];
+  assert.deepEqual(first, { type: 'intent', intent: { type: 'kill', target: 'leader' } });
+  assert.ok(second?.type === 'command');
+  assert.deepEqual([second.node, second.times], ['n2', 2]);
+  assert.deepEqual(second.commands, [
+    ['set', 'a', '<3 bytes>'],
+    ['get', 'a'],
+  ]);
+});
+
+/** Each mistake: what replaces which line of the good file, and what is said about it. */
+const mistakes: readonly (readonly [line: number, text: string, message: RegExp])[] = [
+  [1, '## A title', /the first heading is the title of the lesson/],
+  [5, '- sektion: 3.5', /there is no item sektion here; use section, nodes, cluster/],
+  [6, '- nodes: 12', /nodes is 12; it must be from 1 to 9/],
+  [7, '- cluster: --fast', /cluster can't be --fast; use default, --no-pre-vote/],
+  [12, '# Kill it', /a step begins with ##/],
+  [12, '##', /the heading has no words/],
+  [18, '- What now?', /write an item as: - key: value/],
+  [17, '- question What now?', /write an item as: - key: value/],
+  [17, '- choice: Yes', /a step offers 2 to 5 choices/],
+  [17, '- choice: Yes', /choices need an item question/],
+  [17, '- look: up', /look can't be up; use logs, messages, events, keys, nodes/],
+  [17, '- play: slow', /play needs this under the title: - version: 2/],
+  [17, '- question:', /question is empty/],
+  [18, '- do: kil leader', /unknown command 'kil' \(Did you mean kill\?\)/],
+  [18, '- do: link n1 n2 --dorp 0.3', /unknown option '--dorp' \(Did you mean --drop\?\)/],
+  [18, '- do: status', /status runs only in a shell/],
+  [18, '- do: kill', /write it as: kill <node\|leader\|all>/],
+  [18, '- do: kill old', /no node is called old; use n1 to n9, leader, /],
+  [18, '- do: partition boss n2', /no node is called boss/],
+  [19, '- do: boss> set a 1', /no node is called boss/],
+  [19, '- do: leader> set a <99999999 bytes>', /a value has at most 10000000 bytes/],
+  [
+    20,
+    '- until: n1 is not the boss',
+    /there is no condition .*; the nearest is: <node> is the leader/,
+  ],
+  [20, '- until: boss is the leader', /no node is called boss/],
+  [22, '- remember: old', /write it as: - remember: old = leader/],
+  [22, '- remember: leader = n1', /leader already has a meaning/],
+  [24, 'takes a moment.', /indent the second line of an item/],
+  [25, '- answer: Try it.', /answer is there twice/],
+];
+
+test('each kind of mistake names its line', () => {
+  parseLesson(good, 'x.md', 'x');
+  for (const [line, text, message] of mistakes) {
+    const lines = good.split('\n');
+    lines[line - 1] = text;
+    const isFound = (error: { code?: string; message: string }) => {
+      assert.equal(error.code, 'LETO_BAD_OPTION');
+      const said = error.message.split('\n');
+      const own = said.map((one) => one.replace(/^x\.md:/, '')).filter((one) => message.test(one));
+      assert.ok(
+        own.some((one) => one.startsWith(`${line}:`)),
+        `${line} ${text}: ${error.message}`,
+      );
+      return true;
+    };
+    assert.throws(() => parseLesson(lines.join('\n'), 'x.md', 'x'), isFound as never);
+  }
+});
+
+test('what a file lacks is said where it belongs', () => {
+  const says = (text: string, message: RegExp) =>
+    assert.throws(() => parseLesson(text, 'x.md', 'x'), { code: 'LETO_BAD_OPTION', message });
+  says('', /^x\.md:1: the file begins with a title, as in: # My lesson$/);
+  says('# Title\n\nTeaches.\n', /^x\.md:1: the lesson needs a step/);
+  const head = '# Title\n\nTeaches.\n\n## Step\n';
+  says(`${head}\n- until: there is a leader`, /^x\.md:5: say under the heading what to do/);
+  says(`${head}\nDo it.\n\n- do: heal`, /^x\.md:5: the step needs an item until or reply/);
+  says(`${head}\nDo it.\n\n- until: there is a leader\n- question: Why?`, /^x\.md:10: .* answer/);
+});
+
+test('a file with very many mistakes tells the first ten', () => {
+  const text = `# Title\n\nTeaches.\n\n## Step\n\nDo it.\n${'\n- until: x'.repeat(30)}`;
+  assert.throws(() => parseLesson(text, 'x.md', 'x'), {
+    message: /\nx\.md:18: .*\nand 20 more$/,
+  });
+});
+
+test('all mistakes of a file are told at once, in the order of their lines', () => {
+  const text = '# Title\n\nTeaches.\n\n## Step\n\nDo it.\n\n- until: x\n- do: y\n';
+  assert.throws(() => parseLesson(text, 'x.md', 'x'), {
+    message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,
+  });
+});

@@ -1,0 +1,227 @@
+/** Tests of predictions and votes, from the wishes of a page to the card, the events and the report. */
+
+import assert from 'node:assert/strict';
+import { PassThrough } from 'node:stream';
+import { type TestContext, test } from 'node:test';
+import { ConsoleLessonUi } from '../../../src/programs/cli/cluster/lesson/console-lesson-ui.js';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
+import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-text.js';
+import { ClassVotes, votersMax } from '../../../src/screens/lesson/class-votes.js';
+import {
+  type LessonCard,
+  LessonDesk,
+  type LessonEvent,
+  proseBlocks,
+  proseSpans,
+  renderLessonReport,
+  runLesson,
+} from '../../../src/screens/lesson/index.js';
+import { guideLines } from '../../../src/screens/tui/panels/guide.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { clusterView } from '../../core/control/fixtures.js';
+import { turn } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { FakeCluster } from './fake-cluster.js';
+import { quiz } from './quiz.js';
+
+function open(t: TestContext) {
+  const desk = endWithTest(
+    t,
+    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
+  );
+  const shows = async (number: number, phase: LessonCard['phase']) => {
+    for (;;) {
+      const { card } = desk.state();
+      if (card?.number === number && card.phase === phase) return card;
+      await turn();
+    }
+  };
+  const go = (number: number, phase: LessonCard['phase']) => {
+    desk.take({ type: 'ask', request: 'go' });
+    return shows(number, phase);
+  };
+  return { desk, shows, go };
+}
+
+const marks = (card: LessonCard | null) =>
+  card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
+
+test('a choice can be changed until the step is played, and the first play counts', async (t) => {
+  const { desk, shows, go } = open(t);
+  desk.take({ type: 'begin', name: 'quiz' });
+  await shows(1, 'asking');
+  for (const choice of [1, 0, 7]) desk.take({ type: 'predict', choice });
+  assert.deepEqual(marks(desk.state().card), [
+    [true, null],
+    [false, null],
+  ]);
+  assert.deepEqual(desk.state().predictions, {});
+  await go(1, 'answered');
+  desk.take({ type: 'predict', choice: 1 });
+  assert.deepEqual(marks(desk.state().card), [
+    [true, false],
+    [false, true],
+  ]);
+
+  desk.take({ type: 'ask', request: 'repeat' });
+  await shows(1, 'asking');
+  desk.take({ type: 'predict', choice: 1 });
+  assert.equal((await go(1, 'answered')).verdict, 'You were right.');
+  await go(2, 'asking');
+  desk.take({ type: 'predict', choice: 0 });
+  assert.equal((await go(2, 'answered')).verdict, null);
+  const end = await go(2, 'ended');
+  assert.equal(end.verdict, '0 of 1 prediction right');
+  assert.match(end.text, /finished the core path/);
+  assert.deepEqual(desk.state().predictions, { 1: 0, 2: 0 });
+  const own =
+    '- Step 1: How many are a majority of 3? I chose: One (wrong)\n- Step 2: Do you like it? I chose: Yes\n';
+  assert.ok(desk.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`));
+});
+
+test('a resumed lesson keeps the earlier predictions that it still has', async (t) => {
+  const { desk, shows, go } = open(t);
+  desk.take({ type: 'begin', name: 'quiz', step: 2, predictions: { 1: 1, 2: 4, 9: 0 } });
+  await shows(2, 'asking');
+  assert.deepEqual(desk.state().predictions, { 1: 1 });
+  await go(2, 'answered');
+  assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
+});
+
+test('a viewer learns neither the answer nor the tally before the step is done', async (t) => {
+  const { desk, shows, go } = open(t);
+  desk.take({ type: 'begin', name: 'quiz' });
+  await shows(1, 'asking');
+  const before = JSON.stringify(desk.viewerState('a'));
+  assert.doesNotMatch(before, /More than half|"isRight":(true|false)/);
+  desk.take({ type: 'predict', choice: 1 });
+  desk.vote('b', 1, 0);
+  desk.vote('b', 1, 1);
+  assert.equal(JSON.stringify(desk.viewerState('a')), before);
+  desk.vote('a', 1, 1);
+  assert.throws(() => desk.vote('a', 2, 0), /closed/);
+  assert.throws(() => desk.vote('a', 1, -1), /no such choice/);
+  const tally = (card: LessonCard | null) => card?.choices.map(({ votes }) => votes);
+  assert.deepEqual(tally(desk.state().card), [0, 2]);
+  await go(1, 'answered');
+  assert.throws(() => desk.vote('a', 1, 0), /closed/);
+  assert.deepEqual(tally(desk.viewerState('a').card), [0, 2]);
+  await go(2, 'asking');
+  await go(2, 'answered');
+  await go(2, 'ended');
+  assert.equal(desk.viewerState('a').card?.verdict, '1 of 1 prediction right');
+  assert.equal(desk.viewerState('a').report, null);
+  assert.match(desk.state().report ?? '', /Votes of the class:\*\*\n\n- One: 0\n- Two: 2\n/);
+});
+
+const step: LessonEvent = {
+  type: 'step',
+  number: 1,
+  title: 'Kill the leader',
+  words: `${'The leader sends *heartbeats*. '.repeat(12)}\n\n- one\n- two`,
+  question: 'What happens?',
+  choices: ['A', 'B', 'C', 'D'],
+  look: 'logs',
+  commands: ['leto-cluster kill leader'],
+  isDiscussion: false,
+  isDoneHere: false,
+  isComplete: false,
+};
+const evidence: LessonEvent = {
+  type: 'evidence',
+  number: 1,
+  by: 'program',
+  text: 'n2 leads',
+  answer: 'An election.',
+  correct: 1,
+  next: null,
+};
+
+test('a lesson has a limited number of voters, who can still change their votes', () => {
+  const votes = new ClassVotes();
+  votes.follow(step);
+  for (let voter = 0; voter < votersMax; voter += 1) votes.cast(String(voter), 0);
+  assert.throws(() => votes.cast('one more', 0), /at most 1000 voters/);
+  votes.cast('0', 3);
+  assert.deepEqual(votes.tally, [votersMax - 1, 0, 0, 1]);
+});
+
+test('the terminal takes digits only while a question is open, and Enter does not skip the answer', () => {
+  const guide = new LessonGuide(clusterView, null);
+  const lines = () => guideLines(guide.current(), { columns: 80, rows: 24 }).map(paintPlain);
+  guide.emit(step);
+  assert.deepEqual([guide.press('5'), guide.press('3')], [false, true]);
+  assert.equal(lines().length, 11);
+  assert.ok(lines().includes('▶ 3) C (your choice)'));
+  guide.press('Enter');
+  assert.equal(guide.takeRequest(), 'go');
+  assert.equal(guide.press('2'), false);
+  guide.press('Enter');
+  guide.emit({ type: 'playing' });
+  guide.press('Enter');
+  assert.match(lines().join('\n'), /Time runs/);
+  guide.emit(evidence);
+  assert.equal(guide.takeRequest(), null);
+  assert.deepEqual(lines().slice(2, 5), ['✓ 2) B (right)', '✗ 3) C (your choice)', 'An election.']);
+  guide.press('M');
+  assert.equal(lines()[1], '= n2 leads');
+});
+
+test('in plain text a number predicts and plays the step', async (t) => {
+  const input = new PassThrough();
+  const shown: string[] = [];
+  const textOf = lessonNarrator(false);
+  const ui = new ConsoleLessonUi(input, (event) => {
+    shown.push(textOf(event));
+    if (event.type === 'step') input.write(event.number === 1 ? 'constructor\n3\n2\n' : '\n');
+  });
+  endWithTest(t, ui);
+  const options = { isAuto: false, stepTimeoutMs: 60_000, signal: t.signal };
+  await runLesson(quiz, new FakeCluster(), ui, options);
+  assert.match(
+    shown.join('\n'),
+    /2\) Two\n[\s\S]*one of the numbers[\s\S]*You were right. You chose 2\) Two/,
+  );
+  // The sentence under the title would give the answers away.
+  assert.deepEqual(
+    shown.filter((text) => text.includes(quiz.teaches)),
+    shown.slice(-1),
+  );
+  assert.deepEqual(
+    ui.events.flatMap((one) => (one.type === 'predicted' ? [[one.number, one.choice]] : [])),
+    [[1, 1]],
+  );
+});
+
+test('the text of a lesson has lists, emphasis and code, and nothing else', () => {
+  const blocks = proseBlocks('One\nline.\n\n- a\n- b\n\n2. c');
+  assert.deepEqual(
+    blocks.map(({ marker, text }) => [marker, text]),
+    [
+      [null, 'One line.'],
+      ['-', 'a'],
+      ['-', 'b'],
+      ['2.', 'c'],
+    ],
+  );
+  const styled = (line: string) => proseSpans(line).map(({ style, text }) => `${style}:${text}`);
+  assert.deepEqual(styled('**a `b`**, _c_ `*d*`'), [
+    'strong:a ',
+    'code:b',
+    'plain:, ',
+    'emphasis:c',
+    'plain: ',
+    'code:*d*',
+  ]);
+  for (const line of ['2 * 3 * 4', 'a_b_c', '<b>[x](y)</b>', '**', '`']) {
+    assert.deepEqual(styled(line), [`plain:${line}`]);
+  }
+  const report = renderLessonReport([
+    { at: '', ...step },
+    { at: '', type: 'did', command: 'x', by: 'program' },
+  ]);
+  assert.match(
+    report,
+    /\n\n- one\n- two\n\n\*What happens\?\*\n\n1\. A\n[\s\S]*D\n\nWhat was done:\n\n {4}\$ x/,
+  );
+});

@@ -1,0 +1,30 @@
+/** A lesson of one question and one poll, which needs nothing of its cluster. */
+
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+
+const quizText = `# A quiz
+
+It asks.
+
+- track: core
+
+## Count
+
+Think of *three* nodes.
+
+- question: How many are a majority of 3?
+- choice: One
+- right choice: Two
+- answer: More than half of them.
+
+## Say
+
+There is no wrong answer.
+
+- question: Do you like it?
+- choice: Yes
+- choice: No
+- answer: Thank you.
+`;
+
+export const quiz = parseLesson(quizText, 'quiz', 'quiz');

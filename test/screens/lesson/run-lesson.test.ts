@@ -1,0 +1,422 @@
+/** Tests of the runner of lessons, with a fake cluster and a fake student. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { assertPresent } from '../../../src/core/base/assert.js';
+import { LetoError } from '../../../src/core/base/errors.js';
+import type { ClusterView } from '../../../src/core/control/index.js';
+import { type Lesson, runLesson } from '../../../src/screens/lesson/index.js';
+import type { Action, Step } from '../../../src/screens/lesson/lesson.js';
+import { leaderIn } from '../../../src/screens/lesson/lesson-scene.js';
+import { parseActionLine } from '../../../src/screens/lesson/parse-actions.js';
+import { expectedReply } from '../../../src/screens/lesson/replies.js';
+import { exampleClusterEvent } from '../../core/control/example-events.js';
+import { clusterView, leaderReport, nodeView } from '../../core/control/fixtures.js';
+import { turn } from '../../helpers/load.js';
+import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
+
+const stepTimeoutMs = 60_000;
+const signal = new AbortController().signal;
+const manual = { isAuto: false, stepTimeoutMs, signal };
+const auto = { ...manual, isAuto: true };
+
+/** The actions of one line of a lesson file. */
+function does(line: string, reply = '', isDeferred = false): Step['actions'] {
+  return parseActionLine(line, { expects: expectedReply(reply), isDeferred }, () => {});
+}
+
+/** A step that is complete when every node has that value. */
+function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
+  return {
+    title: `Set ${key}`,
+    instructions: 'Set it. See it.',
+    isFrame: false,
+    play: null,
+    preparation: [],
+    choices: [],
+    correct: null,
+    look: null,
+    isDiscussion: false,
+    question: '',
+    answer: '',
+    hint: '',
+    when: [],
+    actions: does(`leader> set ${key} ${value}`),
+    leavesNoTrace: false,
+    repeated: () => [],
+    until: [
+      ({ contents }) => {
+        const values = [...contents.values()].map((own) => own.values[key]);
+        const holds = values.length === 3 && values.every((own) => own === value);
+        return { holds, text: `${key} is ${values[0]}` };
+      },
+    ],
+    show: [],
+    remember: {},
+    ...more,
+  };
+}
+
+function lessonOf(...steps: Step[]): Lesson {
+  const about = { name: 'fake', title: 'A fake', teaches: 'Nothing.', section: '3.5' };
+  return { ...about, track: null, controlsTime: false, settings: {}, steps };
+}
+
+/** A cluster that executes SET commands. */
+function settingCluster(): FakeCluster {
+  const cluster = new FakeCluster();
+  cluster.onCommand = (words) => {
+    const [, key = '', value = ''] = words.split(' ');
+    cluster.values[key] = value;
+    return 'OK';
+  };
+  return cluster;
+}
+
+test('with --auto the program performs every step, and shows its commands and the evidence', async () => {
+  const ui = new FakeLessonUi(true);
+  const lesson = lessonOf(setStep('a', '1'), setStep('b', '2'));
+  const outcome = await runLesson(lesson, settingCluster(), ui, auto);
+  assert.deepEqual(ui.lines(), [
+    'fake',
+    'step 1: redis-cli -p 5379 set a 1',
+    'did redis-cli -p 5379 set a 1',
+    'reply OK',
+    'program 1: a is 1',
+    'step 2: redis-cli -p 5379 set b 2',
+    'did redis-cli -p 5379 set b 2',
+    'reply OK',
+    'program 2: b is 2',
+    'done',
+  ]);
+  assert.equal(outcome.type, 'done');
+});
+
+test('a student does one step in another terminal, and presses Enter for the other', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
+  await ui.shows('step', 1);
+  cluster.values.a = '1';
+  await ui.shows('step', 2);
+  assert.deepEqual(cluster.sent, []);
+  ui.press();
+  assert.equal((await run).type, 'done');
+  assert.deepEqual(cluster.sent, ['set b 2']);
+  const shown = ui.lines().filter((line) => /^(student|program)/.test(line));
+  assert.deepEqual(shown, ['student 1: a is 1', 'program 2: b is 2']);
+});
+
+test('a step done early does not complete the step before it, and counts in its turn', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
+  await ui.shows('step', 1);
+  cluster.values.b = '2';
+  cluster.values.a = 'another value';
+  await turn();
+  assert.ok(!ui.lines().some((line) => line.startsWith('student')));
+  cluster.values.a = '1';
+  assert.equal((await run).type, 'done');
+  assert.deepEqual(cluster.sent, []);
+});
+
+test('a later step knows the node that an earlier step gave a name', async () => {
+  const first = setStep('a', '1', { remember: { old: 'follower' } });
+  const second = setStep('b', '2', { actions: does('old> set b 2') });
+  const ui = new FakeLessonUi(true);
+  await runLesson(lessonOf(first, second), settingCluster(), ui, auto);
+  assert.ok(ui.lines().includes('did redis-cli -p 5380 set b 2'));
+});
+
+test('an action that fails for now is reported once and retried', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
+  let failures = 2;
+  cluster.onDispatch = () => {
+    failures -= 1;
+    if (failures >= 0) throw new LetoError('LETO_NODE_STATE', 'not yet');
+    cluster.values.a = '1';
+  };
+  const lesson = lessonOf(setStep('a', '1', { actions: does('heal') }));
+  assert.equal((await runLesson(lesson, cluster, ui, auto)).type, 'done');
+  assert.equal(cluster.dispatched.length, 3);
+  assert.equal(ui.lines().filter((line) => line === 'trouble not yet').length, 1);
+});
+
+test('a temporary refusal is retried; an unexpected reply fails the lesson the second time', async () => {
+  const cluster = settingCluster();
+  const replies = ['(error) not leader', '(error) CLUSTERDOWN no leader', '(error) ERR no'];
+  replies.push('(error) ERR no');
+  cluster.onCommand = () => replies.shift() ?? 'OK';
+  const outcome = await runLesson(
+    lessonOf(setStep('a', '1')),
+    cluster,
+    new FakeLessonUi(true),
+    auto,
+  );
+  assert.deepEqual(outcome, {
+    type: 'failed',
+    why: 'step 1 of 1: unexpected reply to `redis-cli -p 5379 set a 1`: (error) ERR no',
+  });
+});
+
+test('a step that repeats is performed until it is complete', async () => {
+  const cluster = new FakeCluster();
+  cluster.onDispatch = () => {
+    if (cluster.dispatched.length === 4) cluster.values.a = '1';
+  };
+  const step = setStep('a', '1', {
+    actions: () => [],
+    repeated: does('step'),
+  });
+  await runLesson(lessonOf(step), cluster, new FakeLessonUi(true), auto);
+  assert.equal(cluster.dispatched.length, 4);
+});
+
+test('a deferred reply is awaited in the next step, which causes it', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
+  let answer: (reply: string) => void = () => {};
+  cluster.onCommand = () => {
+    cluster.values.a = '1';
+    return new Promise((resolve) => {
+      answer = resolve;
+    });
+  };
+  cluster.onDispatch = () => {
+    cluster.values.b = '2';
+    answer('(error) UNCERTAIN');
+  };
+  const steps = [
+    setStep('a', '1', { actions: does('n1> set a 1', 'UNCERTAIN', true) }),
+    setStep('b', '2', { actions: does('heal') }),
+  ];
+  assert.equal((await runLesson(lessonOf(...steps), cluster, ui, auto)).type, 'done');
+  const lines = ui.lines();
+  assert.ok(lines.indexOf('reply (error) UNCERTAIN') > lines.indexOf('program 1: a is 1'));
+  assert.ok(lines.indexOf('reply (error) UNCERTAIN') < lines.indexOf('program 2: b is 2'));
+});
+
+test('a step that is performed but never completes times out', async () => {
+  const options = { ...auto, stepTimeoutMs: 1 };
+  const cluster = new FakeCluster();
+  const outcome = await runLesson(
+    lessonOf(setStep('a', '1')),
+    cluster,
+    new FakeLessonUi(true),
+    options,
+  );
+  assert.deepEqual(outcome, {
+    type: 'timedOut',
+    why: 'step 1 of 1: timed out after 0.001 s; not yet: a is undefined',
+  });
+});
+
+test('Ctrl-C ends a lesson while it waits for the student, or for a reply', async () => {
+  for (const isEager of [false, true]) {
+    const stopping = new AbortController();
+    const [cluster, ui] = [settingCluster(), new FakeLessonUi(isEager)];
+    cluster.onCommand = () => new Promise(() => {});
+    const options = { ...manual, signal: stopping.signal };
+    const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, options);
+    await ui.shows('step', 1);
+    stopping.abort();
+    assert.deepEqual(await run, { type: 'stopped', why: 'stopped in step 1 of 1' });
+  }
+});
+
+test('after Ctrl-C no further action of a step is performed', async () => {
+  const stopping = new AbortController();
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
+  cluster.onDispatch = () => stopping.abort();
+  const kill = (target: string): Action => ({ type: 'intent', intent: { type: 'kill', target } });
+  const actions = () => [kill('n1'), kill('n2')];
+  const options = { ...auto, signal: stopping.signal };
+  const outcome = await runLesson(lessonOf(setStep('a', '1', { actions })), cluster, ui, options);
+  assert.equal(outcome.type, 'stopped');
+  await turn();
+  assert.equal(cluster.dispatched.length, 1);
+  assert.equal(ui.lines().at(-1), 'stopped');
+});
+
+test('a lesson fails when a guarantee of Raft is violated', async () => {
+  const cluster = settingCluster();
+  const events = ['n1', 'n2'].map((id, at) => exampleClusterEvent(at, id, 'becameLeader'));
+  cluster.currentView = { ...clusterView(), events };
+  const outcome = await runLesson(
+    lessonOf(setStep('a', '1')),
+    cluster,
+    new FakeLessonUi(true),
+    auto,
+  );
+  assert.deepEqual(outcome, {
+    type: 'failed',
+    why: 'step 1 of 1: a guarantee of Raft is violated: n1 and n2 both led term 2',
+  });
+});
+
+test('a step is not shown before it can be done: its commands need a leader', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
+  const withoutLeader = clusterView(nodeView('n1'));
+  cluster.currentView = withoutLeader;
+  const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, auto);
+  await turn();
+  assert.deepEqual(ui.lines(), ['fake']);
+  cluster.currentView = clusterView(nodeView('n1'), nodeView('n3', { report: leaderReport() }));
+  assert.equal((await run).type, 'done');
+  assert.equal(ui.lines()[1], 'step 1: redis-cli -p 5381 set a 1');
+});
+
+test('an error that no retry can cure is passed on', async () => {
+  const cluster = settingCluster();
+  cluster.onDispatch = () => {
+    throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');
+  };
+  const lesson = lessonOf(setStep('a', '1', { actions: does('heal') }));
+  await assert.rejects(runLesson(lesson, cluster, new FakeLessonUi(true), auto), {
+    code: 'LETO_CLUSTER_GONE',
+  });
+});
+
+test('back and repeat begin a step on a new cluster, where the steps before it are done again', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const lesson = { ...lessonOf(setStep('a', '1'), setStep('b', '2')), settings: { nodes: 3 } };
+  const run = runLesson(lesson, cluster, ui, manual);
+  await ui.shows('step', 1);
+  ui.press('back');
+  await ui.shows('step', 1, 2);
+  ui.press();
+  await ui.shows('step', 2);
+  ui.press('repeat');
+  await ui.shows('step', 2, 2);
+  assert.deepEqual(cluster.values, { a: '1' });
+  ui.press('back');
+  await ui.shows('step', 1, 3);
+  assert.deepEqual(cluster.values, {});
+  assert.deepEqual(cluster.renewed, [{ nodes: 3 }, { nodes: 3 }, { nodes: 3 }]);
+  const starts = ui.lines().filter((line) => line.startsWith('new cluster'));
+  assert.deepEqual(starts, [
+    'new cluster for step 1',
+    'new cluster for step 2, replayed',
+    'new cluster for step 1',
+  ]);
+  ui.press();
+  await ui.shows('step', 2, 3);
+  ui.press();
+  assert.equal((await run).type, 'done');
+});
+
+test('a step with a cluster of its own begins on it, also when it is repeated', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const second = setStep('b', '2', { newCluster: { preVote: false } });
+  const run = runLesson(lessonOf(setStep('a', '1'), second), cluster, ui, manual);
+  await ui.shows('step', 1);
+  ui.press();
+  await ui.shows('step', 2);
+  ui.press('repeat');
+  await ui.shows('step', 2, 2);
+  ui.press();
+  assert.equal((await run).type, 'done');
+  assert.deepEqual(cluster.renewed, [{ preVote: false }, { preVote: false }]);
+  const starts = ui.lines().filter((line) => line.startsWith('new cluster'));
+  assert.deepEqual(starts, ['new cluster for step 2', 'new cluster for step 2']);
+  assert.deepEqual(cluster.sent, ['set a 1', 'set b 2']);
+});
+
+test('a student who does something else reads what is missing, and a reply counts', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const until = [
+    ({ replies }: { replies: readonly string[] }) => ({
+      holds: replies.includes('"10"'),
+      text: `${replies.length} replies`,
+    }),
+  ];
+  const run = runLesson(
+    lessonOf(setStep('a', '1', { until, hint: 'GET it.' })),
+    cluster,
+    ui,
+    manual,
+  );
+  await ui.shows('step', 1);
+  assert.ok(!ui.lines().some((line) => line.startsWith('not yet')));
+  cluster.deeds.push({ command: 'kill n3', reply: null });
+  await ui.says('student did kill n3');
+  await ui.says('not yet: 0 replies');
+  ui.press('hint');
+  await ui.says('hint: GET it.');
+  cluster.deeds.push({ command: 'get a', reply: '"10"' });
+  assert.equal((await run).type, 'done');
+  assert.equal(ui.lines().at(-2), 'student 1: 1 replies');
+});
+
+test('what the program cannot do for a student is said, and the lesson goes on', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  cluster.onCommand = () => '(error) ERR no';
+  const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
+  await ui.shows('step', 1);
+  ui.press();
+  await ui.says('trouble unexpected reply to `redis-cli -p 5379 set a 1`: (error) ERR no');
+  cluster.values.a = '1';
+  assert.equal((await run).type, 'done');
+});
+
+test('a student who reads the answer first asks for the next step', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  ui.pausesAfterSteps = true;
+  const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
+  await ui.shows('step', 1);
+  ui.press();
+  await ui.shows('evidence', 1);
+  await turn();
+  assert.ok(!ui.lines().some((line) => line.startsWith('step 2')));
+  ui.press();
+  await ui.shows('step', 2);
+  ui.press();
+  await ui.shows('evidence', 2);
+  ui.press();
+  assert.equal((await run).type, 'done');
+});
+
+test('new commands are shown when another node leads', async () => {
+  const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
+  const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
+  await ui.shows('step', 1);
+  cluster.currentView = clusterView(nodeView('n1'), nodeView('n3', { report: leaderReport() }));
+  assert.equal(leaderIn({ view: cluster.currentView })?.id, 'n3');
+  await ui.says('commands: redis-cli -p 5381 set a 1');
+  ui.press();
+  assert.equal((await run).type, 'done');
+});
+
+test('a message that arrives while the scene is read is seen before it is released', async () => {
+  const cluster = new FakeCluster();
+  const node = nodeView('n3').id;
+  const { term } = assertPresent(nodeView('n3').report, 'a running node reports');
+  const message = {
+    from: node,
+    to: node,
+    type: 'AppendEntries',
+    term,
+    details: '',
+    isLost: false,
+  } as const;
+  const hold = (held: ClusterView['held']) => {
+    cluster.currentView = { ...cluster.currentView, speed: 0, held };
+  };
+  hold([]);
+  let isOnItsWay = false;
+  cluster.onCommand = () => {
+    isOnItsWay = true;
+    return 'OK';
+  };
+  const { readContents } = cluster;
+  cluster.readContents = () => {
+    if (isOnItsWay) hold([{ type: 'message', node, number: 1, message }]);
+    isOnItsWay = false;
+    return readContents.call(cluster);
+  };
+  cluster.onDispatch = () => hold([]);
+  const until: Step['until'] = [({ view }) => ({ holds: view.held.length > 0, text: 'held' })];
+  const lesson = lessonOf(setStep('a', '1', { play: 'fast', until }));
+  const ui = new FakeLessonUi(true);
+  await runLesson(lesson, cluster, ui, auto);
+  assert.ok(ui.lines().includes('program 1: held'), ui.lines().join('\n'));
+  assert.deepEqual(cluster.dispatched, []);
+});

@@ -1,0 +1,22 @@
+/** Scenes with which conditions are tested. */
+
+import type { ClusterView, LogEntryView } from '../../../src/core/control/index.js';
+import type { LessonScene, NodeContents } from '../../../src/screens/lesson/lesson-scene.js';
+import { clusterView } from '../../core/control/fixtures.js';
+
+export function entry(index: number, term: number, command: string, state = 'applied') {
+  const committed = state !== 'appended';
+  return { index, term, command, committed, applied: state === 'applied' } as LogEntryView;
+}
+
+/** The scene of a view in which every node has the same log and values, unless `own` says so. */
+export function sceneOf(
+  view: ClusterView = clusterView(),
+  contents: Partial<NodeContents> = {},
+  own: Readonly<Record<string, Partial<NodeContents>>> = {},
+): LessonScene {
+  const all = view.nodes
+    .filter(({ state }) => state === 'running')
+    .map(({ id }) => [id, { entries: [], values: {}, ...contents, ...own[id] }] as const);
+  return { view, before: clusterView(), contents: new Map(all), replies: [], memory: {} };
+}

@@ -1,0 +1,119 @@
+/** Types the commands that lessons show into the `:` line, and compares what that does with what the lesson would do. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { toUtf8 } from '../../../src/core/base/index.js';
+import {
+  type ClusterView,
+  expandWord,
+  parseVerbLine,
+  readClientLine,
+  typedVerb,
+} from '../../../src/core/control/index.js';
+import { nodeId } from '../../../src/core/raft/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { shellCommandOf } from '../../../src/screens/lesson/actions.js';
+import type { Action, Lesson } from '../../../src/screens/lesson/lesson.js';
+import { parseLesson } from '../../../src/screens/lesson/parse-lesson.js';
+import { typedHere } from '../../../src/screens/lesson/typed-command.js';
+import { decide } from '../../../src/screens/tui/input/decide.js';
+import { initialUi } from '../../../src/screens/tui/scene.js';
+import { requestAll } from '../../../src/screens/web/page/sources/world-client.js';
+import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
+import { sceneOf } from './scenes.js';
+
+/** Has a node for most of the words by which lessons name one. */
+const real: ClusterView = {
+  ...clusterView(),
+  cluster: 'lesson',
+  nodes: [
+    ...clusterView().nodes,
+    nodeView('n4', { report: report({ role: 'candidate' }) }),
+    nodeView('n5', { report: report({ role: 'learner' }) }),
+    nodeView('n6', { state: 'dead' }),
+    nodeView('n7', { state: 'paused' }),
+  ],
+};
+const simulated = { ...real, nodes: real.nodes.map((node) => ({ ...node, respPort: null })) };
+
+function actionsOf({ steps }: Lesson, view: ClusterView): Action[] {
+  const names = steps.flatMap(({ remember }) => Object.keys(remember));
+  const memory = Object.fromEntries(names.map((name, at) => [name, nodeId(`n${2 + (at % 6)}`)]));
+  const scene = { ...sceneOf(view), before: view, memory };
+  return steps.flatMap((step) => [...(step.actions(scene) ?? []), ...(step.repeated(scene) ?? [])]);
+}
+
+function meaningOf(action: Action) {
+  if (action.type === 'intent') return action.intent;
+  const round = action.commands.map((words) => words.map((word) => toUtf8(expandWord(word))));
+  return { node: action.node, commands: Array.from({ length: action.times }, () => round).flat() };
+}
+
+function typedInTerminal(shown: string, view: ClusterView) {
+  let ui = initialUi;
+  for (const key of shown) {
+    const decision = decide(key, ui, view);
+    assert.ok(decision.type === 'update', shown);
+    ui = decision.ui;
+  }
+  const last = decide('Enter', ui, view);
+  if (last.type === 'sendCommand') return { node: last.line.node, commands: last.line.commands };
+  return last.type === 'dispatch' ? last.intent : last;
+}
+
+/** The page's field gets the colon too when it is clicked first. */
+function typedOnPage(shown: string, view: ClusterView) {
+  const verb = typedVerb(shown);
+  if (verb !== null) return parseVerbLine(verb);
+  const { node, commands } = readClientLine(shown, 'n3', view);
+  return { node, commands };
+}
+
+function typeAll(lesson: Lesson): number {
+  const counts = [real, simulated].map((view) => {
+    const actions = actionsOf(lesson, view);
+    for (const action of actions) {
+      const shown = typedHere(shellCommandOf(action, view), view);
+      assert.deepEqual(typedInTerminal(shown, view), meaningOf(action), shown);
+      assert.deepEqual(typedOnPage(shown, view), meaningOf(action), shown);
+    }
+    return actions.length;
+  });
+  return Math.min(...counts);
+}
+
+test('each command of the built-in lessons does what the lesson would, typed as it is shown', () => {
+  for (const lesson of readLessons()) assert.ok(typeAll(lesson) > 0, lesson.name);
+});
+
+test('so do repeats, several commands, sizes and words with quotes', () => {
+  const lines = ['3 x n2> incr a', '2 x n2> set a <5 bytes>; get a', `n2> mset "a b;c \\u0041 $é'`];
+  const items = lines.map((line) => `- do: ${line}\n`).join('');
+  const text = `# Mine\n\nNothing.\n\n## Type\n\nType.\n\n${items}- until: there is a leader\n`;
+  assert.equal(typeAll(parseLesson(text, 'mine.md', 'mine')), lines.length);
+});
+
+test('a line that cannot be sent says why', () => {
+  const read = (line: string) => () => readClientLine(line, 'n1', real);
+  assert.throws(read('n9> get a'), /there is no node n9; the nodes are n1, /);
+  assert.throws(read('n2>'), /give a Redis command/);
+  assert.throws(read('0 x n2> get a'), /at least once/);
+  assert.throws(read('999999999999 x n2> get a'), /at most 100000 commands/);
+});
+
+test('a simulated node takes the commands of a line as one connection', () => {
+  const world = createWorld({ seed: 1 });
+  world.advance(2000);
+  const repliesTo = (line: string) => {
+    const { node, commands } = readClientLine(line, 'leader', world.view);
+    const arrived = requestAll(world, node, commands);
+    assert.equal(arrived(), null);
+    world.advance(100);
+    return arrived();
+  };
+  const once = 'RAFT SESSION shop 1; incr a';
+  assert.deepEqual(repliesTo(once), repliesTo(once));
+  const replies = repliesTo(String.raw`set b "\xff é"; raft reads local; strlen b`);
+  assert.deepEqual(replies?.at(-1), { type: 'integer', value: 4 });
+});

@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  type ClusterView,
+  toStatus,
+  verbCompletions,
+  withExactNames,
+} from '../../../src/core/control/index.js';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+import { arrange } from '../../../src/screens/tui/layout/arrange.js';
+import { helpLines } from '../../../src/screens/tui/panels/help.js';
+import { hintsOf } from '../../../src/screens/tui/panels/hint-line.js';
+import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
+import { nodeLines } from '../../../src/screens/tui/panels/nodes-panel.js';
+import { titleLines } from '../../../src/screens/tui/panels/title-line.js';
+import { change, healthy } from './fixtures.js';
+import { cutLink, nowMs, sceneOf, textOf } from './panel-fixtures.js';
+
+const redis: ClusterView = {
+  ...healthy(),
+  supports: ['kill', 'transfer', 'isolate', 'heal', 'lines'],
+};
+const remote: ClusterView = { ...healthy(), supports: ['raft', 'guarantees', 'log', 'transfer'] };
+
+function screenTexts(view: ClusterView): string {
+  const scene = sceneOf(view);
+  return textOf([
+    ...titleLines(scene, 200),
+    ...nodeLines(scene, 200, 1),
+    ...inspectorLines(scene, 200, 20),
+    ...helpLines(scene, 200, 60),
+    hintsOf(scene, 200),
+  ]);
+}
+
+test('without Raft the screen and status use the words of Redis, and claim no majority', () => {
+  const ends = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
+  const view = { ...redis, links: ends };
+  for (const text of [screenTexts(view), statusTable(toStatus(view, nowMs))]) {
+    assert.match(text, /master n1 in epoch 2.*reaches 1 of 3 nodes/);
+    assert.match(text, /offset/i);
+    const words = text.replace('such as kill leader', '');
+    assert.doesNotMatch(words, /leader|follower|\bterm\b|vote|commit|quorum|timer/i);
+  }
+});
+
+test('without Raft the status keeps its fields, with null for those that mean nothing', () => {
+  const [own, other] = [healthy(), redis].map((view) => toStatus(view, nowMs).nodes[0]);
+  const unknown = {
+    votedFor: null,
+    lastLogTerm: null,
+    commitIndex: null,
+    lastApplied: null,
+    snapshotIndex: null,
+  };
+  assert.deepEqual(other, { ...own, ...unknown, peers: [] });
+});
+
+test('where the screens say master, a verb takes that word', () => {
+  assert.deepEqual(verbCompletions('kill m', redis), ['master']);
+  const intent = { type: 'kill', target: 'Master' } as const;
+  assert.deepEqual(withExactNames(redis, intent), { type: 'kill', target: 'leader' });
+  assert.deepEqual(withExactNames(healthy(), intent), intent);
+});
+
+test('panels without content are left out, also in a lesson', () => {
+  for (const size of [
+    { columns: 80, rows: 24 },
+    { columns: 160, rows: 50 },
+  ]) {
+    for (const isGuided of [false, true]) {
+      const bands = arrange({ ...sceneOf(redis), isGuided }, size);
+      const names = bands.flat().flatMap(({ panels }) => panels.map(({ panel }) => panel.name));
+      assert.ok(names.includes('nodes') && names.includes('events'), names.join());
+      assert.ok(!names.includes('log') && !names.includes('messages'), names.join());
+    }
+  }
+});
+
+test('an unreachable leader is not called dead, nor its cluster leaderless', () => {
+  const text = screenTexts(change(remote, 'n1', { state: 'unreachable', error: 'no reply' }));
+  assert.match(text, /leader n1 \(unreachable\) in term 2 {2}2 of 3 nodes reachable/);
+  assert.doesNotMatch(text, /dead|crashed|quorum|writes/);
+});

@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClusterEvent } from '../../../src/core/control/index.js';
+import { eventRuns } from '../../../src/screens/picture/index.js';
+import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
+import { healthy, makeEvent } from './fixtures.js';
+import { cutLink, sceneOf, textOf } from './panel-fixtures.js';
+
+const asks = (second: number, node: string) =>
+  makeEvent(second, node, 'becamePreCandidate', { term: 2 });
+const cutEvent = (second: number, from: string, to: string) =>
+  makeEvent(second, null, 'linkChanged', { ...cutLink(from, to), oneWay: false });
+
+function linesOf(events: readonly ClusterEvent[]): string[] {
+  return textOf(eventLines(sceneOf({ ...healthy(), events }), 140, 9))
+    .split('\n')
+    .slice(1);
+}
+
+test('repeated events of two nodes are one line each, with their count and latest time', () => {
+  const events = [1, 2, 3].flatMap((second) => [asks(second, 'n1'), asks(second, 'n2')]);
+  assert.deepEqual(linesOf([...events, makeEvent(4, 'n3', 'killed')]), [
+    '03:04:01 n1 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
+    '03:04:01 n2 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
+    '03:04:04 n3 was killed',
+  ]);
+});
+
+test('an event that repeats after another one of its node is a new run', () => {
+  const campaigns = makeEvent(2, 'n1', 'becameCandidate', { term: 3 });
+  const runs = eventRuns([asks(1, 'n1'), campaigns, asks(3, 'n1')], '');
+  assert.deepEqual(
+    runs.map(({ count }) => count),
+    [1, 1, 1],
+  );
+});
+
+test('links that change alike are one event until something else happens', () => {
+  const events = [
+    cutEvent(1, 'n1', 'n2'),
+    cutEvent(1, 'n1', 'n3'),
+    asks(2, 'n1'),
+    cutEvent(3, 'n2', 'n3'),
+  ];
+  assert.deepEqual(linesOf(events), [
+    '03:04:01 the link between n1 and n2 is cut; same for 1 more link',
+    '03:04:02 n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
+    '03:04:03 the link between n2 and n3 is cut',
+  ]);
+});
+
+const failed = (node: string, granted: string[], term = 3) =>
+  makeEvent(2, node, 'electionFailed', {
+    term,
+    reason: { type: 'tooFewVotes', granted, refused: [], silent: [], needed: 3 },
+  });
+
+test('candidates that split the votes of a term are one event, which has all their votes', () => {
+  const events = [failed('n1', ['n1', 'n4']), asks(2, 'n1'), failed('n2', ['n2'])];
+  assert.deepEqual(linesOf(events), [
+    '03:04:02 term 3 ended without a leader: n1 got 2 votes, n2 got 1 vote',
+    '03:04:02 n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
+  ]);
+});
+
+test('candidates of a term that another node won stay apart', () => {
+  const events = [failed('n1', ['n1'], 2), failed('n2', ['n2'], 2)];
+  assert.equal(eventRuns([...events, makeEvent(3, 'n3', 'becameLeader')], '').length, 3);
+});
+
+test('scrolling reaches the oldest event, even if long ones follow it', () => {
+  const long = makeEvent(2, 'n3', 'paused');
+  const events = [makeEvent(1, 'n1', 'resumed'), long, makeEvent(3, 'n2', 'killed')];
+  const scene = sceneOf({ ...healthy(), events }, { scroll: { events: 99 } });
+  assert.match(textOf(eventLines(scene, 60, 4)), /\n03:04:01 n1 resumed\n03:04:02 n3 is paused/);
+});
+
+test('only events that match the filter are counted', () => {
+  const events = [asks(1, 'n1'), makeEvent(2, 'n1', 'paused'), asks(3, 'n1')];
+  assert.equal(eventRuns(events, 'no LEADER')[0]?.count, 2);
+});
+
+test('a filter is not a regular expression, so none is slow', () => {
+  const reason = { message: `${'a'.repeat(50)}!` };
+  assert.deepEqual(eventRuns([makeEvent(1, 'n1', 'crashed', { reason })], '(a+)+$'), []);
+});
+
+test('commits are one event, which stands at the time of the last and says that others came before', () => {
+  const [first, second] = [2, 4].map((index) =>
+    makeEvent(index, 'n1', 'entryCommitted', { index, term: 1 }),
+  );
+  assert.ok(first && second);
+  const [killed = '', line = '', ...others] = linesOf([
+    first,
+    makeEvent(3, 'n2', 'killed'),
+    second,
+  ]);
+  assert.match(killed, /^03:04:03 n2 was killed/);
+  assert.match(line, /^03:04:04 n1 committed entry 4 of term 1, after earlier ones/);
+  assert.deepEqual(others, []);
+});
+
+const typesIn = (events: readonly ClusterEvent[], filter = '') =>
+  eventRuns(events, filter).map(({ first }) => first.event);
+const start = [...healthy().events, makeEvent(3, null, 'ready')];
+const stop = makeEvent(1, null, 'speedChanged', { speed: 0 });
+
+test('of a usual start only the winner is listed, and changes of the speed are not', () => {
+  const events = [...start, stop, makeEvent(9, 'n4', 'started')];
+  assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
+});
+
+test('a first election is listed while it lasts, and stays if somebody slowed it', () => {
+  const election = ['becamePreCandidate', 'becameCandidate', 'votedFor', 'becameLeader'];
+  assert.deepEqual(typesIn(start.slice(0, -1)), [...election, 'becameFollower']);
+  assert.deepEqual(typesIn([stop, ...start]), [...election, 'becameFollower']);
+});
+
+test('a filter also finds what is otherwise left out', () => {
+  assert.deepEqual(typesIn([...start, stop], 'stopped'), ['speedChanged']);
+});
+
+test('nodes that adopt the same configuration are one event', () => {
+  const adopts = (node: string, index: number) =>
+    makeEvent(1, node, 'configurationChanged', { index, voters: ['n1', 'n2'], learners: [] });
+  const [shared, next] = linesOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);
+  assert.match(shared ?? '', /n1 now uses .* index 4; same for 1 more node: voters n1, n2$/);
+  assert.match(next ?? '', /index 5: voters n1, n2$/);
+});

@@ -1,0 +1,69 @@
+/** Tests of the guide below the panels: its lines at different sizes, and its keys. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Controls } from '../../../src/screens/tui/input/controls.js';
+import {
+  type Guide,
+  type GuideText,
+  guideLines,
+  noGuide,
+} from '../../../src/screens/tui/panels/guide.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { clusterView } from '../../core/control/fixtures.js';
+import { FakeCluster } from './fixtures.js';
+
+const text: GuideText = {
+  heading: 'A lesson  1/5',
+  paragraphs: [{ spans: [{ text: 'Kill the leader, and see who follows.' }] }],
+  pinned: [{ spans: [{ text: 'Who?', tone: 'strong' }] }],
+  evidence: [],
+  page: 0,
+  keys: ['Enter do it', 'H hint'],
+};
+
+const shown = (columns: number, rows: number, guide = text) =>
+  guideLines(guide, { columns, rows }).map(paintPlain);
+
+test('a guide has a heading, its paragraphs and its keys, and keeps its height', () => {
+  const lines = shown(20, 40);
+  assert.deepEqual(lines.slice(0, 4), [
+    'A lesson  1/5 ──────',
+    'Kill the leader, and',
+    'see who follows.',
+    'Who?',
+  ]);
+  assert.equal(lines.at(-1), 'Enter do it  H hint');
+  assert.equal(lines.length, 11);
+  assert.deepEqual(guideLines(null, { columns: 80, rows: 24 }), []);
+});
+
+test('a long text on a small screen leaves room for the panels, and is read in pages', () => {
+  const long = { ...text, paragraphs: [{ spans: [{ text: `${'word '.repeat(60)}end` }] }] };
+  const lines = shown(60, 15, long);
+  assert.equal(lines.length, 7);
+  assert.deepEqual(lines.slice(-2), ['Who?', 'Enter do it  M more…  H hint']);
+  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(2, 4), ['end', 'Who?']);
+});
+
+test('the keys of a guide go before those of the panels, except in the log and in a prompt', () => {
+  const pressed: string[] = [];
+  const guide: Guide = {
+    ...noGuide,
+    press: (key) => {
+      if (key !== 'H' && key !== 'Enter') return false;
+      pressed.push(key);
+      return true;
+    },
+  };
+  const cluster = new FakeCluster(clusterView());
+  const { dispatch, ask, sendCommand } = cluster;
+  const options = { source: cluster, dispatch, ask, sendCommand, quitMode: 'stop', guide } as const;
+  const terminal = { redraw: () => {}, suspend: () => {}, quit: () => {} };
+  const controls = new Controls(options, terminal);
+  controls.press(['H', 'Enter', '2', 'Enter', ':', 'H']);
+  assert.deepEqual(pressed, ['H', 'Enter']);
+  const { prompt } = controls.current();
+  assert.equal(prompt && 'text' in prompt && prompt.text, 'H');
+  controls.stop();
+});

@@ -1,0 +1,123 @@
+/** Renders the UI with a fake cluster, through ink onto a fake terminal, as runTui does. */
+
+import type { ClusterView } from '../../../src/core/control/index.js';
+import { App } from '../../../src/screens/tui/app.js';
+import { Controls } from '../../../src/screens/tui/input/controls.js';
+import type { Size } from '../../../src/screens/tui/layout/layout.js';
+import { selectedNode } from '../../../src/screens/tui/scene.js';
+import { type Paint, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import {
+  acquireScreen,
+  FrameStream,
+  renderOn,
+  restoreScreen,
+} from '../../../src/screens/tui/terminal/screen.js';
+import { TerminalReader } from '../../../src/screens/tui/terminal/terminal-reader.js';
+import { TerminalSize } from '../../../src/screens/tui/terminal/terminal-size.js';
+import type { TuiOptions } from '../../../src/screens/tui/tui-options.js';
+import { FakeTerminal } from './fake-terminal.js';
+import { FakeCluster } from './fixtures.js';
+import { until } from './until.js';
+
+process.env.TZ = 'UTC';
+
+/** The current time, and so the uptime of the nodes in the fixtures, which started at 0. */
+const fixedNowMs = 83_000;
+
+export interface Shown {
+  readonly cluster: FakeCluster;
+  /** Returns what the user sees. */
+  readonly screen: () => string;
+  /** Returns how often something was written to the terminal. */
+  readonly frames: () => number;
+  readonly press: (keys: string) => void;
+  readonly resize: (columns: number, rows: number) => void;
+  /** Waits until the screen contains the text. */
+  readonly sees: (text: string) => Promise<void>;
+  /** Waits until the inspector, if it is shown, has the answers of the selected node. */
+  readonly settled: () => Promise<void>;
+  readonly asked: { redraws: number; suspensions: number; quits: number };
+  readonly close: () => void;
+}
+
+/** Renders the whole UI as on a terminal of the given size. */
+export async function show(
+  view: ClusterView,
+  { columns, rows }: Size,
+  paint: Paint = paintPlain,
+  lesson: Pick<TuiOptions, 'guide' | 'currentStep'> = {},
+): Promise<Shown> {
+  const cluster = new FakeCluster(view);
+  let framesWritten = 0;
+  const terminal = new FakeTerminal(() => {
+    framesWritten += 1;
+    terminal.take();
+  });
+  const { stdin, stdout } = terminal;
+  terminal.resize(columns, rows);
+  acquireScreen({ stdin, stdout, hasMouse: false });
+  const frames = new FrameStream(stdout);
+  const asked = { redraws: 0, suspensions: 0, quits: 0 };
+  const controls = new Controls(
+    {
+      source: cluster,
+      dispatch: cluster.dispatch,
+      ask: cluster.ask,
+      sendCommand: cluster.sendCommand,
+      quitMode: 'stop',
+      ...lesson,
+    },
+    {
+      redraw: () => {
+        asked.redraws += 1;
+      },
+      suspend: () => {
+        asked.suspensions += 1;
+      },
+      quit: () => {
+        asked.quits += 1;
+      },
+    },
+  );
+  const reader = new TerminalReader(stdin);
+  const ink = renderOn(
+    frames,
+    <App
+      view={cluster}
+      size={new TerminalSize(stdout)}
+      controls={controls}
+      input={reader}
+      paint={paint}
+      version="1.2.3"
+      {...lesson}
+      now={() => ({ nowMs: fixedNowMs })}
+    />,
+  );
+  const screen = () => terminal.screen();
+  await until(() => cluster.listeners > 0, screen);
+  return {
+    cluster,
+    screen,
+    frames: () => framesWritten,
+    press: (keys) => terminal.press(keys),
+    resize: (nextColumns, nextRows) => terminal.resize(nextColumns, nextRows),
+    sees: (text) => until(() => screen().includes(text), screen),
+    settled: async () => {
+      const isSettled = () => {
+        const ui = controls.current();
+        const isShown = / 6 inspector: |▶6/.test(screen());
+        return !isShown || ui.inspection?.node === selectedNode(cluster.view(), ui)?.id;
+      };
+      await until(isSettled, screen);
+      await new Promise((resolve) => setImmediate(resolve));
+    },
+    asked,
+    close: () => {
+      controls.stop();
+      reader.close();
+      ink.unmount();
+      restoreScreen(stdout);
+      frames.destroy();
+    },
+  };
+}

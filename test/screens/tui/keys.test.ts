@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { isChar, keyNames, keyOfSequence } from '../../../src/screens/tui/terminal/keys.js';
+
+for (const [sequences, name] of [
+  [['\x1b[A', '\x1bOA', '\x1b[1;5A'], '↑'],
+  [['\x1b[B', '\x1bOB'], '↓'],
+  [['\x1b[C'], '→'],
+  [['\x1b[D'], '←'],
+  [['\x1b[5~', '\x1b[5;5~'], 'PageUp'],
+  [['\x1b[6~'], 'PageDown'],
+  [['\x1b[H', '\x1bOH', '\x1b[1~', '\x1b[7~'], 'Home'],
+  [['\x1b[F', '\x1b[4~', '\x1b[8~'], 'End'],
+  [['\x1bOM'], 'Enter'],
+  [['\x1b[Z'], 'Shift-Tab'],
+  [['\x1b[3~'], 'Backspace'],
+  [['\x1b[15~', '\x1b[I', '\x1b[?1;2u'], null],
+] as const) {
+  test(`the sequences of ${name ?? 'other keys'} are known from any terminal`, () => {
+    for (const sequence of sequences) assert.equal(keyOfSequence(sequence), name, sequence);
+  });
+}
+
+test('a character is its own name, and control characters have names', () => {
+  assert.deepEqual(keyNames('jX? 😀'), ['j', 'X', '?', ' ', '😀']);
+  assert.deepEqual(keyNames('\r\t\x7f\x03\x1a'), ['Enter', 'Tab', 'Backspace', 'Ctrl-C', 'Ctrl-Z']);
+});
+
+test('characters of any alphabet can be typed; arrows and named keys cannot', () => {
+  for (const key of ['a', ' ', 'ä', '猫', '😀']) assert.ok(isChar(key), key);
+  for (const key of ['↑', 'Enter', 'Ctrl-L', 'Esc', '']) assert.ok(!isChar(key), key);
+});

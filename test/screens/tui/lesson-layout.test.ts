@@ -1,0 +1,116 @@
+/** The panels above a lesson. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClusterView, HeldEvent, RequestNote } from '../../../src/core/control/index.js';
+import type { Term } from '../../../src/core/raft/index.js';
+import { arrange, showsSelection } from '../../../src/screens/tui/layout/arrange.js';
+import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.js';
+import type { GuideLook } from '../../../src/screens/tui/scene.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { healthy } from './fixtures.js';
+import { show } from './harness.js';
+import { sceneOf, timerOf } from './panel-fixtures.js';
+
+const looks = ['logs', 'messages', 'events', 'keys'] as const;
+
+const card: GuideText = {
+  heading: 'A lesson',
+  paragraphs: [{ spans: [{ text: 'word '.repeat(130) }] }],
+  pinned: [],
+  evidence: [],
+  page: 0,
+  keys: ['Enter do it'],
+};
+
+const waiting: RequestNote = {
+  ...{ number: 1, order: 1, command: 'SET a 2', subject: 'SET a', isWrite: true },
+  ...{ state: 'waiting', reply: '' },
+};
+
+/** Five nodes with a key. A write waits at n1. */
+function fiveNodes(): ClusterView {
+  const view = healthy(5);
+  const store = { pairs: [{ key: 'a', value: '1' }], count: 1 };
+  const nodes = view.nodes.map((node, at) => {
+    return { ...node, store, requests: at === 0 ? { notes: [waiting], waitingCount: 1 } : null };
+  });
+  return { ...view, nodes };
+}
+
+async function showLesson(look: GuideLook | null) {
+  let step = { look };
+  const lesson = { guide: { ...noGuide, current: () => card }, currentStep: () => step };
+  const shown = await show(fiveNodes(), { columns: 80, rows: 24 }, paintPlain, lesson);
+  await shown.sees('A lesson');
+  const goOn = (next: GuideLook) => {
+    step = { look: next };
+    shown.cluster.become(fiveNodes());
+  };
+  return { ...shown, goOn };
+}
+
+test('at 80x24 a lesson shows the role, term and log of five nodes, and the client', async () => {
+  const shown = await showLesson(null);
+  assert.match(shown.screen(), /^> n1 ★ leader +2 .*▐2/m);
+  assert.match(shown.screen(), /^ {2}n5 ● follower +2 .*▐2/m);
+  assert.match(shown.screen(), /client {2}n1> SET a 2 → waiting/);
+  assert.doesNotMatch(shown.screen(), /5 events/);
+  shown.close();
+});
+
+test('the messages on their way stand beside the client, grouped by kind', async () => {
+  const shown = await showLesson('logs');
+  const [leader, ...others] = fiveNodes().nodes.map(({ id }) => id);
+  assert.ok(leader);
+  const held = others.slice(0, 2).map((to, number): HeldEvent => {
+    const note = { from: leader, to, term: 2 as Term, details: 'heartbeat', isLost: false };
+    return { type: 'message', node: to, number, message: { type: 'AppendEntries', ...note } };
+  });
+  shown.cluster.become({ ...fiveNodes(), speed: 0, held });
+  await shown.sees('n1→n2,n3 heartbeat');
+  assert.match(shown.screen(), /SET a 2 → waiting … +n1→n2,n3 heartbeat$/m);
+  shown.close();
+});
+
+test('a step chooses the panel, and the user another one until the next step', async () => {
+  const shown = await showLesson('keys');
+  assert.match(shown.screen(), /^ {2}n5 ● follower +2 +a = 1$/m);
+  shown.press('5');
+  await shown.sees('▶5 events');
+  shown.goOn('messages');
+  await shown.sees(' 4 messages');
+  assert.match(shown.screen(), /^▶1 id/m);
+  shown.close();
+});
+
+test('a typed command leaves the logs in view, and shows its reply', async () => {
+  const shown = await showLesson('logs');
+  shown.press(':n2> ping\r');
+  await shown.sees('n2> ping → OK');
+  assert.match(shown.screen(), / 2 log /);
+  shown.close();
+});
+
+test('at every size the selected node is marked, and stopped time moves nothing', () => {
+  for (const nodes of [1, 3, 5, 9]) {
+    const running = healthy(nodes);
+    const stopped = { ...running, speed: 0, held: [timerOf('n1', 5)] };
+    for (const look of looks) {
+      for (let rows = 8; rows <= 60; rows += 1) {
+        const [bands = [], frozen] = [running, stopped].map((view) =>
+          arrange({ ...sceneOf(view), isGuided: true, look }, { columns: 120, rows }),
+        );
+        const where = `${nodes} nodes, ${look}, ${rows} rows`;
+        assert.deepEqual(frozen, bands, where);
+        assert.ok(showsSelection(bands), where);
+        const heights = bands.flat().flatMap(({ panels }) => panels.map((one) => one.rows));
+        assert.equal(
+          heights.reduce((sum, one) => sum + one),
+          rows - 1,
+          where,
+        );
+      }
+    }
+  }
+});

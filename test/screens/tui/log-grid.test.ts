@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
+import { createWorld, type World } from '../../../src/engines/world/index.js';
+import {
+  commandsIn,
+  EntryCommands,
+  isFold,
+  type LogGrid,
+  type LogRow,
+  logGrid,
+  logLabels,
+} from '../../../src/screens/picture/index.js';
+import { findImpossible } from '../../helpers/frames.js';
+import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
+import { logOf, partitioned } from './panel-fixtures.js';
+
+const gridOf = (view: ClusterView, columns = 20, focus: number | null = null) =>
+  logGrid(view, { narrow: columns, wide: columns }, focus);
+
+/** One character per cell: a digit when committed, else a letter, `a` for term 1. `?` has no single known term. */
+function rowText({ cells }: LogRow): string {
+  const chars = cells.map((cell) => {
+    if (cell.type !== 'held') return cell.type === 'missing' ? '.' : '_';
+    if (cell.term === null) return '?';
+    return cell.isCommitted ? String(cell.term) : String.fromCharCode(96 + cell.term);
+  });
+  return chars.join('');
+}
+
+const rowsOf = (view: ClusterView) => gridOf(view).rows.map(rowText);
+const headOf = ({ columns }: LogGrid) =>
+  columns.map((one) => (isFold(one) ? `${one.from}-${one.to}` : one.from)).join(' ');
+const marked = ({ columns, rows }: LogGrid, row: number, mark: string) =>
+  columns
+    .filter((_, at) => rows[row]?.marks[at]?.some((one) => one === mark))
+    .map(({ from }) => from);
+
+test('each entry has its term, and is committed if its own node has committed it', () => {
+  assert.deepEqual(rowsOf(partitioned()), [
+    '11111112222bbb...',
+    '111111122223333c.',
+    '_____112222333c..',
+    '1111111..........',
+    '111111122223333c.',
+  ]);
+});
+
+test('with little room the middle is folded, and the divergence and the ends stay', () => {
+  assert.equal(headOf(gridOf(partitioned(), 10)), '1-6 7 8-10 11 12 13 14 15 16 17');
+  assert.equal(headOf(gridOf(partitioned(), 6)), '1-10 11 12 13-15 16 17');
+});
+
+test('cells are narrow only as far as a short log or a divergence needs it', () => {
+  const count = (view: ClusterView) => logGrid(view, { narrow: 30, wide: 4 }, null).columns.length;
+  const upTo = (last: number) =>
+    change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
+  assert.deepEqual([count(upTo(12)), count(upTo(500)), count(partitioned())], [13, 10, 11]);
+});
+
+test('scrolling shows the neighbours of an index, beside the divergence and the end', () => {
+  assert.equal(headOf(gridOf(partitioned(), 10, 4)), '1 2 3 4 5 6-11 12 13-15 16 17');
+  assert.equal(headOf(gridOf(partitioned(), 10, 15)), headOf(gridOf(partitioned(), 10)));
+});
+
+test('a drop is a mark beside what the node holds now, until the next leader is elected', () => {
+  const healed = withEvents(
+    partitioned(),
+    makeEvent(8, 'n3', 'truncated', { from: 15, to: 16 }),
+    makeEvent(9, 'n3', 'truncated', { from: 12, to: 12 }),
+    makeEvent(9, 'n1', 'becameFollower', { leader: null, term: 3 }),
+  );
+  assert.deepEqual(rowsOf(healed), rowsOf(partitioned()));
+  assert.deepEqual(marked(gridOf(healed), 2, 'dropped'), [12, 15, 16]);
+  assert.deepEqual(marked(gridOf(healed), 1, 'dropped'), []);
+  const later = withEvents(healed, ...healed.events, makeEvent(10, 'n2', 'becameLeader'));
+  assert.deepEqual(gridOf(later).drops, []);
+});
+
+test('a term that the node did not report is unknown', () => {
+  const report = makeReport({ ...logOf([[10, 3]], 12, 11), firstLogIndex: 4 as never });
+  assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['___??????33c.']);
+});
+
+test('entries that have left the memory are not in a snapshot before one covers them', () => {
+  const report = makeReport({ ...logOf([[10, 3]], 12, 11), snapshotIndex: 4 as never });
+  assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['____?????33c.']);
+});
+
+test('a node without a report and an empty log have no entries', () => {
+  const view = change(healthy(1), 'n1', { report: null });
+  assert.deepEqual(rowsOf(view), ['.']);
+  assert.deepEqual(rowsOf({ ...view, nodes: [] }), []);
+});
+
+test('progress comes from the leader of the highest term', () => {
+  const grid = gridOf(partitioned());
+  const marks = (name: string) => grid.rows.map((_, row) => marked(grid, row, name));
+  assert.deepEqual(marks('matchIndex'), [[], [], [15], [7], [16]]);
+  assert.deepEqual(marks('nextIndex'), [[12], [], [17], [8], [17]]);
+});
+
+test('the cost of the grid depends on the visible entries, not on the log', () => {
+  const report = makeReport(logOf([[1, 1]], 1e12, 1e12 - 1));
+  assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['111111111111111111a.']);
+});
+
+function started(nodes: number): { readonly world: World; readonly leader: string } {
+  const world = createWorld({ nodes });
+  world.advance(2000);
+  return { world, leader: leaderOf(world.view)?.id ?? '' };
+}
+
+test('the divergence stays in view under many writes, and the place of the drop after them', () => {
+  const { world, leader } = started(3);
+  world.act({ type: 'isolate', target: leader });
+  world.request(leader, 'SET doomed 1');
+  world.advance(2000);
+  for (let count = 0; count < 400; count += 1) world.request('leader', `SET beat ${count}`);
+  world.advance(500);
+  assert.equal(gridOf(world.view).divergence, 2);
+  assert.equal(headOf(gridOf(world.view, 10)), '1 2 3 4 5-398 399 400 401 402 403');
+  world.act({ type: 'heal' });
+  for (let step = 0; step < 100; step += 1) {
+    world.advance(10);
+    assert.equal(findImpossible(world.view), null);
+  }
+  const row = world.view.nodes.findIndex(({ id }) => id === leader);
+  assert.deepEqual(marked(gridOf(world.view, 10), row, 'dropped'), [2]);
+  assert.match(headOf(gridOf(world.view, 10)), /^1 2 3-/);
+});
+
+test('a snapshot shows in the cells that it covers, also while the log keeps them', () => {
+  const { world } = started(3);
+  world.act({ type: 'snapshot', target: 'n2' });
+  world.advance(500);
+  const firsts = gridOf(world.view).rows.map(
+    ({ cells: [cell] }) => cell?.type === 'held' && cell.isInSnapshot,
+  );
+  assert.deepEqual(firsts, [false, true, false]);
+});
+
+/** Resolves with the texts of a node's cells, once the commands are learned. */
+async function textsOf(world: World, id: string, charsSpare: number): Promise<readonly string[]> {
+  const { view } = world;
+  const grid = gridOf(view);
+  const known = new Map<string, string>();
+  const commands = new EntryCommands(
+    known,
+    async (question) => world.ask(question),
+    () => {},
+  );
+  commands.follow(grid);
+  // A world answers at once, so all its answers come before the next turn of the event loop.
+  await new Promise(setImmediate);
+  commands.follow(null);
+  const row = view.nodes.findIndex((node) => node.id === id);
+  return logLabels(grid, commandsIn(view, known), charsSpare).texts[row] ?? [];
+}
+
+test('commands are whole, short or left out by the room, and changes of members come first', async () => {
+  const { world, leader } = started(3);
+  world.act({ type: 'add', learner: false });
+  world.advance(2000);
+  world.act({ type: 'remove', target: 'n4' });
+  world.advance(2000);
+  world.request(leader, 'SET x 1');
+  world.advance(100);
+  const row = async (charsSpare: number) => (await textsOf(world, leader, charsSpare)).join('|');
+  assert.equal(await row(100), 'no-op|+n4 learner|+n4 voter|-n4|SET x 1|');
+  assert.equal(await row(36), 'no-op|+n4 learner|+n4 voter|-n4|x=1|');
+  assert.equal(await row(12), '|+n4|+n4|-n4||');
+});
+
+test('the command of an entry that only a dead node holds is learned too', async () => {
+  const { world, leader } = started(3);
+  world.act({ type: 'isolate', target: leader });
+  world.request(leader, 'SET x 1');
+  world.advance(50);
+  world.act({ type: 'kill', target: leader });
+  assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
+});
+
+test('an entry whose command is not known yet gets the width of its neighbour, if there is room for both', () => {
+  const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
+  const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
+  assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
+  assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
+});

@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  actionOf,
+  type ClusterView,
+  type KeyMode,
+  keyBindings,
+} from '../../../src/core/control/index.js';
+import { decide } from '../../../src/screens/tui/input/decide.js';
+import { initialUi } from '../../../src/screens/tui/scene.js';
+import { decideKey } from '../../../src/screens/web/page/input/decide-key.js';
+import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.js';
+import { partitioned } from './panel-fixtures.js';
+
+const modes: readonly KeyMode[] = ['cluster', 'replay', 'held', 'lesson'];
+
+test('no key has two actions in one mode on one screen', () => {
+  for (const mode of modes) {
+    for (const screen of ['terminal', 'page'] as const) {
+      const keys = keyBindings(mode, screen).flatMap((binding) => binding.keys);
+      assert.equal(new Set(keys).size, keys.length, `${mode} on the ${screen}`);
+    }
+  }
+});
+
+test("every key of a cluster has a topic, and every text fits the terminal's help", () => {
+  for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
+  for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
+    assert.ok(help.length <= 25, help);
+  }
+});
+
+test('keys are case-sensitive, and are known by the names of terminals and browsers', () => {
+  for (const key of ['z', 'X', 'Ctrl-X', '8', 'constructor']) {
+    assert.equal(actionOf(key, 'cluster', 'terminal'), null, key);
+  }
+  assert.equal(actionOf(' ', 'cluster', 'terminal'), 'stopTime');
+  assert.equal(actionOf('Escape', 'cluster', 'page'), 'back');
+  assert.equal(actionOf('ArrowLeft', 'replay', 'page'), 'backSecond');
+  assert.equal(actionOf('Delete', 'held', 'page'), 'lose');
+});
+
+test('N continues a lesson in the terminal, and shows the notes on the page', () => {
+  assert.equal(actionOf('N', 'lesson', 'terminal'), 'go');
+  assert.equal(actionOf('N', 'lesson', 'page'), 'notes');
+});
+
+type Node = ClusterView['nodes'][number];
+
+/** What a user sees of a key: the intent, the selected node, the refusal, the writes and the help. */
+function inTerminal(key: string, view: ClusterView, { id }: Node) {
+  const decision = decide(key, { ...initialUi, selected: id }, view);
+  assert.ok('ui' in decision);
+  const { selected, note, backgroundWrites, isHelpOpen } = decision.ui;
+  const intent = decision.type === 'dispatch' ? decision.intent : null;
+  return { intent, selected, why: note?.text, isWriting: backgroundWrites.isOn, isHelpOpen };
+}
+
+function onPage(key: string, view: ClusterView, node: Node) {
+  const decision = decideKey(key, { view, node, speedBefore: 1 }, true);
+  const act = decision?.type === 'act' ? decision : null;
+  return {
+    intent: act?.intent ?? null,
+    selected: decision?.type === 'select' ? decision.node : (act?.selects ?? node.id),
+    why: decision?.type === 'refuse' ? decision.why : undefined,
+    isWriting: decision?.type === 'backgroundWrites',
+    isHelpOpen: decision?.type === 'help',
+  };
+}
+
+/** Time ran slowly, and a verb has stopped it. */
+function stoppedByVerb(): ClusterView {
+  const changes = [0.1, 0].map((speed) => makeEvent(20, 'n1', 'speedChanged', { speed }));
+  return { ...withEvents(healthy(), ...changes), speed: 0 };
+}
+
+test('both screens do the same for the same key, whatever the state and the selected node', () => {
+  const slowest = { ...healthy(), speed: 0.01 };
+  const keys = keyBindings('cluster').flatMap((binding) => (binding.only ? [] : binding.keys));
+  const intents = new Set<string>();
+  for (const view of [
+    healthy(),
+    deadLeader(),
+    election(),
+    partitioned(),
+    stoppedByVerb(),
+    slowest,
+  ]) {
+    for (const node of view.nodes) {
+      for (const key of keys.map((name) => name.replace('space', ' '))) {
+        const seen = inTerminal(key, view, node);
+        assert.deepEqual(onPage(key, view, node), seen, `${key} at ${node.id}`);
+        if (seen.intent) intents.add(seen.intent.type);
+      }
+    }
+  }
+  assert.equal(
+    [...intents].sort().join(' '),
+    'add align heal isolate kill pause promote record restart snapshot speed step timeout transfer undo',
+  );
+});
+
+test('space resumes at the last speed, also when a verb has stopped time', () => {
+  const view = stoppedByVerb();
+  for (const node of view.nodes) {
+    assert.deepEqual(inTerminal(' ', view, node).intent, { type: 'speed', factor: 0.1 });
+  }
+});
+
+test('a page that may only watch takes no key that changes the cluster', () => {
+  const view = healthy();
+  const context = { view, node: view.nodes[1] ?? null, speedBefore: 1 };
+  const keys = keyBindings('cluster', 'page').flatMap((binding) => binding.keys);
+  const types = keys.flatMap((key) => decideKey(key, context, false)?.type ?? []);
+  assert.deepEqual([...new Set(types)].sort(), ['back', 'help', 'select']);
+});

@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { keyBindings } from '../../../src/core/control/index.js';
+import { decideAsWatcher } from '../../../src/screens/tui/input/watcher.js';
+import { initialUi } from '../../../src/screens/tui/scene.js';
+import { healthy } from './fixtures.js';
+
+const changing =
+  /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;
+
+test('a watcher can look at everything and change nothing', () => {
+  for (const { keys, help } of keyBindings('cluster', 'terminal')) {
+    for (const key of keys) {
+      const decision = decideAsWatcher(key === 'space' ? ' ' : key, initialUi, healthy());
+      assert.ok(!['dispatch', 'sendCommand'].includes(decision.type), help);
+      const note = decision.type === 'update' ? decision.ui.note?.text : undefined;
+      const isRefused = note !== undefined;
+      assert.equal(isRefused, changing.test(help), `${key} ${help}: ${note}`);
+    }
+  }
+});
+
+test('a watcher may filter, and his prompts for verbs do not open', () => {
+  const filter = decideAsWatcher('/', initialUi, healthy());
+  assert.equal(filter.type === 'update' && filter.ui.prompt?.type, 'filter');
+  const command = decideAsWatcher(':', initialUi, healthy());
+  assert.equal(command.type === 'update' && command.ui.prompt, null);
+});

@@ -1,0 +1,302 @@
+/** The pages that need no cluster: a report that plays its run, and a simulated world. */
+
+import assert from 'node:assert/strict';
+import { afterEach, test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import type { Browser, Page } from 'playwright-core';
+import { leaderOf } from '../../../src/core/control/index.js';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { reportPage, summarize } from '../../../src/screens/report/index.js';
+import { DocumentServer, liveReport, pageDocument } from '../../../src/screens/web/index.js';
+import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
+import { eventLine, textOf } from '../../engines/recording/fixtures.js';
+import { hostileRecording } from '../../engines/recording/hostile.js';
+import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { hostileLesson } from '../lesson/hostile-lesson.js';
+import { healthy } from '../tui/fixtures.js';
+import { newPage, openBrowser } from './browser.js';
+import { quizText } from './quiz-lesson.js';
+
+const options = { skip: missing('chromium'), timeout: 300_000 };
+
+/** The size of the page when it is compressed. */
+const pageBytesMax = 355_000;
+
+const end = fileEnding();
+let browser: Promise<Browser> | null = null;
+
+// An open page keeps simulating, which would slow every later test down.
+afterEach(async () => {
+  for (const context of (await browser)?.contexts() ?? []) await context.close();
+});
+
+async function openPage(
+  document: ReturnType<typeof pageDocument>,
+  fragment: string,
+): Promise<Page> {
+  browser ??= openBrowser(end);
+  const page = await newPage(await browser);
+  const started = DocumentServer.start({ document, fragment, port: 0 });
+  const { address } = await endWithTest(end, started);
+  page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
+  await page.goto(address);
+  // These tests go past the welcome, which layout.slow.test.ts covers.
+  if (fragment === '#world') await page.getByRole('button', { name: 'Details' }).click();
+  return page;
+}
+
+test('the page loads fast, also with all lessons', () => {
+  const { html } = pageDocument(readWorldLessonTexts());
+  assert.ok(gzipSync(html).length < pageBytesMax);
+});
+
+test('a report can be read, and plays its run', options, async () => {
+  const lines = [{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')];
+  const text = textOf(lines);
+  const report = reportPage(summarize(new Recording(linesOfText('run', text))));
+  const page = await openPage(liveReport(report, text), '');
+  await page.getByRole('heading', { name: 'Timeline' }).waitFor();
+  await page.getByRole('button', { name: 'Play this run' }).click();
+  await page.getByLabel(/^n1 .* leader$/).waitFor();
+  await page.getByLabel('Go to a time').press('End');
+  const story = page.getByRole('region', { name: 'What happened' });
+  await story.getByText('n2 was killed').waitFor();
+  await page.getByRole('button', { name: 'Report' }).click();
+  await page.getByRole('heading', { name: 'Timeline' }).waitFor();
+});
+
+test('a recording that is dropped onto a simulated world plays in its place', options, async () => {
+  const page = await openPage(pageDocument(), '#world');
+  // What answers a click takes files too.
+  await page.getByRole('button', { name: 'Stop time' }).click();
+  await page.getByRole('button', { name: 'Resume time' }).waitFor();
+  const text = textOf([{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')]);
+  const utf16 = Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
+  await page.evaluate(`{
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array([${utf16.join()}])], 'run.jsonl'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }`);
+  await page.getByLabel('Go to a time').press('End');
+  await page.getByText('n2 was killed').waitFor();
+  await page.getByRole('button', { name: 'Back to the simulation' }).click();
+  await page.getByText('simulated', { exact: true }).waitFor();
+});
+
+test('a simulated moment can be changed, and a link takes it to another tab', options, async () => {
+  const page = await openPage(pageDocument(), '#world');
+  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await page.getByLabel(/ dead$/).waitFor();
+  await page.getByLabel('Go to a time').press('Home');
+  const goOn = page.getByRole('button', { name: 'Continue from here' });
+  await goOn.waitFor();
+  await page.keyboard.press('u');
+  await page.getByText('there is no fault left to undo').waitFor();
+  assert.equal(await page.getByLabel('Branch').count(), 0);
+  await goOn.click();
+  await page.getByLabel('Branch').waitFor();
+  assert.equal(await page.getByLabel(/ dead$/).count(), 0);
+  await page.getByLabel('Branch').selectOption('0');
+  await page.getByLabel(/ dead$/).waitFor();
+  const dead = await page.getByLabel(/ dead$/).getAttribute('data-node');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  const link = await page.getByRole('dialog').getByLabel('Address').inputValue();
+  const other = await page.context().newPage();
+  await other.goto(link);
+  await other.getByText(`${dead} was killed`).waitFor();
+});
+
+test(
+  'a link works in a tab that shows another world, and a broken one says so',
+  options,
+  async () => {
+    const world = createWorld();
+    world.advance(1000);
+    world.act({ type: 'kill', target: 'n3' });
+    const link = toWorldLink(world.recipe);
+    const page = await openPage(pageDocument(readWorldLessonTexts()), '#world');
+    await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+    const follow = (hash: string) => page.goto(page.url().replace(/#.*/, hash));
+    await follow(link);
+    await page.getByLabel(/^n3 .* dead$/).waitFor();
+    const { recipe } = world;
+    const strange = toWorldLink({ ...recipe, options: { nodes: 99 } });
+    for (const broken of [link.slice(0, -9), strange, '#lesson=none']) {
+      await follow(broken);
+      const problem = page.getByRole('alert').filter({ hasText: 'This link does not work' });
+      await problem.waitFor();
+      await page.keyboard.press('Escape');
+      await problem.waitFor({ state: 'detached' });
+      await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+    }
+  },
+);
+
+test(
+  'an entry that vanished is still named, and the moment before can be seen',
+  options,
+  async () => {
+    const world = createWorld({ seed: 3 });
+    world.advance(2000);
+    const leader = leaderOf(world.view)?.id;
+    assert.ok(leader);
+    world.act({ type: 'isolate', target: leader });
+    world.request(leader, ['SET', 'lost', 'yes']);
+    world.advance(2000);
+    world.act({ type: 'heal' });
+    world.advance(1000);
+    const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+    const heading = page.getByRole('button', { name: /dropped 2\s*SET lost yes/ });
+    await heading.waitFor();
+    const dropping = page.getByRole('listitem').filter({ hasText: `${leader} dropped entry 2` });
+    await dropping.getByRole('button').click();
+    await heading.waitFor({ state: 'detached' });
+    await page.getByRole('cell', { name: 'SET lost yes' }).waitFor();
+  },
+);
+
+test('nine long logs are in view with their divergence, and can be scrolled', options, async () => {
+  const world = createWorld({ nodes: 9 });
+  world.advance(2000);
+  const leader = leaderOf(world.view)?.id ?? '';
+  world.act({ type: 'isolate', target: leader });
+  world.request(leader, 'SET doomed 1');
+  world.advance(2000);
+  for (let count = 0; count < 60; count += 1) world.request('leader', `SET beat ${count}`);
+  world.advance(500);
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  await page.getByTitle('entry 2, term 1, not known to be committed: SET doomed 1').waitFor();
+  const lastRow = await page.getByRole('rowheader', { name: 'n9' }).boundingBox();
+  assert.ok(lastRow && lastRow.y + lastRow.height < (page.viewportSize()?.height ?? 0));
+  const heading = (index: number) =>
+    page.getByRole('columnheader', { name: `${index}`, exact: true });
+  await heading(62).hover();
+  await page.mouse.wheel(-600, 0);
+  await page.getByRole('button', { name: 'Back to the newest' }).waitFor();
+  await heading(61).waitFor({ state: 'detached' });
+  await heading(2).waitFor();
+  await page.getByRole('button', { name: 'Back to the newest' }).click();
+  await heading(61).waitFor();
+});
+
+test(
+  'a lesson is done beside a simulated cluster, and its notes wait for the presenter',
+  options,
+  async () => {
+    const page = await openPage(pageDocument({ quiz: quizText, other: quizText }), '#lesson=quiz');
+    const lesson = page.getByRole('region', { name: 'Lesson' });
+    await lesson.getByRole('heading', { name: '1/3 Write a' }).waitFor();
+    await page.keyboard.press('N');
+    await lesson.getByText('It does.').waitFor();
+    await page.keyboard.press('N');
+    await page.keyboard.press('1');
+    await page.keyboard.press('Enter');
+    await lesson.getByText('You were right.').waitFor();
+    await lesson.getByRole('button', { name: 'Next: Write b' }).click();
+    await lesson.getByText('set b 1').waitFor();
+    await page.getByRole('combobox', { name: 'Lesson' }).selectOption('other');
+    await lesson.getByRole('heading', { name: '1/3 Write a' }).waitFor();
+    await lesson.getByRole('button', { name: 'Leave' }).click();
+    await lesson.waitFor({ state: 'detached' });
+  },
+);
+
+test('each press of "What next?" goes on to the next turning point', options, async () => {
+  const page = await openPage(pageDocument(), '#world');
+  const forecast = page.locator('.foretold');
+  const next = async () => {
+    await page.getByRole('button', { name: 'What next?' }).click();
+    await forecast.first().waitFor();
+    return (await forecast.allTextContents()).join(' ');
+  };
+  assert.match(await next(), /^Nothing changes by itself/);
+  await page.keyboard.press('L');
+  // Who campaigns, and how often, depends on the moment of the kill.
+  let victory: RegExpExecArray | null = null;
+  while (!victory) {
+    const told = await next();
+    assert.match(told, /^Next: n\d will [^:]+: ./);
+    victory = /(n\d) will win (the election of term \d+)/.exec(told);
+  }
+  const [, winner, election] = victory;
+  await next();
+  await page.getByText(`${winner} won ${election}`).waitFor();
+});
+
+test(
+  'what was foretold is not claimed of another moment, nor after something was done',
+  options,
+  async () => {
+    const page = await openPage(pageDocument(), '#world');
+    await page.getByRole('button', { name: 'Stop time' }).click();
+    await page.keyboard.press('L');
+    await page.getByRole('button', { name: 'What next?' }).click();
+    const told = page.locator('.foretold').first();
+    await told.waitFor();
+    await page.getByLabel('Go to a time').press('Home');
+    await told.waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Back to the end' }).click();
+    const [, candidate = ''] = /(n\d) will/.exec((await told.textContent()) ?? '') ?? [];
+    await page.locator(`[data-node=${candidate}]`).click();
+    await page.getByRole('button', { name: 'Kill', exact: true }).click();
+    await told.waitFor({ state: 'detached' });
+  },
+);
+
+test('an earlier moment shows no reply, event or mark of a later one', options, async () => {
+  const world = createWorld();
+  world.advance(2000);
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  await page.getByLabel(/^Redis command/).fill('set later yes');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await page.getByText('was killed').waitFor();
+  const later = page.getByText(/later|killed|leto-cluster kill/).filter({ visible: true });
+  await page.getByLabel('Go to a time').press('Home');
+  await page.getByRole('button', { name: 'Continue from here' }).waitFor();
+  assert.deepEqual(await later.allTextContents(), []);
+  assert.equal(await page.locator('.track .is-fault').count(), 0);
+});
+
+test('a link of several days shows its progress, and can be abandoned', options, async () => {
+  const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
+  const page = await openPage(pageDocument(), link);
+  await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
+  await page.getByRole('button', { name: 'Start a new world instead' }).click();
+  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
+});
+
+test('a long link opens, and an earlier moment of it can be shown', options, async () => {
+  const world = createWorld();
+  world.advance(300_000);
+  world.act({ type: 'kill', target: 'n3' });
+  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  await page.getByLabel(/^n3 .* dead$/).waitFor();
+  await page.getByLabel('Go to a time').fill('290000');
+  await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+});
+
+async function assertShownAsText(page: Page): Promise<void> {
+  await page.getByText('\\x1b]0;MARK').filter({ visible: true }).first().waitFor();
+  const html = await page.locator('#page').innerHTML();
+  // These attributes only select styles.
+  assertNoControls(html.replace(/ (?:class|data-\w+)="[^"]*"/g, ''));
+  assert.equal(await page.locator('img, a[href^="javascript"]').count(), 0);
+}
+
+test('the text of a lesson, a recording and a link stays text on the page', options, async () => {
+  await assertShownAsText(await openPage(pageDocument({ l: hostileLesson() }), '#lesson=l'));
+  const acts = [{ atMs: 0, intent: { type: 'kill', target: hostile } } as const];
+  const link = toWorldLink({ options: {}, acts, nowMs: 0 });
+  await assertShownAsText(await openPage(pageDocument(), link));
+  const text = hostileRecording();
+  const report = reportPage(summarize(new Recording(linesOfText('run', text))));
+  const page = await openPage(liveReport(report, text), '#play');
+  await page.getByLabel('Go to a time').press('End');
+  await assertShownAsText(page);
+});

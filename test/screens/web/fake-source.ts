@@ -1,0 +1,58 @@
+/** A cluster that changes only when a test says so, and notes what it is asked to do. */
+
+import { LetoError } from '../../../src/core/base/index.js';
+import type { Intent, Telemetry } from '../../../src/core/control/index.js';
+import type { DeskState, LessonWish } from '../../../src/screens/lesson/index.js';
+import type { WebSource } from '../../../src/screens/web/index.js';
+import { healthy } from '../tui/fixtures.js';
+
+const lessonState: DeskState = {
+  lessons: [{ name: 'election', title: 'Who leads?', track: 'core' }],
+  step: 1,
+  predictions: {},
+  current: 'election',
+  isOver: false,
+  card: null,
+  report: null,
+  notes: [{ label: 'Say', text: 'The first one.' }],
+};
+
+export class FakeSource implements WebSource {
+  readonly deeds: Intent[] = [];
+  readonly wishes: LessonWish[] = [];
+  readonly lessons = {
+    state: () => lessonState,
+    viewerState: () => ({ ...lessonState, notes: [] }),
+    vote: () => {},
+    subscribe: () => () => true,
+    take: (wish: LessonWish) => {
+      this.wishes.push(wish);
+    },
+  };
+  readonly #listeners = new Set<(telemetry: Telemetry) => void>();
+  readonly view = () => healthy();
+  readonly nowMs = () => 0;
+  readonly sendCommand = async () => ({ lines: ['OK'], isFailure: false });
+
+  get isWatched(): boolean {
+    return this.#listeners.size > 0;
+  }
+
+  change(telemetry: Telemetry): void {
+    for (const listener of this.#listeners) listener(telemetry);
+  }
+
+  watch(listener: (telemetry: Telemetry) => void) {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  async dispatch(intent: Intent) {
+    this.deeds.push(intent);
+    return ['n1'];
+  }
+
+  async ask(): Promise<never> {
+    throw new LetoError('LETO_NODE_STATE', 'n1 is dead');
+  }
+}

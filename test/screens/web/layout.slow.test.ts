@@ -1,0 +1,269 @@
+/**
+ * The page as a whole, at the sizes of a projector, a screen and a phone: nothing overlaps, and nothing is cut
+ * off. Pictures are not compared, since each machine has its own fonts.
+ */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import axe from 'axe-core';
+import type { Browser, Page } from 'playwright-core';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
+import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { newPage, openBrowser } from './browser.js';
+import { boxesOf, clippedHeight, faultsOf, outOfSight, untilDrawn } from './measure-page.js';
+
+const options = { skip: missing('chromium'), timeout: 300_000 };
+const end = fileEnding();
+let browser: Promise<Browser> | null = null;
+
+interface Screen {
+  readonly width: number;
+  readonly height: number;
+  readonly theme: string;
+}
+
+const projectors = [
+  { width: 1280, height: 720, theme: 'projector' },
+  { width: 1024, height: 768, theme: 'projector' },
+] as const;
+const phones = [
+  { width: 390, height: 844, theme: 'light' },
+  { width: 360, height: 640, theme: 'dark' },
+] as const;
+const screens = [
+  ...projectors,
+  { width: 1280, height: 720, theme: 'light' },
+  { width: 1920, height: 1080, theme: 'dark' },
+  // A laptop whose page is enlarged, so that a class can read it.
+  { width: 853, height: 480, theme: 'light' },
+  ...phones,
+] as const;
+
+/** The size of a button that a finger can hit, in pixels. */
+const touchSizeMin = 44;
+
+const longAnswer =
+  'A log must match that of the leader, so the old leader drops its entry. '.repeat(6);
+const lesson = `# A short lesson
+
+It has two steps.
+
+## Kill the leader
+
+Kill the leader. The others no longer hear from it.
+
+- question: Who leads now?
+- choice: Nobody
+- right choice: One of the others
+- choice: Both of the others
+- do: kill leader
+- until: there is a new leader
+- answer: ${longAnswer}
+
+## Restart it
+
+Restart the old leader.
+
+- do: restart all
+- until: all nodes follow the leader
+- answer: It follows.
+`;
+
+/** An answer about the logs scrolls the page to them. This one leaves the page where it is. */
+const lessonAboutNodes = lesson.replace('- do: kill leader', '- look: nodes\n$&');
+
+async function openWorld(t: TestContext, fragment: string, short = lesson): Promise<Page> {
+  const document = pageDocument({ short });
+  const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
+  browser ??= openBrowser(end);
+  const page = await endWithTest(t, newPage(await browser));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(address);
+  await page.getByRole('region', { name: 'Nodes and messages' }).waitFor();
+  return page;
+}
+
+async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
+  await page.setViewportSize(size);
+  await page.getByLabel('Colours').selectOption(theme);
+  await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
+  await untilDrawn(page);
+  // A text is fitted to its box a frame after the box has changed.
+  await page.evaluate(
+    'new Promise((end) => requestAnimationFrame(() => requestAnimationFrame(end)))',
+  );
+}
+
+async function checkScreens(page: Page): Promise<void> {
+  for (const screen of screens) {
+    await showOn(page, screen);
+    const faults = await faultsOf(page, screen.width < 1024);
+    // On a phone the logs scroll out from behind the lesson.
+    const isPhone = phones.some((phone) => phone === screen);
+    const unmeant = faults.filter((fault) => !isPhone || fault !== 'Lesson overlaps Logs');
+    assert.deepEqual(unmeant, [], `${screen.theme} ${screen.width}`);
+  }
+}
+
+async function checkAccessible(page: Page): Promise<void> {
+  await page.evaluate(axe.source);
+  const broken = await page.evaluate(async () => {
+    const page = globalThis as unknown as { axe: typeof axe };
+    // Texts of an SVG have no spaces between them, so no name can be the same.
+    const rules = { 'label-content-name-mismatch': { enabled: false } };
+    const { violations } = await page.axe.run('html', { rules });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+  });
+  assert.deepEqual(broken, []);
+}
+
+function button(page: Page, name: string) {
+  return page.getByRole('button', { name, exact: true });
+}
+
+test('a new world welcomes its visitor, until the leader is killed', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  const welcome = page.getByRole('region', { name: 'Welcome' });
+  await welcome.getByRole('heading', { name: 'Raft' }).waitFor();
+  assert.equal(await page.title(), 'Raft');
+  await checkAccessible(page);
+  await checkScreens(page);
+  assert.deepEqual(await outOfSight(page, '.welcome button'), []);
+  await button(page, 'Kill the leader').click();
+  await page.getByLabel(/ dead$/).waitFor();
+  assert.equal(await welcome.count(), 0);
+});
+
+test('what the mouse breaks it repairs, and a disabled button says why', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  await button(page, 'Details').click();
+  await button(page, 'Heal').click({ force: true });
+  await page.getByRole('status').getByText('all links work').waitFor();
+  const untilDisabled = (name: string) =>
+    page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
+  const pairs = [
+    ['Split vote', 'Undo'],
+    ['Isolate', 'Heal'],
+    ['Kill leader', 'Restart all'],
+  ] as const;
+  for (const [fault, repair] of pairs) {
+    await button(page, fault).click();
+    await button(page, repair).click();
+    await untilDisabled('Undo');
+  }
+  await button(page, 'Add node').click();
+  await page.getByText('serving, 4 of 4 nodes').waitFor();
+});
+
+test('nine nodes with faults fit on each screen, with all their logs', options, async (t) => {
+  const world = createWorld({ nodes: 9, seed: 7 });
+  world.advance(2000);
+  world.act({ type: 'partition', groups: [['n1', 'n2', 'n3', 'n4']] });
+  world.act({ type: 'disk', target: 'n9', fault: { type: 'lying' } });
+  world.advance(1000);
+  world.act({ type: 'speed', factor: 0 });
+  const page = await openWorld(t, toWorldLink(world.recipe));
+  assert.equal(await page.getByRole('region', { name: 'Welcome' }).count(), 0);
+  await checkScreens(page);
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await page.locator('.history tbody th').count(), 9);
+    assert.deepEqual(await outOfSight(page, '.history tbody th'), []);
+  }
+  await button(page, 'Legend').click();
+  await checkAccessible(page);
+  await checkScreens(page);
+});
+
+test(
+  'a remote leads through a lesson, whose answer a projector shows whole',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    await button(page, 'Start the first lesson').click();
+    const step = (title: string) => page.getByRole('heading', { name: title }).waitFor();
+    await step('Kill the leader');
+    // What was clicked does not keep the remote's keys.
+    await page.locator('.lesson-card').click();
+    await page.keyboard.press('PageDown');
+    await page.getByText(longAnswer.trim()).waitFor();
+    await checkAccessible(page);
+    for (const fold of ['folded', 'unfolded']) {
+      await checkScreens(page);
+      for (const screen of projectors) {
+        await showOn(page, screen);
+        assert.equal(await clippedHeight(page, '.lesson-card'), 0, `${fold} ${screen.width}`);
+      }
+      await button(page, 'Details').click();
+    }
+    // The history of an entry covers the lesson, and the remote's first key brings it back.
+    await page.locator('.history td button').first().click();
+    await page.locator('.lesson').waitFor({ state: 'hidden' });
+    await page.keyboard.press('ArrowRight');
+    await step('Kill the leader');
+    await page.keyboard.press('ArrowRight');
+    await step('Restart it');
+    await page.keyboard.press('PageUp');
+    await step('Kill the leader');
+  },
+);
+
+test('a projector shows a reply and the history of an entry whole', options, async (t) => {
+  const page = await openWorld(t, '#world');
+  await page.getByLabel(/^n\d .* leader$/).click();
+  await page.keyboard.type(':isolate leader\n:set lost yes\n:speed 1\n');
+  await page.getByRole('log').getByText('UNCERTAIN').waitFor();
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await clippedHeight(page, '.exchanges'), 0, `${screen.width}`);
+  }
+  await page.getByText(/^leader n\d in term [2-9]/).waitFor();
+  await button(page, 'Heal').click();
+  await page.getByRole('button', { name: /dropped 2/ }).click();
+  await page.locator('.biography .dropped').waitFor();
+  for (const screen of projectors) {
+    await showOn(page, screen);
+    assert.equal(await clippedHeight(page, '.biography .stories'), 0, `${screen.width}`);
+  }
+});
+
+test('on a phone a lesson goes on while the stage is in view', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short');
+  await page.locator('.lesson .go').waitFor();
+  for (const screen of phones) {
+    await showOn(page, screen);
+    assert.deepEqual(await outOfSight(page, '.lesson .go, .choice, .stage .node-id'), []);
+    const parts = await boxesOf(page, '.cluster');
+    assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
+    const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');
+    const small = targets.filter(({ top, bottom }) => bottom - top < touchSizeMin);
+    assert.deepEqual(small, []);
+  }
+});
+
+test('on a phone the button of a lesson brings the stage back into view', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short', lessonAboutNodes);
+  const go = page.locator('.lesson .go');
+  await go.waitFor();
+  await showOn(page, phones[1]);
+  await button(page, 'Details').click();
+  await go.evaluate((element: unknown) => (element as { scrollIntoView(): void }).scrollIntoView());
+  assert.deepEqual(await outOfSight(page, '.stage .node-id'), ['n1', 'n2', 'n3']);
+  await go.click();
+  await page.locator('.lesson[data-phase="answered"]').waitFor();
+  assert.deepEqual(await outOfSight(page, '.stage .node-id'), []);
+});
+
+test('on a low phone the logs come out from behind a long answer', options, async (t) => {
+  const page = await openWorld(t, '#lesson=short');
+  await page.locator('.choice').first().waitFor();
+  await showOn(page, phones[1]);
+  await page.locator('.choice').first().click();
+  await page.locator('.lesson .go').click();
+  await page.locator('.lesson[data-phase="answered"]').waitFor();
+  await page.waitForFunction('scrollY > 0');
+  assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
+});

@@ -1,0 +1,21 @@
+/** The style sheets keep to what the browsers in docs/reference/platforms.md know. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { termStyle } from '../../../src/screens/picture/index.js';
+import { reportStyle } from '../../../src/screens/report/report-style.js';
+import { pageParts } from '../../../src/screens/web/page-html.js';
+
+const styles = {
+  page: pageParts('page').style,
+  lab: pageParts('lab').style,
+  report: termStyle + reportStyle,
+};
+
+for (const [name, style] of Object.entries(styles)) {
+  test(`the style of the ${name} needs nothing newer than Safari 16.4`, () => {
+    assert.equal(/light-dark\(|&|@scope|@starting-style|\(from /.exec(style)?.[0], undefined);
+    const count = (text: string) => style.split(text).length - 1;
+    assert.equal(count('user-select:'), 2 * count('-webkit-user-select:'));
+  });
+}

@@ -1,0 +1,367 @@
+/** The page in a real browser, on a real cluster: what a click does is what the cluster says. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import axe from 'axe-core';
+import type { Locator, Page } from 'playwright-core';
+import type { NodeStatus, Status } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { webSourceOf } from '../../../src/programs/cli/cluster/show/web-page.js';
+import { WebServer } from '../../../src/screens/web/index.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+import { newPage, openBrowser } from './browser.js';
+
+const options = { skip: missing('chromium'), timeout: 300_000 };
+
+/** How long the cluster may take for what a click asked for. */
+const patienceMs = 60_000;
+
+interface Shown {
+  readonly cluster: LocalCluster;
+  readonly page: Page;
+  /** What the browser complained about, such as a broken Content-Security-Policy. */
+  readonly complaints: string[];
+}
+
+const end = fileEnding();
+let shown: Promise<Shown> | null = null;
+
+/** One cluster and one page serve all tests of this file. */
+function show(): Promise<Shown> {
+  shown ??= open();
+  return shown;
+}
+
+async function open(): Promise<Shown> {
+  const cluster = await endWithTest(end, LocalCluster.start({ ...steadyTiming, port: 0 }));
+  const source = webSourceOf(cluster, {});
+  const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+  const server = await endWithTest(end, started);
+  const page = await newPage(await openBrowser(end));
+  const complaints: string[] = [];
+  page.on('console', (message) => complaints.push(message.text()));
+  page.on('pageerror', (error) => complaints.push(error.message));
+  await page.goto(server.address.presenter);
+  return { cluster, page, complaints };
+}
+
+/** Resolves when the cluster's status says so. */
+async function statusSays(
+  cluster: LocalCluster,
+  holds: (status: Status) => boolean,
+): Promise<void> {
+  await cluster.waitUntil(
+    () => holds(cluster.status()),
+    patienceMs,
+    'the status that a click asked for',
+  );
+}
+
+function stateIs(cluster: LocalCluster, id: string, state: NodeStatus['state']): Promise<void> {
+  return statusSays(cluster, ({ nodes }) =>
+    nodes.some((node) => node.id === id && node.state === state),
+  );
+}
+
+async function select(page: Page, id: string): Promise<void> {
+  await page.locator(`[data-node=${id}]`).click();
+  await page.getByRole('region', { name: `Node ${id}` }).waitFor();
+}
+
+function press(page: Page, name: string): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+test('a click kills the leader, and another one restarts it', options, async () => {
+  const { cluster, page } = await show();
+  await cluster.waitForReady(patienceMs);
+  const { leader } = cluster.status();
+  assert.ok(leader);
+  await select(page, leader);
+  await press(page, 'Kill');
+  await page.getByLabel(new RegExp(`^${leader} .* dead$`)).waitFor();
+  await stateIs(cluster, leader, 'dead');
+  await page.getByText(`${leader} was killed`).waitFor();
+  await press(page, 'Restart');
+  await page.getByLabel(new RegExp(`^${leader} .* (follower|leader)$`)).waitFor();
+  await stateIs(cluster, leader, 'running');
+});
+
+test('each button of a node does what it says', options, async () => {
+  const { cluster, page } = await show();
+  await cluster.waitForReady(patienceMs);
+  const follower = cluster.status().nodes.find(({ role }) => role === 'follower')?.id ?? '';
+  await select(page, follower);
+  await press(page, 'Pause');
+  await stateIs(cluster, follower, 'paused');
+  await press(page, 'Resume');
+  await stateIs(cluster, follower, 'running');
+  await press(page, 'Isolate');
+  await statusSays(cluster, ({ links }) => links.filter(({ cut }) => cut).length === 4);
+  await press(page, 'Reconnect');
+  await statusSays(cluster, ({ links }) => links.length === 0);
+  await page.getByLabel('Disk').selectOption('lying');
+  await statusSays(cluster, ({ faults }) => faults.disks.some(({ node }) => node === follower));
+  await page.getByLabel('Disk').selectOption('ok');
+  await statusSays(cluster, ({ faults }) => faults.disks.length === 0);
+  await cluster.waitForReady(patienceMs);
+  await press(page, 'Make leader');
+  await statusSays(cluster, ({ leader }) => leader === follower);
+});
+
+test('a line that is drawn between the nodes parts them', options, async () => {
+  const { cluster, page } = await show();
+  const box = await page.locator('.partition').boundingBox();
+  assert.ok(box);
+  const middle = box.y + box.height / 2;
+  await page.mouse.move(box.x + 10, middle);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width - 10, middle);
+  await page.mouse.up();
+  // n1 is at the top, and the two others are below.
+  await statusSays(
+    cluster,
+    ({ links }) =>
+      links.length === 4 && links.every(({ from, to }) => from === 'n1' || to === 'n1'),
+  );
+  await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
+  await statusSays(cluster, ({ links }) => links.length === 0);
+});
+
+test('the command line completes and checks a verb as the terminal does', options, async () => {
+  const { cluster, page } = await show();
+  await select(page, 'n1');
+  await page.keyboard.press(':');
+  await page.keyboard.type('link n1 n2 --dorp 0.3\n');
+  await page.getByText("unknown option '--dorp' (Did you mean --drop?)").waitFor();
+  await page.keyboard.press(':');
+  await page.keyboard.type('cut --o');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('n1 n2\n');
+  await statusSays(cluster, ({ links }) => links.length === 1);
+  await page.keyboard.press('h');
+  await statusSays(cluster, ({ links }) => links.length === 0);
+});
+
+/** Types the first command of the page, a write for the leader. */
+async function write({ cluster, page }: Shown, line: string): Promise<void> {
+  await cluster.waitForReady(patienceMs);
+  await select(page, cluster.status().leader ?? '');
+  await page.keyboard.press(':');
+  await page.keyboard.type(`${line}\n`);
+  const reply = page.getByRole('log').locator('p').first();
+  assert.equal(await reply.locator('.success, .failure, .uncertain').textContent(), 'OK');
+}
+
+test('a command is answered, is seen in the logs, and has a biography', options, async () => {
+  const { page } = await show();
+  await write(await show(), 'set colour blue');
+  await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();
+  await page.locator('.key-values').getByText('blue').nth(2).waitFor();
+  // The line is closed again, so this key is meant for the page.
+  await page.keyboard.press('?');
+  await page.getByRole('dialog', { name: 'Help' }).waitFor();
+  await page.keyboard.press('Escape');
+  const cells = page.getByTitle(/^entry \d+.*SET colour blue/);
+  await cells.nth(2).waitFor();
+  const title = await cells.first().getAttribute('title');
+  const index = /^entry (\d+),/.exec(title ?? '')?.[1];
+  await press(page, String(index));
+  await page.getByText(`entry ${index}`).getByText('SET colour blue').waitFor();
+  await page.keyboard.press('Escape');
+});
+
+/** Returns where a message waits on the stage that this node has sent. */
+async function waitingFrom(cluster: LocalCluster, page: Page, id: string): Promise<Locator> {
+  const find = () =>
+    cluster.view().held.find((event) => event.type === 'message' && event.message.from === id);
+  await cluster.waitUntil(() => find() !== undefined, patienceMs, 'a message that waits');
+  const event = find();
+  return page.locator(`[data-held="${event?.type === 'message' ? event.number : ''}"]`);
+}
+
+test('while time stands still a message is delivered or lost', options, async () => {
+  const { cluster, page } = await show();
+  await cluster.waitForReady(patienceMs);
+  const leader = cluster.status().leader ?? '';
+  await press(page, 'Stop time');
+  await page.getByText('Waiting', { exact: true }).click();
+  // When its timer expires, the leader sends a heartbeat to each of the others.
+  await page.getByText(`The timer of ${leader} expires`).locator('..').getByRole('button').click();
+  await page.getByText('Waiting', { exact: true }).click();
+  const delivered = await waitingFrom(cluster, page, leader);
+  await delivered.click();
+  const fields = page.getByRole('region', { name: /^Fields of AppendEntries/ });
+  await fields.getByText('prevLogIndex').waitFor();
+  await fields.getByRole('button', { name: 'Deliver' }).click();
+  await delivered.waitFor({ state: 'detached' });
+  const lost = await waitingFrom(cluster, page, leader);
+  await lost.focus();
+  await page.keyboard.press('Backspace');
+  await lost.waitFor({ state: 'detached' });
+  await press(page, 'Resume time');
+  await statusSays(cluster, ({ speed }) => speed === 1);
+});
+
+test('the help covers the page and its keys, and Escape closes it', options, async () => {
+  const { cluster, page } = await show();
+  const stop = page.getByRole('button', { name: 'Stop time' });
+  await stop.waitFor();
+  await page.keyboard.press('?');
+  const help = page.getByRole('dialog', { name: 'Help' });
+  await help.waitFor();
+  await page.keyboard.press('L');
+  await page.keyboard.press('Escape');
+  await help.waitFor({ state: 'detached' });
+  await page.keyboard.press(' ');
+  await statusSays(cluster, ({ speed }) => speed === 0);
+  assert.ok(cluster.status().nodes.every(({ state }) => state === 'running'));
+  await press(page, 'Resume time');
+  await stop.waitFor();
+});
+
+test('one can go back while the cluster runs', options, async () => {
+  const { cluster, page } = await show();
+  const paused = page.getByLabel(/^n3 .* paused$/);
+  await cluster.pause('n3');
+  await paused.waitFor();
+  await page.getByLabel('Go to a time').press('Home');
+  await paused.waitFor({ state: 'detached' });
+  assert.equal(await page.getByRole('button', { name: 'Kill', exact: true }).count(), 0);
+  await press(page, 'Back to now');
+  await paused.waitFor();
+  await cluster.resume('n3');
+  await page.getByText('live', { exact: true }).waitFor();
+  const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
+  await events.last().getByRole('button').click();
+  await press(page, 'Play');
+  await press(page, 'Back to now');
+});
+
+test(
+  'keys work as in the terminal: refusals, the killed leader, writes, replay',
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    await page.getByRole('button', { name: 'Stop time' }).waitFor();
+    await page.keyboard.press('n');
+    await page.getByText('time is running; press space to stop it').waitFor();
+    const { leader } = cluster.status();
+    await page.keyboard.press('L');
+    await page.getByLabel(new RegExp(`^${leader} .* dead$`)).waitFor();
+    await page.getByLabel(/^n\d .* leader$/).waitFor();
+    await page.keyboard.press('r');
+    await statusSays(cluster, ({ nodes }) => nodes.every(({ state }) => state === 'running'));
+    await page.keyboard.press('w');
+    await page
+      .getByTitle(/SET trickle \d/)
+      .first()
+      .waitFor();
+    await page.keyboard.press('w');
+    const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
+    await events.last().getByRole('button').click();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await page.keyboard.press('[');
+    await page.getByLabel('Speed of the recording').getByText('0.5x').waitFor();
+    await page.keyboard.press('g');
+    await page.getByText(/^0:00 \//).waitFor();
+    await page.keyboard.press(' ');
+    await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+    await press(page, 'Back to now');
+  },
+);
+
+test('a file that is no recording is refused, and Escape closes the refusal', options, async () => {
+  const { page } = await show();
+  await page.evaluate(`{
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['hello'], 'notes.txt'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }`);
+  const refusal = page.getByRole('alert').filter({ hasText: 'not a recording' });
+  await refusal.waitFor();
+  await page.keyboard.press('Escape');
+  await refusal.waitFor({ state: 'detached' });
+});
+
+test('the keyboard and a screen reader find everything', options, async () => {
+  const { page } = await show();
+  await page.evaluate(axe.source);
+  // While a colour fades into another, its contrast is neither that of the one nor of the other.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const tab of ['Roles', 'Space and time', 'Logs']) {
+    await page.getByRole('tab', { name: tab }).click();
+    const broken = await page.evaluate(async () => {
+      // The source above makes it a global of the page.
+      const page = globalThis as unknown as { axe: typeof axe };
+      // Texts of an SVG have no spaces between them, so no name can be the same.
+      const rules = { 'label-content-name-mismatch': { enabled: false } };
+      const { violations } = await page.axe.run('html', { rules });
+      return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+    });
+    assert.deepEqual(broken, []);
+  }
+});
+
+test('a button can be read while the pointer is on it', options, async () => {
+  const { page } = await show();
+  await page.evaluate(axe.source);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  // No event takes a button away while time stands still.
+  await press(page, 'Stop time');
+  const resume = page.getByRole('button', { name: 'Resume time' });
+  await resume.waitFor();
+  const buttons = await page.locator('button:enabled:visible').all();
+  assert.ok(buttons.length > 5);
+  for (const button of buttons) {
+    await button.hover();
+    const broken = await button.evaluate(async (element) => {
+      const page = globalThis as unknown as { axe: typeof axe };
+      const { violations } = await page.axe.run(element, { runOnly: ['color-contrast'] });
+      return violations.map(({ nodes }) => nodes[0]?.html);
+    });
+    assert.deepEqual(broken, []);
+  }
+  await resume.click();
+});
+
+test('the browser has nothing to complain about', options, async () => {
+  const { complaints } = await show();
+  assert.deepEqual(complaints, []);
+});
+
+test(
+  'a page whose cluster has ended stops looking live, and keeps its past',
+  options,
+  async (t) => {
+    const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
+    const started = WebServer.start({
+      source: webSourceOf(cluster, {}),
+      host: '127.0.0.1',
+      port: 0,
+    });
+    const server = await endWithTest(t, started);
+    const page = await newPage(await openBrowser(t));
+    await page.goto(server.address.presenter);
+    await page.getByRole('button', { name: 'Kill', exact: true }).click();
+    await page.getByText('was killed').waitFor();
+    await cluster.close();
+    await page.getByRole('alert').getByText('The cluster has ended.').waitFor();
+    await page.getByText('ended', { exact: true }).waitFor();
+    assert.equal(
+      await page.getByRole('button', { name: /^(?:Kill|Restart|Stop time)/ }).count(),
+      0,
+    );
+    assert.equal(
+      await page.evaluate(
+        'document.querySelector(".stage").getAnimations({ subtree: true }).filter((one) => one.constructor === Animation).length',
+      ),
+      0,
+    );
+    await page.getByLabel('Go to a time').press('Home');
+    await page.getByText('was killed').waitFor({ state: 'detached' });
+    assert.equal(await page.locator('.track .is-fault').count(), 0);
+  },
+);

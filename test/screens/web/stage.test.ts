@@ -1,0 +1,305 @@
+/** What the stage draws, as far as that is decided without a browser. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { leaderOf, nodeId } from '../../../src/core/control/index.js';
+import { toMessageNote } from '../../../src/core/telemetry/index.js';
+import { withoutClients } from '../../../src/engines/recording/index.js';
+import { createWorld, type World, type WorldOptions } from '../../../src/engines/world/index.js';
+import { fieldRows, messageWords } from '../../../src/screens/picture/index.js';
+import { blocksOf } from '../../../src/screens/web/page/panels/log-table-layout.js';
+import { chooseLines, requestsOf } from '../../../src/screens/web/page/stage/client-lines.js';
+import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
+import {
+  boxesMeet,
+  crossingShare,
+  distanceToBox,
+  sharesIn,
+} from '../../../src/screens/web/page/stage/geometry.js';
+import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.js';
+import { seatsAfter } from '../../../src/screens/web/page/stage/seats.js';
+import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';
+import { laneBetween, layoutStage } from '../../../src/screens/web/page/stage/stage-layout.js';
+import {
+  hasPair,
+  reconnectIntents,
+  separatedPairs,
+  wallPieces,
+} from '../../../src/screens/web/page/stage/walls.js';
+import {
+  appendEntries,
+  appendEntriesReply,
+  rejection,
+  requestVote,
+  requestVoteReply,
+} from '../../core/raft/messages.js';
+import { entriesOf, n1, n2 } from '../../core/raft/node.js';
+import { recordingOf } from '../../engines/recording/fixtures.js';
+
+const desk = { width: 620, height: 400 };
+const phone = { width: 390, height: 300 };
+
+function readyWorld(options: WorldOptions = {}): { world: World; leader: string } {
+  const world = createWorld({ seed: 2, ...options });
+  world.advance(2000);
+  return { world, leader: leaderOf(world.view)?.id ?? assert.fail('no leader') };
+}
+
+function run(world: World, node: string, command: string): void {
+  world.request(node, command);
+  world.advance(200);
+}
+
+function idsOf(count: number): string[] {
+  return Array.from({ length: count }, (_, at) => `n${at + 1}`);
+}
+
+function clientTexts({ view }: Pick<World, 'view'>): string[] {
+  return chooseLines(requestsOf(view), 2).map(
+    ({ command, state, reply }) => `${command}: ${reply || state}`,
+  );
+}
+
+test('each node has room for a key, and no link, node or other label crosses its label', () => {
+  for (const size of [desk, phone, { width: 740, height: 330 }]) {
+    for (let count = 1; count <= 9; count += 1) {
+      const ids = idsOf(count);
+      const layout = layoutStage(ids, size);
+      const where = `${count} nodes in ${size.width}x${size.height}`;
+      const labels = [...layout.labels.values()];
+      const lanes = ids.flatMap((from) => ids.flatMap((to) => laneBetween(layout, from, to) ?? []));
+      assert.equal(labels.length, count, where);
+      assert.ok(layout.labelLines >= 1, where);
+      for (const label of labels) {
+        assert.ok(
+          [...labels, layout.client].every((box) => box === label || !boxesMeet(box, label)),
+          where,
+        );
+        assert.ok(
+          lanes.every((lane) => !sharesIn(lane, label)),
+          where,
+        );
+        assert.ok(
+          [...layout.places.values()].every((at) => distanceToBox(at, label) >= layout.reach),
+          where,
+        );
+      }
+    }
+  }
+});
+
+test('nodes keep their places when one leaves, and the next one takes the free place', () => {
+  const after = seatsAfter(idsOf(5), ['n1', 'n3', 'n4', 'n5']);
+  const { places } = layoutStage(idsOf(5), desk);
+  assert.deepEqual(
+    [...layoutStage(after, desk).places],
+    [...places].filter(([id]) => id !== 'n2'),
+  );
+  assert.deepEqual(seatsAfter(after, ['n1', 'n3', 'n4', 'n5', 'n6']), [
+    'n1',
+    'n6',
+    'n3',
+    'n4',
+    'n5',
+  ]);
+  assert.deepEqual(seatsAfter(idsOf(5), idsOf(3)), idsOf(3));
+});
+
+test('a wall stands across every way between the groups of any partition of five nodes', () => {
+  const ids = idsOf(5);
+  const layout = layoutStage(ids, desk);
+  const world = createWorld({ nodes: 5 });
+  const halves = Array.from({ length: 15 }, (_, bits) => [
+    ids.filter((_, at) => (bits + 1) & (1 << at)),
+  ]);
+  for (const groups of [...halves, [['n1'], ['n2', 'n3']]]) {
+    world.act({ type: 'partition', groups });
+    const pairs = separatedPairs(world.view);
+    const wall = wallPieces(layout, pairs);
+    for (const { from, to } of world.view.links) {
+      const lane = laneBetween(layout, from, to) ?? assert.fail();
+      assert.ok(hasPair(pairs, from, to));
+      assert.ok(
+        wall.some((piece) => crossingShare(lane, piece) !== null),
+        `${groups}: ${from} ${to}`,
+      );
+    }
+  }
+  world.act({ type: 'heal' });
+  world.act({ type: 'cut', from: 'n1', to: 'n2', oneWay: false });
+  assert.deepEqual(separatedPairs(world.view), []);
+});
+
+test('to reconnect one isolated node leaves another one isolated', () => {
+  const world = createWorld({ nodes: 5 });
+  for (const target of ['n1', 'n2']) world.act({ type: 'isolate', target });
+  for (const intent of reconnectIntents(world.view, nodeId('n1'))) world.act(intent);
+  assert.deepEqual(separatedPairs(world.view).map(String), ['n1,n2', 'n2,n3', 'n2,n4', 'n2,n5']);
+});
+
+test('a cut-off leader shows its stale value before other keys, and a dead node shows none', () => {
+  const { world, leader } = readyWorld({ checkQuorum: false });
+  for (let at = 0; at < 12; at += 1) world.request(leader, `SET key${at} ${at}`);
+  run(world, leader, 'SET x old');
+  world.act({ type: 'isolate', target: leader });
+  world.advance(2000);
+  for (const command of ['SET x new', 'SET key0 0']) run(world, 'leader', command);
+  const keysOf = (node: string) =>
+    shownKeys(world.view, world.view.nodes.find(({ id }) => id === node) ?? assert.fail(), 2);
+  assert.deepEqual(keysOf(leader), {
+    keys: [{ key: 'x', value: 'old', isStale: true }],
+    moreCount: 12,
+  });
+  assert.deepEqual(keysOf(leaderOf(world.view)?.id ?? '')?.keys, [
+    { key: 'x', value: 'new', isStale: false },
+  ]);
+  world.act({ type: 'kill', target: leader });
+  assert.equal(keysOf(leader), null);
+});
+
+test('the client waits, is answered, and is uncertain when its node dies; the past shows none of it', () => {
+  const { world, leader } = readyWorld();
+  run(world, leader, 'SET x 1');
+  const earlierMs = world.nowMs - 1;
+  run(world, leader === 'n1' ? 'n2' : 'n1', 'SET x 2');
+  assert.deepEqual(clientTexts(world), ['SET x 1: OK', `SET x 2: not leader, try ${leader}`]);
+  run(world, leader, 'GET x');
+  world.request(leader, 'SET x 3');
+  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: waiting']);
+  world.act({ type: 'kill', target: leader });
+  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: UNCERTAIN']);
+  const past = world.fork(earlierMs);
+  assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
+});
+
+test('the past of a page shows the request, its reply and the value, each from its own moment on', (t) => {
+  const { world, leader } = readyWorld();
+  const first = { t: 0, view: world.view };
+  world.takeChanges();
+  const linesAt = (ms: number) => world.takeChanges().map((telemetry) => ({ t: ms, telemetry }));
+  world.request(leader, 'SET x 1');
+  const sent = linesAt(10);
+  world.advance(200);
+  const recording = recordingOf(t, [first, ...sent, ...linesAt(20)]);
+  const shown = [20, 10, 0].map((ms) => {
+    const view = recording.viewAt(ms);
+    return [
+      ...clientTexts({ view }),
+      ...(leaderOf(view)?.store?.pairs.map(({ value }) => value) ?? []),
+    ];
+  });
+  assert.deepEqual(shown, [['SET x 1: OK', '1'], ['SET x 1: waiting'], []]);
+});
+
+test('the file of a recording gets no command, reply or key of a client', () => {
+  const { world, leader } = readyWorld();
+  run(world, leader, 'SET x secret');
+  const changes = world.takeChanges();
+  const source = withoutClients({
+    view: () => world.view,
+    nowMs: () => 0,
+    watch: (listener) => {
+      for (const change of changes) listener(change);
+      return () => {};
+    },
+  });
+  const recorded: unknown[] = [source.view()];
+  source.watch((change) => recorded.push(change));
+  assert.match(JSON.stringify([world.view, changes]), /secret/);
+  assert.ok(recorded.length > 1);
+  assert.doesNotMatch(JSON.stringify(recorded), /secret/);
+});
+
+test('a stream of writes to one key leaves the reply to another command in view', () => {
+  const { world, leader } = readyWorld();
+  run(world, leader, 'GET x');
+  for (let at = 1; at <= 40; at += 1) {
+    run(world, leader, `SET trickle ${at}`);
+    assert.deepEqual(clientTexts(world), ['GET x: (nil)', `SET trickle ${at}: OK`]);
+  }
+});
+
+test('a message has a label, and the fields of Figure 2', () => {
+  const entries = entriesOf([2, 3, 3], 13);
+  const messages = [
+    appendEntries(n1, n2, 3, { prev: [12, 2], entries, commit: 11 }),
+    appendEntriesReply(n2, n1, 3, { match: 15 }),
+    appendEntriesReply(n2, n1, 3, { rejection: rejection(12, { term: 2, index: 9 }) }),
+    requestVote(n1, n2, 3, [12, 2]),
+    requestVoteReply(n2, n1, 3, false),
+  ];
+  const texts = messages
+    .map((message) => toMessageNote(message, false))
+    .map(
+      (note) =>
+        `${messageWords(note).label}: ${fieldRows(note)
+          .map((row) => row.join(' '))
+          .join('; ')}`,
+    );
+  assert.deepEqual(texts, [
+    'AppendEntries #13–15: term 3; leaderId n1; prevLogIndex 12; prevLogTerm 2; entries #13 (term 2), #14–15 (term 3); leaderCommit 11',
+    'ok: term 3; success true; matchIndex 15',
+    'reject: term 3; success false',
+    'RequestVote: term 3; candidateId n1; lastLogIndex 12; lastLogTerm 2',
+    'vote no: term 3; voteGranted false',
+  ]);
+});
+
+test('the waiting messages of a write among three nodes have their whole labels', () => {
+  const { world, leader } = readyWorld();
+  world.act({ type: 'speed', factor: 0 });
+  world.request(leader, 'SET x 1');
+  const waiting = world.view.held.flatMap((event) =>
+    event.type === 'message' && event.message.fields?.entryCount ? [event] : [],
+  );
+  for (const size of [desk, phone]) {
+    const spots = [...spotsOf(layoutStage(idsOf(3), size), waiting, new Map()).values()];
+    assert.deepEqual(
+      spots.map(({ label }) => label),
+      ['AppendEntries #2', 'AppendEntries #2'],
+    );
+  }
+});
+
+test('a message that a step loses at a cut is reported while time stays stopped', () => {
+  const { world, leader } = readyWorld();
+  world.act({ type: 'speed', factor: 0 });
+  world.act({ type: 'isolate', target: leader });
+  world.request(leader, 'SET x 1');
+  const lost = world.view.notes.filter(({ isLost, fields }) => isLost && fields?.entryCount === 1);
+  assert.equal(lost.length, 2);
+});
+
+test('in real time, heartbeats travel as one pulse at a time to all followers', () => {
+  const { world } = readyWorld({ nodes: 5 });
+  const flights: Flight[] = [];
+  world.takeChanges();
+  for (let nowMs = 0; nowMs < 5000; nowMs += 40) {
+    world.advance(40);
+    const notes = world
+      .takeChanges()
+      .flatMap((change) => (change.type === 'traffic' ? change.report.notes : []));
+    flights.push(...flightsFor(flights, notes, nowMs, 1));
+    const shown = flights.filter(({ endMs }) => endMs > nowMs);
+    assert.ok(shown.length === 0 || shown.length === 4, `${shown.length} at ${nowMs} ms`);
+  }
+  assert.equal(new Set(flights.map(({ startMs }) => startMs)).size, 5);
+});
+
+test('five nodes above the logs of a phone spread over half of its width', () => {
+  const { places, labelLines } = layoutStage(idsOf(5), { width: 374, height: 228 });
+  const xs = [...places.values()].map(({ x }) => x);
+  assert.ok(Math.max(...xs) - Math.min(...xs) > 374 / 2);
+  assert.equal(labelLines, 1);
+});
+
+test('the block of a snapshot is parted where nextIndex points into it', () => {
+  const cells = Array.from({ length: 6 }, () => ({ type: 'compacted' }) as const);
+  assert.deepEqual(blocksOf({ cells, marks: [[], ['matchIndex'], ['nextIndex'], [], [], []] }), [
+    { at: 0, span: 2, isNamed: false },
+    { at: 2, span: 4, isNamed: true },
+  ]);
+  assert.deepEqual(blocksOf({ cells, marks: [[], [], [], [], [], ['matchIndex']] }), [
+    { at: 0, span: 6, isNamed: true },
+  ]);
+});

@@ -1,0 +1,250 @@
+/** What the server of the page does and refuses. Slow pages are in broadcast.test.ts. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { request } from 'node:http';
+import { type TestContext, test } from 'node:test';
+import { WebSocket } from 'ws';
+import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.js';
+import { viewerWishesMax } from '../../../src/screens/web/classroom.js';
+import { WebServer } from '../../../src/screens/web/index.js';
+import {
+  badTokenCode,
+  otherVersionCode,
+  type ServerMessage,
+} from '../../../src/screens/web/protocol.js';
+import { viewerAddresses } from '../../../src/screens/web/viewer-addresses.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { FakeCluster } from '../lesson/fake-cluster.js';
+import { quiz } from '../lesson/quiz.js';
+import { FakeSource } from './fake-source.js';
+
+interface Served {
+  readonly source: FakeSource;
+  readonly server: WebServer;
+  /** The address without its token. */
+  readonly site: URL;
+}
+
+async function serve(t: TestContext, lessons?: LessonDesk): Promise<Served> {
+  const source = new FakeSource();
+  if (lessons) Object.assign(source, { lessons });
+  const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+  const server = await endWithTest(t, started);
+  return { source, server, site: new URL('/', server.address.presenter) };
+}
+
+function tokenOf(address: string): string {
+  return new URL(address).hash.slice(1);
+}
+
+/** A page that collects what it is told. */
+class FakePage {
+  readonly socket: WebSocket;
+  readonly messages: ServerMessage[] = [];
+  #requests = 0;
+
+  constructor(t: TestContext, { site }: Served, headers: Record<string, string> = {}) {
+    this.socket = endWithTest(t, new WebSocket(site.href.replace('http', 'ws'), { headers }));
+    this.socket.on('error', () => {});
+    this.socket.on('message', (data) => this.messages.push(JSON.parse(String(data))));
+  }
+
+  async greet(token: string): Promise<void> {
+    if (this.socket.readyState === WebSocket.CONNECTING) await once(this.socket, 'open');
+    this.say({ type: 'hello', token });
+  }
+
+  say(message: object): void {
+    this.socket.send(JSON.stringify(message));
+  }
+
+  /** Resolves with the refusal, or with null. */
+  async wishes(wish: object): Promise<string | null> {
+    this.#requests += 1;
+    const number = this.#requests;
+    this.say({ type: 'lesson', number, wish });
+    const answer = () => this.messages.find((one) => 'number' in one && one.number === number);
+    while (!answer()) await once(this.socket, 'message');
+    const message = answer();
+    return message?.type === 'failure' ? message.error.message : null;
+  }
+
+  async sees(isSo: (state: DeskState) => boolean): Promise<void> {
+    const latest = () => this.messages.filter((one) => one.type === 'lessons').slice(-1);
+    while (!latest().some(({ lessons }) => isSo(lessons))) await once(this.socket, 'message');
+  }
+
+  async told<T extends ServerMessage['type']>(type: T, number?: number) {
+    const isWanted = (one: ServerMessage) =>
+      one.type === type && (number === undefined || ('number' in one && one.number === number));
+    while (!this.messages.some(isWanted)) await once(this.socket, 'message');
+    return this.messages.find(isWanted) as Extract<ServerMessage, { readonly type: T }>;
+  }
+}
+
+async function statusOf(site: URL, method: string, path: string, headers = {}): Promise<unknown> {
+  const sent = request(new URL(path, site), { method, headers }).end();
+  const [response] = await once(sent, 'response');
+  response.resume();
+  return response.statusCode;
+}
+
+test('only a GET of the page is answered, under a name that is ours', async (t) => {
+  const { site } = await serve(t);
+  assert.equal(await statusOf(site, 'GET', '/'), 200);
+  assert.equal(await statusOf(site, 'GET', '/', { host: `localhost:${site.port}` }), 200);
+  assert.equal(await statusOf(site, 'POST', '/'), 405);
+  assert.equal(await statusOf(site, 'GET', '/status'), 404);
+  assert.equal(await statusOf(site, 'GET', '/', { host: 'rebound.example' }), 403);
+  assert.equal(await statusOf(site, 'GET', '/', { origin: 'http://other.example' }), 403);
+});
+
+test('a page of another origin cannot connect', async (t) => {
+  const served = await serve(t);
+  const page = new FakePage(t, served, { origin: 'http://other.example' });
+  const [, response] = await once(page.socket, 'unexpected-response');
+  assert.equal(response.statusCode, 403);
+});
+
+test('without a valid token a page learns nothing', async (t) => {
+  const served = await serve(t);
+  const page = new FakePage(t, served);
+  await page.greet(`${tokenOf(served.server.address.presenter)}x`);
+  const [code] = await once(page.socket, 'close');
+  assert.equal(code, badTokenCode);
+  assert.deepEqual(page.messages, []);
+});
+
+test('a page of another version is told so, whatever else its greeting holds', async (t) => {
+  const page = new FakePage(t, await serve(t));
+  await once(page.socket, 'open');
+  page.say({ type: 'hello', version: 2 });
+  const [code] = await once(page.socket, 'close');
+  assert.equal(code, otherVersionCode);
+  assert.deepEqual(page.messages, []);
+});
+
+test('the presenter acts, and a viewer only looks', async (t) => {
+  const served = await serve(t);
+  const { presenter, viewer } = served.server.address;
+  const page = new FakePage(t, served);
+  await page.greet(tokenOf(presenter));
+  page.say({ type: 'act', number: 1, line: 'kill leader' });
+  assert.deepEqual((await page.told('answer', 1)).answer, ['n1']);
+  assert.deepEqual(served.source.deeds, [{ type: 'kill', target: 'leader' }]);
+
+  const looking = new FakePage(t, served);
+  await looking.greet(tokenOf(viewer));
+  assert.equal((await looking.told('welcome')).mayAct, false);
+  looking.say({ type: 'act', number: 1, line: 'kill leader' });
+  looking.say({ type: 'command', number: 2, node: 'n1', line: 'flushall' });
+  for (const number of [1, 2]) {
+    assert.match((await looking.told('failure', number)).error.message, /only looks/);
+  }
+  assert.equal(served.source.deeds.length, 1);
+});
+
+test('a viewer reads the lesson, but neither its notes nor its buttons work', async (t) => {
+  const served = await serve(t);
+  const { presenter, viewer } = served.server.address;
+  const looking = new FakePage(t, served);
+  await looking.greet(tokenOf(viewer));
+  assert.deepEqual((await looking.told('lessons')).lessons.notes, []);
+  looking.say({ type: 'lesson', number: 1, wish: { type: 'leave' } });
+  assert.match((await looking.told('failure', 1)).error.message, /only looks/);
+
+  const page = new FakePage(t, served);
+  await page.greet(tokenOf(presenter));
+  assert.equal((await page.told('lessons')).lessons.notes.length, 1);
+  for (const wish of [{ type: 'ask', request: 'go' }, { type: 'leave' }]) {
+    page.say({ type: 'lesson', number: 2, wish });
+  }
+  await page.told('answer', 2);
+  page.say({ type: 'lesson', number: 3, wish: { type: 'ask', request: 'all' } });
+  await once(page.socket, 'close');
+  assert.deepEqual(served.source.wishes, [{ type: 'ask', request: 'go' }, { type: 'leave' }]);
+});
+
+test('a class of 200 votes once each, also across a reconnect, and cannot move the lesson', async (t) => {
+  const desk = endWithTest(
+    t,
+    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
+  );
+  const served = await serve(t, desk);
+  const presenter = new FakePage(t, served);
+  await presenter.greet(tokenOf(served.server.address.presenter));
+  await presenter.wishes({ type: 'begin', name: 'quiz' });
+  await presenter.sees(({ card }) => card?.isOpen === true);
+  const nameOf = (at: number) => String(at).padStart(32, '0');
+  const vote = (choice: number) => ({ type: 'vote', step: 1, choice });
+  const join = async (at: number) => {
+    const phone = new FakePage(t, served);
+    await phone.greet(tokenOf(served.server.address.viewer));
+    await phone.wishes({ type: 'join', voter: nameOf(at) });
+    return phone;
+  };
+  await Promise.all(Array.from({ length: 200 }, async (_, at) => (await join(at)).wishes(vote(0))));
+  const again = await join(0);
+  await again.sees(({ card }) => card?.choices[0]?.isChosen === true);
+  await again.wishes(vote(1));
+  await presenter.sees(({ card }) => String(card?.choices.map(({ votes }) => votes)) === '199,1');
+  await presenter.sees(
+    ({ audience }) => audience?.role === 'presenter' && audience.viewers === 200,
+  );
+
+  assert.match(String(await again.wishes({ type: 'join', voter: nameOf(999) })), /one name/);
+  assert.match(String(await again.wishes({ type: 'predict', choice: 0 })), /only looks/);
+  assert.match(String(await presenter.wishes(vote(0))), /only viewers/);
+  const flood = await Promise.all(
+    Array.from({ length: viewerWishesMax + 1 }, () => again.wishes(vote(1))),
+  );
+  assert.match(String(flood), /too many votes/);
+  assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));
+  assert.deepEqual([desk.state().card?.phase, served.source.deeds], ['asking', []]);
+});
+
+test('viewers get an address that other devices reach, where the server has one', () => {
+  const ipv4 = (address: string, internal = false) => [
+    { address, internal, family: 'IPv4' as const, netmask: '', mac: '', cidr: null },
+  ];
+  const lo = ipv4('127.0.0.1', true);
+  const found = (host: string, bound: string, interfaces = { lo } as object) =>
+    viewerAddresses(host, { host: bound, port: 80 }, 't', () => ({ ...interfaces }));
+  assert.deepEqual(
+    found('0.0.0.0', '0.0.0.0', { lo, docker0: ipv4('192.0.2.1'), en0: ipv4('192.0.2.7') }),
+    {
+      addresses: ['http://192.0.2.7:80/#t', 'http://192.0.2.1:80/#t'],
+      isReachable: true,
+    },
+  );
+  assert.deepEqual(found('::', '::'), {
+    addresses: ['http://127.0.0.1:80/#t'],
+    isReachable: false,
+  });
+  assert.equal(found('laptop.example', '192.0.2.7').isReachable, true);
+  assert.equal(found('laptop.example', '127.0.1.1').isReachable, false);
+});
+
+test('a page cannot choose a file for a recording', async (t) => {
+  const served = await serve(t);
+  const page = new FakePage(t, served);
+  await page.greet(tokenOf(served.server.address.presenter));
+  page.say({ type: 'act', number: 1, line: 'record /tmp/anywhere' });
+  assert.match((await page.told('failure', 1)).error.message, /cannot choose a file/);
+  assert.deepEqual(served.source.deeds, []);
+});
+
+test('what no page of ours sends closes the connection', async (t) => {
+  const served = await serve(t);
+  for (const text of [
+    '{"type":"ask","number":1,"question":{"type":"log","node":7}}',
+    'x'.repeat(70_000),
+  ]) {
+    const page = new FakePage(t, served);
+    await page.greet(tokenOf(served.server.address.presenter));
+    await page.told('view');
+    page.socket.send(text);
+    await once(page.socket, 'close');
+  }
+});
