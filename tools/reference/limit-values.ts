@@ -12,7 +12,7 @@ export {
   nodesMax,
   planCluster,
 } from '../../src/core/control/index.js';
-export { faultsKeptMax } from '../../src/core/control/intents/fault-history.js';
+export { faultsKeptMax } from '../../src/core/control/planner/fault-history.js';
 export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.js';
 export { sendLimits } from '../../src/core/control/verbs/send-line.js';
 export { watchedBytesMax } from '../../src/core/kv/commands/fingerprint.js';

@@ -21,6 +21,22 @@ export { joinNames } from './join-names.js';
 export { commandBytesMax, valueBytesMax } from './limits.js';
 export { percentile } from './percentile.js';
 export { Prng } from './prng.js';
+export {
+  arrayReply,
+  bulkReply,
+  doubleReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  notAnIntegerReply,
+  nullArrayReply,
+  nullReply,
+  okReply,
+  type Reply,
+  type Resp3Array,
+  syntaxErrorReply,
+  type Wait,
+} from './reply.js';
 export { excessIn, type ShapeLimits } from './shape-limits.js';
 export { newSharedMemory, type SharedMemory } from './shared-memory.js';
 export {

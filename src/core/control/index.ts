@@ -10,7 +10,6 @@ export {
 export { describeEvent, toClusterEvent } from './events/describe-event.js';
 export { logEndsText } from './events/describe-reason.js';
 export type { DiskFault } from './events/disk-fault.js';
-export { checkDiskIntent, type DiskIntent, describeDisk } from './events/disk-intent.js';
 export {
   type ClusterEvent,
   isEndOfCluster,
@@ -21,11 +20,10 @@ export {
 } from './events/events.js';
 export { foretellEvent } from './events/foretell-event.js';
 export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
-export { describeLink, type FaultyLink, type LinkFault } from './events/link-fault.js';
+export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './events/link-fault.js';
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
-export { adminError, adminLateError, adminMsMax } from './intents/admin-error.js';
-export { type Fault, FaultHistory, type Undo } from './intents/fault-history.js';
+export { checkDiskIntent, type DiskIntent, describeDisk } from './intents/disk-intent.js';
 export {
   defaultClusterName,
   type HeldIntent,
@@ -36,24 +34,6 @@ export {
   type TimeIntent,
   unknownIntent,
 } from './intents/intents.js';
-export { type LifeState, lifeError } from './intents/life-error.js';
-export { diffLinks, faultyLinksAfter } from './intents/link-changes.js';
-export { noLeaderError } from './intents/no-leader.js';
-export { fasterThan, slowerThan, speedText } from './intents/speeds.js';
-export {
-  mayLeaveNodesOpen,
-  resolveNode,
-  resolveNodeOrLeader,
-  resolveTarget,
-  withExactNames,
-} from './intents/targets.js';
-export {
-  noTimeoutError,
-  notHeldError,
-  nothingHeldError,
-  notStoppedError,
-  timerError,
-} from './intents/time-errors.js';
 export { checkTimeIntent } from './intents/time-intent.js';
 export {
   type DirectAction,
@@ -74,6 +54,23 @@ export {
   keyTip,
   keyTopicTitles,
 } from './keys/key-table.js';
+export { adminError, adminLateError, adminMsMax } from './planner/admin-error.js';
+export { type Fault, FaultHistory, type Undo } from './planner/fault-history.js';
+export { type LifeState, lifeError } from './planner/life-error.js';
+export { faultyLinksAfter } from './planner/link-changes.js';
+export { noLeaderError } from './planner/no-leader.js';
+export {
+  mayLeaveNodesOpen,
+  resolveTarget,
+  withExactNames,
+} from './planner/targets.js';
+export {
+  noTimeoutError,
+  notHeldError,
+  nothingHeldError,
+  notStoppedError,
+  timerError,
+} from './planner/time-errors.js';
 export { diskErrorTexts, diskFailedError } from './protocol/disk-error.js';
 export type {
   FromKeeper,
@@ -84,21 +81,6 @@ export type {
   ToKeeper,
 } from './protocol/keeper-messages.js';
 export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
-export {
-  type Answers,
-  type AnswerTo,
-  checkQuestion,
-  entriesAskedMax,
-  foundCharsMax,
-  type KeysAnswer,
-  keysAskedMax,
-  type LinesAnswer,
-  type LogAnswer,
-  linesKeptMax,
-  type NodeAnswer,
-  type NodeQuestion,
-  type Question,
-} from './protocol/questions.js';
 export type {
   ForcedEvent,
   HeldMessage,
@@ -138,6 +120,12 @@ export { ringEntriesMax } from './shared/entry-ring.js';
 export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.js';
 export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
 export { nodeBits } from './shared/node-bits.js';
+export {
+  type ElectionTimer,
+  type NodeReport,
+  type PeerReport,
+  withRow,
+} from './shared/node-report.js';
 export { type NodeRow, type TermRun, termRunsMax } from './shared/node-row.js';
 export { checkDashes } from './values/dashes.js';
 export { matchName } from './values/names.js';
@@ -152,6 +140,7 @@ export {
   wholeDuration,
   withUnitsJoined,
 } from './values/quantities.js';
+export { fasterThan, slowerThan, speedText } from './values/speeds.js';
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
 export { isOption, type VerbField } from './verbs/fields.js';
@@ -182,12 +171,22 @@ export { clockText } from './view/clock-text.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
 export { armedFaultTexts, nodeFaultTexts } from './view/fault-texts.js';
 export { newClusterView, newNodeView } from './view/new-view.js';
+export { resolveNode, resolveNodeOrLeader } from './view/node-names.js';
 export {
-  type ElectionTimer,
-  type NodeReport,
-  type PeerReport,
-  withRow,
-} from './view/node-report.js';
+  type Answers,
+  type AnswerTo,
+  checkQuestion,
+  entriesAskedMax,
+  foundCharsMax,
+  type KeysAnswer,
+  keysAskedMax,
+  type LinesAnswer,
+  type LogAnswer,
+  linesKeptMax,
+  type NodeAnswer,
+  type NodeQuestion,
+  type Question,
+} from './view/questions.js';
 export { describeLeader, serviceOf } from './view/service.js';
 export {
   emptyReport,

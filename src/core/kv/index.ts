@@ -1,17 +1,6 @@
 /** The public interface of kv, the replicated state machine: a Redis-like key-value store. */
 
-export {
-  type AccessFacts,
-  allKeys,
-  type Command,
-  type CommandSpec,
-  categories,
-  hasRightArity,
-  type KeyPositions,
-  mayChangeKeys,
-  mayGrowMemory,
-  type Usage,
-} from './commands/command.js';
+export { databaseCount, findDatabase } from './arguments/database-number.js';
 export type { WatchedKey } from './commands/fingerprint.js';
 export { type SubcommandShape, subcommandCheck } from './commands/subcommands.js';
 export { allCommands, findCommand, joinCommands } from './commands/table.js';
@@ -52,23 +41,19 @@ export type { StateMachineSnapshot } from './machine/state-machine-snapshot.js';
 export { parseInt64 } from './numbers/integers.js';
 export { unknownCommand, wrongArity } from './replies/command-errors.js';
 export { refusalIn } from './replies/refusal.js';
-export {
-  arrayReply,
-  bulkReply,
-  doubleReply,
-  errorReply,
-  integerReply,
-  mapReply,
-  notAnIntegerReply,
-  nullArrayReply,
-  nullReply,
-  okReply,
-  type Reply,
-  syntaxErrorReply,
-  type Wait,
-} from './replies/reply.js';
 export { allRuleSets, firstRuleSet } from './rule-sets.js';
-export { databaseCount, findDatabase } from './store/database-number.js';
+export {
+  type AccessFacts,
+  allKeys,
+  type Command,
+  type CommandSpec,
+  categories,
+  hasRightArity,
+  type KeyPositions,
+  mayChangeKeys,
+  mayGrowMemory,
+  type Usage,
+} from './spec/command.js';
 export { matchesGlob, patternFinder } from './store/glob.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.js';
 export type { Keyspace } from './store/keyspace.js';

@@ -3,7 +3,8 @@
  * serves could take so long that the next heartbeats come late.
  */
 
-import type { Reply, StateMachine } from '../kv/index.js';
+import type { Reply } from '../base/index.js';
+import type { StateMachine } from '../kv/index.js';
 import type { Raft } from '../raft/index.js';
 import { LongTurns, trialSteps } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';

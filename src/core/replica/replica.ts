@@ -4,7 +4,7 @@
  * with a real disk, network and clock, the simulator with virtual ones.
  */
 
-import { Prng, unreachable } from '../base/index.js';
+import { Prng, type Reply, unreachable } from '../base/index.js';
 import {
   type CommandMetadata,
   encodeCommand,
@@ -12,7 +12,6 @@ import {
   isScript,
   mayGrowMemory,
   mayMultiply,
-  type Reply,
   StateMachine,
 } from '../kv/index.js';
 import {

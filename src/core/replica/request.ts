@@ -1,6 +1,7 @@
 /** The requests of clients and their answers. For admin commands see admin-request.ts. */
 
-import type { Command, Reply, SessionSerial } from '../kv/index.js';
+import type { Reply } from '../base/index.js';
+import type { Command, SessionSerial } from '../kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../raft/index.js';
 
 /** What the requests of one connection share, so that a read sees the writes sent before it. */

@@ -1,6 +1,7 @@
 /** Ends a turn when its entries have taken long, so that heartbeats leave between them. */
 
-import { entryFailure, okReply, type Reply, type StateMachine } from '../kv/index.js';
+import { okReply, type Reply } from '../base/index.js';
+import { entryFailure, type StateMachine } from '../kv/index.js';
 import { type Entry, predecessor, type Raft } from '../raft/index.js';
 import { LongTurns, trialSteps } from './long-turns.js';
 import type { PendingWrites } from './pending-writes.js';

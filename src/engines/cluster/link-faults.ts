@@ -1,5 +1,5 @@
 /**
- * Keeps the table of faulty links and sends each node its row. core/control/intents/link-changes.ts has the
+ * Keeps the table of faulty links and sends each node its row. core/control/planner/link-changes.ts has the
  * rules, and node/transport/faults.ts in the sending node applies the faults.
  */
 

@@ -6,7 +6,7 @@
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.js';
-import { listen } from '../../node/transport/index.js';
+import { listen } from '../../node/platform/index.js';
 import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
 
 /** A replica and a Sentinel say who they are within this many bytes. */

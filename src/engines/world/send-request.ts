@@ -1,13 +1,7 @@
 /** Hands a command of a client to a node. */
 
-import {
-  errorReply,
-  findCommand,
-  hasRightArity,
-  type Reply,
-  unknownCommand,
-  wrongArity,
-} from '../../core/kv/index.js';
+import { errorReply, type Reply } from '../../core/base/index.js';
+import { findCommand, hasRightArity, unknownCommand, wrongArity } from '../../core/kv/index.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 import {

@@ -1,14 +1,8 @@
 /** The command of a client to one node of a world, and what became of it. */
 
-import { isWithin, LetoError, unreachable } from '../../core/base/index.js';
+import { errorReply, isWithin, LetoError, type Reply, unreachable } from '../../core/base/index.js';
 import { checkOptionNames } from '../../core/control/index.js';
-import {
-  type Command,
-  errorReply,
-  type Reply,
-  type SessionSerial,
-  sessionIdBytesMax,
-} from '../../core/kv/index.js';
+import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
 import {
   failureText,

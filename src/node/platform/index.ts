@@ -18,6 +18,7 @@ export {
   retryWhileHeld,
 } from './held-files.js';
 export { isOpenInProcess } from './is-open-in-process.js';
+export { listen } from './listen.js';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
 export { packageFile } from './package-file.js';

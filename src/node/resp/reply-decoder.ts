@@ -1,7 +1,6 @@
 /** Decodes the replies of a server, for the clients of this project. RESP3 may contain RESP2. */
 
-import { LetoError, printable } from '../../core/base/index.js';
-import type { Reply } from '../../core/kv/index.js';
+import { LetoError, printable, type Reply } from '../../core/base/index.js';
 import { incomplete, invalid } from './lines.js';
 import { PendingBytes } from './pending-bytes.js';
 import { ReplyReader } from './reply-reader.js';

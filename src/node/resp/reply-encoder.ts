@@ -2,8 +2,14 @@
  * Encodes replies in RESP2 or RESP3. For the requests of our own clients see request-encoder.ts.
  */
 
-import { assert, type ByteString, unreachable } from '../../core/base/index.js';
-import { arrayReply, okReply, type Reply } from '../../core/kv/index.js';
+import {
+  arrayReply,
+  assert,
+  type ByteString,
+  okReply,
+  type Reply,
+  unreachable,
+} from '../../core/base/index.js';
 import { replyBytesMax } from './reply-limits.js';
 
 /** The longest simple string or error, in chars. A longer one is truncated. */

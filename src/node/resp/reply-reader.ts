@@ -3,9 +3,10 @@
  * serves for requests alone, since it knows neither the types of RESP3 nor simple strings.
  */
 
-import { assert, type ByteString } from '../../core/base/index.js';
 import {
   arrayReply,
+  assert,
+  type ByteString,
   bulkReply,
   doubleReply,
   errorReply,
@@ -14,7 +15,7 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../core/kv/index.js';
+} from '../../core/base/index.js';
 import { carriageReturn } from './lines.js';
 
 /** Reads one reply after the other. */

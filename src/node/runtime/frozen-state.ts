@@ -5,20 +5,20 @@
 
 import { setImmediate } from 'node:timers/promises';
 import {
+  arrayReply,
   assertPresent,
   type ByteString,
-  crc32cOfString,
-  LetoError,
-} from '../../core/base/index.js';
-import {
-  arrayReply,
   bulkReply,
-  databaseCount,
+  crc32cOfString,
   errorReply,
-  findCommand,
-  hasRightArity,
+  LetoError,
   okReply,
   type Reply,
+} from '../../core/base/index.js';
+import {
+  databaseCount,
+  findCommand,
+  hasRightArity,
   type StateMachine,
   StateMachineRestorer,
   unknownCommand,

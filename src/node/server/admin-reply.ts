@@ -3,8 +3,7 @@
  * all other commands.
  */
 
-import { unreachable } from '../../core/base/index.js';
-import { errorReply, okReply, type Reply } from '../../core/kv/index.js';
+import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.js';
 import type { AdminCommand, AdminOutcome, AdminRefusal } from '../../core/raft/index.js';
 import type { Connection } from './client/connection.js';
 import { PendingReply } from './client/pending-command.js';

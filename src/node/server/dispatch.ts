@@ -4,14 +4,12 @@
  * `kv`.
  */
 
-import { type ByteString, printable } from '../../core/base/index.js';
+import { type ByteString, errorReply, printable, type Reply } from '../../core/base/index.js';
 import {
   type Command,
   type CommandSpec,
-  errorReply,
   findCommand,
   hasRightArity,
-  type Reply,
   unknownCommand,
   wrongArity,
 } from '../../core/kv/index.js';

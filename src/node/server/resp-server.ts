@@ -1,8 +1,8 @@
 /** The RESP port of a node. It listens, admits or refuses each client, and leaves the rest to ClientService. */
 
 import type { Server, Socket } from 'node:net';
-import { readDescriptorsMax } from '../platform/index.js';
-import { createServer, listen, renewCertificates, withLeanReads } from '../transport/index.js';
+import { listen, readDescriptorsMax } from '../platform/index.js';
+import { createServer, renewCertificates, withLeanReads } from '../transport/index.js';
 import { endThenDestroy } from './client/end-then-destroy.js';
 import { hangUpOnTls } from './client/hang-up-on-tls.js';
 import type { ClientService } from './client-service.js';

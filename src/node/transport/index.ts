@@ -2,7 +2,6 @@
 
 export { FaultyTransport, payloadBytesOf } from './faults.js';
 export { withLeanReads } from './lean-reads.js';
-export { listen } from './listen.js';
 export { paceHandshakes } from './paced-handshakes.js';
 export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.js';
 export { PortTransport } from './port-transport.js';

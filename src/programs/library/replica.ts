@@ -25,11 +25,11 @@
  * @module leto-cluster/replica
  */
 
+export type { Reply } from '../../core/base/index.js';
 export {
   type Command,
   type CommandSpec,
   findCommand,
-  type Reply,
   type SessionSerial,
   StateMachine,
 } from '../../core/kv/index.js';

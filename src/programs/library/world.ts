@@ -16,6 +16,7 @@
  * write.reply; // { type: 'simple', text: 'OK' }
  */
 
+export type { Reply } from '../../core/base/index.js';
 export { ErrorCode, LetoError } from '../../core/base/index.js';
 export type {
   Act,
@@ -43,7 +44,7 @@ export type {
   Telemetry,
 } from '../../core/control/index.js';
 export { foldTelemetry, isReady, leaderOf } from '../../core/control/index.js';
-export type { Reply, SessionSerial } from '../../core/kv/index.js';
+export type { SessionSerial } from '../../core/kv/index.js';
 export {
   createWorld,
   type MessageOnItsWay,

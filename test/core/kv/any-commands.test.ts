@@ -2,13 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng, type Reply } from '../../../src/core/base/index.js';
 import {
   allCommands,
   allRuleSets,
   type CommandMetadata,
   findCommand,
-  type Reply,
   StateMachine,
   StateMachineRestorer,
 } from '../../../src/core/kv/index.js';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
+import { placeHash } from '../../../src/core/kv/hashing/shards.js';
 import { KeyTable } from '../../../src/core/kv/store/key-table.js';
-import { placeHash } from '../../../src/core/kv/store/shards.js';
 
 const hashes: Readonly<Record<string, (key: string) => number>> = {
   'different hashes': placeHash,

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/index.js';
-import { arrayReply, bulkReply, StateMachine } from '../../../src/core/kv/index.js';
+import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.js';
+import { StateMachine } from '../../../src/core/kv/index.js';
 import {
   keptReplyBytesMax,
   Sessions,

@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Reply, StateMachine } from '../../../src/core/kv/index.js';
+import type { Reply } from '../../../src/core/base/index.js';
+import { StateMachine } from '../../../src/core/kv/index.js';
 import { play, run } from './transcript.js';
 
 test('a set holds each member once, and integers come in their order', () => {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { placeHash, shardCount, shardOf } from '../../../src/core/kv/store/shards.js';
+import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
 
 const keysPerShard = 50;
 const keyCount = keysPerShard * shardCount;

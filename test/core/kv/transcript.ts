@@ -1,15 +1,13 @@
 /** Plays transcripts of commands and replies against a state machine. */
 
 import assert from 'node:assert/strict';
+import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
 import {
   type CommandMetadata,
   encodeCommand,
-  errorReply,
   findCommand,
   findDatabase,
   hasRightArity,
-  okReply,
-  type Reply,
   StateMachine,
 } from '../../../src/core/kv/index.js';
 

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
-import { findCommand, joinCommands, type Reply } from '../../../src/core/kv/index.js';
+import { assertPresent, type Reply } from '../../../src/core/base/index.js';
+import { findCommand, joinCommands } from '../../../src/core/kv/index.js';
 import { firstRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { dated, MachineClient, run, show } from './transcript.js';
 

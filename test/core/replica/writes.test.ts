@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { errorReply, integerReply, outOfMemoryText } from '../../../src/core/kv/index.js';
+import { errorReply, integerReply } from '../../../src/core/base/index.js';
+import { outOfMemoryText } from '../../../src/core/kv/index.js';
 import { ofType } from '../raft/messages.js';
 import { n1, n2, n3 } from '../raft/node.js';
 import {

@@ -10,7 +10,7 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
 import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
 import { fc } from '../../helpers/fast-check.js';
 import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';

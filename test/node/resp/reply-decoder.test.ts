@@ -13,7 +13,7 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
 import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
 import { bytes } from './decoding.js';
 

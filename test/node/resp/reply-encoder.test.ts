@@ -12,7 +12,7 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 
 function simple(text: string): Reply {

@@ -1,7 +1,7 @@
 import { createServer, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
+import { listen } from '../../../src/node/platform/index.js';
 import { RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
-import { listen } from '../../../src/node/transport/index.js';
 import { Changes } from '../transport/changes.js';
 
 /** A server that a proxy takes for the leader; the test writes its answers. */

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
+import type { Reply } from '../../../src/core/base/index.js';
 import type { Address } from '../../../src/core/control/index.js';
-import type { Reply, SessionSerial } from '../../../src/core/kv/index.js';
+import type { SessionSerial } from '../../../src/core/kv/index.js';
 import { ClientMemory } from '../../../src/node/server/client/client-memory.js';
 import { ConnectionTurns } from '../../../src/node/server/client/connection-turns.js';
 import { ForwardingSessions } from '../../../src/node/server/forward/forwarding-sessions.js';

@@ -4,7 +4,7 @@
 
 import { connect, createServer, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
-import { listen } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
 import { framed } from './raw-peer.js';
 import { host } from './tcp-network.js';

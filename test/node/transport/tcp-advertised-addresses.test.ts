@@ -8,10 +8,10 @@ import { createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
 import { ByteWriter } from '../../../src/node/codec/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import {
   type AdvertisedAddresses,
   type HistoryClaim,
-  listen,
   TcpTransport,
   type TcpTransportOptions,
 } from '../../../src/node/transport/index.js';

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
-import { listen, type Protection } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
+import type { Protection } from '../../../src/node/transport/index.js';
 import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
 import { makeNonce } from '../../../src/node/transport/tcp-proof.js';

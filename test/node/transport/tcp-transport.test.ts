@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
-import { listen, TcpTransport } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
+import { TcpTransport } from '../../../src/node/transport/index.js';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { Changes } from './changes.js';

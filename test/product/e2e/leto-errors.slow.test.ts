@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { crc32c } from '../../../src/core/base/crc.js';
-import { listen } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';

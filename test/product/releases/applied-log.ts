@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
-import type { Reply } from '../../../src/core/kv/index.js';
+import type { Reply } from '../../../src/core/base/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 
 /** A log that begins with an empty state. */

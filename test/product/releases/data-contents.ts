@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { placeHash, shardCount, shardOf } from '../../../src/core/kv/store/shards.js';
+import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
 import { manyPrefix, type Words } from './stored-state.js';
 
 /** A command as its words, or as a line in which spaces separate them. */

@@ -18,7 +18,7 @@ export const groups = {
   node: {
     platform: ['base'],
     codec: ['base', 'raft'],
-    resp: ['base', 'kv'],
+    resp: ['base'],
     client: ['base', 'control', 'resp'],
     storage: ['base', 'raft', 'control', 'platform', 'codec'],
     transport: ['base', 'raft', 'control', 'platform', 'codec'],
@@ -49,7 +49,7 @@ export const groups = {
   engines: {
     recording: ['base', 'control'],
     cluster: ['base', 'control', 'platform', 'recording'],
-    sentinel: ['base', 'control', 'client', 'transport'],
+    sentinel: ['base', 'control', 'platform', 'client'],
     remote: ['base', 'control', 'client', 'cluster'],
     world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
   },
@@ -63,7 +63,7 @@ export const groups = {
   lab: {
     harness: ['base', 'raft', 'control', 'linearizability'],
     page: ['base', 'control', 'picture', 'web', 'harness'],
-    grader: ['base', 'kv', 'control', 'platform', 'resp', 'transport', 'server', 'harness', 'page'],
+    grader: ['base', 'kv', 'control', 'platform', 'resp', 'server', 'harness', 'page'],
   },
   programs: {
     check: ['base', 'control', 'linearizability', 'platform', 'client'],
@@ -102,6 +102,37 @@ export const groups = {
       'export',
     ],
   },
+};
+
+/** The order of the subfolders of the two largest pure folders. */
+export const subfolders = {
+  kv: [
+    'encoding',
+    'hashing',
+    'numbers',
+    'replies',
+    'rule-sets',
+    'values',
+    'arguments',
+    'store',
+    'spec',
+    'costs',
+    'commands',
+    'machine',
+  ],
+  control: [
+    'values',
+    'events',
+    'intents',
+    'setup',
+    'shared',
+    'why',
+    'view',
+    'protocol',
+    'verbs',
+    'planner',
+    'keys',
+  ],
 };
 
 const layers = Object.assign({}, ...Object.values(groups));
@@ -197,6 +228,7 @@ const forbidden = [
     to: { path: 'node_modules/fast-check/' },
   },
   ...inOrder('src', Object.keys(groups)),
+  ...Object.entries(subfolders).flatMap(([folder, parts]) => inOrder(pathOf(folder), parts)),
   ...Object.entries(layers).map(([layer, allowed]) => ({
     name: `layer-${layer}`,
     comment: `${pathOf(layer)} may import ${allowed.join(', ') || 'nothing'} of src: give it the value or a callback, or move the piece down.`,

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
+import { errorReply, type Reply } from '../../../src/core/base/index.js';
 import { percentile } from '../../../src/core/base/percentile.js';
-import { errorReply, type Reply } from '../../../src/core/kv/index.js';
 import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.js';
 import { FakeMember } from './fake-member.js';
 import { FakeNode } from './fake-node.js';

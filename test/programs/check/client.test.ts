@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { bulkReply, errorReply, okReply } from '../../../src/core/base/index.js';
 import { Prng } from '../../../src/core/base/prng.js';
 import { toStatus } from '../../../src/core/control/index.js';
-import { bulkReply, errorReply, okReply } from '../../../src/core/kv/index.js';
 import { Client } from '../../../src/programs/check/client.js';
 import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
 import { RespAddresses } from '../../../src/programs/check/resp-addresses.js';

@@ -7,11 +7,10 @@ import {
   arrayReply,
   bulkReply,
   errorReply,
-  findCommand,
   integerReply,
   type Reply,
-  StateMachine,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
+import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { FakeNode } from './fake-node.js';
 
 /** What a fake member reports about itself instead of the truth. */

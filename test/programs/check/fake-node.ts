@@ -2,8 +2,8 @@
 
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
+import type { Reply } from '../../../src/core/base/index.js';
 import type { Address } from '../../../src/core/control/index.js';
-import type { Reply } from '../../../src/core/kv/index.js';
 import { encodeReply, RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
 
 /** How a fake node reacts to a command; garbage is not valid RESP. */

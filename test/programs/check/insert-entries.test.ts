@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
 import type { Address } from '../../../src/core/control/index.js';
-import { errorReply, okReply, type Reply } from '../../../src/core/kv/index.js';
 import { insertEntries } from '../../../src/programs/check/insert-entries.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
 import { FakeMember } from './fake-member.js';

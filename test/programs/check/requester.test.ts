@@ -9,7 +9,7 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
 import type { OperationKind } from '../../../src/core/linearizability/index.js';
 import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
 import { Requester } from '../../../src/programs/check/requester.js';

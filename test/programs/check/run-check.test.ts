@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
+import { errorReply, type Reply } from '../../../src/core/base/index.js';
 import { type ClusterEvent, toStatus } from '../../../src/core/control/index.js';
-import { errorReply, findCommand, type Reply, StateMachine } from '../../../src/core/kv/index.js';
+import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { judge } from '../../../src/core/linearizability/index.js';
 import {
   type CheckOptions,

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bulkReply, errorReply, type Reply } from '../../../src/core/kv/index.js';
+import { bulkReply, errorReply, type Reply } from '../../../src/core/base/index.js';
 import { NodeReader } from '../../../src/programs/check/node-reader.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
 import type { StressProgress } from '../../../src/programs/check/stress-progress.js';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { nodeId } from '../../../src/core/control/index.js';
-import { listen } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import {
   askForAddresses,
   askForCluster,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/transport/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
 import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
 import { parseFlags } from '../../../src/programs/cli/leto/flags.js';

@@ -8,7 +8,7 @@ import {
   errorReply,
   integerReply,
   okReply,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/base/index.js';
 import type { RespReply } from '../../../src/node/client/index.js';
 import { readUrlOrFile } from '../../../src/programs/export/index.js';
 import { KeyReader } from '../../../src/programs/export/key-reader.js';

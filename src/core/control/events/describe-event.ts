@@ -5,7 +5,7 @@
 
 import { unreachable } from '../../base/index.js';
 import type { NodeId, RaftEvent } from '../../raft/index.js';
-import { speedText } from '../intents/speeds.js';
+import { speedText } from '../values/speeds.js';
 import {
   campaignText,
   conflictText,
@@ -17,7 +17,7 @@ import {
   uncertainText,
   victoryText,
 } from './describe-reason.js';
-import { describeDisk } from './disk-intent.js';
+import { describeDisk } from './disk-fault.js';
 import { reasonOf } from './event-reason.js';
 import type { ClusterEvent, EventPlace, RawEvent } from './events.js';
 import { describeLink } from './link-fault.js';

@@ -9,3 +9,20 @@ export type DiskFault =
   | { readonly type: 'failing' }
   /** Every sync is confirmed, but everything written since is lost when the node is killed. */
   | { readonly type: 'lying' };
+
+const descriptions: Readonly<Record<DiskFault['type'], string>> = {
+  ok: 'is healthy again',
+  slow: 'is slow',
+  full: 'is full: every write fails',
+  failing: 'is failing: every write fails',
+  lying:
+    'lies: it confirms every sync, but everything written from now on is lost at the next kill',
+};
+
+export const diskFaultTypes = Object.keys(descriptions) as readonly DiskFault['type'][];
+
+/** Returns the predicate of a sentence whose subject is the disk, as in "is full: ...". */
+export function describeDisk(fault: DiskFault['type'], delayMs: number): string {
+  const delay = fault === 'slow' ? `: every write takes ${delayMs} ms longer` : '';
+  return descriptions[fault] + delay;
+}

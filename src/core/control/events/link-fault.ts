@@ -55,3 +55,28 @@ function describeFault(fault: LinkFault): string {
   const delays = delayMs + jitterMs > 0 ? [`adds ${range} ms of delay`] : [];
   return [...losses, ...delays].join(' and ');
 }
+
+/** Returns the links that changed. A change that is the same in both directions is listed once. */
+export function diffLinks(
+  before: readonly FaultyLink[],
+  after: readonly FaultyLink[],
+): LinkChange[] {
+  const healed = before.filter(({ from, to }) => !findLink(after, from, to));
+  const changed = [
+    ...after.filter((link) => !isSameFault(link, findLink(before, link.from, link.to) ?? noFault)),
+    ...healed.map((link) => ({ ...link, ...noFault })),
+  ];
+  return changed.flatMap((link, at): LinkChange[] => {
+    const reverse = findLink(changed, link.to, link.from);
+    if (!reverse || !isSameFault(link, reverse)) return [{ ...link, oneWay: true }];
+    return changed.indexOf(reverse) > at ? [{ ...link, oneWay: false }] : [];
+  });
+}
+
+export function findLink(
+  links: readonly FaultyLink[],
+  from: NodeId,
+  to: NodeId,
+): FaultyLink | undefined {
+  return links.find((link) => link.from === from && link.to === to);
+}

@@ -1,10 +1,10 @@
 /**
  * Intents: everything that a user can do to a cluster, as data. verbs/verb-table.ts has the verb of
- * each, and engines/cluster/supervisor.ts carries them out. Disk intents are in events/disk-intent.ts.
+ * each, and engines/cluster/supervisor.ts carries them out. Disk intents are in intents/disk-intent.ts.
  */
 
 import { LetoError } from '../../base/index.js';
-import type { DiskIntent } from '../events/disk-intent.js';
+import type { DiskIntent } from './disk-intent.js';
 
 /** Starts, ends, pauses or resumes nodes. */
 export type NodeIntent =

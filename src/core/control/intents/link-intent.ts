@@ -1,4 +1,4 @@
-/** Checks of the intents that change links. link-changes.ts applies them. */
+/** Checks of the intents that change links. core/control/planner/link-changes.ts applies them. */
 
 import { badOption, isWithin, unreachable } from '../../base/index.js';
 import type { LinkFault } from '../events/link-fault.js';

@@ -1,7 +1,7 @@
 /** What the keys of key-table.ts ask of a cluster, in the terminal UI and on the page alike. */
 
 import type { Intent } from '../intents/intents.js';
-import { fasterThan, slowerThan, speedText } from '../intents/speeds.js';
+import { fasterThan, slowerThan, speedText } from '../values/speeds.js';
 import { isIsolated } from '../view/cut-links.js';
 import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
 import { type KeyAction, keyOf, keyRefusal } from './key-table.js';

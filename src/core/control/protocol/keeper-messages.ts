@@ -7,8 +7,8 @@ import type { ErrorData } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import type { RawEvent } from '../events/events.js';
 import type { FaultyLink } from '../events/link-fault.js';
+import type { KeysAnswer } from '../view/questions.js';
 import type { NodeView } from '../view/view.js';
-import type { KeysAnswer } from './questions.js';
 
 export interface KeeperPlan {
   /** `redis-server` or `valkey-server`. */

@@ -9,9 +9,9 @@ import type { NodeEvent } from '../events/events.js';
 import type { FaultyLink } from '../events/link-fault.js';
 import type { TrafficReport } from '../events/message-note.js';
 import type { Address } from '../setup/node-settings.js';
+import type { NodeReport } from '../shared/node-report.js';
 import type { ClientSide } from '../view/client-side.js';
-import type { NodeReport } from '../view/node-report.js';
-import type { NodeAnswer, NodeQuestion } from './questions.js';
+import type { NodeAnswer, NodeQuestion } from '../view/questions.js';
 import type { ForcedEvent, StepReport } from './step-report.js';
 
 /**

@@ -5,7 +5,7 @@
 
 import { type ByteString, badOption } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
-import { resolveNodeOrLeader } from '../intents/targets.js';
+import { resolveNodeOrLeader } from '../view/node-names.js';
 import { checkSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
 import { isVerbLine } from './read-verb.js';

@@ -8,8 +8,8 @@
  */
 
 import { assertPresent, badOption } from '../../base/index.js';
-import type { DiskFault } from '../events/disk-fault.js';
-import { checkDiskIntent, diskFaultTypes } from '../events/disk-intent.js';
+import { type DiskFault, diskFaultTypes } from '../events/disk-fault.js';
+import { checkDiskIntent } from '../intents/disk-intent.js';
 import { defaultClusterName, type Intent } from '../intents/intents.js';
 import { checkLinkIntent } from '../intents/link-intent.js';
 import { checkTimeIntent } from '../intents/time-intent.js';

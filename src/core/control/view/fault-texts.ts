@@ -1,8 +1,7 @@
 /** Says in a few words what is switched on: faults of links and disks, and armed-faults.ts. */
 
 import type { NodeId } from '../../raft/index.js';
-import type { FaultyLink } from '../events/link-fault.js';
-import { diffLinks } from '../intents/link-changes.js';
+import { diffLinks, type FaultyLink } from '../events/link-fault.js';
 import { clockText } from './clock-text.js';
 import type { ClusterView } from './view.js';
 

@@ -4,8 +4,8 @@
 
 import { beforeLog, type LogIndex, noTerm } from '../../raft/index.js';
 import type { FaultyLink } from '../events/link-fault.js';
+import type { NodeReport, PeerReport } from '../shared/node-report.js';
 import type { ArmedFaults } from './armed-faults.js';
-import type { NodeReport, PeerReport } from './node-report.js';
 import { isSupported, type Supporting } from './support.js';
 import {
   type ClusterView,

@@ -5,7 +5,7 @@
 
 import { badOption } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
-import type { Question } from '../protocol/questions.js';
+import type { Question } from './questions.js';
 
 /** What is neither an intent nor a question, as a refusal names it. */
 const features = {

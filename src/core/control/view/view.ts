@@ -15,11 +15,11 @@ import {
   notesKeptMax,
   type TrafficReport,
 } from '../events/message-note.js';
+import { type NodeReport, withRow } from '../shared/node-report.js';
 import { decodeRow, type NumberedRow } from '../shared/node-row.js';
 import type { Biography } from '../why/biography.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { type ClientSide, withConnectionsLost } from './client-side.js';
-import { type NodeReport, withRow } from './node-report.js';
 import { type Capability, isSupported } from './support.js';
 
 /** Only a node on another machine is `unreachable`: it does not answer, and may well be running. */

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../raft/index.js';
 import type { LedgerExcerpt } from '../shared/ledger.js';
-import type { NodeReport } from '../view/node-report.js';
+import type { NodeReport } from '../shared/node-report.js';
 import type { CoveringSnapshot } from './biography-steps.js';
 import { type EntryTrace, type LogEntry, tracesInLedger, withLogEntry } from './entry-trace.js';
 

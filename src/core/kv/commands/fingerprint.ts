@@ -3,13 +3,12 @@
  * computed when they are needed, so that keys which nobody watches cost nothing.
  */
 
-import type { ByteString } from '../../base/index.js';
+import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.js';
+import { findDatabase } from '../arguments/database-number.js';
 import { ofKeys, scannedBytes } from '../costs/size-estimates.js';
-import { arrayReply, bulkReply, errorReply } from '../replies/reply.js';
-import { findDatabase } from '../store/database-number.js';
+import type { CommandSpec } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import { textLengthOf } from '../values/chunked-string.js';
-import type { CommandSpec } from './command.js';
 
 /** The size that watched values may have together, so that comparing them takes no long turn. */
 export const watchedBytesMax = 1024 * 1024;

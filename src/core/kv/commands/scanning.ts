@@ -1,12 +1,11 @@
 /** Reads the arguments of SCAN, HSCAN, SSCAN and ZSCAN, and makes their replies. */
 
-import type { ByteString } from '../../base/index.js';
-import { FoundWork } from '../costs/found-work.js';
+import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.js';
+import { numberOf, readOptions } from '../arguments/arguments.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
-import { arrayReply, bulkReply, type Reply } from '../replies/reply.js';
+import { FoundWork } from '../store/found-work.js';
 import { globMatcher } from '../store/glob.js';
 import type { Store } from '../store/store.js';
-import { numberOf, readOptions } from './arguments.js';
 
 const countDefault = 10;
 /** One call returns about so many parts at most, so that it takes no long turn. */

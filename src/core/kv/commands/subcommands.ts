@@ -3,8 +3,7 @@
  * all else. They are refused before the command runs, since a transaction must not take one that can never run.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { errorReply, type Reply } from '../replies/reply.js';
+import { type ByteString, errorReply, type Reply } from '../../base/index.js';
 
 /** What a subcommand may be given after its name. */
 export interface SubcommandShape {

@@ -1,12 +1,11 @@
 /** The table of all commands of the state machine. */
 
-import { assertPresent, type ByteString } from '../../base/index.js';
+import { assertPresent, type ByteString, type Reply } from '../../base/index.js';
 import { replyOfRefusal } from '../replies/refusal.js';
-import type { Reply } from '../replies/reply.js';
+import type { Command, CommandSpec } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import { bitCommands } from './bitmaps/bit-commands.js';
 import { bitfieldCommands } from './bitmaps/bitfield-command.js';
-import type { Command, CommandSpec } from './command.js';
 import { fingerprintCommand } from './fingerprint.js';
 import { geoCommands } from './geo/geo-commands.js';
 import { geoSearchCommands } from './geo/search-commands.js';

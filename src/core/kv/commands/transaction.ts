@@ -4,13 +4,18 @@
  * are in src/node/server.
  */
 
-import { type ByteString, valueBytesMax } from '../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  errorReply,
+  nullReply,
+  type Reply,
+  valueBytesMax,
+} from '../../base/index.js';
+import { findDatabase } from '../arguments/database-number.js';
 import { TransactionVisits } from '../costs/visits.js';
-import { contentBytes } from '../machine/sessions.js';
-import { arrayReply, errorReply, nullReply, type Reply } from '../replies/reply.js';
+import { contentBytes } from '../replies/reply-codec.js';
 import type { RuleSet } from '../rule-sets.js';
-import { findDatabase } from '../store/database-number.js';
-import type { Store } from '../store/store.js';
 import {
   arityUnder,
   type Command,
@@ -18,7 +23,8 @@ import {
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from './command.js';
+} from '../spec/command.js';
+import type { Store } from '../store/store.js';
 import { hasChanged, type WatchedKey } from './fingerprint.js';
 
 /** Commands that run together, unless one of the keys has changed since it was watched. */

@@ -3,13 +3,18 @@
  * with null, and says what would change that. The server asks again then, in the order of the clients.
  */
 
-import type { ByteString } from '../../base/index.js';
+import {
+  type ByteString,
+  nullArrayReply,
+  type nullReply,
+  type Reply,
+  type Wait,
+} from '../../base/index.js';
 import { parseDouble } from '../numbers/doubles.js';
 import { refuseCommand } from '../replies/refusal.js';
-import { nullArrayReply, type nullReply, type Reply, type Wait } from '../replies/reply.js';
+import type { Command } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import type { CollectionType } from '../values/collection.js';
-import type { Command } from './command.js';
 
 /** Reads a timeout in seconds, and returns it in whole ms; 0 means for ever. */
 export function timeoutOf(text = ''): number {

@@ -4,12 +4,12 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { type RangeKind, rangeOf } from '../commands/sorted-sets/ranges.js';
-import { shardCount } from '../store/shards.js';
+import { type RangeKind, rangeOf } from '../arguments/ranges.js';
+import { shardCount } from '../hashing/shards.js';
+import type { Estimate } from '../spec/command-cost.js';
 import type { Store } from '../store/store.js';
 import type { Value } from '../store/store-snapshot.js';
 import { SortedSet } from '../values/sorted-set.js';
-import type { Estimate } from './command-cost.js';
 
 type Args = readonly ByteString[];
 

@@ -1,12 +1,12 @@
 /** Adds up what the `cost` of a command estimates, before the command runs. */
 
 import type { ByteString } from '../../base/index.js';
-import { type CommandSpec, costOf, type FindCommand } from '../commands/command.js';
+import { findDatabase } from '../arguments/database-number.js';
 import { refusalIn } from '../replies/refusal.js';
-import { findDatabase } from '../store/database-number.js';
+import { type CommandSpec, costOf, type FindCommand } from '../spec/command.js';
+import type { CommandCost } from '../spec/command-cost.js';
 import { hashedCharsMax } from '../store/key-maps.js';
 import type { Store } from '../store/store.js';
-import type { CommandCost } from './command-cost.js';
 import { fieldsPerVisit, scannedBytes } from './size-estimates.js';
 
 type Args = readonly ByteString[];

@@ -4,9 +4,9 @@
  * thousands of them before the first is applied. So their entries carry the limit, and each node checks it again.
  */
 
-import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../commands/command.js';
-import { errorReply } from '../replies/reply.js';
+import { errorReply } from '../../base/index.js';
 import type { RuleSet } from '../rule-sets.js';
+import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../spec/command.js';
 
 export const outOfMemoryText = "OOM command not allowed when used memory > 'maxmemory'.";
 export const outOfMemoryReply = errorReply(outOfMemoryText);

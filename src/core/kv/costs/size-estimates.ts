@@ -4,13 +4,12 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { wholeBytesMax } from '../commands/bitmaps/bytes.js';
-import { shardCount } from '../store/shards.js';
+import { shardCount } from '../hashing/shards.js';
+import type { Estimate } from '../spec/command-cost.js';
 import type { Value } from '../store/store-snapshot.js';
-import { textLengthOf } from '../values/chunked-string.js';
+import { textLengthOf, wholeBytesMax } from '../values/chunked-string.js';
 import { Hash } from '../values/hash.js';
 import { Stream } from '../values/stream.js';
-import type { Estimate } from './command-cost.js';
 
 type Args = readonly ByteString[];
 

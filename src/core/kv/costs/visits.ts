@@ -4,12 +4,11 @@
  * do is counted finer, in scripts/command-steps.ts.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { type Command, type CommandSpec, mayGrowMemory } from '../commands/command.js';
-import { errorReply, type Reply } from '../replies/reply.js';
+import { type ByteString, errorReply, type Reply } from '../../base/index.js';
+import { type Command, type CommandSpec, mayGrowMemory } from '../spec/command.js';
+import { stepsPerVisit, tooManyVisits } from '../store/found-work.js';
 import type { Store } from '../store/store.js';
 import { foreseenVisits } from './foreseen-visits.js';
-import { stepsPerVisit, tooManyVisits } from './found-work.js';
 import { mayMultiply } from './growth.js';
 
 /** What a command returns costs memory as well. */

@@ -3,10 +3,9 @@
  * replicated state: every node updates them when it applies an entry.
  */
 
-import { assert, type ByteString } from '../../base/index.js';
+import { assert, type ByteString, errorReply, type Reply } from '../../base/index.js';
 import { copiedSlice } from '../encoding/detached-slice.js';
-import { errorReply, type Reply } from '../replies/reply.js';
-import { encodeSessionReply, replyTypeBytes } from '../replies/reply-codec.js';
+import { contentBytes, encodeSessionReply, replyTypeBytes } from '../replies/reply-codec.js';
 
 /** How long after its last use a session is forgotten, in ms of log time. */
 export const sessionTtlMs = 60 * 60 * 1000;
@@ -122,19 +121,4 @@ export function replyToKeep(reply: Reply): Reply {
   if (contentBytes(reply, keptReplyBytesMax) > keptReplyBytesMax) return replyNotKept;
   const keptBytes = encodeSessionReply(reply).length - replyTypeBytes;
   return keptBytes > keptReplyBytesMax ? replyNotKept : reply;
-}
-
-/** Returns the size of the texts in a reply, or any number beyond `bytesMax` when they are longer. */
-export function contentBytes(reply: Reply, bytesMax: number): number {
-  if (reply.type === 'bulk') return reply.bytes.length;
-  if ('text' in reply) return reply.text.length;
-  const items =
-    reply.type === 'array' ? reply.items : reply.type === 'map' ? reply.pairs.flat() : [];
-  let bytes = 0;
-  for (const item of items) {
-    // Each item takes at least its type and its length.
-    bytes += 2 + contentBytes(item, bytesMax - bytes);
-    if (bytes > bytesMax) return bytes;
-  }
-  return bytes;
 }

@@ -1,6 +1,6 @@
 /** The digest of a whole state machine: the running sums of its databases, and what else is part of the state. */
 
-import { combine, digestOfAll, digestOfNumber } from '../store/digest.js';
+import { combine, digestOfAll, digestOfNumber } from '../hashing/digest.js';
 import type { Keyspace } from '../store/keyspace.js';
 import { describeUser, type User } from '../store/user.js';
 import type { Sessions } from './sessions.js';

@@ -2,6 +2,7 @@
 
 import { type ByteString, LetoError } from '../../base/index.js';
 import { sha1 } from '../../lua/index.js';
+import { databaseCount } from '../arguments/database-number.js';
 import { newerVersion } from '../encoding/newer-version.js';
 import {
   checkSnapshot,
@@ -11,20 +12,19 @@ import {
   restoreTexts,
   SnapshotFields,
 } from '../encoding/snapshot-fields.js';
+import { shardCount } from '../hashing/shards.js';
 import { decodeSessionReply } from '../replies/reply-codec.js';
 import { allRuleSets, findRuleSet, firstRuleSet, type RuleSet } from '../rule-sets.js';
-import { databaseCount } from '../store/database-number.js';
 import type { FunctionLibraries, LibraryFunction } from '../store/function-libraries.js';
 import { Keyspace } from '../store/keyspace.js';
-import { restoreUsers } from '../store/saved-users.js';
 import { ScriptCache } from '../store/script-cache.js';
-import { shardCount } from '../store/shards.js';
 import type { Store } from '../store/store.js';
 import { usersOfLines } from '../store/user-lines.js';
 import { Users } from '../store/users.js';
 import { newCollection } from '../values/collection-types.js';
 import { CommandParts } from './command-parts.js';
 import { readGroup } from './key-groups.js';
+import { restoreUsers } from './saved-users.js';
 import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
 import { StateMachine } from './state-machine.js';
 import {

@@ -9,9 +9,9 @@ import { encodeSessionReply } from '../replies/reply-codec.js';
 import { firstRuleSet } from '../rule-sets.js';
 import type { FunctionLibrary } from '../store/function-libraries.js';
 import type { DatabaseSnapshot, Keyspace } from '../store/keyspace.js';
-import { userItems } from '../store/saved-users.js';
 import type { StoreSnapshot } from '../store/store-snapshot.js';
 import { fitsLine } from '../store/user-lines.js';
+import { userItems } from './saved-users.js';
 import type { Session, Sessions } from './sessions.js';
 import {
   encodeDigits,

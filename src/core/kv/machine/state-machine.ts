@@ -3,16 +3,15 @@
  * src/core/replica applies the committed entries to it.
  */
 
-import { assert, type ByteString } from '../../base/index.js';
-import type { Command } from '../commands/command.js';
+import { assert, type ByteString, okReply, type Reply } from '../../base/index.js';
 import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
 import { findCommand } from '../commands/table.js';
 import { transactionWords } from '../commands/transaction.js';
 import { foreseenInTransaction, foreseenVisits } from '../costs/foreseen-visits.js';
 import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
 import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
-import { okReply, type Reply } from '../replies/reply.js';
 import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
+import type { Command } from '../spec/command.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Store } from '../store/store.js';
 import {

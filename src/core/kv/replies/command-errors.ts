@@ -1,7 +1,6 @@
 /** The replies to words that are no command. */
 
-import type { ByteString } from '../../base/index.js';
-import { errorReply, type Reply } from './reply.js';
+import { type ByteString, errorReply, type Reply } from '../../base/index.js';
 
 const printedCharsMax = 128;
 

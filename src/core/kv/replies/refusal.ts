@@ -3,7 +3,7 @@
  * are thrown, and table.ts makes them replies. A command must not have changed anything by then.
  */
 
-import { errorReply, type Reply } from './reply.js';
+import { errorReply, type Reply } from '../../base/index.js';
 
 /** Not an Error, since nobody reads its stack, which takes longer than most commands. */
 class Refusal {

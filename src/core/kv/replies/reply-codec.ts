@@ -1,9 +1,8 @@
 /** The form of a session's reply in a snapshot. The form that clients see is made in src/node/resp. */
 
-import { type ByteString, unreachable } from '../../base/index.js';
-import { parseInt64 } from '../numbers/integers.js';
 import {
   arrayReply,
+  type ByteString,
   doubleReply,
   integerReply,
   mapReply,
@@ -11,7 +10,9 @@ import {
   nullReply,
   type Reply,
   type Resp3Array,
-} from './reply.js';
+  unreachable,
+} from '../../base/index.js';
+import { parseInt64 } from '../numbers/integers.js';
 
 /** The size of the first part of an encoded reply, which names its type. */
 export const replyTypeBytes = 1;
@@ -109,4 +110,19 @@ function arrayOf(content: ByteString, resp3?: Resp3Array): Reply | null {
     at = end;
   }
   return arrayReply(items, resp3);
+}
+
+/** Returns the size of the texts in a reply, or any number beyond `bytesMax` when they are longer. */
+export function contentBytes(reply: Reply, bytesMax: number): number {
+  if (reply.type === 'bulk') return reply.bytes.length;
+  if ('text' in reply) return reply.text.length;
+  const items =
+    reply.type === 'array' ? reply.items : reply.type === 'map' ? reply.pairs.flat() : [];
+  let bytes = 0;
+  for (const item of items) {
+    // Each item takes at least its type and its length.
+    bytes += 2 + contentBytes(item, bytesMax - bytes);
+    if (bytes > bytesMax) return bytes;
+  }
+  return bytes;
 }

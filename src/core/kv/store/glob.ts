@@ -4,8 +4,8 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import type { FoundWork } from '../costs/found-work.js';
 import { refuseAtLimit } from '../replies/refusal.js';
+import type { FoundWork } from './found-work.js';
 
 /** How often a pattern may compare each byte of a text, beside some comparisons for short texts. */
 const comparisonsPerByteMax = 16;

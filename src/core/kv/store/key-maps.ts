@@ -1,13 +1,13 @@
 /**
- * Where a store keeps its keys: in one map while they are few, then in the many of shards.ts. Each of these packs
+ * Where a store keeps its keys: in one map while they are few, then in the many of core/kv/hashing/shards.ts. Each of these packs
  * its short strings (packed-keys.ts). It knows nothing of types, deadlines and memory; store.ts does.
  */
 
 import type { ByteString } from '../../base/index.js';
+import { placeHash, shardCount, shardOf } from '../hashing/shards.js';
 import { type KeyMap, KeyTable } from './key-table.js';
 import { PackedKeys } from './packed-keys.js';
 import { packedCharsMax } from './packed-records.js';
-import { placeHash, shardCount, shardOf } from './shards.js';
 import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
 
 type Shard = KeyMap<StoredValue>;

@@ -1,5 +1,5 @@
 /**
- * One of the many maps of a large store (shards.ts). It takes the hash that has chosen the map, where a `Map` would
+ * One of the many maps of a large store (core/kv/hashing/shards.ts). It takes the hash that has chosen the map, where a `Map` would
  * hash each key again, and it reads fewer places in memory to find a key.
  * Reasons: docs/internals/design.md#large-key-spaces
  */

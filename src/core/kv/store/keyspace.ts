@@ -4,11 +4,11 @@
  */
 
 import { assert, assertPresent } from '../../base/index.js';
-import { Draws } from '../numbers/random.js';
+import { databaseCount } from '../arguments/database-number.js';
 import { firstRuleSet } from '../rule-sets.js';
 import { Ownership } from '../values/ownership.js';
-import { databaseCount } from './database-number.js';
 import type { KeyEvents } from './key-events.js';
+import { Draws } from './random.js';
 import { ScriptCache } from './script-cache.js';
 import { type DatabaseOwner, Store } from './store.js';
 import type { StoreSnapshot } from './store-snapshot.js';

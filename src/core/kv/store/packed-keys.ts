@@ -12,6 +12,7 @@ import {
   copyInto,
   newByteArray,
 } from '../../base/index.js';
+import { placeHash, shardOf } from '../hashing/shards.js';
 import {
   copyRecord,
   hasKeyAt,
@@ -23,7 +24,6 @@ import {
   writeRecord,
   writeValue,
 } from './packed-records.js';
-import { placeHash, shardOf } from './shards.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
 /** A slot is the position of a record and the hash of its key, in a row. */

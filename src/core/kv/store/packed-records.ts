@@ -10,7 +10,7 @@ import {
   newByteArray,
   sliceOf,
 } from '../../base/index.js';
-import { digestOf, keyTerm } from './digest.js';
+import { digestOf, keyTerm } from '../hashing/digest.js';
 
 /**
  * The longest key and the longest value of a record. Their lengths take one byte in LEB128. A reply holds a copy of

@@ -4,8 +4,8 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { Publications } from '../commands/scripts/publications.js';
 import { FunctionLibraries } from './function-libraries.js';
+import { Publications } from './publications.js';
 
 /** How many scripts are kept, and how large they may be together. */
 export const scriptsMax = 1000;

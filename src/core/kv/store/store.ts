@@ -4,18 +4,18 @@
  */
 
 import { assertPresent, type ByteString } from '../../base/index.js';
-import type { Draws } from '../numbers/random.js';
+import { digestOf, keyTerm } from '../hashing/digest.js';
+import { keyHash } from '../hashing/shards.js';
 import { refuseCommand } from '../replies/refusal.js';
 import type { RuleSet } from '../rule-sets.js';
 import { textOf } from '../values/chunked-string.js';
 import type { Collection } from '../values/collection.js';
 import type { Ownership } from '../values/ownership.js';
 import { AwaitedKeys } from './awaited-keys.js';
-import { digestOf, keyTerm } from './digest.js';
 import type { KeyEvents } from './key-events.js';
 import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
+import type { Draws } from './random.js';
 import type { ScriptCache } from './script-cache.js';
-import { keyHash } from './shards.js';
 import { emptyContent, type StoreData } from './store-data.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
 import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js';
@@ -134,7 +134,7 @@ export class Store {
     return this.content.usedBytes;
   }
 
-  /** The running digest of all keys, including expired ones until they are removed: see digest.ts. */
+  /** The running digest of all keys, including expired ones until they are removed: see core/kv/hashing/digest.ts. */
   get digest(): number {
     return this.content.digest;
   }

@@ -1,6 +1,6 @@
 /** Reads what a store holds for a key: a string, or an object with a value and a deadline. */
 
-import { digestOf, digestOfNumber } from './digest.js';
+import { digestOf, digestOfNumber } from '../hashing/digest.js';
 import type { StoredValue, Value } from './store-snapshot.js';
 
 /** The estimated memory of a collection without its parts. */

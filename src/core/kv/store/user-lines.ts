@@ -1,6 +1,6 @@
 /**
  * The users in snapshots of versions 8 and 9: the number of births, the secret, and for each user its birth and its line of
- * ACL LIST. Nothing in a line is escaped, so it is written only where every version reads it back: see saved-users.ts.
+ * ACL LIST. Nothing in a line is escaped, so it is written only where every version reads it back: see core/kv/machine/saved-users.ts.
  *
  * Earlier versions wrote it for any user. Such a line is read here by the fixed order of its words. Only a name and a rule
  * for a first argument, such as `+get|a b`, can hold a blank, and only these can leave a doubt.

@@ -5,7 +5,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import { copiedSlice } from '../encoding/detached-slice.js';
-import { combine, digestOfAll } from '../store/digest.js';
+import { combine, digestOfAll } from '../hashing/digest.js';
 import { Collection } from './collection.js';
 import { Sequence } from './sequence.js';
 
@@ -131,3 +131,6 @@ export function textLengthOf(value: ByteString | Collection | undefined): number
   if (value instanceof ChunkedString) return value.size;
   return typeof value === 'string' ? value.length : 0;
 }
+
+/** A longer string is kept in chunks once one of its bits has changed. */
+export const wholeBytesMax = 16 * 1024;

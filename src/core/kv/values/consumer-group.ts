@@ -4,9 +4,9 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { Named } from '../commands/streams/named.js';
-import { combine, digestOf, digestOfBigInt } from '../store/digest.js';
+import { combine, digestOf, digestOfBigInt } from '../hashing/digest.js';
 import { bytesOfPart } from './collection.js';
+import { Named } from './named.js';
 import { Sequence } from './sequence.js';
 
 /** A delivered entry. It never changes, since copies of the group share it. */

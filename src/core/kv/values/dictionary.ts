@@ -4,7 +4,7 @@
  */
 
 import type { ByteString } from '../../base/index.js';
-import { keyHash } from '../store/shards.js';
+import { keyHash } from '../hashing/shards.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 

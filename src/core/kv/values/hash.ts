@@ -1,7 +1,7 @@
 /** A hash: the values of fields. The commands on it are in hash-commands.ts. */
 
 import type { ByteString } from '../../base/index.js';
-import { combine, digestOf } from '../store/digest.js';
+import { combine, digestOf } from '../hashing/digest.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
 import { Dictionary, type DictionaryEntry } from './dictionary.js';
 

@@ -1,7 +1,7 @@
 /** A list of elements. The commands on it are in list-commands.ts. */
 
 import type { ByteString } from '../../base/index.js';
-import { digestOf } from '../store/digest.js';
+import { digestOf } from '../hashing/digest.js';
 import { bytesOfPart, Collection } from './collection.js';
 import { Sequence } from './sequence.js';
 

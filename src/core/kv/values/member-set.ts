@@ -1,8 +1,8 @@
 /** A set of members. The commands on it are in set-commands.ts and set-algebra.ts. */
 
 import type { ByteString } from '../../base/index.js';
+import { digestOf } from '../hashing/digest.js';
 import { parseInt64 } from '../numbers/integers.js';
-import { digestOf } from '../store/digest.js';
 import { bytesOfPart, Collection } from './collection.js';
 import { Dictionary, type DictionaryEntry } from './dictionary.js';
 import { Sequence } from './sequence.js';

@@ -1,8 +1,8 @@
 /** A sorted set: members with scores, in the order of both. The commands on it are beside this file. */
 
 import type { ByteString } from '../../base/index.js';
+import { combine, digestOfNumber } from '../hashing/digest.js';
 import { formatDouble, parseDouble } from '../numbers/doubles.js';
-import { combine, digestOfNumber } from '../store/digest.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
 import { Dictionary, type DictionaryEntry, withValue } from './dictionary.js';
 import { Sequence } from './sequence.js';

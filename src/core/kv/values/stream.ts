@@ -1,10 +1,10 @@
 /** A stream: entries in the order of their IDs, and the groups that consume them. */
 
 import type { ByteString } from '../../base/index.js';
-import { Named } from '../commands/streams/named.js';
-import { combine, digestOf, digestOfBigInt, keyTerm } from '../store/digest.js';
+import { combine, digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.js';
 import { bytesOfPart, Collection } from './collection.js';
 import type { ConsumerGroup } from './consumer-group.js';
+import { Named } from './named.js';
 import { loadPart, type StreamEntry, savedParts } from './saved-stream.js';
 import { Sequence } from './sequence.js';
 import { idMax } from './stream-id.js';

@@ -1,7 +1,14 @@
 /** The Redis commands of a lab node: GET and SET for its program, and what clients send when they connect. */
 
-import { fromUtf8, printable } from '../../../core/base/index.js';
-import { bulkReply, errorReply, okReply, type Reply, wrongArity } from '../../../core/kv/index.js';
+import {
+  bulkReply,
+  errorReply,
+  fromUtf8,
+  okReply,
+  printable,
+  type Reply,
+} from '../../../core/base/index.js';
+import { wrongArity } from '../../../core/kv/index.js';
 import type { RawRequest } from '../../../node/resp/index.js';
 import type { RequestStep } from '../../harness/index.js';
 import { liveLimits } from './live-limits.js';

@@ -1,10 +1,10 @@
 /** The RESP port of one lab node. A connection runs one command at a time, which keeps a pipeline in order. */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { errorReply, type Reply } from '../../../core/kv/index.js';
+import { errorReply, type Reply } from '../../../core/base/index.js';
+import { listen } from '../../../node/platform/index.js';
 import { encodeReply, RequestDecoder } from '../../../node/resp/index.js';
 import { endThenDestroy, tooManyClients } from '../../../node/server/index.js';
-import { listen } from '../../../node/transport/index.js';
 import type { RequestStep } from '../../harness/index.js';
 import { readLabCommand } from './lab-commands.js';
 import { liveLimits } from './live-limits.js';

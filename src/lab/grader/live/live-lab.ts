@@ -5,7 +5,7 @@
 
 import { randomInt } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { assertPresent, badOption, LetoError } from '../../../core/base/index.js';
+import { assertPresent, badOption, LetoError, type Reply } from '../../../core/base/index.js';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -18,7 +18,6 @@ import {
   type Telemetry,
   toStatus,
 } from '../../../core/control/index.js';
-import type { Reply } from '../../../core/kv/index.js';
 import type { LabTask, RequestStep } from '../../harness/index.js';
 import { LabPort, labHost } from './lab-port.js';
 import { LiveBoard } from './live-board.js';

@@ -3,8 +3,14 @@
  * leader of its term. The lab has no sessions, so a write is handed to a node's program at most once.
  */
 
-import { toUtf8 } from '../../../core/base/index.js';
-import { bulkReply, errorReply, nullReply, okReply, type Reply } from '../../../core/kv/index.js';
+import {
+  bulkReply,
+  errorReply,
+  nullReply,
+  okReply,
+  type Reply,
+  toUtf8,
+} from '../../../core/base/index.js';
 import {
   type ClientReplyBody,
   type LabMoment,

@@ -3,9 +3,8 @@
  * It has no I/O and no clock: live-lab.ts says how late it is, and has the nodes' programs answer.
  */
 
-import { withVisibleControls } from '../../../core/base/index.js';
+import { type Reply, withVisibleControls } from '../../../core/base/index.js';
 import type { FaultyLink } from '../../../core/control/index.js';
-import type { Reply } from '../../../core/kv/index.js';
 import {
   guarantees,
   heldEventsOf,

@@ -4,20 +4,23 @@
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import {
+  assertPresent,
+  type ByteString,
+  errorReply,
+  type Reply,
+} from '../../../core/base/index.js';
 import type { NodeSettings } from '../../../core/control/index.js';
 import {
   type Command,
   type Denial,
   defaultUserName,
   denialOf,
-  errorReply,
   findCommand,
   type JudgedCommand,
   mayDoAll,
   mayUseChannel,
   onBehalfOf,
-  type Reply,
   type User,
   type Users,
 } from '../../../core/kv/index.js';

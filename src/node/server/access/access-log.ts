@@ -1,14 +1,15 @@
 /** What ACL LOG shows: the latest refusals at this node. It is not shared with other nodes. */
 
-import { type ByteString, printable } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   doubleReply,
   integerReply,
   mapReply,
+  printable,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 
 /** How many entries are kept, as in the default of Redis. */
 const accessLogMax = 128;

@@ -5,8 +5,7 @@
  */
 
 import type { Socket } from 'node:net';
-import { type ByteString, Fifo } from '../../../core/base/index.js';
-import type { Reply } from '../../../core/kv/index.js';
+import { type ByteString, Fifo, type Reply } from '../../../core/base/index.js';
 import { encodeReply, encodeReplyPieces, sizeOfReply } from '../../resp/index.js';
 import type { Protocol } from './client-state.js';
 

@@ -4,13 +4,13 @@
  */
 
 import type { Socket } from 'node:net';
+import { okReply } from '../../../core/base/index.js';
 import {
   type Command,
   type CommandSpec,
   findCommand,
   hasRightArity,
   mayChangeKeys,
-  okReply,
 } from '../../../core/kv/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import type { RawRequest } from '../../resp/index.js';

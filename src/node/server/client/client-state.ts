@@ -3,14 +3,9 @@
  * RAFT set it. It holds no socket and no bytes; those belong to Connection.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
+import { type ByteString, errorReply } from '../../../core/base/index.js';
 import type { FollowerMode, NodeSettings } from '../../../core/control/index.js';
-import {
-  databaseCount,
-  defaultUserName,
-  errorReply,
-  type SessionSerial,
-} from '../../../core/kv/index.js';
+import { databaseCount, defaultUserName, type SessionSerial } from '../../../core/kv/index.js';
 import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.js';
 import type { NodeClient } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';

@@ -4,8 +4,8 @@
  */
 
 import type { Socket } from 'node:net';
-import { Fifo } from '../../../core/base/index.js';
-import { errorReply, findCommand, type Reply, type User } from '../../../core/kv/index.js';
+import { errorReply, Fifo, type Reply } from '../../../core/base/index.js';
+import { findCommand, type User } from '../../../core/kv/index.js';
 import { outOfMemoryText } from '../../../core/replica/index.js';
 import {
   type RawRequest,

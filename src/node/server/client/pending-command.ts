@@ -1,11 +1,10 @@
 /** Commands whose replies come later. Each holds a place in its connection's AnswerQueue. */
 
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString, Reply } from '../../../core/base/index.js';
 import {
   argsAfterWait,
   type Command,
   mayWait,
-  type Reply,
   type SessionSerial,
 } from '../../../core/kv/index.js';
 import { defaultReplicaOptions, type Outcome } from '../../../core/replica/index.js';

@@ -3,15 +3,18 @@
  * is gathered in transaction-queue.ts.
  */
 
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import {
+  assertPresent,
+  type ByteString,
+  nullArrayReply,
+  okReply,
+  type Reply,
+} from '../../../core/base/index.js';
 import {
   type Command,
   findCommand,
   joinCommands,
   mayWait,
-  nullArrayReply,
-  okReply,
-  type Reply,
   type SessionSerial,
   transactionWordsMax,
   type WatchedKey,

@@ -3,7 +3,7 @@
  * clients that wait for data, as in BLPOP, see waiting-clients.ts.
  */
 
-import { arrayReply, errorReply, integerReply, type Reply } from '../../../core/kv/index.js';
+import { arrayReply, errorReply, integerReply, type Reply } from '../../../core/base/index.js';
 import type { LogIndex } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import { timerMsMax } from '../server-limits.js';

@@ -3,12 +3,9 @@
  * commands themselves are in commands/transaction-commands.ts; src/core/kv/commands/transaction.ts runs them as one.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
+import { arrayReply, type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
 import {
-  arrayReply,
   type Command,
-  errorReply,
-  type Reply,
   type SessionSerial,
   transactionWordsMax,
   type WatchedKey,

@@ -4,16 +4,14 @@
  * then the log holds nothing that matters of them, so a change of leaders neither loses nor repeats anything.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
-  databaseCount,
+  type ByteString,
   errorReply,
-  type Keyspace,
   nullArrayReply,
   type Reply,
-  type Store,
   type Wait,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { databaseCount, type Keyspace, type Store } from '../../../core/kv/index.js';
 import { timerMsMax } from '../server-limits.js';
 import type { CommandOrigin, PendingCommand } from './pending-command.js';
 

@@ -4,10 +4,19 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  assertPresent,
+  type ByteString,
   bulkReply,
+  errorReply,
+  mapReply,
+  notAnIntegerReply,
+  nullReply,
+  okReply,
+  type Reply,
+} from '../../../core/base/index.js';
+import {
   type Command,
   categories,
   categoriesOf,
@@ -16,15 +25,9 @@ import {
   defaultUserName,
   denialOf,
   describeUser,
-  errorReply,
   findCommand,
   hasRightArity,
   isCategory,
-  mapReply,
-  notAnIntegerReply,
-  nullReply,
-  okReply,
-  type Reply,
   refusalIn,
   type Selector,
   type User,

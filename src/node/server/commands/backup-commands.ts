@@ -3,15 +3,15 @@
  * for them is `backupMember` in src/programs/cli.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   nullReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import type { LogIndex, SnapshotChunk } from '../../../core/raft/index.js';
 import { PendingReply } from '../client/pending-command.js';
 import type { CommandContext } from './server-command.js';

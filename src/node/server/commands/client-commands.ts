@@ -1,8 +1,8 @@
 /** CLIENT and its subcommands, which name, list and close connections. */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -10,10 +10,10 @@ import {
   notAnIntegerReply,
   nullReply,
   okReply,
-  parseInt64,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { parseInt64 } from '../../../core/kv/index.js';
 import { describeClient } from '../client/client-list.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';

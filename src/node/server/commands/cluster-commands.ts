@@ -3,16 +3,16 @@
  * master of all slots, and look again when it answers with MOVED; see redirection.ts.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   mapReply,
   okReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import { keySlot, slotCount } from '../forward/redirection.js';
 import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';

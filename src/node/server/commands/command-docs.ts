@@ -2,23 +2,25 @@
  * COMMAND and its subcommands, which describe the commands of the state machine and of the node.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
-  type CommandSpec,
-  categoriesOf,
   errorReply,
-  hasMovableKeys,
-  hasRightArity,
   integerReply,
-  type KeyAccess,
-  keysOf,
   mapReply,
-  matchesGlob,
   nullReply,
   type Reply,
   syntaxErrorReply,
+} from '../../../core/base/index.js';
+import {
+  type CommandSpec,
+  categoriesOf,
+  hasMovableKeys,
+  hasRightArity,
+  type KeyAccess,
+  keysOf,
+  matchesGlob,
 } from '../../../core/kv/index.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandTable, NodeCommand } from './server-command.js';

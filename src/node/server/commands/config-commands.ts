@@ -1,16 +1,16 @@
 /** CONFIG: the parameters of this node under the names that Redis gives them. */
 
-import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
-import { size } from '../../../core/control/index.js';
 import {
+  type ByteString,
   bulkReply,
-  databaseCount,
   errorReply,
   mapReply,
-  matchesGlob,
   okReply,
   type Reply,
-} from '../../../core/kv/index.js';
+  valueBytesMax,
+} from '../../../core/base/index.js';
+import { size } from '../../../core/control/index.js';
+import { databaseCount, matchesGlob } from '../../../core/kv/index.js';
 import type { NodeContext } from '../node-context.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandContext, ServerCommand } from './server-command.js';

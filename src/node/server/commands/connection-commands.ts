@@ -3,19 +3,18 @@
  * is in client-commands.ts.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
-  defaultUserName,
   errorReply,
-  findDatabase,
   integerReply,
   mapReply,
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { defaultUserName, findDatabase } from '../../../core/kv/index.js';
 import type { ClientState } from '../client/client-state.js';
 import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';

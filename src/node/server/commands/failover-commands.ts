@@ -3,8 +3,12 @@
  * when a failover begins; these say it when it is done.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { errorReply, type Reply, syntaxErrorReply } from '../../../core/kv/index.js';
+import {
+  type ByteString,
+  errorReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';

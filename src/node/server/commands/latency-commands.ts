@@ -1,15 +1,15 @@
 /** MONITOR, SLOWLOG and LATENCY, which show what this node does, and what took long. */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   mapReply,
   okReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import type { CommandCounts } from '../statistics/command-statistics.js';
 import type { SlowCommand } from '../statistics/slow-log.js';
 import type { CommandContext, ServerCommand } from './server-command.js';

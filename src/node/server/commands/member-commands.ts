@@ -2,14 +2,13 @@
  * JOIN and LEAVE, which any node accepts, and RAFT JOIN and RAFT LEAVE, which only the leader does.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
+import { type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
 import {
   formatAddress,
   isValidName,
   isWildcard,
   parseAddress,
 } from '../../../core/control/index.js';
-import { errorReply, type Reply } from '../../../core/kv/index.js';
 import { type AdminCommand, nodeId } from '../../../core/raft/index.js';
 import { replyToAdmin, submitAdminCommand } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';

@@ -1,18 +1,18 @@
 /** MEMORY, which estimates what keys take, and shows what this node takes. */
 
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
 import {
+  assertPresent,
+  type ByteString,
   bulkReply,
   doubleReply,
-  findCommand,
   integerReply,
-  keyAfterSubcommand,
   mapReply,
   notAnIntegerReply,
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { findCommand, keyAfterSubcommand } from '../../../core/kv/index.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingCommand } from '../client/pending-command.js';
 import { memoryOf } from './info.js';

@@ -1,14 +1,14 @@
 /** TIME, LOLWUT and DEBUG. */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   notAnIntegerReply,
   okReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import { PendingReply } from '../client/pending-command.js';
 import { redisVersion } from './info.js';
 import type { CommandContext, ServerCommand } from './server-command.js';

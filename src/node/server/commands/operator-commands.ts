@@ -10,7 +10,7 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import { replyToAdmin } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';

@@ -3,15 +3,15 @@
  * the network reaches; node/server/pubsub/subscriptions.ts gives it to those at this node.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
-  matchesGlob,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { matchesGlob } from '../../../core/kv/index.js';
 import type { Publication } from '../../transport/index.js';
 import type { NodeContext } from '../node-context.js';
 import { type SubscriptionKind, subscriptionsMax } from '../pubsub/subscriptions.js';

@@ -1,9 +1,8 @@
 /** RAFT and its subcommands, and SNAPSHOT. JOIN and LEAVE are in member-commands.ts. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { followerModes, formatAddress } from '../../../core/control/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -12,8 +11,9 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-  type Usage,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { followerModes, formatAddress } from '../../../core/control/index.js';
+import type { Usage } from '../../../core/kv/index.js';
 import { type LogIndex, nodeId, type ReadMode } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';

@@ -1,12 +1,12 @@
 /** WAIT, WAITAOF and FAILOVER: what Redis lets clients ask of its replicas, by the means of Raft. */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
+  type ByteString,
   errorReply,
   notAnIntegerReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import { beforeLog, type NodeId } from '../../../core/raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import type { Connection } from '../client/connection.js';

@@ -1,6 +1,6 @@
 /** ROLE and the replication section of INFO. The commit index stands for Redis's replication offset. */
 
-import { arrayReply, bulkReply, integerReply, type Reply } from '../../../core/kv/index.js';
+import { arrayReply, bulkReply, integerReply, type Reply } from '../../../core/base/index.js';
 import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';
 

@@ -10,7 +10,7 @@ import {
   mapReply,
   nullArrayReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
 import { hexIdOf, masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';
 import { noSuchMasterReply, sentinelFailover } from './failover-commands.js';

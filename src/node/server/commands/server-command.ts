@@ -2,12 +2,11 @@
  * The type of a command of the connection or of the node itself, which never goes through the log.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString, Reply } from '../../../core/base/index.js';
 import type {
   AccessFacts,
   CommandSpec,
   KeyPositions,
-  Reply,
   SessionSerial,
   Usage,
 } from '../../../core/kv/index.js';

@@ -1,6 +1,7 @@
 /** INFO and COMMAND, and the table of all commands that do not go through the log. */
 
-import { allCommands, bulkReply, findCommand } from '../../../core/kv/index.js';
+import { bulkReply } from '../../../core/base/index.js';
+import { allCommands, findCommand } from '../../../core/kv/index.js';
 import { aclCommand } from './acl-commands.js';
 import { clusterCommands } from './cluster-commands.js';
 import { CommandDocs } from './command-docs.js';

@@ -1,12 +1,7 @@
 /** Finds and runs the subcommands of a command, with Redis's errors for unknown ones. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import {
-  arrayReply,
-  type Reply,
-  type SubcommandShape,
-  subcommandCheck,
-} from '../../../core/kv/index.js';
+import { arrayReply, type ByteString, type Reply } from '../../../core/base/index.js';
+import { type SubcommandShape, subcommandCheck } from '../../../core/kv/index.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 
 export interface Subcommand extends SubcommandShape {

@@ -3,14 +3,14 @@
  * dispatch.ts.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
-  allKeys,
+  type ByteString,
   errorReply,
   nullArrayReply,
   okReply,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { allKeys } from '../../../core/kv/index.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingExec, PendingWatch } from '../client/pending-transaction.js';
 import { TransactionQueue, Watch } from '../client/transaction-queue.js';

@@ -3,7 +3,7 @@
  * outcome. The connection to the leader is in leader-proxy.ts.
  */
 
-import type { Reply } from '../../../core/kv/index.js';
+import type { Reply } from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
 import type { ConnectionTurns } from '../client/connection-turns.js';

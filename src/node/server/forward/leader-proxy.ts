@@ -3,8 +3,9 @@
  * decides which commands share a proxy, and forwarding-sessions.ts lets a write be sent again.
  */
 
+import { errorReply, type Reply } from '../../../core/base/index.js';
 import type { Address } from '../../../core/control/index.js';
-import { errorReply, type Reply, type SessionSerial } from '../../../core/kv/index.js';
+import type { SessionSerial } from '../../../core/kv/index.js';
 import { failureText, outOfMemoryText } from '../../../core/replica/index.js';
 import { tooManyClients } from '../server-limits.js';
 import type { ForwardingSessions } from './forwarding-sessions.js';

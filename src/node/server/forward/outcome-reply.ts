@@ -3,8 +3,7 @@
  * admin-reply.ts for admin commands.
  */
 
-import { unreachable } from '../../../core/base/index.js';
-import { errorReply, type Reply } from '../../../core/kv/index.js';
+import { errorReply, type Reply, unreachable } from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import { failureText, type Outcome } from '../../../core/replica/index.js';
 import { notLeaderReply, type Redirection } from './redirection.js';

@@ -3,9 +3,8 @@
  * hash slot as in Redis Cluster. Forwarding to the leader is in leader-proxy.ts.
  */
 
-import { type ByteString, unreachable } from '../../../core/base/index.js';
+import { type ByteString, errorReply, type Reply, unreachable } from '../../../core/base/index.js';
 import type { Address, FollowerMode } from '../../../core/control/index.js';
-import { errorReply, type Reply } from '../../../core/kv/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 
 /** The leader, and the mode in which the client wants to be redirected to it. */

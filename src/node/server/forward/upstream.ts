@@ -1,9 +1,9 @@
 /** The connection over which a LeaderProxy talks to the leader. It knows nothing of retries. */
 
 import type { Socket } from 'node:net';
-import { type ByteString, LetoError } from '../../../core/base/index.js';
+import { type ByteString, LetoError, type Reply } from '../../../core/base/index.js';
 import type { Address, TlsSettings } from '../../../core/control/index.js';
-import type { Reply, SessionSerial } from '../../../core/kv/index.js';
+import type { SessionSerial } from '../../../core/kv/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
 import { encodeRequest, ReplyDecoder } from '../../resp/index.js';
 import { dial, onceReady } from '../../transport/index.js';

@@ -10,13 +10,8 @@ import type { Address, NodeSettings, NodeStatus } from '../../../core/control/in
 import { type Command, findCommand } from '../../../core/kv/index.js';
 import { beforeLog, type NodeId, type RaftState, type ReadMode } from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
-import { readDescriptorsMax } from '../../platform/index.js';
-import {
-  listen,
-  paceHandshakes,
-  renewCertificates,
-  toTlsServerOptions,
-} from '../../transport/index.js';
+import { listen, readDescriptorsMax } from '../../platform/index.js';
+import { paceHandshakes, renewCertificates, toTlsServerOptions } from '../../transport/index.js';
 import { isCaughtUp } from '../caught-up.js';
 import { ConnectionTurns } from '../client/connection-turns.js';
 import { PacedInput } from '../client/paced-input.js';

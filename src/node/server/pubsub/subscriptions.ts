@@ -4,14 +4,14 @@
  * commands/pubsub-commands.ts.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
+  type ByteString,
   bulkReply,
   integerReply,
   nullReply,
-  patternFinder,
   type Reply,
-} from '../../../core/kv/index.js';
+} from '../../../core/base/index.js';
+import { patternFinder } from '../../../core/kv/index.js';
 import type { Publication } from '../../transport/index.js';
 
 /** Channels by name, patterns of such names, and the channels of SSUBSCRIBE. */

@@ -1,6 +1,6 @@
 /** Counts the commands of a node by name: how often each ran, how long it took, and how it failed. */
 
-import type { Reply } from '../../../core/kv/index.js';
+import type { Reply } from '../../../core/base/index.js';
 
 /** A script may answer with errors of any name, of which no more than this are counted apart. */
 const errorNamesMax = 128;

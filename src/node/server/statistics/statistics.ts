@@ -1,6 +1,6 @@
 /** What a node knows of the commands that it has answered. INFO, SLOWLOG and LATENCY show it. */
 
-import type { Reply } from '../../../core/kv/index.js';
+import type { Reply } from '../../../core/base/index.js';
 import { CommandRate } from './command-rate.js';
 import { CommandStatistics } from './command-statistics.js';
 import { LatencyEvents } from './latency-events.js';

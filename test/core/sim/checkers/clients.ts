@@ -3,12 +3,12 @@
  * For the answers to operators see admin-requests.ts.
  */
 
+import type { Reply } from '../../../../src/core/base/index.js';
 import {
   CommandParts,
   decodeCommand,
   decodePart,
   decodeTime,
-  type Reply,
   type SessionSerial,
 } from '../../../../src/core/kv/index.js';
 import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.js';

@@ -3,7 +3,8 @@
  * nodes. Checks what nodes commit against it. Whole logs are checked in logs.ts.
  */
 
-import { type Reply, StateMachine } from '../../../../src/core/kv/index.js';
+import type { Reply } from '../../../../src/core/base/index.js';
+import { StateMachine } from '../../../../src/core/kv/index.js';
 import {
   type Configuration,
   decodeConfiguration,

@@ -1,6 +1,6 @@
 /** Compares and prints replies. */
 
-import type { Reply, Wait } from '../../../../src/core/kv/index.js';
+import type { Reply, Wait } from '../../../../src/core/base/index.js';
 import { keptReplyBytesMax } from '../../../../src/core/kv/machine/sessions.js';
 import { encodeSessionReply, replyTypeBytes } from '../../../../src/core/kv/replies/reply-codec.js';
 

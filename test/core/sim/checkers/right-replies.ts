@@ -1,11 +1,7 @@
 /** Judges the replies of reads by a state. Most must be the same; some depend on the time, the date or chance. */
 
-import {
-  type Command,
-  findCommand,
-  type Reply,
-  type StateMachine,
-} from '../../../../src/core/kv/index.js';
+import type { Reply } from '../../../../src/core/base/index.js';
+import { type Command, findCommand, type StateMachine } from '../../../../src/core/kv/index.js';
 import { startDateMs } from '../node-clock.js';
 import { isSameReply } from './replies.js';
 

@@ -1,11 +1,11 @@
 /** A simple model of sessions, which checks that each write runs once (6.3). */
 
+import type { Reply } from '../../../../src/core/base/index.js';
 import {
   CommandParts,
   decodeCommand,
   decodePart,
   decodeTime,
-  type Reply,
   type StateMachine,
 } from '../../../../src/core/kv/index.js';
 import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.js';

@@ -1,11 +1,7 @@
 /** Planted bugs in reads, replies, sessions and limits. */
 
-import {
-  encodeCommand,
-  findCommand,
-  okReply,
-  type StateMachine,
-} from '../../../../src/core/kv/index.js';
+import { okReply } from '../../../../src/core/base/index.js';
+import { encodeCommand, findCommand, type StateMachine } from '../../../../src/core/kv/index.js';
 import { beforeLog } from '../../../../src/core/raft/index.js';
 import type {
   Answer,

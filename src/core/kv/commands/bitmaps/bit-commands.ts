@@ -1,6 +1,7 @@
 /** SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. The bits of a byte count from the highest on. */
 
-import { type ByteString, valueBytesMax } from '../../../base/index.js';
+import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.js';
+import { checkBy, numberOf } from '../../arguments/arguments.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { bitsCombined, bitsWritten, readTexts } from '../../costs/size-estimates.js';
 import {
@@ -9,10 +10,8 @@ import {
   refuseCommand,
   refuseSyntax,
 } from '../../replies/refusal.js';
-import { integerReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { checkBy, numberOf } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
 
 type Args = readonly ByteString[];

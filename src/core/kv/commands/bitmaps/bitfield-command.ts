@@ -1,12 +1,17 @@
 /** BITFIELD and BITFIELD_RO, which treat a string as an array of integers of any width. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  integerReply,
+  nullReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, integerOf } from '../../arguments/arguments.js';
 import { bitsWritten } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { arrayReply, integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { checkBy, integerOf } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { offsetOf } from './bit-commands.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
 

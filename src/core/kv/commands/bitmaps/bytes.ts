@@ -2,10 +2,7 @@
 
 import type { ByteString } from '../../../base/index.js';
 import type { Store } from '../../store/store.js';
-import { ChunkedString } from '../../values/chunked-string.js';
-
-/** A longer string is kept in chunks once one of its bits has changed. */
-export const wholeBytesMax = 16 * 1024;
+import { ChunkedString, wholeBytesMax } from '../../values/chunked-string.js';
 
 /** Returns some bytes of a key's string, with zeros beyond its end. */
 export function readBitmapBytes(

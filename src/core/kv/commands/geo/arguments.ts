@@ -1,10 +1,15 @@
 /** Reads places, lengths and units, and writes them in replies. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  doubleReply,
+  type Reply,
+} from '../../../base/index.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { formatLongDouble, longDoubleOf } from '../../numbers/long-doubles.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, doubleReply, type Reply } from '../../replies/reply.js';
 import { latitudeMax, longitudeMax, type Place } from './geohash.js';
 
 const metersPerUnit: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };

@@ -1,19 +1,19 @@
 /** GEOADD, GEOPOS, GEODIST and GEOHASH. Places are members of a sorted set, whose scores are geohashes. */
 
-import type { ByteString } from '../../../base/index.js';
-import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
-import { refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
+import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
+import { refuseSyntax } from '../../replies/refusal.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { checkBy } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { addTo, readAddition } from '../sorted-sets/add-command.js';
 import { distanceReply, placeReply, readPlace, readUnit } from './arguments.js';
 import { cellOf, geohashText, placeOf, scoresIn, stepMax } from './geohash.js';

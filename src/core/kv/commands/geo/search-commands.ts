@@ -1,14 +1,19 @@
 /** GEOSEARCH, GEORADIUS and their relatives, which find members in an area. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  type Reply,
+} from '../../../base/index.js';
+import { numberOf, readOptions } from '../../arguments/arguments.js';
 import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.js';
 import { int64Min } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, integerReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { keyAndDestinations } from '../users/key-access.js';
 import { distanceReply, placeReply, readLength, readPlace, readUnit } from './arguments.js';
 import { type Place, placeOf } from './geohash.js';
@@ -211,7 +216,7 @@ function prepare(store: Store, args: Args, form: Form) {
 /** To compare a member with an area, and to show its place, takes so many times longer than to read it. */
 const visitsPerMember = 4;
 
-/** Foresees how much a search looks at (see costs/command-cost.ts). What it refuses is refused here too. */
+/** Foresees how much a search looks at (see spec/command-cost.ts). What it refuses is refused here too. */
 function foreseeSearch(store: Store, args: Args, form: Form): number {
   const { set, search } = prepare(store, args, form);
   const { center, shape } = search;

@@ -1,6 +1,16 @@
 /** The commands on hashes. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  mapReply,
+  nullReply,
+  okReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, integerOf } from '../../arguments/arguments.js';
 import { drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
 import { addedFieldDigits, repeatedOptions } from '../../costs/size-estimates.js';
 import { isInt64 } from '../../numbers/integers.js';
@@ -10,22 +20,12 @@ import {
   isInfinite,
   parseLongDouble,
 } from '../../numbers/long-doubles.js';
-import { drawCountOf, drawPositions } from '../../numbers/random.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import {
-  arrayReply,
-  bulkReply,
-  integerReply,
-  mapReply,
-  nullReply,
-  okReply,
-  type Reply,
-} from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
+import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { type Field, Hash } from '../../values/hash.js';
 import { joinParts } from '../../values/sequence.js';
-import { checkBy, integerOf } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
 

@@ -1,6 +1,6 @@
 /** PFADD, PFCOUNT and PFMERGE. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import {
   copiedText,
@@ -9,9 +9,8 @@ import {
   oneCounter,
 } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { integerReply, okReply, type Reply } from '../../replies/reply.js';
+import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { allKeys, type CommandSpec, oneKey } from '../command.js';
 import {
   decodeRegisters,
   encodeRegisters,

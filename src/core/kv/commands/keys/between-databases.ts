@@ -1,13 +1,12 @@
 /** MOVE, COPY and SWAPDB, which concern two databases. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
+import { checkBy, readOptions } from '../../arguments/arguments.js';
+import { databaseOf, existing, int32Of } from '../../arguments/database-number.js';
 import { copiedKey, forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { integerReply, okReply, type Reply } from '../../replies/reply.js';
-import { databaseOf, existing, int32Of } from '../../store/database-number.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { checkBy, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 
 type Args = readonly ByteString[];
 

@@ -1,22 +1,22 @@
 /** The commands on all keys of one database, and FLUSHALL. */
 
-import type { ByteString } from '../../../base/index.js';
-import { scannedKeys } from '../../costs/element-estimates.js';
-import { FoundWork } from '../../costs/found-work.js';
-import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
-import { refuseAtLimit } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   nullReply,
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { scannedKeys } from '../../costs/element-estimates.js';
+import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
+import { refuseAtLimit } from '../../replies/refusal.js';
+import type { CommandSpec } from '../../spec/command.js';
+import { FoundWork } from '../../store/found-work.js';
 import { globMatcher } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.js';
 import { typeOf } from './type-of.js';

@@ -4,13 +4,12 @@
  * The options of SET are in set-command.ts.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, integerReply, type Reply } from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
 import { forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { integerReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { checkBy } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.js';
 
 /** These writes are allowed while memory is full, since a key that expires frees memory. */

@@ -4,11 +4,16 @@
  * differ between nodes.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  type ByteString,
+  errorReply,
+  integerReply,
+  okReply,
+  type Reply,
+} from '../../../base/index.js';
 import { forkedKey } from '../../costs/size-estimates.js';
-import { errorReply, integerReply, okReply, type Reply } from '../../replies/reply.js';
+import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { allKeys, type CommandSpec, oneKey } from '../command.js';
 import { typeOf } from './type-of.js';
 
 const removal = { kind: 'write', group: 'generic', growsMemory: false } as const;

@@ -1,9 +1,9 @@
 /** Reads the lifetimes and the dates that EXPIRE, EXPIREAT, SET, GETEX and their relatives are given. */
 
 import type { ByteString } from '../../../base/index.js';
+import { integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
-import { integerOf, numberOf } from '../arguments.js';
 
 /**
  * The longest lifetime, 140,000 years. It keeps a deadline (log time + lifetime) a safe integer.

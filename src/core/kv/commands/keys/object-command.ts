@@ -1,10 +1,10 @@
 /** OBJECT, which shows how a value is stored, and what MEMORY needs of a key. */
 
+import { bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { bulkReply, integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Value } from '../../store/store-snapshot.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';

@@ -1,20 +1,26 @@
 /** SORT and SORT_RO, which sort the parts of a list, a set or a sorted set, and may show other keys. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  nullReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
-import { FoundWork, stepsPerVisit } from '../../costs/found-work.js';
 import { longElementsOfKey } from '../../costs/size-estimates.js';
 import { toDouble } from '../../numbers/doubles.js';
 import { refusalIn, refuseAtLimit, refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
+import { FoundWork, stepsPerVisit } from '../../store/found-work.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
 import { Hash } from '../../values/hash.js';
 import { List } from '../../values/list.js';
 import { MemberSet } from '../../values/member-set.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { checkBy, numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { keyAndDestinations } from '../users/key-access.js';
 
 type Args = readonly ByteString[];

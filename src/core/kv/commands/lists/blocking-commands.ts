@@ -1,13 +1,18 @@
 /** BLPOP, BRPOP, BLMPOP, BLMOVE and BRPOPLPUSH, which wait for an element. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  nullReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
+import { readMultiPop } from '../../arguments/multi-pop.js';
 import { poppedCount } from '../../costs/element-estimates.js';
-import { arrayReply, bulkReply, nullReply, type Reply } from '../../replies/reply.js';
-import { readMultiPop } from '../../store/popping.js';
+import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type End, List } from '../../values/list.js';
-import { checkBy } from '../arguments.js';
-import { type CommandSpec, keysAfterCount } from '../command.js';
 import { timeoutOf, waitReply } from '../waiting.js';
 import { endOf, letterOf, move, moveEvents, popFrom, readPop } from './end-commands.js';
 

@@ -1,21 +1,21 @@
 /** The commands that add elements at an end of a list, take them from there, or move them. */
 
-import type { ByteString } from '../../../base/index.js';
-import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../replies/reply.js';
-import { readMultiPop } from '../../store/popping.js';
+} from '../../../base/index.js';
+import { checkBy, countOf } from '../../arguments/arguments.js';
+import { readMultiPop } from '../../arguments/multi-pop.js';
+import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import { type CommandSpec, keysAfterCount, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type End, List } from '../../values/list.js';
-import { checkBy, countOf } from '../arguments.js';
-import { type CommandSpec, keysAfterCount, oneKey } from '../command.js';
 
 type Args = readonly ByteString[];
 

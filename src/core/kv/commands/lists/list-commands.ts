@@ -1,6 +1,15 @@
 /** The commands that read or change the inside of a list. Those on its ends are in end-commands.ts. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  nullReply,
+  okReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import {
   inRankRange,
   outsideRankRange,
@@ -9,18 +18,9 @@ import {
 } from '../../costs/element-estimates.js';
 import { comparedElements, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import {
-  arrayReply,
-  bulkReply,
-  integerReply,
-  nullReply,
-  okReply,
-  type Reply,
-} from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { List } from '../../values/list.js';
-import { checkBy, countOf, numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 
 type Args = readonly ByteString[];
 

@@ -4,13 +4,13 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
-import type { CommandCost, ScriptTrait } from '../../costs/command-cost.js';
 import { foreseenElements, sizeVisits } from '../../costs/foreseen-visits.js';
-import { stepsPerVisit } from '../../costs/found-work.js';
+import type { CommandSpec } from '../../spec/command.js';
+import type { CommandCost, ScriptTrait } from '../../spec/command-cost.js';
+import { stepsPerVisit } from '../../store/found-work.js';
 import type { Store } from '../../store/store.js';
 import { ruleCountsOf } from '../../store/user.js';
 import type { Collection } from '../../values/collection.js';
-import type { CommandSpec } from '../command.js';
 import { keysOf } from '../users/key-access.js';
 
 type Args = readonly ByteString[];
@@ -43,7 +43,7 @@ function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
   return inScripts?.includes(trait) ?? false;
 }
 
-/** Returns the steps of a command before it runs. What it finds only then is counted by costs/found-work.ts. */
+/** Returns the steps of a command before it runs. What it finds only then is counted by store/found-work.ts. */
 export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
   const usualSteps = keySteps(store, cost, args);
   const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;

@@ -3,23 +3,23 @@
  * that EVAL runs.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import { FoundWork } from '../../costs/found-work.js';
-import { parseInt64 } from '../../numbers/integers.js';
-import { refuseCommand } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   mapReply,
   nullReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { parseInt64 } from '../../numbers/integers.js';
+import { refuseCommand } from '../../replies/refusal.js';
+import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
+import { FoundWork } from '../../store/found-work.js';
 import type { FunctionLibrary } from '../../store/function-libraries.js';
 import { globMatcher, matchesGlob } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
-import { type CommandSpec, keysAfterCount } from '../command.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { chargeCompiling } from './compiled-texts.js';

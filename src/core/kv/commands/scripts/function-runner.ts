@@ -3,7 +3,7 @@
  * variables hold never depends on which calls a node has seen.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import type { ByteString, Reply } from '../../../base/index.js';
 import {
   type Engine,
   isFunction,
@@ -16,15 +16,14 @@ import {
   type ScriptLimits,
 } from '../../../lua/index.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import type { Reply } from '../../replies/reply.js';
 import type { RedisVersion } from '../../rule-sets.js';
+import type { CommandSpec } from '../../spec/command.js';
 import {
   type FunctionLibrary,
   functionsMax,
   type LibraryFunction,
 } from '../../store/function-libraries.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import { type CompiledTexts, chargeCompiling, warmBytesMax } from './compiled-texts.js';
 import { invalidName, isLibraryName, readLibraryHeader } from './library-header.js';
 import { messageOf, RedisEngine, type RunScope } from './redis-engine.js';

@@ -1,17 +1,17 @@
 /** Commands that a connection answers without the state machine, as scripts see them. */
 
-import type { ByteString } from '../../../base/index.js';
-import { ScriptLimitError } from '../../../lua/index.js';
-import type { CommandCost, ScriptTrait } from '../../costs/command-cost.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
-import { findDatabase } from '../../store/database-number.js';
+} from '../../../base/index.js';
+import { ScriptLimitError } from '../../../lua/index.js';
+import { findDatabase } from '../../arguments/database-number.js';
+import type { CommandCost, ScriptTrait } from '../../spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import { sortSteps } from '../keys/sort-command.js';
 import type { JudgedCommand } from '../users/permissions.js';

@@ -1,6 +1,6 @@
 /** Lua with the library `redis`: runs programs on a store, and makes replies of their results and errors. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import {
   Engine,
   LuaError,
@@ -9,10 +9,9 @@ import {
   ScriptLimitError,
   type ScriptLimits,
 } from '../../../lua/index.js';
-import { errorReply, type Reply } from '../../replies/reply.js';
 import type { RedisVersion } from '../../rule-sets.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.js';
 import { trialEnded } from './trial.js';

@@ -1,16 +1,16 @@
 /** SCRIPT, which manages the scripts that EVALSHA finds. */
 
-import type { ByteString } from '../../../base/index.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import type { ScriptRunner } from './script-runner.js';

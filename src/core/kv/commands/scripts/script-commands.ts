@@ -3,11 +3,10 @@
  * the entry, and all get the same result. Whether a script is known is decided there as well.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../../../base/index.js';
 import { parseInt64 } from '../../numbers/integers.js';
-import { errorReply, notAnIntegerReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { type CommandSpec, keysAfterCount } from '../command.js';
 import type { Script } from './compiled-texts.js';
 import { scriptCommand } from './script-command.js';
 import { readHeader } from './script-header.js';

@@ -4,9 +4,9 @@
  */
 
 import type { RedisVersion } from '../../rule-sets.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { ScriptCache } from '../../store/script-cache.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import { CompiledTexts } from './compiled-texts.js';
 import { FunctionRunner } from './function-runner.js';
 import { ScriptRunner } from './script-runner.js';

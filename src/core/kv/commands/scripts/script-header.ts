@@ -1,7 +1,6 @@
 /** The first line of a script, such as `#!lua flags=no-writes`, which says what the script may do. */
 
-import { type ByteString, splitWords } from '../../../base/index.js';
-import { errorReply, type Reply } from '../../replies/reply.js';
+import { type ByteString, errorReply, type Reply, splitWords } from '../../../base/index.js';
 
 /** What a script or a function may say of itself. */
 export const scriptFlags = [

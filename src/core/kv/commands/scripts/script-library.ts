@@ -1,6 +1,6 @@
 /** The library `redis` of scripts: what they call, and how their errors look. */
 
-import { type ByteString, valueBytesMax } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply, valueBytesMax } from '../../../base/index.js';
 import {
   type Engine,
   type Library,
@@ -12,16 +12,15 @@ import {
 } from '../../../lua/index.js';
 import { outOfMemoryReply } from '../../costs/growth.js';
 import { isLimitReply } from '../../replies/refusal.js';
-import { errorReply, type Reply } from '../../replies/reply.js';
 import type { RedisVersion } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
 import {
   arityUnder,
   type CommandSpec,
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../command.js';
+} from '../../spec/command.js';
+import type { Store } from '../../store/store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { commandSteps, judgingSteps } from './command-steps.js';
 import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';

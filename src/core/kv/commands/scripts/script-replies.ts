@@ -1,6 +1,18 @@
 /** Converts replies of commands to values of Lua, and what a script returns to a reply, as Redis 7.0 does. */
 
-import { type ByteString, unreachable, valueBytesMax } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  doubleReply,
+  errorReply,
+  integerReply,
+  mapReply,
+  nullReply,
+  type Reply,
+  unreachable,
+  valueBytesMax,
+} from '../../../base/index.js';
 import {
   type Engine,
   type LuaTable,
@@ -9,16 +21,6 @@ import {
   textOfCodes,
 } from '../../../lua/index.js';
 import { formatDouble, toDouble } from '../../numbers/doubles.js';
-import {
-  arrayReply,
-  bulkReply,
-  doubleReply,
-  errorReply,
-  integerReply,
-  mapReply,
-  nullReply,
-  type Reply,
-} from '../../replies/reply.js';
 
 /** Which types a script sees: RESP2 has no maps, and its null is false. */
 export type ScriptProtocol = 2 | 3;

@@ -1,11 +1,10 @@
 /** Runs scripts on the state machine. Which scripts it knows by their hash is in script-cache.ts. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
-import { errorReply, type Reply } from '../../replies/reply.js';
 import type { RedisVersion } from '../../rule-sets.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import type { CommandSpec } from '../command.js';
 import {
   type CompiledTexts,
   chargeCompiling,

@@ -8,7 +8,7 @@
 import type { ByteString } from '../../../base/index.js';
 import { stepsPerSlowVisit } from '../../costs/visits.js';
 import type { RuleSet } from '../../rule-sets.js';
-import type { Command, FindCommand } from '../command.js';
+import type { Command, FindCommand } from '../../spec/command.js';
 import { transactionWords } from '../transaction.js';
 
 /** Thrown through the command when a script reaches any limit on trial. */

@@ -1,16 +1,21 @@
 /** The commands that combine several sets: intersections, unions and differences. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, integerReply, type Reply } from '../../replies/reply.js';
+import { allKeys, type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type DictionaryEntry, joinEntries } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
-import { checkBy, countOf, numberOf, readOptions } from '../arguments.js';
-import { allKeys, type CommandSpec, keysAfterCount } from '../command.js';
 
 type Args = readonly ByteString[];
 type Sets = readonly (MemberSet | undefined)[];

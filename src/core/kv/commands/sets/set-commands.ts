@@ -1,16 +1,22 @@
 /** The commands on one set, and SMOVE. Those that combine several sets are in set-algebra.ts. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  integerReply,
+  nullReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, countOf } from '../../arguments/arguments.js';
 import { countAfterKey, drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
 import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
-import { drawCountOf, drawPositions } from '../../numbers/random.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
+import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
-import { checkBy, countOf } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
 

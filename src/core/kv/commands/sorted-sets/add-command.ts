@@ -1,14 +1,13 @@
 /** ZADD and ZINCRBY. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, integerReply, nullReply, type Reply } from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
 import { comparedArguments } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { integerReply, nullReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { checkBy } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { scoreReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];

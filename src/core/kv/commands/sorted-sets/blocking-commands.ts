@@ -1,13 +1,12 @@
 /** BZPOPMIN, BZPOPMAX and BZMPOP, which wait for a member. */
 
-import type { ByteString } from '../../../base/index.js';
+import { arrayReply, type ByteString, bulkReply, type Reply } from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
+import { readMultiPop } from '../../arguments/multi-pop.js';
 import { poppedCount } from '../../costs/element-estimates.js';
-import { arrayReply, bulkReply, type Reply } from '../../replies/reply.js';
-import { readMultiPop } from '../../store/popping.js';
+import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { checkBy } from '../arguments.js';
-import { type CommandSpec, keysAfterCount } from '../command.js';
 import { timeoutOf, waitReply } from '../waiting.js';
 import { pop, readScorePop, type ScoreEnd } from './pop-commands.js';
 import { pairOf } from './scored-reply.js';

@@ -1,14 +1,19 @@
 /** ZPOPMIN, ZPOPMAX and ZMPOP, which remove members and return them. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  nullArrayReply,
+  type Reply,
+} from '../../../base/index.js';
+import { checkBy, countOf } from '../../arguments/arguments.js';
+import { readMultiPop } from '../../arguments/multi-pop.js';
 import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, nullArrayReply, type Reply } from '../../replies/reply.js';
-import { readMultiPop } from '../../store/popping.js';
+import { type CommandSpec, keysAfterCount, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { checkBy, countOf } from '../arguments.js';
-import { type CommandSpec, keysAfterCount, oneKey } from '../command.js';
 import { pairOf, scoredReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];

@@ -1,16 +1,15 @@
-/** The commands on ranges of sorted sets. How a range is given is in ranges.ts. */
+/** The commands on ranges of sorted sets. How a range is given is in core/kv/arguments/ranges.ts. */
 
-import type { ByteString } from '../../../base/index.js';
-import type { CommandCost } from '../../costs/command-cost.js';
+import { type ByteString, integerReply } from '../../../base/index.js';
+import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type Range, type RangeKind, rangeOf } from '../../arguments/ranges.js';
 import { inChosenRange, inRangeOf } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { integerReply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
+import type { CommandCost } from '../../spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { checkBy, numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
-import { type Range, type RangeKind, rangeOf } from './ranges.js';
 import { scoredReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];

@@ -1,7 +1,7 @@
 /** The replies that show members of sorted sets. */
 
+import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../../base/index.js';
 import { formatDouble } from '../../numbers/doubles.js';
-import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../replies/reply.js';
 import type { Scored } from '../../values/sorted-set.js';
 
 export function scoreReply(score: number | undefined): Reply {

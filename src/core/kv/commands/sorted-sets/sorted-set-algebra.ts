@@ -1,18 +1,17 @@
 /** The commands that combine several sorted sets, or sets, whose members all have the score 1. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, integerReply } from '../../../base/index.js';
+import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { integerReply } from '../../replies/reply.js';
+import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { joinEntries, withValue } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { checkBy, countOf, numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, keysAfterCount } from '../command.js';
 import { scoredReply } from './scored-reply.js';
 
 type Args = readonly ByteString[];

@@ -1,23 +1,23 @@
 /** The commands on members of a sorted set. Those on ranges are in range-commands.ts. */
 
-import type { ByteString } from '../../../base/index.js';
-import { drawnCount, upToOption } from '../../costs/element-estimates.js';
-import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
-import { formatDouble } from '../../numbers/doubles.js';
-import { drawCountOf, drawPositions } from '../../numbers/random.js';
-import { wrongArity } from '../../replies/command-errors.js';
-import { refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { drawnCount, upToOption } from '../../costs/element-estimates.js';
+import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
+import { formatDouble } from '../../numbers/doubles.js';
+import { wrongArity } from '../../replies/command-errors.js';
+import { refuseSyntax } from '../../replies/refusal.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
+import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { elementScanSteps } from '../scripts/command-steps.js';
 import { scoredReply, scoreReply } from './scored-reply.js';

@@ -1,16 +1,15 @@
 /** XCLAIM and XAUTOCLAIM, by which a consumer takes over what is pending for others. */
 
-import type { ByteString } from '../../../base/index.js';
+import { arrayReply, type ByteString, type Reply } from '../../../base/index.js';
+import { numberOf, readOptions } from '../../arguments/arguments.js';
 import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream } from '../../values/stream.js';
 import { parseId, readId, readRangeStart } from '../../values/stream-id.js';
-import { numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './foreseen-entries.js';
 import { autoClaimedFields, claimedFields } from './foreseen-fields.js';

@@ -1,6 +1,6 @@
 /** The replies that show entries of streams. */
 
-import { arrayReply, bulkReply, type Reply } from '../../replies/reply.js';
+import { arrayReply, bulkReply, type Reply } from '../../../base/index.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { formatId } from '../../values/stream-id.js';
 

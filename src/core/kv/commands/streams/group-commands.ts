@@ -1,24 +1,24 @@
 /** XGROUP, XACK and XPENDING: consumer groups, and what is pending in them. */
 
-import type { ByteString } from '../../../base/index.js';
-import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
-import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   nullArrayReply,
   nullReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
+import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { KeyFlags } from '../../spec/command.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';
 import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { checkBy, integerOf, numberOf, readOptions } from '../arguments.js';
-import type { KeyFlags } from '../command.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';

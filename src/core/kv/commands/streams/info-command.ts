@@ -1,23 +1,23 @@
 /** XINFO, which describes a stream, its groups and their consumers. */
 
-import type { ByteString } from '../../../base/index.js';
-import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   integerReply,
   mapReply,
   nullReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { numberOf } from '../../arguments/arguments.js';
+import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
+import { refuseCommand } from '../../replies/refusal.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
 import { lagOf } from '../../values/group-lag.js';
 import { Stream } from '../../values/stream.js';
 import { idMax } from '../../values/stream-id.js';
-import { numberOf } from '../arguments.js';
-import type { CommandSpec } from '../command.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';

@@ -1,15 +1,20 @@
 /** XREAD and XREADGROUP, which read several streams from an ID on, or wait for entries. */
 
-import type { ByteString } from '../../../base/index.js';
+import {
+  arrayReply,
+  type ByteString,
+  bulkReply,
+  nullArrayReply,
+  type Reply,
+} from '../../../base/index.js';
 import { membersOfFirstStream } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { arrayReply, bulkReply, nullArrayReply, type Reply } from '../../replies/reply.js';
+import type { CommandSpec, TimeoutPlace } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { advance } from '../../values/group-lag.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream } from '../../values/stream.js';
 import { formatId, idMax, readId } from '../../values/stream-id.js';
-import type { CommandSpec, TimeoutPlace } from '../command.js';
 import { keysAfterStreams } from '../users/key-access.js';
 import { waitReply } from '../waiting.js';
 import { entryReply, idReply } from './entry-reply.js';

@@ -1,8 +1,8 @@
 /** Parses the arguments of XREAD and XREADGROUP, for the commands and for their cost. */
 
 import type { ByteString } from '../../../base/index.js';
+import { countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { countOf, numberOf, readOptions } from '../arguments.js';
 
 type Args = readonly ByteString[];
 

@@ -1,21 +1,21 @@
 /** The commands on the entries of one stream. Those on consumer groups are in group-commands.ts. */
 
-import type { ByteString } from '../../../base/index.js';
-import { repeatedOptions } from '../../costs/size-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   integerReply,
   nullArrayReply,
   nullReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { repeatedOptions } from '../../costs/size-estimates.js';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { Stream } from '../../values/stream.js';
 import { idMax, idOf, msOf, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { checkBy, integerOf, numberOf, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { entriesInRange, entriesInReverseRange, trimmedEntries } from './foreseen-entries.js';
 import { fieldsInRange } from './foreseen-fields.js';

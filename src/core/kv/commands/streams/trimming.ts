@@ -1,10 +1,10 @@
 /** How XADD and XTRIM remove the oldest entries of a stream. */
 
 import type { ByteString } from '../../../base/index.js';
+import { integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
-import { integerOf, numberOf } from '../arguments.js';
 
 /** With `~`, entries are removed in groups of so many, and at most so many groups at once, as in Redis. */
 const groupSize = 100;

@@ -1,18 +1,18 @@
 /** The commands that count in a string. */
 
-import type { ByteString } from '../../../base/index.js';
-import { addedDigits } from '../../costs/size-estimates.js';
-import { int64Min, isInt64, parseInt64 } from '../../numbers/integers.js';
-import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.js';
 import {
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   notAnIntegerReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { addedDigits } from '../../costs/size-estimates.js';
+import { int64Min, isInt64, parseInt64 } from '../../numbers/integers.js';
+import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { type CommandSpec, oneKey } from '../command.js';
 
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 

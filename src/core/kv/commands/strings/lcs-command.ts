@@ -1,11 +1,8 @@
 /** LCS: the longest common subsequence of two strings, or its length, or where it is in them. */
 
-import type { ByteString } from '../../../base/index.js';
-import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
-import { readTexts } from '../../costs/size-estimates.js';
-import { limitReply } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -13,10 +10,13 @@ import {
   notAnIntegerReply,
   type Reply,
   syntaxErrorReply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
+import { readTexts } from '../../costs/size-estimates.js';
+import { limitReply } from '../../replies/refusal.js';
+import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
-import type { CommandSpec } from '../command.js';
 
 /** The product of both lengths, which decides time and memory. */
 export const cellsMax = 4 * 1024 * 1024;

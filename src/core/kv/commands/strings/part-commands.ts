@@ -1,21 +1,22 @@
 /** The commands on a part of a string, or on its length. */
 
-import { type ByteString, valueBytesMax } from '../../../base/index.js';
-import { copiedText, joinedText } from '../../costs/size-estimates.js';
-import { copiedSlice } from '../../encoding/detached-slice.js';
-import { parseInt64 } from '../../numbers/integers.js';
-import { limitReply, redisValueBytesMax } from '../../replies/refusal.js';
 import {
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   notAnIntegerReply,
   type Reply,
-} from '../../replies/reply.js';
+  valueBytesMax,
+} from '../../../base/index.js';
+import { copiedText, joinedText } from '../../costs/size-estimates.js';
+import { copiedSlice } from '../../encoding/detached-slice.js';
+import { parseInt64 } from '../../numbers/integers.js';
+import { limitReply, redisValueBytesMax } from '../../replies/refusal.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { textLengthOf } from '../../values/chunked-string.js';
 import { readBitmapBytes } from '../bitmaps/bytes.js';
-import { type CommandSpec, oneKey } from '../command.js';
 
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;

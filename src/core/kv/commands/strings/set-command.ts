@@ -1,11 +1,10 @@
 /** SET with its options. */
 
-import type { ByteString } from '../../../base/index.js';
+import { type ByteString, bulkReply, nullReply, okReply, type Reply } from '../../../base/index.js';
+import { checkBy, readOptions } from '../../arguments/arguments.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { bulkReply, nullReply, okReply, type Reply } from '../../replies/reply.js';
+import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
-import { checkBy, readOptions } from '../arguments.js';
-import { type CommandSpec, oneKey } from '../command.js';
 import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.js';
 
 type Args = readonly ByteString[];

@@ -3,23 +3,23 @@
  * that count in counter-commands.ts.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import { joinedChunks, joinedText } from '../../costs/size-estimates.js';
-import { refuseSyntax } from '../../replies/refusal.js';
 import {
   arrayReply,
+  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   nullReply,
   okReply,
   type Reply,
-} from '../../replies/reply.js';
+} from '../../../base/index.js';
+import { checkBy } from '../../arguments/arguments.js';
+import { joinedChunks, joinedText } from '../../costs/size-estimates.js';
+import { refuseSyntax } from '../../replies/refusal.js';
+import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { Value } from '../../store/store-snapshot.js';
 import { textOf } from '../../values/chunked-string.js';
-import { checkBy } from '../arguments.js';
-import { allKeys, type CommandSpec, oneKey } from '../command.js';
 import {
   deadlineAfter,
   type ExpiryOption,

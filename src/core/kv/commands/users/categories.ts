@@ -1,6 +1,11 @@
 /** Derives the ACL categories of a command from its kind, its group and the categories that it declares. */
 
-import { type AccessFacts, type Category, type CommandGroup, categories } from '../command.js';
+import {
+  type AccessFacts,
+  type Category,
+  type CommandGroup,
+  categories,
+} from '../../spec/command.js';
 
 export interface Categorized extends AccessFacts {
   /** In lower case. */

@@ -1,7 +1,7 @@
 /** Finds the keys of a command and what it does to each, because a rule may allow only reading or only writing. */
 
 import type { ByteString } from '../../../base/index.js';
-import type { AccessFacts, KeyFlags, KeyPositions } from '../command.js';
+import type { AccessFacts, KeyFlags, KeyPositions } from '../../spec/command.js';
 
 type Args = readonly ByteString[];
 type FindKeys = (args: Args) => readonly ByteString[];

@@ -1,9 +1,9 @@
 /** Judges what a user may do with a command, its keys and its channels. */
 
 import type { ByteString } from '../../../base/index.js';
+import type { KeyPositions } from '../../spec/command.js';
 import { matchesGlob } from '../../store/glob.js';
 import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.js';
-import type { KeyPositions } from '../command.js';
 import { type Categorized, categoriesOf } from './categories.js';
 import { type KeyAccess, keysOf } from './key-access.js';
 

@@ -3,17 +3,22 @@
  * them as ACL SETUSER, ACL DELUSER and EVAL; src/node/server makes these of them.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import { errorReply, integerReply, okReply, type Reply } from '../../replies/reply.js';
-import type { Store } from '../../store/store.js';
-import { countWords, ruleCountsOf, type User } from '../../store/user.js';
+import {
+  type ByteString,
+  errorReply,
+  integerReply,
+  okReply,
+  type Reply,
+} from '../../../base/index.js';
 import {
   type Command,
   type CommandSpec,
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../command.js';
+} from '../../spec/command.js';
+import type { Store } from '../../store/store.js';
+import { countWords, ruleCountsOf, type User } from '../../store/user.js';
 
 const common = { group: 'server', kind: 'write', keys: null, growsMemory: false } as const;
 

@@ -1,10 +1,10 @@
 /** Ranges of sorted sets by rank, by score or by member, as ZRANGE and its relatives read them. */
 
-import type { ByteString } from '../../../base/index.js';
-import { toDouble } from '../../numbers/doubles.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Scored, SortedSet } from '../../values/sorted-set.js';
-import { numberOf } from '../arguments.js';
+import type { ByteString } from '../../base/index.js';
+import { toDouble } from '../numbers/doubles.js';
+import { refuseCommand } from '../replies/refusal.js';
+import type { Scored, SortedSet } from '../values/sorted-set.js';
+import { numberOf } from './arguments.js';
 
 export type RangeKind = 'rank' | 'score' | 'member';
 

@@ -2,8 +2,8 @@
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
+import type { NodeIntent } from '../intents/intents.js';
 import type { NodeState } from '../view/view.js';
-import type { NodeIntent } from './intents.js';
 
 /** A node that starts counts as running. */
 export type LifeState = 'running' | 'paused' | 'dead';

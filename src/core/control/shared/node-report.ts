@@ -4,7 +4,7 @@
  */
 
 import type { LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
-import type { NodeRow } from '../shared/node-row.js';
+import type { NodeRow } from './node-row.js';
 
 /** The state of a node, reported a few times a second and whenever its role changes. */
 export interface NodeReport extends NodeRow {

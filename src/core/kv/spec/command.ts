@@ -3,13 +3,12 @@
  * cluster (AUTH, JOIN, RAFT) are not among them; they are in src/node/server/commands.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { CommandCost } from '../costs/command-cost.js';
-import type { Reply } from '../replies/reply.js';
+import type { ByteString, Reply } from '../../base/index.js';
 import type { RuleSet } from '../rule-sets.js';
 import type { EventName } from '../store/key-events.js';
 import type { ScriptCache } from '../store/script-cache.js';
 import type { Store } from '../store/store.js';
+import type { CommandCost } from './command-cost.js';
 
 /** The categories that ACL rules name, such as `+@read`, in the order of ACL CAT. */
 export const categories = [

@@ -1,7 +1,7 @@
 /** Draws parts of collections at random, for SRANDMEMBER and its like. */
 
 import { type ByteString, Prng } from '../../base/index.js';
-import { numberOf } from '../commands/arguments.js';
+import { numberOf } from '../arguments/arguments.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 
 /** How many parts one command may draw when it may draw the same ones again. */

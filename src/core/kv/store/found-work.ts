@@ -4,7 +4,7 @@
  */
 
 import { refuseAtLimit } from '../replies/refusal.js';
-import type { Store } from '../store/store.js';
+import type { Store } from './store.js';
 
 /** How many steps of a script take as long as a quick visit, one that only reads. */
 export const stepsPerVisit = 16;

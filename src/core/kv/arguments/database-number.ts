@@ -1,9 +1,8 @@
 /** Reads the numbers of databases that SELECT, MOVE and their like are given. */
 
-import type { ByteString } from '../../base/index.js';
-import { numberOf } from '../commands/arguments.js';
+import type { ByteString, Reply } from '../../base/index.js';
 import { refuseCommand, replyOfRefusal } from '../replies/refusal.js';
-import type { Reply } from '../replies/reply.js';
+import { numberOf } from './arguments.js';
 
 /** How many databases there are, as in Redis by default. */
 export const databaseCount = 16;

@@ -1,9 +1,8 @@
 /** Reads the arguments that many commands have in common. Each function refuses what is invalid. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString, Reply } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
-import type { Reply } from '../replies/reply.js';
 
 const notAnInteger = 'ERR value is not an integer or out of range';
 const notPositive = 'ERR value is out of range, must be positive';

@@ -1,8 +1,8 @@
 /** Reads the arguments of LMPOP and ZMPOP, which take what they find in the first key that has something. */
 
 import type { ByteString } from '../../base/index.js';
-import { numberOf, readOptions } from '../commands/arguments.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
+import { numberOf, readOptions } from './arguments.js';
 
 interface MultiPop<End extends string> {
   readonly keys: readonly ByteString[];

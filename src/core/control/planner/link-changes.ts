@@ -7,15 +7,16 @@ import { LetoError, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import {
   type FaultyLink,
+  findLink,
   isSameFault,
-  type LinkChange,
   type LinkFault,
   noFault,
 } from '../events/link-fault.js';
+import type { LinkIntent } from '../intents/intents.js';
+import { checkLinkIntent } from '../intents/link-intent.js';
+import { resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
-import type { LinkIntent } from './intents.js';
-import { checkLinkIntent } from './link-intent.js';
-import { resolveNode, resolveTarget } from './targets.js';
+import { resolveTarget } from './targets.js';
 
 /**
  * Returns all faulty links as they are after the intent.
@@ -135,25 +136,4 @@ function groupLookup(
     throw new LetoError('LETO_BAD_OPTION', message);
   }
   return (id) => idGroups.findIndex((group) => group.includes(id));
-}
-
-/** Returns the links that changed. A change that is the same in both directions is listed once. */
-export function diffLinks(
-  before: readonly FaultyLink[],
-  after: readonly FaultyLink[],
-): LinkChange[] {
-  const healed = before.filter(({ from, to }) => !findLink(after, from, to));
-  const changed = [
-    ...after.filter((link) => !isSameFault(link, findLink(before, link.from, link.to) ?? noFault)),
-    ...healed.map((link) => ({ ...link, ...noFault })),
-  ];
-  return changed.flatMap((link, at): LinkChange[] => {
-    const reverse = findLink(changed, link.to, link.from);
-    if (!reverse || !isSameFault(link, reverse)) return [{ ...link, oneWay: true }];
-    return changed.indexOf(reverse) > at ? [{ ...link, oneWay: false }] : [];
-  });
-}
-
-function findLink(links: readonly FaultyLink[], from: NodeId, to: NodeId): FaultyLink | undefined {
-  return links.find((link) => link.from === from && link.to === to);
 }

@@ -10,14 +10,9 @@ import {
   type Restoration,
   restoreTexts,
 } from '../encoding/snapshot-fields.js';
-import {
-  encodeDigits,
-  listItems,
-  type SnapshotItem,
-  textItem,
-} from '../machine/store-snapshot-items.js';
-import type { Selector, User } from './user.js';
-import { Users } from './users.js';
+import type { Selector, User } from '../store/user.js';
+import { Users } from '../store/users.js';
+import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.js';
 
 /**
  * Writes the number of births, the secret and the number of users. Each user follows with its name, its birth, 1 or 0

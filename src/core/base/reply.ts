@@ -1,6 +1,6 @@
 /** Replies of commands, and functions to make them. Their RESP form is made in src/node/resp. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from './bytes.js';
 
 /** The reply of a command, independent of the protocol version. */
 export type Reply =
@@ -15,7 +15,7 @@ export type Reply =
   | { readonly type: 'array'; readonly items: readonly Reply[]; readonly resp3?: Resp3Array }
   | { readonly type: 'map'; readonly pairs: readonly (readonly [Reply, Reply])[] };
 
-/** What a command waits for that may wait and has found nothing: see waiting.ts. */
+/** What a command waits for that may wait and has found nothing: see core/kv/commands/waiting.ts. */
 export interface Wait {
   readonly keys: readonly ByteString[];
   /** The type that a key must hold, as TYPE names it. */

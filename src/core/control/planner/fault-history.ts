@@ -2,12 +2,12 @@
 
 import { LetoError, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
-import type { DiskIntent } from '../events/disk-intent.js';
-import type { FaultyLink } from '../events/link-fault.js';
+import { diffLinks, type FaultyLink } from '../events/link-fault.js';
+import type { DiskIntent } from '../intents/disk-intent.js';
+import type { Intent } from '../intents/intents.js';
 import { verbLineOf } from '../verbs/write-verb.js';
 import type { ClusterView } from '../view/view.js';
-import type { Intent } from './intents.js';
-import { diffLinks, faultyLinksWith, type LinkSetting, settingsBefore } from './link-changes.js';
+import { faultyLinksWith, type LinkSetting, settingsBefore } from './link-changes.js';
 
 /** How a fault is undone. `disarm` and `links` concern the whole cluster. */
 export type Undo =

@@ -1,7 +1,7 @@
 /** The groups of a stream, or the consumers of a group, in the order of their names. */
 
-import type { ByteString } from '../../../base/index.js';
-import { Sequence } from '../../values/sequence.js';
+import type { ByteString } from '../../base/index.js';
+import { Sequence } from './sequence.js';
 
 interface Entry<T> {
   readonly name: ByteString;

@@ -3,7 +3,7 @@
  * is sent to another node. It is not part of the state. PUBLISH of a client does not go through the log.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import type { ByteString } from '../../base/index.js';
 
 interface ScriptMessage {
   /** True when only SSUBSCRIBE subscribers receive it. */

@@ -1,12 +1,10 @@
 /** Finds the nodes that an intent names in the view of a cluster. */
 
-import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
-import { matchName } from '../values/names.js';
+import type { Intent, TargetIntent } from '../intents/intents.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
-import { inEngineWords } from '../view/support.js';
-import { type ClusterView, leaderOf } from '../view/view.js';
-import type { Intent, TargetIntent } from './intents.js';
+import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.js';
+import type { ClusterView } from '../view/view.js';
 
 /** Returns the targets that an intent accepts besides a node's id: `leader`, `all`, or both. */
 function groupTargetsOf(intent: Intent): readonly string[] {
@@ -32,19 +30,8 @@ export function withExactNames(view: ClusterView, intent: Intent): Intent {
   return Object.fromEntries(fields);
 }
 
-/** The leader may be called what the screens call it. */
-function exactName(view: ClusterView, name: string): string {
-  const shown = inEngineWords(view, 'leader');
-  const match = matchName(name, [...new Set([...idsIn(view), 'leader', shown, 'all'])]);
-  return match === shown ? 'leader' : match;
-}
-
 /** The properties of intents that hold a node, or lists of nodes. */
 const nodeFields = ['target', 'from', 'to', 'between', 'groups', 'event'];
-
-function idsIn(view: ClusterView): NodeId[] {
-  return view.nodes.map(({ id }) => id);
-}
 
 /**
  * Returns the nodes that an intent applies to.
@@ -56,36 +43,4 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
   if (target === 'all' && groups.includes(target)) return idsIn(view);
   if (target === 'leader' && groups.includes(target)) return [resolveLeader(view)];
   return [resolveNode(view, target)];
-}
-
-/** @throws {LetoError} LETO_NO_SUCH_NODE while there is no leader */
-function resolveLeader(view: ClusterView): NodeId {
-  const leader = leaderOf(view);
-  if (leader) return leader.id;
-  throw new LetoError(
-    'LETO_NO_SUCH_NODE',
-    inEngineWords(view, 'there is no leader now; name a node, or try again'),
-  );
-}
-
-/** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
-export function resolveNodeOrLeader(view: ClusterView, name: string): NodeId {
-  const isLeader = exactName(view, name) === 'leader';
-  return isLeader ? resolveLeader(view) : resolveNode(view, name);
-}
-
-/**
- * Returns the id of the node that is called `name`, in any letter case.
- * @throws {LetoError} LETO_NO_SUCH_NODE
- */
-export function resolveNode(view: ClusterView, name: string): NodeId {
-  const ids = idsIn(view);
-  const match = matchName(name, ids);
-  const found = ids.find((id) => id === match);
-  if (found) return found;
-  const known = ids.join(', ');
-  throw new LetoError(
-    'LETO_NO_SUCH_NODE',
-    `there is no node ${name === '' ? "''" : name}; the nodes are ${known}`,
-  );
 }

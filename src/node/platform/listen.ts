@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
 import { LetoError } from '../../core/base/index.js';
-import { whyPortIsTaken } from '../platform/index.js';
+import { whyPortIsTaken } from './ports.js';
 
 interface ListenOptions {
   readonly host: string;
