@@ -3,7 +3,6 @@ export { assert, assertPresent } from './assert.js';
 export { type ByteArray, copyInto, newByteArray, sliceOf } from './byte-array.js';
 export { type ByteString, printable } from './bytes.js';
 export { crc32c, crc32cOfString } from './crc.js';
-export { encodeNumber } from './encode-number.js';
 export {
   badOption,
   ErrorCode,
@@ -18,6 +17,7 @@ export { Fifo } from './fifo.js';
 export { checkFormatVersion } from './format-version.js';
 export { isWithin } from './is-within.js';
 export { joinNames } from './join-names.js';
+export { decodeNumber, encodeNumber, numberBytesMax } from './leb128.js';
 export { commandBytesMax, valueBytesMax } from './limits.js';
 export { percentile } from './percentile.js';
 export { Prng } from './prng.js';

@@ -1,4 +1,7 @@
-/** Text as the bytes that a client sends. */
+/**
+ * Converts between text and UTF-8. It avoids TextEncoder, because `leto-cluster/world` also runs where only the
+ * language itself is available, as in a `vm` context.
+ */
 
 import type { ByteString } from './bytes.js';
 

@@ -1,4 +1,7 @@
-/** Checks a recipe from elsewhere before any of it is replayed. The world checks what the acts mean. */
+/**
+ * Checks the shape of a recipe before it is replayed; the world itself checks each action. It does not use valibot,
+ * because browsers load `leto-cluster/world` without any npm package.
+ */
 
 import {
   badOption,

@@ -3,7 +3,7 @@
  * so every read checks for the end of the bytes.
  */
 
-import { type ByteString, LetoError } from '../../core/base/index.js';
+import { type ByteString, decodeNumber, LetoError } from '../../core/base/index.js';
 
 /**
  * Reads values in the order in which they were written.
@@ -47,13 +47,9 @@ export class ByteReader {
   }
 
   #longVarint(first: number): number {
-    let value = first & 0x7f;
-    for (let factor = 0x80; factor <= 2 ** 49; factor *= 0x80) {
-      const byte = this.uint8();
-      value += (byte & 0x7f) * factor;
-      if (byte < 0x80 && value <= Number.MAX_SAFE_INTEGER) return value;
-    }
-    throw damaged('a number is too large');
+    const value = decodeNumber(first, () => this.uint8());
+    if (Number.isNaN(value)) throw damaged('a number is too large');
+    return value;
   }
 
   /** Reads a length and then that many bytes. They are a view, which keeps all bytes of the reader in memory. */

@@ -1,7 +1,8 @@
 /** Reads and writes history files: one operation a line, as JSON. */
 
+import * as v from 'valibot';
 import { type ByteString, checkFormatVersion, LetoError } from '../../core/base/index.js';
-import type { Expiry, Operation, OperationKind } from '../../core/linearizability/index.js';
+import type { Operation, OperationKind } from '../../core/linearizability/index.js';
 
 /** Lines of version 1 have no `formatVersion`; those of any later version must. */
 const historyVersion = 1;
@@ -35,8 +36,25 @@ export function toHistoryLine(operation: Operation): string {
   return JSON.stringify(toHistoryRecord(operation));
 }
 
-const kinds: readonly OperationKind[] = ['get', 'set', 'cas', 'del', 'incr', 'append'];
 const kindsWithValue: readonly OperationKind[] = ['set', 'cas', 'append'];
+const textOrNull = v.nullish(v.string(), null);
+
+const recordSchema = v.pipe(
+  v.looseObject({
+    process: v.number(),
+    op: v.picklist(['get', 'del', 'incr', ...kindsWithValue]),
+    key: v.string(),
+    value: textOrNull,
+    expected: textOrNull,
+    ok: v.nullable(v.boolean()),
+    result: textOrNull,
+    start_ns: v.number(),
+    end_ns: v.number(),
+    ttl_ms: v.optional(v.number()),
+    expires_ns: v.optional(v.tuple([v.number(), v.nullable(v.number())])),
+  }),
+  v.check(({ op, value }) => value !== null || !kindsWithValue.includes(op)),
+);
 
 /**
  * Parses a history file and ignores empty lines.
@@ -50,40 +68,21 @@ export function readHistory(text: string): Operation[] {
 
 function readLine(line: string, number: number): Operation {
   try {
-    const { formatVersion, start_ns, end_ns, ttl_ms, expires_ns, ...same } = JSON.parse(line);
+    const { formatVersion, ...record } = JSON.parse(line);
     checkFormatVersion('the history', formatVersion, historyVersion);
-    const nothing = { value: null, expected: null, result: null };
-    const [fromNs, toNs] = expires_ns ?? [];
-    const operation = {
-      ...nothing,
+    const { start_ns, end_ns, ttl_ms, expires_ns, ...same } = v.parse(recordSchema, record);
+    return {
       ...same,
       startNs: start_ns,
       endNs: end_ns,
       ...(ttl_ms === undefined ? {} : { ttlMs: ttl_ms }),
-      ...(expires_ns === undefined ? {} : { expiry: { fromNs, toNs } }),
+      ...(expires_ns === undefined
+        ? {}
+        : { expiry: { fromNs: expires_ns[0], toNs: expires_ns[1] } }),
     };
-    if (isOperation(operation)) return operation;
   } catch (error) {
-    if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
+    if (error instanceof LetoError) throw error;
   }
   const message = `line ${number} of the history is not an operation; compare it with a file that \`check --history\` wrote`;
   throw new LetoError('LETO_BAD_OPTION', message);
-}
-
-function isOperation(read: Partial<Record<keyof Operation, unknown>>): read is Operation {
-  const { process, op, key, value, expected, ok, result, startNs, endNs, ttlMs = 0, expiry } = read;
-  const hasValue = typeof value === 'string' || !kindsWithValue.includes(op as OperationKind);
-  return (
-    kinds.includes(op as OperationKind) &&
-    hasValue &&
-    typeof key === 'string' &&
-    [value, expected, result].every((text) => text === null || typeof text === 'string') &&
-    (ok === null || typeof ok === 'boolean') &&
-    [process, startNs, endNs, ttlMs].every((count) => typeof count === 'number') &&
-    (expiry === undefined || isExpiry(expiry as Expiry))
-  );
-}
-
-function isExpiry({ fromNs, toNs }: Expiry): boolean {
-  return typeof fromNs === 'number' && (toNs === null || typeof toNs === 'number');
 }

@@ -5,6 +5,7 @@ export { diskChoices } from './disk-choices.js';
 export { commandsIn, EntryCommands } from './entry-commands.js';
 export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
+export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
 export type { IndexRange } from './log-columns.js';

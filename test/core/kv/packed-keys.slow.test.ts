@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/index.js';
-import { encodeBytes } from '../../../src/core/kv/encoding/leb128.js';
+import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
 import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { Keyspace } from '../../../src/core/kv/store/keyspace.js';

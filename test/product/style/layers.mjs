@@ -159,14 +159,17 @@ function inOrder(parent, parts) {
 
 const pure = [...Object.keys(groups.core), 'world', 'harness'];
 
+/** Packages without I/O, clock or randomness. A pure folder may use them, if `homes` lists it. */
+const purePackages = ['fastest-levenshtein', 'valibot'];
+
 export const homes = {
   'redis-parser': ['resp'],
   'prom-client': ['server'],
   level: ['storage'],
   piscina: ['cluster'],
   'vscode-jsonrpc': ['cluster'],
-  valibot: ['library', 'recording', 'web', 'page'],
-  'fastest-levenshtein': ['library', 'cli'],
+  valibot: ['check', 'library', 'recording', 'web', 'page'],
+  'fastest-levenshtein': ['control', 'library', 'cli'],
   ioredis: ['library'],
   ink: ['tui'],
   react: ['tui', 'web', 'page'],
@@ -211,7 +214,10 @@ const forbidden = [
     comment: 'A pure folder has no I/O: return an effect, and let the driver carry it out.',
     severity: 'error',
     from: { path: within(...pure) },
-    to: { dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'] },
+    to: {
+      dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'],
+      pathNot: `node_modules/(${purePackages.join('|')})/`,
+    },
   },
   {
     name: 'src-without-test',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { widthOf } from '../../../src/screens/tui/text/format.js';
+import { widthOf } from '../../../src/screens/picture/fit-text.js';
 import { healthy, makeEvent, withEvents } from './fixtures.js';
 import { show } from './harness.js';
 

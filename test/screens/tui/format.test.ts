@@ -1,19 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import {
+  cut,
+  cutStart,
+  widthOf,
+  wrap,
+  wrapIndented,
+} from '../../../src/screens/picture/fit-text.js';
 import { phaseText, timeOfDay } from '../../../src/screens/picture/index.js';
 import {
   addressOf,
-  cut,
   cutLine,
-  cutStart,
   headLine,
   lengthOf,
   oneLine,
   portOf,
   stateWord,
   tintTerms,
-  widthOf,
-  wrap,
 } from '../../../src/screens/tui/text/format.js';
 import { makeNode } from './fixtures.js';
 
@@ -64,6 +67,12 @@ test('text wraps between words, or within a word that is too long', () => {
   assert.deepEqual(wrap('one two three', 7, 9), ['one two', 'three']);
   assert.deepEqual(wrap('one two three', 8, 9), ['one two', 'three']);
   assert.deepEqual(wrap('abcdefgh', 3, 9), ['abc', 'def', 'gh']);
+  assert.deepEqual(wrapIndented('a bcdefg h i jklmno', ' ', 4), [
+    ' a',
+    ' bcdefg',
+    ' h i',
+    ' jklmno',
+  ]);
   assert.deepEqual(wrap('short', 10, 9), ['short']);
   assert.deepEqual(wrap('', 10, 9), ['']);
   assert.deepEqual(wrap('nowhere', 0, 9), []);

@@ -1,5 +1,7 @@
 /** Finds the word that a user has probably misspelt. */
 
+import { distance } from 'fastest-levenshtein';
+
 const editsMax = 3;
 /** The share of a word's letters that may be wrong. */
 const wrongShareMax = 0.5;
@@ -20,19 +22,13 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
   return ` (Did you mean ${best.length > 1 ? 'one of ' : ''}${best.sort().join(', ')}?)`;
 }
 
-/** Counts insertions, deletions, replacements and swaps of neighbouring letters. */
-function editsBetween(one: string, other: string): number {
-  const rows: number[][] = [];
-  const at = (i: number, j: number) => (i === 0 || j === 0 ? i + j : (rows[i - 1]?.[j - 1] ?? 0));
-  for (let i = 1; i <= one.length; i += 1) {
-    const row: number[] = [];
-    rows.push(row);
-    for (let j = 1; j <= other.length; j += 1) {
-      const replaced = at(i - 1, j - 1) + (one[i - 1] === other[j - 1] ? 0 : 1);
-      const isSwap = i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1];
-      const swapped = isSwap ? at(i - 2, j - 2) + 1 : replaced;
-      row.push(Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, replaced, swapped));
-    }
-  }
-  return at(one.length, other.length);
+/** Returns the edit distance. One swap of neighbouring letters, a common typo, counts as a single edit. */
+function editsBetween(typed: string, candidate: string): number {
+  const swapped = [...typed.slice(1)].map(
+    (letter, at) => typed.slice(0, at) + letter + typed[at] + typed.slice(at + 2),
+  );
+  return Math.min(
+    distance(typed, candidate),
+    ...swapped.map((word) => 1 + distance(word, candidate)),
+  );
 }

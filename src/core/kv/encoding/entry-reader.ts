@@ -6,7 +6,7 @@
 import { assert, type ByteString } from '../../base/index.js';
 import type { CommandReader } from './command-reader.js';
 import { copiedSlice } from './detached-slice.js';
-import { decodeNumber } from './leb128.js';
+import { readNumber } from './entry-fields.js';
 
 /** @throws {LetoError} LETO_ASSERTION from any call, when the entry is malformed */
 export class EntryReader implements CommandReader {
@@ -25,7 +25,7 @@ export class EntryReader implements CommandReader {
   takeNumber(): number {
     const byte = this.takeByte();
     // Most numbers are small.
-    return byte < 0x80 ? byte : decodeNumber(byte, this);
+    return byte < 0x80 ? byte : readNumber(byte, this);
   }
 
   takeByte(): number {

@@ -6,7 +6,7 @@
 import { assert, assertPresent, type ByteString } from '../../base/index.js';
 import type { CommandReader } from './command-reader.js';
 import { detachedSlice } from './detached-slice.js';
-import { decodeNumber } from './leb128.js';
+import { readNumber } from './entry-fields.js';
 
 /**
  * Does not join the pieces: V8 copies a string that is put together by `+` only when its chars are
@@ -25,7 +25,7 @@ export class PiecesReader implements CommandReader {
   }
 
   takeNumber(): number {
-    return decodeNumber(this.takeByte(), this);
+    return readNumber(this.takeByte(), this);
   }
 
   takeBytes(): ByteString {

@@ -2,7 +2,13 @@
  * Splits the slices of a snapshot into its fields. Their meaning is state-machine-restorer.ts's.
  */
 
-import { type ByteString, LetoError, valueBytesMax } from '../../base/index.js';
+import {
+  type ByteString,
+  decodeNumber,
+  LetoError,
+  numberBytesMax,
+  valueBytesMax,
+} from '../../base/index.js';
 import { detachedSlice } from './detached-slice.js';
 
 /** A field may be longer than any value: earlier versions kept errors in sessions that quote two arguments. */
@@ -26,12 +32,11 @@ export class SnapshotFields {
   /** The pieces of a string that continues in the next slice. */
   #pieces: ByteString[] = [];
   #missingBytes = 0;
-  /** The part of a length that has been read; its next seven bits are multiplied by `#factor`. */
-  #length = 0;
-  #factor = 1;
+  /** The bytes of a length that has not ended yet. */
+  readonly #lengthBytes: number[] = [];
 
   get isBetweenFields(): boolean {
-    return this.#missingBytes === 0 && this.#factor === 1;
+    return this.#missingBytes === 0 && this.#lengthBytes.length === 0;
   }
 
   /** Yields the strings that this slice completes. None of them keeps the slice in memory. */
@@ -52,14 +57,13 @@ export class SnapshotFields {
   }
 
   #takeLengthByte(byte: number): boolean {
-    this.#length += (byte & 0x7f) * this.#factor;
-    this.#factor *= 0x80;
-    checkSnapshot(this.#length <= fieldBytesMax, 'a length is too large');
-    checkSnapshot(this.#factor <= 0x80 * fieldBytesMax, 'a length has no end');
-    if (byte >= 0x80) return false;
-    this.#missingBytes = this.#length;
-    this.#length = 0;
-    this.#factor = 1;
+    if (byte >= 0x80) {
+      checkSnapshot(this.#lengthBytes.push(byte) < numberBytesMax, 'a length has no end');
+      return false;
+    }
+    const next = () => this.#lengthBytes.shift() ?? byte;
+    this.#missingBytes = decodeNumber(next(), next);
+    checkSnapshot(this.#missingBytes <= fieldBytesMax, 'a length is too large');
     return true;
   }
 

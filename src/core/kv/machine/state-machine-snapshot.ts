@@ -4,7 +4,7 @@
  */
 
 import { assert, assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
-import { encodeBytes } from '../encoding/leb128.js';
+import { encodeBytes } from '../encoding/entry-fields.js';
 import { encodeSessionReply } from '../replies/reply-codec.js';
 import { firstRuleSet } from '../rule-sets.js';
 import type { FunctionLibrary } from '../store/function-libraries.js';

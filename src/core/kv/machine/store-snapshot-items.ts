@@ -4,7 +4,7 @@
  */
 
 import { assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
-import { encodeBytes } from '../encoding/leb128.js';
+import { encodeBytes } from '../encoding/entry-fields.js';
 import type { KeyValue, StoreSnapshot } from '../store/store-snapshot.js';
 import type { Collection } from '../values/collection.js';
 import { groupOfPacked, groupsOfKeys } from './key-groups.js';

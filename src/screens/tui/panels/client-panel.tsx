@@ -1,9 +1,10 @@
 /** The panel of commands sent to nodes and their replies, as redis-cli shows them. */
 
 import type { ReactNode } from 'react';
+import { cut, wrap } from '../../picture/index.js';
 import { type ClientExchange, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { cut, oneLine, wrap } from '../text/format.js';
+import { oneLine } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';

@@ -2,10 +2,17 @@
 
 import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../../core/control/index.js';
-import { type EventRun, eventRuns, placeOfRun, runWords, timeOfDay } from '../../picture/index.js';
+import {
+  type EventRun,
+  eventRuns,
+  placeOfRun,
+  runWords,
+  timeOfDay,
+  wrap,
+} from '../../picture/index.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line, Tone } from '../terminal/paint.js';
-import { oneLine, tintTerms, wrap } from '../text/format.js';
+import { oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';

@@ -4,10 +4,11 @@
  */
 
 import { keyOf } from '../../../core/control/index.js';
+import { cut, widthOf, wrap } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import { rowsFor, type Size } from '../layout/layout.js';
 import type { Line } from '../terminal/paint.js';
-import { cut, headLine, tintTerms, widthOf, wrap } from '../text/format.js';
+import { headLine, tintTerms } from '../text/format.js';
 
 export interface GuideText {
   readonly heading: string;

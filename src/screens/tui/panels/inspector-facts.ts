@@ -12,9 +12,9 @@ import {
   type PeerReport,
   type Supporting,
 } from '../../../core/control/index.js';
-import { phaseText, pluralize } from '../../picture/index.js';
+import { phaseText, pluralize, wrap } from '../../picture/index.js';
 import type { Line } from '../terminal/paint.js';
-import { addressOf, noValue, oneLine, stateWord, tintTerms, wrap } from '../text/format.js';
+import { addressOf, noValue, oneLine, stateWord, tintTerms } from '../text/format.js';
 import { bytesText, durationText } from '../text/quantities.js';
 
 /** The maximum number of lines per fact. A longer one is cut. */

@@ -5,10 +5,10 @@
 
 import type { ReactNode } from 'react';
 import { isSupported, type NodeView, type Supporting } from '../../../core/control/index.js';
-import { pluralize } from '../../picture/index.js';
+import { cut, pluralize } from '../../picture/index.js';
 import { type Inspection, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { cut, cutLine, headLine, lengthOf, oneLine } from '../text/format.js';
+import { cutLine, headLine, lengthOf, oneLine } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { factLines } from './inspector-facts.js';
 import type { Panel, PanelProps } from './panel.js';

@@ -8,10 +8,10 @@ import {
   serviceOf,
   toStatus,
 } from '../../../core/control/index.js';
-import { messageWords, withRequestsAfter } from '../../picture/index.js';
+import { cut, messageWords, withRequestsAfter } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
+import { cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { hintsOf } from './hint-line.js';
 import type { Panel } from './panel.js';

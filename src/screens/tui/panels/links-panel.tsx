@@ -10,9 +10,10 @@ import {
   type LinkFault,
   type NodeView,
 } from '../../../core/control/index.js';
+import { cut, wrap } from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, nodeGlyph, noValue, wrap } from '../text/format.js';
+import { nodeGlyph, noValue } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { shortNumber } from '../text/quantities.js';
 import type { Panel, PanelProps } from './panel.js';

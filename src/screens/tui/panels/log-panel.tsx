@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { isSupported, type Supporting } from '../../../core/control/index.js';
 import {
   commandsIn,
+  cut,
   isFold,
   type LogCell,
   type LogGrid,
@@ -12,10 +13,11 @@ import {
   logGrid,
   logLabels,
   termDigitsOf,
+  widthOf,
 } from '../../picture/index.js';
 import { hasPanel, type Scene, selectedAt, selectedNode, type UiState } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, cutLine, lengthOf, nodeGlyph, oneLine, widthOf } from '../text/format.js';
+import { cutLine, lengthOf, nodeGlyph, oneLine } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';

@@ -2,10 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { type HeldEvent, heldName, type MessageNote } from '../../../core/control/index.js';
+import { cut, wrap } from '../../picture/index.js';
 import { hasHeldCursor, heldCursor } from '../input/decide-held.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { asSelectedLine, cut, headLine, oneLine, tintTerms, wrap } from '../text/format.js';
+import { asSelectedLine, headLine, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { shortNumber } from '../text/quantities.js';
 import { type NoteRun, noteRuns } from './note-runs.js';

@@ -10,7 +10,7 @@ import {
   nodeFaultTexts,
   type Supporting,
 } from '../../../core/control/index.js';
-import { phaseText } from '../../picture/index.js';
+import { phaseText, wrap } from '../../picture/index.js';
 import { type Scene, selectedAt, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
@@ -22,7 +22,6 @@ import {
   oneLine,
   portOf,
   stateWord,
-  wrap,
 } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import { durationText } from '../text/quantities.js';

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../core/base/index.js';
 import { type ClusterView, namesNode, typedVerb } from '../../../core/control/index.js';
-import { pluralize } from '../../picture/index.js';
+import { cutStart, pluralize, wrap } from '../../picture/index.js';
 import { completionsOf } from '../input/complete.js';
 import { isForNode } from '../input/decide-command.js';
 import { digitOf, groupsOf } from '../input/decide-prompt.js';
@@ -16,7 +16,7 @@ import {
   type UiState,
 } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cutStart, oneLine, wrap } from '../text/format.js';
+import { oneLine } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import type { Biography, EntryBiography } from '../../../core/control/index.js';
-import { timeOfDay } from '../../picture/index.js';
+import { timeOfDay, wrap } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { headLine, oneLine, tintTerms, wrap } from '../text/format.js';
+import { headLine, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 

@@ -12,10 +12,10 @@ import {
   speedText,
   toStatus,
 } from '../../../core/control/index.js';
-import { asReplayed } from '../../picture/index.js';
+import { asReplayed, cut, widthOf, wrap } from '../../picture/index.js';
 import type { BackgroundWrites, Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cut, cutLine, lengthOf, oneLine, tintTerms, widthOf, wrap } from '../text/format.js';
+import { cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { wrap } from '../../picture/index.js';
 import { columnsMin, rowsMin } from '../layout/layout.js';
 import type { Line } from '../terminal/paint.js';
-import { wrap } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { PanelProps } from './panel.js';
 import { statusLines } from './status-line.js';

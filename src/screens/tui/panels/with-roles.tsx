@@ -1,10 +1,9 @@
 /** Adds each node's role and term to a panel that has a row for each node, so that it can stand in for the nodes. */
 
 import { inEngineWords, type NodeView, type Supporting } from '../../../core/control/index.js';
-import { phaseOf } from '../../picture/index.js';
+import { cut, phaseOf } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
-import { cut } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel } from './panel.js';
 import { nodeOfLine } from './pick-node.js';

@@ -9,7 +9,7 @@ import {
   type NodeView,
   type Supporting,
 } from '../../../core/control/index.js';
-import { phaseGlyphs, phaseOf, phaseText } from '../../picture/index.js';
+import { cut, phaseGlyphs, phaseOf, phaseText, widthOf } from '../../picture/index.js';
 import type { Line, Span } from '../terminal/paint.js';
 
 /** The text shown in place of a missing value. */
@@ -50,40 +50,6 @@ export function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
 }
 
-/** The characters of one UTF-16 code unit that take two cells: East Asian ones, and some emoji. */
-const widePattern =
-  /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE10-\uFE19\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6]|(?=[\0-\uFFFF])\p{Emoji_Presentation}/gu;
-
-/** Returns the cells that a text takes at most. Combining marks are counted, which errs on the safe side. */
-export function widthOf(text: string): number {
-  return text.length + (text.match(widePattern)?.length ?? 0);
-}
-
-/** Returns the longest run of `chars`, from the first on, that fits into `columns`. */
-function charsThatFit(chars: Iterable<string>, columns: number): string[] {
-  const fitting: string[] = [];
-  let left = columns;
-  for (const char of chars) {
-    left -= widthOf(char);
-    if (left < 0) break;
-    fitting.push(char);
-  }
-  return fitting;
-}
-
-/** Shortens a text to `columns`, ending with `…` when something was cut off. */
-export function cut(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text;
-  return columns <= 0 ? '' : `${charsThatFit(text, columns - 1).join('')}…`;
-}
-
-/** Shortens a text to its last `columns`, beginning with `…` when something was cut off. */
-export function cutStart(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text;
-  const end = charsThatFit([...text].reverse(), columns - 1).reverse();
-  return columns <= 0 ? '' : `…${end.join('')}`;
-}
-
 export function lengthOf(line: Line): number {
   return line.reduce((sum, { text }) => sum + widthOf(text), 0);
 }
@@ -107,21 +73,6 @@ export function cutLine(line: Line, columns: number): Line {
 export function asSelectedLine(line: Line, columns: number): Line {
   const rest = { text: ' '.repeat(Math.max(0, columns - lengthOf(line))) };
   return [...line, rest].map((span) => ({ ...span, isHighlighted: true }));
-}
-
-/** Wraps between words, or within a word longer than a line. The last of `linesMax` may be cut. */
-export function wrap(text: string, columns: number, linesMax: number): string[] {
-  if (columns <= 0) return [];
-  const lines: string[] = [];
-  let rest = text;
-  while (widthOf(rest) > columns && lines.length < linesMax - 1) {
-    const fitting = charsThatFit(rest, columns).join('').length || 1;
-    const space = rest.lastIndexOf(' ', fitting);
-    const end = space > 0 ? space : fitting;
-    lines.push(rest.slice(0, end));
-    rest = rest.slice(end).trimStart();
-  }
-  return [...lines, cut(rest, columns)];
 }
 
 /** Colours each `term 5` or `epoch 5` in a sentence with the colour of that term. */

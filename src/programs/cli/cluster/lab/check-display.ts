@@ -4,9 +4,9 @@ import { resolve } from 'node:path';
 import { unreachable, withVisibleControls } from '../../../../core/base/index.js';
 import type { GradingNews, LabGrade, LabProgress } from '../../../../lab/grader/index.js';
 import { labStages, stageDescriptions } from '../../../../lab/harness/index.js';
+import { wrapIndented } from '../../../../screens/picture/index.js';
 import { print } from '../../shell/output.js';
 import { ProgressBar } from '../measure/progress-bar.js';
-import { wrapped } from '../wrapped.js';
 
 const stageWidth = Math.max(...labStages.map(({ length }) => length));
 const columnsMin = 40;
@@ -84,6 +84,6 @@ function fitted(line: string): string[] {
   const head = /^[ >]*(\d+\. )?/.exec(line)?.[0] ?? '';
   const width = Math.min(Math.max(columns, columnsMin), columnsMax);
   const indent = ' '.repeat(head.length || 2);
-  const [first = '', ...rest] = wrapped(line.slice(head.length), indent, width);
+  const [first = '', ...rest] = wrapIndented(line.slice(head.length), indent, width);
   return [head + first.slice(indent.length), ...rest];
 }

@@ -14,8 +14,8 @@ import {
   scoreText,
   verdictText,
 } from '../../../../screens/lesson/index.js';
+import { wrapIndented } from '../../../../screens/picture/index.js';
 import { alignColumns } from '../verbs/status-table.js';
-import { wrapped } from '../wrapped.js';
 
 /** Returns a table with one line for each lesson, in teaching order. */
 export function lessonTable(lessons: readonly Lesson[]): string {
@@ -64,9 +64,9 @@ function textOfEvent(event: LessonEvent, isAuto: boolean, teaches: string): stri
     case 'playing':
       return '    time runs ...';
     case 'notYet':
-      return wrapped(`not yet: ${event.why}`, '    ').join('\n');
+      return wrapIndented(`not yet: ${event.why}`, '    ').join('\n');
     case 'hint':
-      return wrapped(`hint: ${event.text}`, '    ').join('\n');
+      return wrapIndented(`hint: ${event.text}`, '    ').join('\n');
     case 'newCluster':
       return `\na new cluster starts for step ${event.number} ...`;
     case 'did':
@@ -116,7 +116,7 @@ function answerLines({
 }: Extract<LessonEvent, { type: 'evidence' }>): string[] {
   return [
     ...(correct === null ? [] : [`  The right choice is ${correct + 1}.`]),
-    ...(text === '' ? [] : wrapped(`= ${text}`, '  ')),
+    ...(text === '' ? [] : wrapIndented(`= ${text}`, '  ')),
     ...textLines(answer),
   ];
 }
@@ -132,12 +132,12 @@ function itemLines(prefix: string, line: string): string[] {
   const spans = proseSpans(line).map(({ text, style }) =>
     style === 'code' ? `\`${text}\`` : text,
   );
-  const [first = '', ...rest] = wrapped(spans.join(''), ' '.repeat(prefix.length));
+  const [first = '', ...rest] = wrapIndented(spans.join(''), ' '.repeat(prefix.length));
   return [prefix + first.slice(prefix.length), ...rest];
 }
 
 function endText(outcome: LessonOutcome, teaches: string): string {
   if (outcome.type !== 'done') return '\nnot finished';
-  const promises = outcome.promises.flatMap((promise) => wrapped(`= ${promise}`, '  '));
+  const promises = outcome.promises.flatMap((promise) => wrapIndented(`= ${promise}`, '  '));
   return ['', ...textLines(teaches), '\nWhat held throughout', ...promises, 'done'].join('\n');
 }

@@ -6,9 +6,9 @@ import {
   checkSupported,
   type EntryBiography,
 } from '../../../../core/control/index.js';
+import { wrapIndented } from '../../../../screens/picture/index.js';
 import { print, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
-import { wrapped } from '../wrapped.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
 
 interface WhyFlags {
@@ -55,7 +55,7 @@ async function why(
 }
 
 function biographyLines({ entries, note }: Biography): string[] {
-  const notes = note === null ? [] : wrapped(note, '');
+  const notes = note === null ? [] : wrapIndented(note, '');
   return [...entries.flatMap(entryLines), ...notes];
 }
 
@@ -63,9 +63,9 @@ function entryLines({ title, steps, because }: EntryBiography): string[] {
   const times = steps.map(({ at }) => (at === null ? '' : timeText(at)));
   return [
     title,
-    ...wrapped(because, '  '),
+    ...wrapIndented(because, '  '),
     ...steps.flatMap(({ text }, at) => {
-      const [first = '', ...others] = wrapped(text, ' '.repeat(timeColumns + 4));
+      const [first = '', ...others] = wrapIndented(text, ' '.repeat(timeColumns + 4));
       return [
         `  ${(times[at] ?? '').padEnd(timeColumns)}${first.slice(timeColumns + 2)}`,
         ...others,

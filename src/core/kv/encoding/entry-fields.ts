@@ -1,22 +1,14 @@
 /** The numbers and bytes of log entries and snapshots. For decoding bytes see entry-reader.ts. */
 
-import { assert, type ByteString, encodeNumber } from '../../base/index.js';
+import { assert, type ByteString, decodeNumber, encodeNumber } from '../../base/index.js';
 
 /**
  * Decodes a number from its first byte on. `rest.takeByte` returns the next byte. NaN stands for the end.
  * @throws {LetoError} LETO_ASSERTION when the number has no end or is too large
  */
-export function decodeNumber(first: number, rest: { takeByte(): number }): number {
-  let value = 0;
-  let factor = 1;
-  let byte = first;
-  for (; byte >= 0x80 && byte <= 0xff; byte = rest.takeByte()) {
-    value += (byte & 0x7f) * factor;
-    factor *= 0x80;
-  }
-  assert(byte < 0x80, 'a command ends inside a number', factor);
-  value += byte * factor;
-  assert(isEncodable(value), 'a command holds a number that is too large', value);
+export function readNumber(first: number, rest: { takeByte(): number }): number {
+  const value = decodeNumber(first, () => rest.takeByte());
+  assert(isEncodable(value), 'a command holds a number that is incomplete or too large');
   return value;
 }
 
