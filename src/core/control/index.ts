@@ -10,6 +10,7 @@ export {
 export { describeEvent, toClusterEvent } from './events/describe-event.js';
 export { logEndsText } from './events/describe-reason.js';
 export type { DiskFault } from './events/disk-fault.js';
+export { describeDisk } from './events/disk-fault.js';
 export {
   type ClusterEvent,
   isEndOfCluster,
@@ -23,7 +24,7 @@ export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
 export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './events/link-fault.js';
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
-export { checkDiskIntent, type DiskIntent, describeDisk } from './intents/disk-intent.js';
+export { checkDiskIntent, type DiskIntent } from './intents/disk-intent.js';
 export {
   defaultClusterName,
   type HeldIntent,
@@ -55,20 +56,31 @@ export {
   keyTopicTitles,
 } from './keys/key-table.js';
 export { adminError, adminLateError, adminMsMax } from './planner/admin-error.js';
-export { type Fault, FaultHistory, type Undo } from './planner/fault-history.js';
+export {
+  diskEvent,
+  type EngineBoard,
+  publishDisk,
+  publishLinks,
+  publishRemoval,
+  publishSpeed,
+} from './planner/engine-board.js';
+export type { Fault } from './planner/fault-history.js';
 export { type LifeState, lifeError } from './planner/life-error.js';
-export { faultyLinksAfter } from './planner/link-changes.js';
+export { faultyLinksWith, type LinkSetting } from './planner/link-changes.js';
 export { noLeaderError } from './planner/no-leader.js';
+export type { NodeOrder, Order } from './planner/order.js';
+export { type IntentPlan, Planner } from './planner/planner.js';
 export {
   mayLeaveNodesOpen,
+  nodesToChange,
   resolveTarget,
-  withExactNames,
+  type StateLookup,
 } from './planner/targets.js';
 export {
+  checkTimeStopped,
   noTimeoutError,
   notHeldError,
   nothingHeldError,
-  notStoppedError,
   timerError,
 } from './planner/time-errors.js';
 export { diskErrorTexts, diskFailedError } from './protocol/disk-error.js';

@@ -7,7 +7,7 @@ export { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 export { deleteClusterData } from './data/cluster-folder.js';
 export { createClusterData } from './data/new-cluster-data.js';
 export { checkDescriptors } from './descriptor-need.js';
-export type { ClusterEngine, EngineOrder } from './engine.js';
+export type { ClusterEngine } from './engine.js';
 export { LocalCluster } from './local-cluster.js';
 export { ControlClient } from './socket/control-client.js';
 export { ControlServer } from './socket/control-server.js';

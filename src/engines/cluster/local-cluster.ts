@@ -11,20 +11,22 @@ import {
   type ClusterView,
   checkQuestion,
   checkSupported,
+  type Fault,
   type Intent,
+  type IntentPlan,
   isReady,
+  Planner,
   planCluster,
   type Question,
   resolveNode,
   type Status,
   type Telemetry,
   toStatus,
-  withExactNames,
 } from '../../core/control/index.js';
 import { packageFile } from '../../node/platform/index.js';
+import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { ClusterEngine } from './engine.js';
-import { Operator } from './operator.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './start-supervisor.js';
 import type { Threads } from './threads/threads.js';
@@ -57,7 +59,7 @@ interface DispatchedIntent {
  */
 export class LocalCluster extends ClusterVerbs {
   readonly #engine: ClusterEngine;
-  readonly #operator: Operator;
+  readonly #planner: Planner;
   readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
   #closing: Promise<void> | null = null;
   #isForced = false;
@@ -65,7 +67,7 @@ export class LocalCluster extends ClusterVerbs {
   private constructor(engine: ClusterEngine) {
     super();
     this.#engine = engine;
-    this.#operator = new Operator(engine);
+    this.#planner = new Planner(engine.board, engine.stateOf);
   }
 
   /** Returns the cluster of an engine that runs. */
@@ -147,10 +149,22 @@ export class LocalCluster extends ClusterVerbs {
   /** Carries out an intent as `dispatch` does, and tells how to take its fault back. */
   async dispatchFault(given: Intent): Promise<DispatchedIntent> {
     this.#engine.board.checkOpen();
-    const intent = withExactNames(this.view(), given);
-    const { nodes, fault } = await this.#operator.dispatch(intent);
-    for (const listener of this.#intentListeners) listener(intent, given);
-    return { nodes, undo: fault && (() => this.#operator.undo(fault)) };
+    const plan = this.#planner.plan(given);
+    const { nodes, fault } = await this.#execute(plan);
+    await this.#engine.settle?.();
+    for (const listener of this.#intentListeners) listener(plan.intent, given);
+    return { nodes, undo: fault && (() => this.#undo(fault)) };
+  }
+
+  async #undo(fault: Fault): Promise<void> {
+    const plan = this.#planner.planUndo(fault);
+    if (plan) await this.#execute(plan);
+    await this.#engine.settle?.();
+  }
+
+  async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {
+    const members = await allDone(plan.orders.map((order) => this.#engine.carryOut(order)));
+    return this.#planner.complete(plan, members.flat());
   }
 
   /**

@@ -4,34 +4,34 @@
  */
 
 import { join } from 'node:path';
-import { LetoError, toErrorData } from '../../core/base/index.js';
+import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
 import {
   type Answers,
   ClusterCounters,
   type ClusterPlan,
   ClusterRows,
-  checkDiskIntent,
-  type DiskFault,
-  type DiskIntent,
-  disksWith,
+  diskEvent,
+  faultyLinksWith,
   Ledger,
-  lifeError,
+  type LifeState,
   type MemberIntent,
   type NodeId,
   type NodeIntent,
+  type NodeOrder,
   type NodeView,
   newClusterView,
   newNodeView,
+  type Order,
+  publishDisk,
+  publishLinks,
+  publishRemoval,
   type Question,
   resolveNode,
-  resolveTarget,
   type Telemetry,
-  unknownIntent,
 } from '../../core/control/index.js';
 import { allDone } from './all-done.js';
 import type { ClusterFolder } from './data/cluster-folder.js';
-import type { ClusterEngine, EngineOrder } from './engine.js';
-import { LinkFaults } from './link-faults.js';
+import type { ClusterEngine } from './engine.js';
 import { changeMembers, type Members, untilLeader } from './members.js';
 import { DiskHandle } from './threads/disk-handle.js';
 import { Mesh } from './threads/mesh.js';
@@ -67,7 +67,6 @@ export class Supervisor implements ClusterEngine {
   readonly #folder: ClusterFolder;
   readonly #pool: NodePool;
   readonly #nodes = new Map<NodeId, NodeHandle>();
-  readonly #linkFaults: LinkFaults;
   readonly #time: ClusterTime;
   readonly #eventRouter: NodeEventRouter;
   readonly #counters = new ClusterCounters();
@@ -91,7 +90,6 @@ export class Supervisor implements ClusterEngine {
       this.#counters,
       this.#rows,
     );
-    this.#linkFaults = new LinkFaults(this.board, this.#nodes);
     this.#watchers = new Watchers(this.board, this.#nodes);
     this.#biographies = new Biographies(this.board, this.#nodes);
     const stepRequests = new StepRequests(this.board, this.#nodes);
@@ -99,7 +97,6 @@ export class Supervisor implements ClusterEngine {
     this.#recording = new RunRecording(this.board, (listener) => this.watch(listener));
     this.#eventRouter = new NodeEventRouter({
       board: this.board,
-      linkFaults: this.#linkFaults,
       mesh: new Mesh(this.board, this.#nodes, plan.transport),
       stepRequests,
       time: this.#time,
@@ -175,11 +172,9 @@ export class Supervisor implements ClusterEngine {
       },
       forget: (id) => {
         this.#nodes.delete(id);
-        this.#linkFaults.forget(id);
         this.#lines.forget(id);
-        this.#showDisk(id, { type: 'ok' });
-        this.board.publish({ type: 'nodeRemoved', id });
-        this.board.record(id, { type: 'removed' });
+        publishRemoval(this.board, id);
+        this.#sendLinkFaults();
       },
     };
   }
@@ -238,59 +233,61 @@ export class Supervisor implements ClusterEngine {
     await this.board.eventsComplete();
   }
 
-  async carryOut(intent: EngineOrder): Promise<NodeId[]> {
-    switch (intent.type) {
-      case 'kill':
-      case 'pause':
-        return this.#time.maybeStopTimeDuring(() => this.#changeLives(intent));
-      case 'stop':
-      case 'restart':
-      case 'resume':
-        return this.#changeLives(intent);
-      case 'isolate': {
-        const nodes = resolveTarget(this.board.view, intent);
-        this.#linkFaults.change(intent);
-        return nodes;
-      }
-      case 'cut':
-      case 'partition':
-      case 'heal':
-      case 'link':
-        this.#linkFaults.change(intent);
-        return [];
+  readonly stateOf = (id: NodeId): LifeState => this.#node(id).state;
+
+  async carryOut(order: Order): Promise<NodeId[]> {
+    switch (order.type) {
       case 'add':
       case 'promote':
       case 'remove':
       case 'transfer':
       case 'snapshot':
-        return this.#changeMembers(intent);
+        return this.#changeMembers(order);
+      case 'kill':
+      case 'pause':
+        await this.#time.maybeStopTimeDuring(() => this.#changeNodes(order));
+        break;
+      case 'stop':
+      case 'restart':
+      case 'resume':
+        await this.#changeNodes(order);
+        break;
+      case 'links':
+        publishLinks(this.board, faultyLinksWith(this.board.view, order.settings));
+        this.#sendLinkFaults();
+        break;
       case 'disk':
-        return this.#changeDisk(intent);
+        this.#node(order.node).setDiskFault(order.fault);
+        this.#eventRouter.record(order.node, diskEvent(order));
+        publishDisk(this.board, order);
+        break;
       case 'speed':
       case 'step':
       case 'align':
+      case 'timeout':
       case 'run':
       case 'lose':
       case 'delay':
-        await this.#time.change(intent);
-        return [];
-      case 'timeout': {
-        const nodes = resolveTarget(this.board.view, intent);
-        await this.#time.change(intent);
-        return nodes;
-      }
-      case 'record':
-        await this.#recording.change(intent);
-        return [];
-      case 'links':
-        this.#linkFaults.become(intent.links);
-        return [];
+        await this.#time.change(order);
+        break;
       case 'disarm':
         this.#time.disarm();
-        return [];
+        break;
+      case 'record':
+        await this.#recording.change(order);
+        break;
       default:
-        throw unknownIntent(intent);
+        return unreachable(order);
     }
+    return [];
+  }
+
+  async #changeNodes({ type, nodes }: NodeOrder): Promise<void> {
+    await allDone(nodes.map((id) => lifeActions[type](this.#node(id))));
+  }
+
+  #sendLinkFaults(): void {
+    for (const node of this.#nodes.values()) node.setLinkFaults(this.board.view.links);
   }
 
   async answer(question: Question): Promise<Answers[Question['type']]> {
@@ -309,35 +306,11 @@ export class Supervisor implements ClusterEngine {
     return this.#lines.onLines(node, listener);
   }
 
-  async #changeLives(intent: NodeIntent): Promise<NodeId[]> {
-    const { type, target } = intent;
-    const nodes = resolveTarget(this.board.view, intent).map((id) => this.#node(id));
-    const isFit = ({ id, state }: NodeHandle) => lifeError(type, id, state) === null;
-    const targets = target === 'all' ? nodes.filter(isFit) : nodes;
-    await allDone(targets.map(lifeActions[type]));
-    return targets.map(({ id }) => id);
-  }
-
-  #changeDisk(intent: DiskIntent): NodeId[] {
-    checkDiskIntent(intent);
-    const { fault } = intent;
-    const delayMs = fault.type === 'slow' ? fault.delayMs : 0;
-    const ids = resolveTarget(this.board.view, intent);
-    for (const id of ids) {
-      this.#node(id).setDiskFault(fault);
-      this.#eventRouter.record(id, { type: 'diskChanged', fault: fault.type, delayMs });
-      this.#showDisk(id, fault);
-    }
-    return ids;
-  }
-
-  #showDisk(id: NodeId, fault: DiskFault): void {
-    const disks = disksWith(this.board.view.faults.disks, id, fault);
-    this.board.publish({ type: 'faults', change: { disks } });
-  }
-
   async close(isForced: boolean): Promise<void> {
-    if (this.#closing && isForced) await this.#changeLives({ type: 'kill', target: 'all' });
+    if (this.#closing && isForced) {
+      const alive = [...this.#nodes.values()].filter(({ isAlive }) => isAlive);
+      await allDone(alive.map(lifeActions.kill));
+    }
     this.#closing ??= this.endNodes(isForced).finally(() => this.#folder.close());
     await this.#closing;
   }

@@ -10,12 +10,13 @@ import {
   leaderOf,
   type NodeId,
   newClusterView,
+  type Order,
   type Question,
   resolveNode,
   resolveTarget,
 } from '../../core/control/index.js';
 import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
-import { Board, type ClusterEngine, type EngineOrder } from '../cluster/index.js';
+import { Board, type ClusterEngine } from '../cluster/index.js';
 import {
   connectToMember,
   failureWords,
@@ -85,7 +86,7 @@ class RemoteEngine implements ClusterEngine {
     this.#watch = new MemberWatch(this.board, address, access, first);
   }
 
-  async carryOut(order: EngineOrder): Promise<readonly NodeId[]> {
+  async carryOut(order: Order): Promise<readonly NodeId[]> {
     assert(
       order.type === 'transfer' || order.type === 'snapshot',
       'an engine is only given what it supports',

@@ -2,13 +2,13 @@
 
 import { memoryBudget, newClusterView } from '../../core/control/index.js';
 import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
-import { Journal } from './journal.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
 import { Version1Replica } from './version-1-replica.js';
+import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
+import { WorldEngine, type WorldParts } from './world-engine.js';
 import { WorldNode } from './world-node.js';
-import { WorldOperator, type WorldParts } from './world-operator.js';
 import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
@@ -17,7 +17,7 @@ import { viewOfNode, WorldWatch } from './world-watch.js';
 export function buildWorld(
   plan: WorldPlan,
   version: number,
-): WorldParts & { readonly operator: WorldOperator } {
+): WorldParts & { readonly engine: WorldEngine } {
   const { name, speed, seed, ids, latencyMs, reads, maxMemoryBytes } = plan;
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = plan;
   const { preVote, checkQuorum, fastFailover } = plan;
@@ -43,13 +43,16 @@ export function buildWorld(
       crashed: (node, error) => watch.lifeEnds(node, 'killed', error),
     },
   );
-  const journal = new Journal(newClusterView(name, speed, ids.map(viewOfNode)));
-  const watch = new WorldWatch(cluster, journal);
+  const board: WorldBoard = new WorldBoard(
+    newClusterView(name, speed, ids.map(viewOfNode)),
+    () => cluster.nowMs,
+  );
+  const watch = new WorldWatch(cluster, board);
   const changes = new MemberChanges(cluster);
-  const parts = { seed, cluster, journal, watch, changes, time: new WorldTime(cluster, journal) };
+  const parts = { seed, cluster, board, watch, changes, time: new WorldTime(cluster, board) };
   for (const [index, id] of ids.entries()) {
     cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
   }
   for (const node of cluster.nodes.values()) watch.lifeBegins(node, true);
-  return { ...parts, operator: new WorldOperator(parts) };
+  return { ...parts, engine: new WorldEngine(parts) };
 }

@@ -6,54 +6,47 @@
 import { unreachable } from '../../core/base/index.js';
 import {
   AlignmentTrigger,
-  checkTimeIntent,
+  checkTimeStopped,
+  type HeldIntent,
   type NodeId,
   nodeId,
   noTimeoutError,
   notHeldError,
   nothingHeldError,
-  notStoppedError,
-  resolveNode,
+  publishSpeed,
   type TimeIntent,
   timerError,
 } from '../../core/control/index.js';
-import type { Journal } from './journal.js';
 import type { Work } from './work.js';
+import type { WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
-type HeldIntent = Extract<TimeIntent, { readonly event: string }>;
-
 export class WorldTime {
   readonly #cluster: WorldCluster;
-  readonly #journal: Journal;
+  readonly #board: WorldBoard;
   readonly #trigger = new AlignmentTrigger();
 
-  constructor(cluster: WorldCluster, journal: Journal) {
+  constructor(cluster: WorldCluster, board: WorldBoard) {
     this.#cluster = cluster;
-    this.#journal = journal;
+    this.#board = board;
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE, LETO_NO_SUCH_NODE */
-  *change(intent: TimeIntent): Work<readonly NodeId[], number> {
-    checkTimeIntent(intent);
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE */
+  *change(intent: TimeIntent): Work<void, number> {
     switch (intent.type) {
       case 'speed':
-        this.#setSpeed(intent.factor);
-        return [];
+        return publishSpeed(this.#board, intent.factor);
       case 'step':
-        yield* this.#step(intent.count);
-        return [];
+        return yield* this.#step(intent.count);
       case 'align':
-        this.#align();
-        return [];
+        return this.#align();
       case 'timeout':
-        return [this.#expireTimer(intent.target)];
+        return this.#expireTimer(nodeId(intent.target));
       case 'run':
       case 'lose':
       case 'delay':
-        this.#actOnHeld(intent);
-        return [];
+        return this.#actOnHeld(intent);
       default:
         return unreachable(intent);
     }
@@ -67,25 +60,19 @@ export class WorldTime {
   /** Must be called when a node or a link may have failed. */
   maybeExpireTimers(): void {
     if (!this.#trigger.isArmed) return;
-    const isLost = this.#trigger.takeLeaderLoss(this.#journal.view);
+    const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
     this.#showTrigger();
     if (isLost) this.#expireTimers();
   }
 
-  #setSpeed(speed: number): void {
-    if (speed === this.#journal.view.speed) return;
-    this.#journal.publish({ type: 'speed', speed });
-    this.#journal.record(null, { type: 'speedChanged', speed }, this.#cluster.nowMs);
-  }
-
   #step(count: number): Work<void, number> {
-    this.#checkStopped();
+    checkTimeStopped(this.#board.view);
     if (this.#cluster.running.length === 0) throw nothingHeldError();
     return this.#cluster.stepping(count);
   }
 
   #actOnHeld({ type, event }: HeldIntent): void {
-    this.#checkStopped();
+    checkTimeStopped(this.#board.view);
     const { links, nodes } = this.#cluster;
     const flight = links.find(Number(event));
     const node = nodes.get(nodeId(event));
@@ -98,23 +85,16 @@ export class WorldTime {
     else flight.isLost = true;
   }
 
-  #checkStopped(): void {
-    const { speed, cluster } = this.#journal.view;
-    if (speed !== 0) throw notStoppedError(cluster);
-  }
-
-  #expireTimer(target: string): NodeId {
-    const id = resolveNode(this.#journal.view, target);
+  #expireTimer(id: NodeId): void {
     const node = this.#cluster.nodes.get(id);
     const isLeader = Boolean(node?.replica?.raftState.leadership);
     if (node?.state !== 'running' || isLeader) throw noTimeoutError(id, isLeader);
     this.#cluster.deliver(node, { type: 'electionTimeout' });
-    return id;
   }
 
   #align(): void {
-    this.#journal.record(null, { type: 'timersAligned' }, this.#cluster.nowMs);
-    this.#trigger.arm(this.#journal.view);
+    this.#board.record(null, { type: 'timersAligned' });
+    this.#trigger.arm(this.#board.view);
     this.#showTrigger();
     if (!this.#trigger.isArmed) this.#expireTimers();
   }
@@ -135,7 +115,7 @@ export class WorldTime {
 
   #showTrigger(): void {
     const alignArmed = this.#trigger.isArmed;
-    if (alignArmed === this.#journal.view.faults.alignArmed) return;
-    this.#journal.publish({ type: 'faults', change: { alignArmed } });
+    if (alignArmed === this.#board.view.faults.alignArmed) return;
+    this.#board.publish({ type: 'faults', change: { alignArmed } });
   }
 }

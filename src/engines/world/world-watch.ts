@@ -18,8 +18,8 @@ import {
 } from '../../core/control/index.js';
 import type { Effects } from '../../core/replica/index.js';
 import { readLog, toMessageNote } from '../../core/telemetry/index.js';
-import { dateOf, type Journal } from './journal.js';
 import { LifeTelemetry } from './life-telemetry.js';
+import { dateOf, type WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
@@ -38,7 +38,7 @@ export function viewOfNode(id: NodeId): NodeView {
 
 export class WorldWatch {
   readonly #cluster: WorldCluster;
-  readonly #journal: Journal;
+  readonly #board: WorldBoard;
   readonly #rows = new ClusterRows();
   /** How long somebody has watched: simulated time divided by the speed. */
   #watchedMs = 0;
@@ -47,9 +47,9 @@ export class WorldWatch {
   #wasReady = false;
   #heldText = '[]';
 
-  constructor(cluster: WorldCluster, journal: Journal) {
+  constructor(cluster: WorldCluster, board: WorldBoard) {
     this.#cluster = cluster;
-    this.#journal = journal;
+    this.#board = board;
   }
 
   timePasses(watchedMs: number): void {
@@ -73,8 +73,8 @@ export class WorldWatch {
       takeOrder,
     );
     const life = { state: 'running', error: null, startedAtMs: nowMs } as const;
-    this.#journal.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
-    this.#journal.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
+    this.#board.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
+    this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
   }
 
   /** `error` is why the node ends by itself. Null when a user ends it. */
@@ -84,11 +84,11 @@ export class WorldWatch {
     node.ledger.mark('ended', 0, 0, nowMs);
     this.#cluster.end(node);
     const message = error?.message ?? null;
-    this.#journal.change(node.id, { state: 'dead', error: message, startedAtMs: null });
-    if (!error) this.#journal.record(node.id, { type }, nowMs);
+    this.#board.change(node.id, { state: 'dead', error: message, startedAtMs: null });
+    if (!error) this.#board.record(node.id, { type }, nowMs);
     else {
       const reason = { type: 'error', ...error } as const;
-      this.#journal.record(node.id, { type: 'crashed', reason }, nowMs);
+      this.#board.record(node.id, { type: 'crashed', reason }, nowMs);
     }
   }
 
@@ -96,7 +96,7 @@ export class WorldWatch {
   turnTaken(node: WorldNode, effects: Effects): void {
     const { nowMs } = this.#cluster;
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
-      this.#journal.record(node.id, event, nowMs);
+      this.#board.record(node.id, event, nowMs);
     }
     if (effects.dropped.length > 0) this.#tellDropped(effects);
     if (!this.#wasReady) this.#maybeTellReady();
@@ -104,7 +104,7 @@ export class WorldWatch {
 
   #tellDropped({ dropped }: Effects): void {
     for (const { index } of dropped.slice(0, toldAtOnceMax)) {
-      this.#journal.publish({ type: 'dropped', biography: this.biography(index, null) });
+      this.#board.publish({ type: 'dropped', biography: this.biography(index, null) });
     }
   }
 
@@ -112,9 +112,9 @@ export class WorldWatch {
     const raft = this.#cluster.leader?.replica?.raftState;
     if (!raft?.leadership || raft.commitIndex < raft.leadership.noopIndex) return;
     this.refresh();
-    if (!isReady(this.#journal.view)) return;
+    if (!isReady(this.#board.view)) return;
     this.#wasReady = true;
-    this.#journal.record(null, { type: 'ready' }, this.#cluster.nowMs);
+    this.#board.record(null, { type: 'ready' }, this.#cluster.nowMs);
   }
 
   /** Returns what the nodes know of an index, or what one of them knows. */
@@ -123,7 +123,7 @@ export class WorldWatch {
       ({ id }) => only === null || id === only,
     );
     const accounts = asked.map(({ id, ledger, replica, telemetry }) => {
-      const known = this.#journal.view.nodes.find((node) => node.id === id);
+      const known = this.#board.view.nodes.find((node) => node.id === id);
       const report = telemetry?.report(0) ?? known?.report ?? null;
       const question = { type: 'log', node: id, from: index, to: index } as const;
       const [entry = null] = replica ? readLog(replica, question, false).entries : [];
@@ -137,15 +137,15 @@ export class WorldWatch {
     const alive = [...this.#cluster.nodes.values()].filter(({ telemetry }) => telemetry !== null);
     for (const { telemetry } of alive) telemetry?.writeRow();
     const rows = this.#rows.takeChanges();
-    if (rows.length > 0) this.#journal.publish({ type: 'rows', rows });
+    if (rows.length > 0) this.#board.publish({ type: 'rows', rows });
     for (const { id, telemetry, openRequests } of alive) {
       const report = telemetry?.takeReport(openRequests.size);
-      if (report) this.#journal.change(id, { report });
+      if (report) this.#board.change(id, { report });
       const clientSide = telemetry?.clientNews.take();
-      if (clientSide) this.#journal.change(id, clientSide);
+      if (clientSide) this.#board.change(id, clientSide);
     }
     if (this.#watchedMs >= this.#trafficAtMs + trafficMsMin) this.#refreshTraffic(alive);
-    else if (this.#journal.view.speed === 0) this.#refreshSteppedTraffic(alive);
+    else if (this.#board.view.speed === 0) this.#refreshSteppedTraffic(alive);
     this.#refreshHeld();
   }
 
@@ -153,7 +153,7 @@ export class WorldWatch {
     this.#trafficAtMs = this.#watchedMs;
     for (const { id, telemetry } of alive) {
       const report = telemetry?.takeTraffic(this.#watchedMs);
-      if (report) this.#journal.publish({ type: 'traffic', from: id, report });
+      if (report) this.#board.publish({ type: 'traffic', from: id, report });
     }
   }
 
@@ -165,11 +165,11 @@ export class WorldWatch {
   }
 
   #refreshHeld(): void {
-    const held = this.#journal.view.speed === 0 ? this.#heldEvents() : [];
+    const held = this.#board.view.speed === 0 ? this.#heldEvents() : [];
     const text = JSON.stringify(held);
     if (text === this.#heldText) return;
     this.#heldText = text;
-    this.#journal.publish({ type: 'held', held });
+    this.#board.publish({ type: 'held', held });
   }
 
   /** Returns the messages and timers that wait, in the order in which steps release them. */

@@ -24,7 +24,6 @@ import {
   type Question,
   resolveNodeOrLeader,
   type Telemetry,
-  withExactNames,
 } from '../../core/control/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { findKeys, readLog, toMessageNote } from '../../core/telemetry/index.js';
@@ -40,8 +39,8 @@ import {
 } from './recipe.js';
 import { sendRequest } from './send-request.js';
 import { finished, type Work } from './work.js';
+import type { WorldEngine, WorldParts } from './world-engine.js';
 import type { WorldNode } from './world-node.js';
-import type { WorldOperator, WorldParts } from './world-operator.js';
 import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
 
 /** A message between two nodes, from when it is sent until it is due. */
@@ -79,14 +78,14 @@ export class World {
   readonly #options: WorldOptions;
   #version: number;
   readonly #parts: WorldParts;
-  readonly #operator: WorldOperator;
+  readonly #engine: WorldEngine;
   readonly #acts: WorldAct[] = [];
 
   constructor(options: WorldOptions = {}, version = recipeVersion) {
     this.#version = version;
     this.#options = options;
-    const { operator, ...parts } = buildWorld(planWorld(options), version);
-    this.#operator = operator;
+    const { engine, ...parts } = buildWorld(planWorld(options), version);
+    this.#engine = engine;
     this.#parts = parts;
   }
 
@@ -97,7 +96,7 @@ export class World {
   /** The current view of the cluster. `foldTelemetry` builds the same view from the changes. */
   get view(): ClusterView {
     this.#parts.watch.refresh();
-    return this.#parts.journal.view;
+    return this.#parts.board.view;
   }
 
   /**
@@ -107,7 +106,7 @@ export class World {
    */
   takeChanges(): readonly Telemetry[] {
     this.#parts.watch.refresh();
-    return this.#parts.journal.takeChanges();
+    return this.#parts.board.takeChanges();
   }
 
   /**
@@ -132,7 +131,7 @@ export class World {
       throw new LetoError('LETO_BAD_OPTION', `can't advance ${ms} ms; give 0 to ${advanceMsMax}`);
     }
     this.#parts.watch.timePasses(ms);
-    const { speed } = this.#parts.journal.view;
+    const { speed } = this.#parts.board.view;
     const untilMs = Math.round((this.nowMs + ms * speed) * stepsPerMs) / stepsPerMs;
     if (speed > 0) this.#parts.cluster.runUntil(untilMs);
   }
@@ -150,8 +149,7 @@ export class World {
 
   *#acting(intent: Intent): Work<readonly NodeId[], number> {
     const atMs = this.#settle();
-    const exact = withExactNames(this.view, intent);
-    const nodes = yield* this.#operator.act(exact);
+    const { intent: exact, nodes } = yield* this.#engine.act(intent);
     this.#acts.push({ atMs, intent: exact });
     return nodes;
   }
@@ -200,7 +198,7 @@ export class World {
       }
       case 'lines': {
         const { id } = this.#nodeOf(question.node);
-        const own = this.#parts.journal.view.events.filter(({ node }) => node === id);
+        const own = this.#parts.board.view.events.filter(({ node }) => node === id);
         return { lines: own.map(({ at, text }) => `${at} ${text}`) };
       }
       case 'log':
@@ -278,14 +276,14 @@ export class World {
   }
 
   *#runningUntil(ms: number): Work<void, number> {
-    const { journal, cluster } = this.#parts;
+    const { board, cluster } = this.#parts;
     const hasPassed = this.#version >= passedTimeVersion && ms > cluster.nowMs;
-    if (journal.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
+    if (board.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
   }
 
   /** @internal See `passStoppedTime`. */
   static pass(world: World, ms: number): void {
-    if (world.#parts.journal.view.speed > 0) return;
+    if (world.#parts.board.view.speed > 0) return;
     world.#version = passedTimeVersion;
     world.#parts.cluster.pass(ms);
   }

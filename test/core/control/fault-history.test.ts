@@ -2,11 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   type ClusterView,
-  type DiskIntent,
-  disksWith,
-  FaultHistory,
-  faultyLinksAfter,
-  type LinkIntent,
+  faultyLinksWith,
+  foldTelemetry,
+  type Intent,
+  type IntentPlan,
+  Planner,
+  publishDisk,
+  publishLinks,
+  publishRemoval,
+  type Telemetry,
 } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { clusterView } from './fixtures.js';
@@ -14,35 +18,38 @@ import { clusterView } from './fixtures.js';
 /** A cluster that only has faults, which it can take back. */
 class FaultBoard {
   view: ClusterView = clusterView();
-  readonly #history = new FaultHistory();
+  readonly planner = new Planner(this);
 
-  /** Makes a fault of links; returns a function that takes it back. */
-  link(intent: LinkIntent): () => void {
-    return this.#make(intent, { ...this.view, links: faultyLinksAfter(this.view, intent) });
+  nowMs() {
+    return 0;
   }
 
-  /** Makes the disk of n1 slow; returns a function that takes that back. */
-  slowDisk(delayMs: number): () => void {
-    const intent = { type: 'disk', target: 'n1', fault: { type: 'slow', delayMs } } as const;
-    return this.#make(intent, this.#withDisk(intent));
+  record() {}
+
+  publish(change: Telemetry) {
+    this.view = foldTelemetry(this.view, change);
   }
 
-  #make(intent: LinkIntent | DiskIntent, after: ClusterView): () => void {
-    const fault = this.#history.add(intent, this.view, [nodeId('n1')]);
+  /** Makes a fault, and returns a function that undoes it. */
+  make(intent: Intent): () => void {
+    const { fault } = this.#execute(this.planner.plan(intent));
     assert.ok(fault);
-    this.view = after;
     return () => {
-      const undo = this.#history.take(fault, this.view);
-      if (undo?.type === 'links') this.view = { ...this.view, links: undo.links };
-      for (const each of undo?.type === 'intents' ? undo.intents : []) {
-        if (each.type === 'disk') this.view = this.#withDisk(each);
-      }
+      const plan = this.planner.planUndo(fault);
+      if (plan) this.#execute(plan);
     };
   }
 
-  #withDisk({ target, fault }: DiskIntent): ClusterView {
-    const disks = disksWith(this.view.faults.disks, nodeId(target), fault);
-    return { ...this.view, faults: { ...this.view.faults, disks } };
+  slowDisk(delayMs: number): () => void {
+    return this.make({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs } });
+  }
+
+  #execute(plan: IntentPlan) {
+    for (const order of plan.orders) {
+      if (order.type === 'links') publishLinks(this, faultyLinksWith(this.view, order.settings));
+      if (order.type === 'disk') publishDisk(this, order);
+    }
+    return this.planner.complete(plan);
   }
 
   /** The cut links, as `12 21` for both directions between n1 and n2. */
@@ -54,8 +61,8 @@ class FaultBoard {
 
 test('of two faults that overlap, the one that stays keeps all that it has set', () => {
   const board = new FaultBoard();
-  const connectFirst = board.link({ type: 'isolate', target: 'n1' });
-  const connectSecond = board.link({ type: 'isolate', target: 'n2' });
+  const connectFirst = board.make({ type: 'isolate', target: 'n1' });
+  const connectSecond = board.make({ type: 'isolate', target: 'n2' });
   connectFirst();
   assert.equal(board.cuts, '12 21 23 32');
   connectSecond();
@@ -65,9 +72,9 @@ test('of two faults that overlap, the one that stays keeps all that it has set',
 test('nothing is left of faults that end in the order in which they began', () => {
   const board = new FaultBoard();
   const ends = [
-    board.link({ type: 'isolate', target: 'n1' }),
-    board.link({ type: 'partition', groups: [['n1', 'n2'], ['n3']] }),
-    board.link({ type: 'cut', from: 'n1', to: 'n2', oneWay: true }),
+    board.make({ type: 'isolate', target: 'n1' }),
+    board.make({ type: 'partition', groups: [['n1', 'n2'], ['n3']] }),
+    board.make({ type: 'cut', from: 'n1', to: 'n2', oneWay: true }),
     board.slowDisk(1),
     board.slowDisk(2),
   ];
@@ -80,8 +87,17 @@ test('a cut that ends leaves the link as slow as somebody has made it since', ()
   const board = new FaultBoard();
   const between = { from: 'n1', to: 'n2', oneWay: true };
   const slow = { drop: 0, delayMs: 100, jitterMs: 20 };
-  const mend = board.link({ type: 'cut', ...between });
-  board.link({ type: 'link', ...between, ...slow });
+  const mend = board.make({ type: 'cut', ...between });
+  board.make({ type: 'link', ...between, ...slow });
   mend();
   assert.deepEqual(board.view.links, [{ from: 'n1', to: 'n2', cut: false, ...slow }]);
+});
+
+test('undo skips the faults of a node that has been removed', () => {
+  const board = new FaultBoard();
+  board.make({ type: 'cut', from: 'n2', to: 'n3', oneWay: false });
+  board.make({ type: 'isolate', target: 'n1' });
+  board.slowDisk(1);
+  publishRemoval(board, nodeId('n1'));
+  assert.equal(board.planner.plan({ type: 'undo' }).verb, 'undo cut n2 n3');
 });

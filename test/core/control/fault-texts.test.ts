@@ -3,11 +3,10 @@ import { test } from 'node:test';
 import {
   armedFaultTexts,
   type ClusterView,
-  faultyLinksAfter,
   nodeFaultTexts,
 } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
-import { clusterView } from './fixtures.js';
+import { clusterView, faultyLinksAfter } from './fixtures.js';
 
 const groups = [['n1', 'n2'], ['n3']];
 const view: ClusterView = {

@@ -2,10 +2,12 @@
 
 import {
   type ClusterView,
+  type LinkIntent,
   type NodeReport,
   type NodeView,
   noArmedFaults,
 } from '../../../src/core/control/index.js';
+import { faultyLinksWith, linkSettingsOf } from '../../../src/core/control/planner/link-changes.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
 
 /** The report of a follower of n1 in term 2, with the changes that a test needs. */
@@ -84,4 +86,8 @@ export function clusterView(...changed: readonly NodeView[]): ClusterView {
     held: [],
     dropped: [],
   };
+}
+
+export function faultyLinksAfter(view: ClusterView, intent: LinkIntent) {
+  return faultyLinksWith(view, linkSettingsOf(view, intent));
 }

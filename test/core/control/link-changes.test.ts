@@ -4,11 +4,10 @@ import {
   type ClusterView,
   diffLinks,
   type FaultyLink,
-  faultyLinksAfter,
   foldTelemetry,
   type LinkIntent,
 } from '../../../src/core/control/index.js';
-import { clusterView, nodeView } from './fixtures.js';
+import { clusterView, faultyLinksAfter, nodeView } from './fixtures.js';
 
 const between = { from: 'n1', to: 'n2', oneWay: false };
 const slow = { drop: 0.3, delayMs: 100, jitterMs: 20 };

@@ -3,12 +3,11 @@ import { test } from 'node:test';
 import {
   type ClusterView,
   describeLeader,
-  faultyLinksAfter,
   serviceOf,
   toStatus,
 } from '../../../src/core/control/index.js';
 import type { Term } from '../../../src/core/raft/index.js';
-import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+import { clusterView, faultyLinksAfter, leaderReport, nodeView, report } from './fixtures.js';
 
 const leaderIn = (view: ClusterView) => describeLeader(toStatus(view, 0));
 const serviceIn = (view: ClusterView) => serviceOf(toStatus(view, 0)).text;

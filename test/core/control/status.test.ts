@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { faultyLinksAfter, type NodeState, toStatus } from '../../../src/core/control/index.js';
+import { type NodeState, toStatus } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
-import { clusterView, leaderReport, nodeView } from './fixtures.js';
+import { clusterView, faultyLinksAfter, leaderReport, nodeView } from './fixtures.js';
 
 const nowMs = 6120;
 

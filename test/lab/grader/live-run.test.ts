@@ -5,8 +5,8 @@ import { test } from 'node:test';
 import { type Intent, leaderOf, parseVerbLine } from '../../../src/core/control/index.js';
 import { readLabCommand } from '../../../src/lab/grader/live/lab-commands.js';
 import { LiveBoard } from '../../../src/lab/grader/live/live-board.js';
+import { LiveEngine } from '../../../src/lab/grader/live/live-engine.js';
 import { liveLimits } from '../../../src/lab/grader/live/live-limits.js';
-import { LiveOperator } from '../../../src/lab/grader/live/live-operator.js';
 import { LiveRun } from '../../../src/lab/grader/live/live-run.js';
 import { PacedClock } from '../../../src/lab/grader/live/paced-clock.js';
 import {
@@ -23,9 +23,9 @@ function liveLab(NodeClass: LabNodeClass = PaperRaft) {
   const carryOut = nodesOfClass(NodeClass);
   const board = new LiveBoard({ cluster: 'lab', dateMs: () => 0, onChange() {}, onLines() {} });
   const run = new LiveRun(board, 3, 1);
-  const operator = new LiveOperator(board, run);
+  const engine = new LiveEngine(board, run);
   const act = (line: string) => {
-    carryOut(operator.act(parseVerbLine(line) as Intent));
+    carryOut(engine.act(parseVerbLine(line) as Intent));
     run.refresh();
   };
   const pass = (ms: number) => {

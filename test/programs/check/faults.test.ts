@@ -6,7 +6,6 @@ import { LetoError } from '../../../src/core/base/errors.js';
 import { Prng } from '../../../src/core/base/prng.js';
 import {
   type ClusterView,
-  faultyLinksAfter,
   type Intent,
   type LinkIntent,
   type NodeState,
@@ -16,7 +15,7 @@ import {
 import { FaultRunner } from '../../../src/programs/check/fault-runner.js';
 import { type FaultName, faultGenerators, faultNames } from '../../../src/programs/check/faults.js';
 import type { ClusterUnderTest } from '../../../src/programs/check/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
+import { clusterView, faultyLinksAfter, nodeView } from '../../core/control/fixtures.js';
 
 /** The states in which an intent is possible, and the state that it leads to. */
 const transitions: Readonly<Record<string, readonly [from: readonly NodeState[], to: NodeState]>> =

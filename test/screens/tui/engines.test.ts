@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  type ClusterView,
-  toStatus,
-  verbCompletions,
-  withExactNames,
-} from '../../../src/core/control/index.js';
+import { type ClusterView, toStatus, verbCompletions } from '../../../src/core/control/index.js';
+import { withExactNames } from '../../../src/core/control/planner/targets.js';
 import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
 import { arrange } from '../../../src/screens/tui/layout/arrange.js';
 import { helpLines } from '../../../src/screens/tui/panels/help.js';

@@ -1,6 +1,6 @@
 /**
  * Intents: everything that a user can do to a cluster, as data. verbs/verb-table.ts has the verb of
- * each, and engines/cluster/supervisor.ts carries them out. Disk intents are in intents/disk-intent.ts.
+ * each, and planner/planner.ts turns them into orders for an engine. Disk intents are in disk-intent.ts.
  */
 
 import { LetoError } from '../../base/index.js';
@@ -81,7 +81,7 @@ export interface HeldIntent {
 }
 
 /** Records from now on, or ends the recording when `isOn` is false. */
-interface RecordIntent {
+export interface RecordIntent {
   readonly type: 'record';
   readonly isOn: boolean;
   /** A new file. Without it, one in the working folder of the cluster's process. */

@@ -1,7 +1,4 @@
-/**
- * The rules by which link intents change the table of faulty links. Pure: engines/cluster/link-faults.ts
- * keeps the table and sends it to the nodes.
- */
+/** Works out which properties of which links an intent sets, and the table of faulty links that results. */
 
 import { LetoError, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
@@ -18,24 +15,6 @@ import { resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
 import { resolveTarget } from './targets.js';
 
-/**
- * Returns all faulty links as they are after the intent.
- * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION
- */
-export function faultyLinksAfter(view: ClusterView, intent: LinkIntent): FaultyLink[] {
-  checkLinkIntent(intent);
-  return linksAfter(view, faultChangeFor(view, intent));
-}
-
-function linksAfter(
-  view: ClusterView,
-  changeOf: (link: FaultyLink) => Partial<LinkFault>,
-): FaultyLink[] {
-  return allLinks(view)
-    .map((link) => ({ ...link, ...changeOf(link) }))
-    .filter((link) => !isSameFault(link, noFault));
-}
-
 /** One property of a link, such as `cut`, with its value. */
 export interface LinkSetting {
   readonly type: 'link';
@@ -45,25 +24,35 @@ export interface LinkSetting {
   readonly value: Partial<LinkFault>;
 }
 
-/** Returns what an intent is about to set, as it is before, also where the intent changes nothing. */
-export function settingsBefore(view: ClusterView, intent: LinkIntent): LinkSetting[] {
+/**
+ * Returns every property that an intent sets, including those that already have that value.
+ * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION
+ */
+export function linkSettingsOf(view: ClusterView, intent: LinkIntent): LinkSetting[] {
+  checkLinkIntent(intent);
   const changeOf = faultChangeFor(view, intent);
   return allLinks(view).flatMap((link) => {
     const { from, to } = link;
-    const properties = Object.keys(changeOf(link)) as (keyof LinkFault)[];
-    return properties.map((property) => {
-      const value = { [property]: link[property] };
-      return { type: 'link', from, to, property, value } as const;
+    const change = changeOf(link);
+    return (Object.keys(change) as (keyof LinkFault)[]).map((property): LinkSetting => {
+      return { type: 'link', from, to, property, value: { [property]: change[property] } };
     });
   });
 }
 
-/** Returns all faulty links as they are with some settings. Those of nodes that have left do nothing. */
+/** Returns the same property of the same link, with the value that it has in the view. */
+export function currentSetting({ links }: ClusterView, setting: LinkSetting): LinkSetting {
+  const { from, to, property } = setting;
+  return { ...setting, value: { [property]: (findLink(links, from, to) ?? noFault)[property] } };
+}
+
+/** Returns all faulty links after applying some settings. Settings of nodes that have left are ignored. */
 export function faultyLinksWith(view: ClusterView, settings: readonly LinkSetting[]): FaultyLink[] {
-  return linksAfter(view, ({ from, to }) => {
-    const own = settings.filter((setting) => setting.from === from && setting.to === to);
-    return Object.assign({}, ...own.map(({ value }) => value));
+  const links = allLinks(view).map((link): FaultyLink => {
+    const own = settings.filter(({ from, to }) => from === link.from && to === link.to);
+    return Object.assign({}, link, ...own.map(({ value }) => value));
   });
+  return links.filter((link) => !isSameFault(link, noFault));
 }
 
 function allLinks({ nodes, links }: ClusterView): FaultyLink[] {

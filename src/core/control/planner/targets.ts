@@ -1,10 +1,11 @@
 /** Finds the nodes that an intent names in the view of a cluster. */
 
 import type { NodeId } from '../../raft/index.js';
-import type { Intent, TargetIntent } from '../intents/intents.js';
+import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
 import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
+import { type LifeState, lifeError } from './life-error.js';
 
 /** Returns the targets that an intent accepts besides a node's id: `leader`, `all`, or both. */
 function groupTargetsOf(intent: Intent): readonly string[] {
@@ -43,4 +44,30 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
   if (target === 'all' && groups.includes(target)) return idsIn(view);
   if (target === 'leader' && groups.includes(target)) return [resolveLeader(view)];
   return [resolveNode(view, target)];
+}
+
+/**
+ * Returns a node's state, for an engine that knows it before the view does. Null means that changes of the node are
+ * queued, and that the engine will check its state when the next one's turn comes.
+ */
+export type StateLookup = (id: NodeId) => LifeState | null;
+
+/**
+ * Returns the nodes to kill, stop, restart, pause or resume. `all` skips those whose state does not allow it.
+ * @throws {LetoError} LETO_NO_SUCH_NODE, or LETO_NODE_STATE when the state of a named node does not allow it
+ */
+export function nodesToChange(
+  view: ClusterView,
+  intent: NodeIntent,
+  stateOf?: StateLookup,
+): NodeId[] {
+  const named = resolveTarget(view, intent);
+  return view.nodes.flatMap(({ id, state }) => {
+    if (!named.includes(id)) return [];
+    const known = stateOf?.(id);
+    const error = lifeError(intent.type, id, known ?? (state === 'starting' ? 'running' : state));
+    if (error && intent.target === 'all') return [];
+    if (error && known !== null) throw error;
+    return [id];
+  });
 }

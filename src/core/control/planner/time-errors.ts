@@ -3,11 +3,14 @@
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { commandLineFor } from '../verbs/write-verb.js';
+import type { ClusterView } from '../view/view.js';
 
-export function notStoppedError(cluster: string): LetoError {
+/** @throws {LetoError} LETO_NODE_STATE while time is running */
+export function checkTimeStopped({ speed, cluster }: ClusterView): void {
+  if (speed === 0) return;
   const stop = commandLineFor(cluster, 'speed 0');
   const message = `time is running, so there is nothing to step; stop it first: ${stop}`;
-  return new LetoError('LETO_NODE_STATE', message);
+  throw new LetoError('LETO_NODE_STATE', message);
 }
 
 /** For a node whose election timer cannot expire: it leads or does not run. */

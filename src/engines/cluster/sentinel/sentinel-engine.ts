@@ -6,20 +6,21 @@ import {
   type Answers,
   type Capability,
   type ClusterPlan,
-  diffLinks,
-  type FaultyLink,
-  faultyLinksAfter,
+  faultyLinksWith,
   type KeeperNews,
   type KeeperPlan,
   type KeysAnswer,
-  lifeError,
+  type LinkSetting,
   type NodeId,
+  type NodeOrder,
   newClusterView,
   newNodeView,
+  type Order,
   portMax,
+  publishLinks,
   type Question,
   resolveNode,
-  resolveTarget,
+  type StateLookup,
   type Telemetry,
   usualMasterName,
 } from '../../../core/control/index.js';
@@ -29,7 +30,7 @@ import {
   deleteAbandonedFolders,
   deleteTemporaryFolder,
 } from '../data/temporary-folders.js';
-import type { ClusterEngine, EngineOrder } from '../engine.js';
+import type { ClusterEngine } from '../engine.js';
 import { untilLeader } from '../members.js';
 import { loopback } from '../threads/node-settings.js';
 import type { Threads } from '../threads/threads.js';
@@ -39,8 +40,7 @@ import { StorePoll } from '../watch/store-poll.js';
 import { KeeperProcess } from './keeper-process.js';
 import { findRedisProgram } from './redis-program.js';
 
-const lives = ['kill', 'restart', 'pause', 'resume'] as const;
-const orders = [...lives, 'transfer', 'isolate', 'heal'] as const;
+const orders = ['kill', 'restart', 'pause', 'resume', 'transfer', 'isolate', 'heal'] as const;
 const questions = ['lines', 'keys'] as const;
 const commands = ['getAndSet', 'allCommands', 'backgroundWrites'] as const;
 const supports: readonly Capability[] = [
@@ -54,8 +54,6 @@ const supports: readonly Capability[] = [
 ];
 
 const engineName = 'the engine sentinel';
-
-type SentinelOrder = Extract<EngineOrder, { readonly type: (typeof orders)[number] | 'links' }>;
 
 /** As Redis has its Sentinel on 26379. */
 const sentinelPortOffset = 20_000;
@@ -99,6 +97,8 @@ class SentinelEngine implements ClusterEngine {
   readonly #keeper: KeeperProcess;
   readonly #lines = new NodeLines();
   readonly #stores: StorePoll;
+  /** The changes of nodes that the keeper has not finished yet. */
+  readonly #queued = new Set<NodeOrder>();
   #lastLinkChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
 
@@ -120,35 +120,30 @@ class SentinelEngine implements ClusterEngine {
     await this.#keeper.order({ type: 'start', plan });
   }
 
-  async carryOut(given: EngineOrder): Promise<readonly NodeId[]> {
-    const order = given as SentinelOrder;
-    switch (order.type) {
-      case 'kill':
-      case 'restart':
-      case 'pause':
-      case 'resume':
-        return this.#changeLives(order);
-      case 'transfer': {
-        const id = resolveNode(this.board.view, order.target);
-        await untilLeader(this.board);
-        await this.#keeper.order({ type: 'transfer', id });
-        return [id];
-      }
-      case 'isolate': {
-        const ids = resolveTarget(this.board.view, order);
-        const exact = { ...order, target: ids[0] ?? order.target };
-        await this.#changeLinks(() => faultyLinksAfter(this.board.view, exact));
-        return ids;
-      }
-      case 'heal':
-        await this.#changeLinks(() => faultyLinksAfter(this.board.view, order));
-        return [];
-      case 'links':
-        await this.#changeLinks(() => order.links);
-        return [];
-      default:
-        return unreachable(order);
+  readonly stateOf: StateLookup = (id) => {
+    if ([...this.#queued].some(({ nodes }) => nodes.includes(id))) return null;
+    const state = this.board.node(id)?.state;
+    return state === 'dead' || state === 'paused' ? state : 'running';
+  };
+
+  async carryOut(order: Order): Promise<readonly NodeId[]> {
+    if (order.type === 'transfer') {
+      const id = resolveNode(this.board.view, order.target);
+      await untilLeader(this.board);
+      await this.#keeper.order({ type: 'transfer', id });
+      return [id];
     }
+    await (order.type === 'links' ? this.#changeLinks(order.settings) : this.#changeNodes(order));
+    return [];
+  }
+
+  async #changeNodes(order: Order): Promise<void> {
+    assert('nodes' in order && order.type !== 'stop', 'an engine is only given what it supports');
+    const { type, nodes } = order;
+    this.#queued.add(order);
+    await allDone(nodes.map((id) => this.#keeper.order({ type, id }))).finally(() =>
+      this.#queued.delete(order),
+    );
   }
 
   async answer(question: Question): Promise<Answers['lines' | 'keys']> {
@@ -182,28 +177,12 @@ class SentinelEngine implements ClusterEngine {
     return this.#closing;
   }
 
-  async #changeLives(
-    order: Extract<SentinelOrder, { readonly type: (typeof lives)[number] }>,
-  ): Promise<NodeId[]> {
-    const { type, target } = order;
-    const isFit = (id: NodeId) => {
-      const state = this.board.node(id)?.state ?? 'dead';
-      return lifeError(type, id, state === 'starting' ? 'running' : state) === null;
-    };
-    const named = resolveTarget(this.board.view, order);
-    const ids = target === 'all' ? named.filter(isFit) : named;
-    await allDone(ids.map((id) => this.#keeper.order({ type, id })));
-    return ids;
-  }
-
   /** One at a time, because each starts from the links that the one before has left. */
-  #changeLinks(linksAfter: () => readonly FaultyLink[]): Promise<void> {
+  #changeLinks(settings: readonly LinkSetting[]): Promise<void> {
     const change = this.#lastLinkChange.then(async () => {
-      const links = linksAfter();
+      const links = faultyLinksWith(this.board.view, settings);
       await this.#keeper.order({ type: 'links', links });
-      const changes = diffLinks(this.board.view.links, links);
-      this.board.publish({ type: 'links', links });
-      for (const each of changes) this.board.record(null, { type: 'linkChanged', ...each });
+      publishLinks(this.board, links);
     });
     this.#lastLinkChange = change.catch(() => {});
     return change;

@@ -1,6 +1,6 @@
 /**
  * Connects the nodes: gives each pair a MessageChannel, or with TCP tells each node the addresses
- * of the others. Link faults are in link-faults.ts.
+ * of the others. The sending node applies link faults.
  */
 
 import { MessageChannel } from 'node:worker_threads';

@@ -210,9 +210,11 @@ export class NodeHandle {
     this.#diskFaultInForce = this.#disk.setFault(fault);
   }
 
-  /** Replaces the faults of the links from this node, which a life forgets at its end. */
+  /** Sends the node the faults of its outgoing links. It needs them again after each restart. */
   setLinkFaults(links: readonly FaultyLink[]): void {
-    this.#linkFaultsInForce = this.#life?.setLinkFaults(links);
+    this.#linkFaultsInForce = this.#life?.setLinkFaults(
+      links.filter(({ from }) => from === this.id),
+    );
   }
 
   /**

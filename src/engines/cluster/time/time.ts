@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { unreachable } from '../../../core/base/index.js';
 import {
   ClusterClock,
-  checkTimeIntent,
+  checkTimeStopped,
   type HeldIntent,
   heldShownMax,
   type NodeId,
@@ -15,7 +15,7 @@ import {
   noTimeoutError,
   notHeldError,
   nothingHeldError,
-  notStoppedError,
+  publishSpeed,
   type TimeIntent,
   timerError,
 } from '../../../core/control/index.js';
@@ -61,7 +61,6 @@ export class ClusterTime {
    * @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE
    */
   async change(intent: TimeIntent): Promise<void> {
-    checkTimeIntent(intent);
     await this.#enqueue(() => this.#carryOut(intent));
   }
 
@@ -146,10 +145,7 @@ export class ClusterTime {
 
   async #setSpeed(speed: number): Promise<void> {
     this.#runNodesAt(speed);
-    if (speed !== this.#board.view.speed) {
-      this.#board.publish({ type: 'speed', speed });
-      this.#board.record(null, { type: 'speedChanged', speed });
-    }
+    publishSpeed(this.#board, speed);
     this.#show(await this.#stepRequests.reportAll());
   }
 
@@ -165,7 +161,7 @@ export class ClusterTime {
   }
 
   async #step(count: number): Promise<void> {
-    this.#checkStopped();
+    checkTimeStopped(this.#board.view);
     let reports = await this.#stepRequests.reportAll();
     for (let taken = 0; taken < count; taken += 1) {
       const [next] = heldStepsIn(reports);
@@ -176,7 +172,7 @@ export class ClusterTime {
   }
 
   async #actOnHeld({ type, event }: HeldIntent): Promise<void> {
-    this.#checkStopped();
+    checkTimeStopped(this.#board.view);
     const reports = await this.#stepRequests.reportAll();
     const step = heldStepsIn(reports).find((one) => nameOf(one) === event);
     if (!step) throw notHeldError(event);
@@ -186,11 +182,6 @@ export class ClusterTime {
     }
     if (step.type === 'timer') throw timerError(type);
     this.#show(await this.#stepper.force([step.node], { type, number: step.number }, reports));
-  }
-
-  #checkStopped(): void {
-    if (this.#board.view.speed === 0) return;
-    throw notStoppedError(this.#board.view.cluster);
   }
 
   async #expireTimer(id: NodeId): Promise<void> {

@@ -10,6 +10,7 @@ import {
   type ClusterEvent,
   ClusterRows,
   type ClusterView,
+  type EngineBoard,
   foldTelemetry,
   type NodeId,
   type NodeReport,
@@ -40,7 +41,7 @@ export function sharedNowMs(): number {
   return performance.timeOrigin + performance.now();
 }
 
-export class Board {
+export class Board implements EngineBoard {
   #view: ClusterView;
   /** What the calendar is ahead of `sharedNowMs`. */
   #calendarDifferenceMs = 0;
@@ -66,6 +67,10 @@ export class Board {
 
   get view(): ClusterView {
     return this.#view;
+  }
+
+  nowMs(): number {
+    return sharedNowMs();
   }
 
   node(id: NodeId): NodeView | undefined {

@@ -12,7 +12,6 @@ import {
   type NodeId,
   type NodePorts,
 } from '../../../core/control/index.js';
-import type { LinkFaults } from '../link-faults.js';
 import type { Mesh } from '../threads/mesh.js';
 import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.js';
 import type { Death } from '../threads/node-life.js';
@@ -26,7 +25,6 @@ import type { Watchers } from './watchers.js';
 /** The parts of the supervisor that are told. */
 interface Listeners {
   readonly board: Board;
-  readonly linkFaults: LinkFaults;
   readonly mesh: Mesh;
   readonly stepRequests: StepRequests;
   readonly time: ClusterTime;
@@ -44,12 +42,12 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 
   onLifeStart(node: NodeHandle, isFirst: boolean): void {
-    const { board, linkFaults, watchers, mesh } = this.#listeners;
+    const { board, watchers, mesh } = this.#listeners;
     const startedAtMs = sharedNowMs();
     board.change(node.id, { state: 'starting', error: null, startedAtMs, report: null });
     this.record(node.id, { type: isFirst ? 'started' : 'restarted' });
     // The faults come first: no message may leave before they are in force.
-    linkFaults.sendTo(node);
+    node.setLinkFaults(board.view.links);
     watchers.sendTo(node);
     mesh.link(node);
   }

@@ -3,6 +3,7 @@
 import type {
   AnswerTo,
   ClusterView,
+  EngineBoard,
   HeldEvent,
   NodeId,
   Question,
@@ -20,7 +21,7 @@ interface BoardOptions {
   readonly onLines: (node: string, lines: readonly string[]) => void;
 }
 
-export class LiveBoard {
+export class LiveBoard implements EngineBoard {
   readonly #options: BoardOptions;
   readonly #watcher: LabWatcher;
 
@@ -59,8 +60,8 @@ export class LiveBoard {
     this.#watcher.clientGaveUp(client);
   }
 
-  showAct(verb: string, nodes: readonly NodeId[]): void {
-    this.publish({ type: 'act', act: { verb, nodes, atMs: this.#options.dateMs() } });
+  nowMs(): number {
+    return this.#options.dateMs();
   }
 
   showHeld(held: readonly HeldEvent[]): void {

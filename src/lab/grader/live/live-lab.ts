@@ -21,9 +21,9 @@ import {
 import type { LabTask, RequestStep } from '../../harness/index.js';
 import { LabPort, labHost } from './lab-port.js';
 import { LiveBoard } from './live-board.js';
+import { LiveEngine } from './live-engine.js';
 import { liveLimits } from './live-limits.js';
 import { LiveNode } from './live-node.js';
-import { LiveOperator } from './live-operator.js';
 import { LiveRun } from './live-run.js';
 import { PacedClock } from './paced-clock.js';
 
@@ -40,7 +40,7 @@ export class LiveLab {
   readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
   readonly #board: LiveBoard;
   readonly #run: LiveRun;
-  readonly #operator: LiveOperator;
+  readonly #engine: LiveEngine;
   readonly #clock = new PacedClock();
   readonly #nodes = new Map<string, LiveNode>();
   readonly #intents: (() => Promise<void>)[] = [];
@@ -58,7 +58,7 @@ export class LiveLab {
       onLines: (node, lines) => this.#news.emit('lines', node, lines),
     });
     this.#run = new LiveRun(this.#board, plan.ids.length, randomInt(2 ** 32));
-    this.#operator = new LiveOperator(this.#board, this.#run);
+    this.#engine = new LiveEngine(this.#board, this.#run);
     for (const [at, id] of plan.ids.entries()) {
       const port = new LabPort(id, plan.port && plan.port + at, (asked) => this.#request(asked));
       this.#nodes.set(id, new LiveNode(command, port));
@@ -165,7 +165,7 @@ export class LiveLab {
   /** An intent may change the speed, or step. The time that a program takes to start is not the cluster's. */
   async #act(intent: Intent): Promise<readonly string[]> {
     try {
-      return await this.#carryOut(this.#operator.act(intent));
+      return await this.#carryOut(this.#engine.act(intent));
     } finally {
       this.#run.refresh();
       this.#restartClock();

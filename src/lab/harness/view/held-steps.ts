@@ -5,12 +5,11 @@ import {
   type ClusterView,
   type HeldEvent,
   type Intent,
-  lifeError,
   nodeId,
+  nodesToChange,
   noTimeoutError,
   notHeldError,
   resolveNode,
-  resolveTarget,
   timerError,
 } from '../../../core/control/index.js';
 import { nameOfMessage } from '../cluster/network.js';
@@ -66,7 +65,7 @@ export function stepsOfIntent(
   switch (intent.type) {
     case 'kill':
     case 'restart':
-      return lifeSteps(intent, view);
+      return nodesToChange(view, intent).map((node) => ({ type: intent.type, node }));
     case 'timeout':
       return [timeoutStep(resolveNode(view, intent.target), moment, view)];
     case 'run':
@@ -75,20 +74,6 @@ export function stepsOfIntent(
     default:
       return unreachable(intent);
   }
-}
-
-function lifeSteps(
-  intent: Extract<Intent, { readonly type: 'kill' | 'restart' }>,
-  view: ClusterView,
-): PlainStep[] {
-  const { type, target } = intent;
-  const ids = resolveTarget(view, intent);
-  return view.nodes.flatMap(({ id, state }) => {
-    if (!ids.includes(id)) return [];
-    const error = lifeError(type, id, state === 'starting' ? 'running' : state);
-    if (error && target !== 'all') throw error;
-    return error ? [] : [{ type, node: id }];
-  });
 }
 
 function timeoutStep(id: string, { nodes }: LabMoment, view: ClusterView): PlainStep {

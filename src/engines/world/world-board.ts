@@ -2,6 +2,7 @@
 
 import {
   type ClusterView,
+  type EngineBoard,
   foldTelemetry,
   type NodeId,
   type NodeView,
@@ -16,12 +17,14 @@ import {
  */
 const changesMax = 20_000;
 
-export class Journal {
+export class WorldBoard implements EngineBoard {
+  readonly nowMs: () => number;
   #view: ClusterView;
   #changes: Telemetry[] = [];
   #lastOrder = 0;
 
-  constructor(view: ClusterView) {
+  constructor(view: ClusterView, nowMs: () => number) {
+    this.nowMs = nowMs;
     this.#view = view;
   }
 
@@ -40,7 +43,7 @@ export class Journal {
   }
 
   /** Publishes an event at a time in simulated milliseconds. Null stands for the whole cluster. */
-  record(id: NodeId | null, event: RawEvent, atMs: number): void {
+  record(id: NodeId | null, event: RawEvent, atMs = this.nowMs()): void {
     this.#lastOrder += 1;
     const place = { at: dateOf(atMs), node: id, order: this.#lastOrder };
     this.publish({ type: 'event', event: toClusterEvent(place, event) });

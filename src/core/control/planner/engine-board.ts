@@ -1,0 +1,49 @@
+/** An engine publishes its view and its events on a board. These functions publish the changes that all engines share. */
+
+import type { NodeId } from '../../raft/index.js';
+import type { LifeEvent, RawEvent } from '../events/events.js';
+import { diffLinks, type FaultyLink } from '../events/link-fault.js';
+import { disksWith } from '../view/armed-faults.js';
+import type { ClusterView, Telemetry } from '../view/view.js';
+import type { DiskOrder } from './order.js';
+
+export interface EngineBoard {
+  readonly view: ClusterView;
+  /** The current time, on the clock of the view's `startedAtMs`. */
+  nowMs(): number;
+  publish(change: Telemetry): void;
+  /** Publishes an event of a node, or with null of the whole cluster. */
+  record(node: NodeId | null, event: RawEvent): void;
+}
+
+/** Replaces the faulty links in the view, and records an event for each link that changed. */
+export function publishLinks(board: EngineBoard, links: readonly FaultyLink[]): void {
+  const changes = diffLinks(board.view.links, links);
+  board.publish({ type: 'links', links });
+  for (const change of changes) board.record(null, { type: 'linkChanged', ...change });
+}
+
+export function publishDisk(board: EngineBoard, { node, fault }: DiskOrder): void {
+  const disks = disksWith(board.view.faults.disks, node, fault);
+  board.publish({ type: 'faults', change: { disks } });
+}
+
+export function diskEvent({ fault }: DiskOrder): LifeEvent {
+  const delayMs = fault.type === 'slow' ? fault.delayMs : 0;
+  return { type: 'diskChanged', fault: fault.type, delayMs };
+}
+
+export function publishSpeed(board: EngineBoard, speed: number): void {
+  if (speed === board.view.speed) return;
+  board.publish({ type: 'speed', speed });
+  board.record(null, { type: 'speedChanged', speed });
+}
+
+/** Removes a node from the view, with its faults: a later node with this id starts healthy. */
+export function publishRemoval(board: EngineBoard, id: NodeId): void {
+  publishDisk(board, { type: 'disk', node: id, fault: { type: 'ok' } });
+  const links = board.view.links.filter(({ from, to }) => from !== id && to !== id);
+  board.publish({ type: 'links', links });
+  board.publish({ type: 'nodeRemoved', id });
+  board.record(id, { type: 'removed' });
+}

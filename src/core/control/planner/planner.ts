@@ -1,0 +1,138 @@
+/**
+ * The planner turns a user's intent into orders for an engine. It resolves targets such as `leader`, refuses what cannot
+ * be done, and remembers how to undo each fault, so that all engines agree on these.
+ *
+ * Call `plan`, have the engine carry out the orders, and then call `complete`.
+ */
+
+import type { NodeId } from '../../raft/index.js';
+import { checkDiskIntent } from '../intents/disk-intent.js';
+import { type Intent, unknownIntent } from '../intents/intents.js';
+import { checkTimeIntent } from '../intents/time-intent.js';
+import { verbLineOf } from '../verbs/write-verb.js';
+import { checkSupported } from '../view/support.js';
+import type { ClusterView } from '../view/view.js';
+import type { EngineBoard } from './engine-board.js';
+import { type Fault, FaultHistory, type Undo } from './fault-history.js';
+import { linkSettingsOf } from './link-changes.js';
+import type { Order } from './order.js';
+import {
+  mayLeaveNodesOpen,
+  nodesToChange,
+  resolveTarget,
+  type StateLookup,
+  withExactNames,
+} from './targets.js';
+
+export interface IntentPlan {
+  /** The intent, with its nodes spelt as the cluster spells them. */
+  readonly intent: Intent;
+  /** The command line that the screens show for it. */
+  readonly verb: string;
+  /** The view before the orders, to which an undo returns. */
+  readonly before: ClusterView;
+  readonly orders: readonly Order[];
+  /** The affected nodes. Empty for a `MemberIntent`, whose nodes the engine returns. */
+  readonly nodes: readonly NodeId[];
+}
+
+export class Planner {
+  readonly #board: EngineBoard;
+  readonly #stateOf: StateLookup | undefined;
+  readonly #history = new FaultHistory();
+
+  constructor(board: EngineBoard, stateOf?: StateLookup) {
+    this.#board = board;
+    this.#stateOf = stateOf;
+  }
+
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE, LETO_NODE_STATE */
+  plan(given: Intent): IntentPlan {
+    const before = this.#board.view;
+    const intent = withExactNames(before, given);
+    checkSupported(before, intent.type);
+    if (intent.type === 'undo') return undoPlan(before, this.#history.takeLast(before));
+    return { ...this.#ordersFor(before, intent), intent, verb: verbLineOf(intent), before };
+  }
+
+  /** Plans to undo one fault, whatever was done after it. Returns null when it no longer has an effect. */
+  planUndo(fault: Fault): IntentPlan | null {
+    const undo = this.#history.take(fault, this.#board.view);
+    return undo && undoPlan(this.#board.view, undo);
+  }
+
+  /**
+   * Shows that a plan was carried out, and remembers the fault that it made, if any. `members` are the nodes that the
+   * engine returned for its orders.
+   */
+  complete(
+    plan: IntentPlan,
+    members: readonly NodeId[] = [],
+  ): { readonly nodes: readonly NodeId[]; readonly fault: Fault | null } {
+    const { intent, verb, before, orders } = plan;
+    const nodes = [...plan.nodes, ...members];
+    const fault = intent.type === 'undo' ? null : this.#history.add(verb, orders, before);
+    const act = { verb, nodes: mayLeaveNodesOpen(intent) ? nodes : [], atMs: this.#board.nowMs() };
+    this.#board.publish({ type: 'act', act });
+    return { nodes, fault };
+  }
+
+  #ordersFor(
+    view: ClusterView,
+    intent: Exclude<Intent, { readonly type: 'undo' }>,
+  ): Pick<IntentPlan, 'orders' | 'nodes'> {
+    switch (intent.type) {
+      case 'kill':
+      case 'stop':
+      case 'restart':
+      case 'pause':
+      case 'resume': {
+        const nodes = nodesToChange(view, intent, this.#stateOf);
+        return { nodes, orders: [{ type: intent.type, nodes }] };
+      }
+      case 'cut':
+      case 'partition':
+      case 'heal':
+      case 'link':
+      case 'isolate': {
+        const nodes = intent.type === 'isolate' ? resolveTarget(view, intent) : [];
+        return { nodes, orders: [{ type: 'links', settings: linkSettingsOf(view, intent) }] };
+      }
+      case 'disk': {
+        checkDiskIntent(intent);
+        const nodes = resolveTarget(view, intent);
+        return {
+          nodes,
+          orders: nodes.map((node) => ({ type: 'disk', node, fault: intent.fault })),
+        };
+      }
+      case 'timeout':
+        return { nodes: resolveTarget(view, intent), orders: [intent] };
+      case 'speed':
+      case 'step':
+        checkTimeIntent(intent);
+        return { nodes: [], orders: [intent] };
+      case 'align':
+      case 'run':
+      case 'lose':
+      case 'delay':
+      case 'add':
+      case 'promote':
+      case 'remove':
+      case 'transfer':
+      case 'snapshot':
+      case 'record':
+        return { nodes: [], orders: [intent] };
+      default:
+        throw unknownIntent(intent);
+    }
+  }
+}
+
+function undoPlan(before: ClusterView, { verb, orders }: Undo): IntentPlan {
+  const nodes = orders.flatMap((order) => {
+    if (order.type === 'disk') return [order.node];
+    return 'nodes' in order ? order.nodes : [];
+  });
+  return { intent: { type: 'undo' }, verb: `undo ${verb}`, before, orders, nodes };
+}

@@ -1,0 +1,237 @@
+/**
+ * The engine of a simulated world: it carries out the planner's orders. A change that needs the leader continues as time
+ * advances, and reports a failure as an event. Orders about time are in world-time.ts.
+ */
+
+import { LetoError, unreachable } from '../../core/base/index.js';
+import {
+  type AdminCommand,
+  diskEvent,
+  faultyLinksWith,
+  type Intent,
+  type IntentPlan,
+  type MemberIntent,
+  type NodeId,
+  type NodeIntent,
+  nodeId,
+  nodesMax,
+  noLeaderError,
+  type Order,
+  Planner,
+  publishDisk,
+  publishLinks,
+  publishRemoval,
+  resolveTarget,
+} from '../../core/control/index.js';
+import { bestTransferTarget } from '../../core/raft/index.js';
+import type { MemberChanges } from './member-changes.js';
+import { noMembers } from './virtual-node.js';
+import type { Work } from './work.js';
+import type { WorldBoard } from './world-board.js';
+import type { WorldCluster } from './world-cluster.js';
+import { WorldNode } from './world-node.js';
+import type { WorldTime } from './world-time.js';
+import { viewOfNode, type WorldWatch } from './world-watch.js';
+
+/** The parts of a world. */
+export interface WorldParts {
+  readonly seed: number;
+  readonly cluster: WorldCluster;
+  readonly board: WorldBoard;
+  readonly watch: WorldWatch;
+  readonly time: WorldTime;
+  readonly changes: MemberChanges;
+}
+
+export class WorldEngine {
+  readonly #parts: WorldParts;
+  readonly #planner: Planner;
+  /** The nodes that were removed, with their disks. */
+  readonly #former = new Map<NodeId, WorldNode>();
+
+  constructor(parts: WorldParts) {
+    this.#parts = parts;
+    this.#planner = new Planner(parts.board);
+  }
+
+  /**
+   * Returns the affected nodes, and the intent as a recipe stores it. It yields only during a `step`.
+   * @throws {LetoError} when the intent is refused
+   */
+  *act(given: Intent): Work<Pick<IntentPlan, 'intent' | 'nodes'>, number> {
+    const { watch, time } = this.#parts;
+    watch.refresh();
+    const plan = this.#planner.plan(given);
+    const members: NodeId[] = [];
+    for (const order of plan.orders) members.push(...(yield* this.#carryOut(order)));
+    watch.refresh();
+    const { nodes } = this.#planner.complete(plan, members);
+    time.maybeExpireTimers();
+    return { intent: plan.intent, nodes };
+  }
+
+  *#carryOut(order: Order): Work<readonly NodeId[], number> {
+    const { board, cluster, time } = this.#parts;
+    switch (order.type) {
+      case 'add':
+      case 'promote':
+      case 'remove':
+      case 'transfer':
+      case 'snapshot':
+        return this.#changeMembers(order);
+      case 'kill':
+      case 'stop':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+        for (const id of order.nodes) this.#changeLife(order.type, this.#node(id));
+        break;
+      case 'links':
+        publishLinks(board, faultyLinksWith(board.view, order.settings));
+        cluster.links.setFaults(board.view.links);
+        break;
+      case 'disk':
+        this.#node(order.node).diskFault = order.fault;
+        board.record(order.node, diskEvent(order));
+        publishDisk(board, order);
+        break;
+      case 'speed':
+      case 'step':
+      case 'align':
+      case 'timeout':
+      case 'run':
+      case 'lose':
+      case 'delay':
+        yield* time.change(order);
+        break;
+      case 'disarm':
+        time.disarm();
+        break;
+      case 'record':
+        throw new LetoError(
+          'LETO_BAD_OPTION',
+          'a simulated run needs no recording: its recipe, or a link to it, makes it again',
+        );
+      default:
+        return unreachable(order);
+    }
+    return [];
+  }
+
+  #changeLife(type: NodeIntent['type'], node: WorldNode): void {
+    const { cluster, board, watch } = this.#parts;
+    switch (type) {
+      case 'kill':
+        watch.lifeEnds(node, 'killed', null);
+        node.losePower();
+        break;
+      case 'stop':
+        this.#stop(node);
+        break;
+      case 'restart':
+        watch.lifeBegins(node, false);
+        break;
+      case 'pause':
+        cluster.pause(node);
+        board.change(node.id, { state: 'paused' });
+        board.record(node.id, { type: 'paused' });
+        break;
+      case 'resume':
+        board.change(node.id, { state: 'running' });
+        board.record(node.id, { type: 'resumed' });
+        cluster.resume(node);
+        break;
+      default:
+        unreachable(type);
+    }
+  }
+
+  /** A leader hands its leadership over first (3.10). */
+  #stop(node: WorldNode): void {
+    const { changes, watch } = this.#parts;
+    const { life, replica } = node;
+    const target = replica && bestTransferTarget(replica.raftState);
+    const end = () => {
+      if (node.life === life) watch.lifeEnds(node, 'stopped', null);
+    };
+    if (node.state === 'running' && replica?.raftState.leadership && target) {
+      changes.add({ type: 'transfer', target }, end);
+    } else end();
+  }
+
+  #changeMembers(intent: MemberIntent): readonly NodeId[] {
+    const { cluster, board } = this.#parts;
+    if (intent.type !== 'snapshot' && !cluster.leader) throw noLeaderError(board.view);
+    if (intent.type === 'add') return [this.#add(intent.learner)];
+    const ids = resolveTarget(board.view, intent);
+    for (const id of ids) this.#changeMember(intent.type, id);
+    return ids;
+  }
+
+  #changeMember(type: Exclude<MemberIntent['type'], 'add'>, id: NodeId): void {
+    switch (type) {
+      case 'snapshot': {
+        const request = { command: { type } };
+        this.#parts.cluster.deliver(this.#node(id), { type: 'admin', request });
+        break;
+      }
+      case 'remove':
+        this.#submit({ type, id }, id, () => this.#remove(id));
+        break;
+      case 'promote':
+        this.#submit({ type, id }, id);
+        break;
+      case 'transfer':
+        this.#submit({ type, target: id }, id);
+        break;
+      default:
+        unreachable(type);
+    }
+  }
+
+  #submit(command: AdminCommand, id: NodeId, onDone = () => {}): void {
+    this.#parts.changes.add(command, (error) => {
+      if (!error) onDone();
+      else {
+        const reason = { type: 'warning', message: error.message } as const;
+        this.#parts.board.record(id, { type: 'warned', reason });
+      }
+    });
+  }
+
+  /** A node that comes back has the data of its earlier membership (3.8). */
+  #add(isLearner: boolean): NodeId {
+    const { cluster, board, watch, seed } = this.#parts;
+    const ids = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`));
+    const id = ids.find((one) => !cluster.nodes.has(one));
+    if (!id) {
+      const message = `no id from n1 to n${nodesMax} is free; remove a node first`;
+      throw new LetoError('LETO_BAD_OPTION', message);
+    }
+    const node = this.#former.get(id) ?? new WorldNode(ids.indexOf(id), noMembers, seed);
+    cluster.nodes.set(id, node);
+    board.publish({ type: 'nodeAdded', node: viewOfNode(id) });
+    watch.lifeBegins(node, true);
+    this.#submit({ type: isLearner ? 'addLearner' : 'addVoter', id }, id);
+    return id;
+  }
+
+  /** Two users may have removed the same node. */
+  #remove(id: NodeId): void {
+    const { cluster, board, watch } = this.#parts;
+    const node = cluster.nodes.get(id);
+    if (!node) return;
+    if (node.state !== 'dead') watch.lifeEnds(node, 'stopped', null);
+    cluster.nodes.delete(id);
+    this.#former.set(id, node);
+    node.diskFault = { type: 'ok' };
+    publishRemoval(board, id);
+    cluster.links.setFaults(board.view.links);
+  }
+
+  #node(id: NodeId): WorldNode {
+    const node = this.#parts.cluster.nodes.get(id);
+    if (!node) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
+    return node;
+  }
+}

@@ -1,0 +1,126 @@
+/** The engine of `lab up`: it carries out the planner's orders as steps of the lab. */
+
+import { assert, LetoError, unreachable } from '../../../core/base/index.js';
+import {
+  checkTimeStopped,
+  faultyLinksWith,
+  type Intent,
+  type NodeId,
+  type NodeIntent,
+  notHeldError,
+  nothingHeldError,
+  type Order,
+  Planner,
+  publishLinks,
+  publishSpeed,
+  timerError,
+} from '../../../core/control/index.js';
+import { type LabTask, stepsOfIntent } from '../../harness/index.js';
+import type { LiveBoard } from './live-board.js';
+import type { LiveRun } from './live-run.js';
+
+export class LiveEngine {
+  readonly #board: LiveBoard;
+  readonly #run: LiveRun;
+  readonly #planner: Planner;
+
+  constructor(board: LiveBoard, run: LiveRun) {
+    this.#board = board;
+    this.#run = run;
+    this.#planner = new Planner(board);
+  }
+
+  /** Returns the nodes that the intent named or affected. @throws {LetoError} */
+  *act(given: Intent): LabTask<readonly NodeId[]> {
+    const plan = this.#planner.plan(given);
+    for (const order of plan.orders) yield* this.#carryOut(order);
+    return this.#planner.complete(plan).nodes;
+  }
+
+  *#carryOut(order: Order): LabTask<void> {
+    switch (order.type) {
+      case 'kill':
+      case 'stop':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+        for (const id of order.nodes) yield* this.#changeLife(order.type, id);
+        return;
+      case 'links':
+        publishLinks(this.#board, faultyLinksWith(this.#board.view, order.settings));
+        return yield* this.#run.setLinks(this.#board.view.links);
+      case 'speed':
+        return publishSpeed(this.#board, order.factor);
+      case 'step':
+        return yield* this.#step(order.count);
+      case 'timeout':
+        return yield* this.#takeSteps(order);
+      case 'run':
+      case 'lose':
+        checkTimeStopped(this.#board.view);
+        return yield* this.#takeSteps({ type: order.type, event: order.event });
+      case 'delay':
+        return this.#delay(order.event);
+      case 'add':
+      case 'promote':
+      case 'remove':
+      case 'transfer':
+      case 'snapshot':
+      case 'disk':
+      case 'align':
+      case 'disarm':
+      case 'record':
+        return assert(false, 'an engine is only given what it supports', order.type);
+      default:
+        return unreachable(order);
+    }
+  }
+
+  *#changeLife(type: NodeIntent['type'], node: NodeId): LabTask<void> {
+    switch (type) {
+      // Figure 2 has no transfer of leadership, and a node has nothing to save.
+      case 'stop':
+      case 'kill':
+        yield* this.#run.take(
+          { type: 'kill', node },
+          { end: type === 'stop' ? 'stopped' : 'killed' },
+        );
+        break;
+      case 'restart': {
+        const [turn] = yield* this.#run.take({ type, node });
+        if (turn?.fault) throw new LetoError('LETO_NODE_STATE', turn.fault.text);
+        break;
+      }
+      case 'pause':
+      case 'resume': {
+        const state = type === 'pause' ? 'paused' : 'running';
+        this.#board.publish({ type: 'node', id: node, change: { state } });
+        this.#board.record(node, { type: type === 'pause' ? 'paused' : 'resumed' });
+        break;
+      }
+      default:
+        unreachable(type);
+    }
+  }
+
+  *#step(count: number): LabTask<void> {
+    checkTimeStopped(this.#board.view);
+    if (!(yield* this.#run.step())) throw nothingHeldError();
+    for (let done = 1; done < count; done += 1) yield* this.#run.step();
+  }
+
+  *#takeSteps(intent: Parameters<typeof stepsOfIntent>[0]): LabTask<void> {
+    for (const step of stepsOfIntent(intent, this.#run.unpaused, this.#board.view)) {
+      yield* this.#run.take(step);
+    }
+  }
+
+  #delay(event: string): void {
+    checkTimeStopped(this.#board.view);
+    const node = this.#board.view.nodes.find(({ id }) => id === event);
+    if (node?.state === 'running') throw timerError('delay');
+    const message = this.#run.moment.messages.find(({ number }) => String(number) === event);
+    if (!message) throw notHeldError(event);
+    this.#run.delay(message);
+  }
+}
