@@ -6,10 +6,10 @@
 import { Prng } from '../../src/core/base/prng.js';
 import type { Intent } from '../../src/core/control/index.js';
 import { LocalCluster } from '../../src/engines/cluster/index.js';
-import { webSourceOf } from '../../src/programs/cli/cluster/show/web-page.js';
+import { withClient } from '../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../src/screens/web/index.js';
 import { turn } from '../../test/helpers/load.js';
-import { Endings, endWithTest } from '../../test/helpers/resources.js';
+import { Endings, endWithTest } from '../../test/helpers/rebackends.js';
 import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
 /** What the browser knows of an element, whose types the tests do not have. */
@@ -59,8 +59,8 @@ export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonl
   const endings = new Endings();
   try {
     const cluster = await endWithTest(endings, LocalCluster.start({ port: 0 }));
-    const source = webSourceOf(cluster, {});
-    const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+    const backend = withClient(cluster, {});
+    const started = WebServer.start({ backend, host: '127.0.0.1', port: 0 });
     const { address } = await endWithTest(endings, started);
     const browser = await openBrowser(endings);
     const page = await browser.newPage({ viewport: sizes[0] });

@@ -180,6 +180,7 @@ export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.
 export { biographyInView } from './view/biography-in-view.js';
 export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';
+export type { ClusterHandle, HostedCluster } from './view/cluster-handle.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
 export { armedFaultTexts, nodeFaultTexts } from './view/fault-texts.js';
 export { newClusterView, newNodeView } from './view/new-view.js';

@@ -23,7 +23,6 @@ export {
   readHomeRecord,
   stoppedDataDirOf,
 } from './socket/home.js';
-export type { ServedCluster } from './socket/served-cluster.js';
 export { DiskHandle } from './threads/disk-handle.js';
 export { processOptions } from './threads/node-options.js';
 export { Board, sharedNowMs } from './watch/board.js';

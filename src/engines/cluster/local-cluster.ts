@@ -12,6 +12,7 @@ import {
   checkQuestion,
   checkSupported,
   type Fault,
+  type HostedCluster,
   type Intent,
   type IntentPlan,
   isReady,
@@ -57,7 +58,7 @@ interface DispatchedIntent {
  * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
  * Close it at the end, or declare it with `await using`.
  */
-export class LocalCluster extends ClusterVerbs {
+export class LocalCluster extends ClusterVerbs implements HostedCluster {
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
   readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();

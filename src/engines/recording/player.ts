@@ -3,8 +3,16 @@
  * Recording computes the view at a given time.
  */
 
-import type { ClusterView } from '../../core/control/index.js';
-import { clockText, speedText } from '../../core/control/index.js';
+import { LetoError } from '../../core/base/index.js';
+import {
+  type AnswerTo,
+  biographyInView,
+  type ClusterHandle,
+  type ClusterView,
+  clockText,
+  type Question,
+  speedText,
+} from '../../core/control/index.js';
 import type { Recording } from './recording.js';
 
 /** The factors of real time at which a recording can be played. */
@@ -13,7 +21,7 @@ export const playbackSpeeds: readonly number[] = [0.1, 0.2, 0.5, 1, 2, 4, 8, 16]
 const tickMs = 100;
 
 /** Plays a recording: offers the same view and subscription as a live cluster. Times are in ms. */
-export class Player {
+export class Player implements ClusterHandle {
   readonly #recording: Recording;
   readonly #startedAtMs: number;
   readonly #listeners = new Set<() => void>();
@@ -62,6 +70,21 @@ export class Player {
 
   get isPlaying(): boolean {
     return !this.#isPaused && !this.#isOver;
+  }
+
+  /** A player replaces its view at each step, so it reports no single changes. */
+  watch(_listener: unknown, onReplaced = () => {}): () => void {
+    return this.subscribe(onReplaced);
+  }
+
+  async dispatch(): Promise<never> {
+    throw readOnlyError();
+  }
+
+  /** A recording has the history of entries, but no node that could answer another question. */
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    if (question.type !== 'why') throw readOnlyError();
+    return biographyInView(this.view(), question.index) as AnswerTo<Q>;
   }
 
   /** Calls `listener` after every change of the view. Returns a function that unsubscribes it. */
@@ -148,4 +171,8 @@ export class Player {
     this.#view = { ...this.#recording.viewAt(this.#t) };
     for (const listener of this.#listeners) listener();
   }
+}
+
+function readOnlyError(): LetoError {
+  return new LetoError('LETO_NODE_STATE', 'this is a recording: nothing in it can be changed');
 }

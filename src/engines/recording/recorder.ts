@@ -5,7 +5,7 @@
  */
 
 import { thrownMessage } from '../../core/base/index.js';
-import type { ClusterView, Telemetry } from '../../core/control/index.js';
+import type { ClusterHandle, Telemetry } from '../../core/control/index.js';
 import {
   type RecordingHead,
   type RecordingLine,
@@ -20,14 +20,7 @@ export interface RecordingSink {
   close(): Promise<void>;
 }
 
-/** The cluster that is recorded. */
-export interface RecordingSource {
-  view(): ClusterView;
-  /** The current time, on the clock of the view's `startedAtMs`. */
-  nowMs(): number;
-  /** Returns a function that stops watching. */
-  watch(listener: (telemetry: Telemetry) => void): () => void;
-}
+export type RecordingSource = Pick<ClusterHandle, 'view' | 'nowMs' | 'watch'>;
 
 /** The interval between writes. A killed process loses at most this much of its recording. */
 const flushEveryMs = 100;

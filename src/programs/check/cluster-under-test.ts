@@ -1,14 +1,4 @@
-/**
- * The cluster that `check`, `stress` and `bench` work on: one in this process, or one behind its
- * control socket.
- */
+import type { HostedCluster, Supporting } from '../../core/control/index.js';
 
-import type { ClusterEvent, Intent, Status, Supporting } from '../../core/control/index.js';
-
-export interface ClusterUnderTest extends Supporting {
-  status(): Promise<Status>;
-  /** @throws {LetoError} LETO_NODE_STATE, LETO_NO_SUCH_NODE when it cannot be done at present */
-  dispatch(intent: Intent): Promise<unknown>;
-  /** Calls back with each event from now on. */
-  onEvent(listener: (event: ClusterEvent) => void): void;
-}
+/** Checks and benchmarks do not watch the view, because that would make the nodes report every message. */
+export type ClusterUnderTest = Pick<HostedCluster, 'status' | 'dispatch' | 'onEvent'> & Supporting;

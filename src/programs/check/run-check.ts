@@ -76,7 +76,7 @@ export async function runCheck(
   const dispatch: ClusterUnderTest['dispatch'] = async (intent) => {
     const fromNs = recorder.nowNs();
     try {
-      await cluster.dispatch(intent);
+      return await cluster.dispatch(intent);
     } finally {
       changes.push({ fromNs, toNs: recorder.nowNs() });
     }

@@ -1,15 +1,12 @@
 /** What a lesson needs from outside: a cluster to run on, and a student to talk to. */
 
-import type { ClusterView, Intent, NodeId } from '../../core/control/index.js';
+import type { ClusterHandle, NodeId } from '../../core/control/index.js';
 import type { LessonSettings } from './lesson.js';
 import type { LessonEvent } from './lesson-events.js';
 import type { NodeContents } from './lesson-scene.js';
 
 /** The cluster that a lesson runs on. */
-export interface LessonCluster {
-  view(): ClusterView;
-  /** @throws {LetoError} when the intent cannot be carried out at present */
-  dispatch(intent: Intent): Promise<unknown>;
+export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Resolves with null when the node does not answer. */
   readContents(node: NodeId): Promise<NodeContents | null>;
   /**

@@ -2,4 +2,4 @@
 export type { Guide, GuideParagraph, GuideText } from './panels/guide.js';
 export { runTui } from './run-tui.js';
 export type { Theme } from './terminal/theme.js';
-export type { TuiOptions, TuiSource } from './tui-options.js';
+export type { TuiOptions } from './tui-options.js';

@@ -63,18 +63,18 @@ async function runUntilQuit(
   options: TuiOptions,
   { frames, reader, theme, suspend }: Terminal,
 ): Promise<void> {
-  const { source, stdout, colour, version, playback } = options;
+  const { cluster, stdout, colour, version, playback } = options;
   const quit = () => ink.unmount();
   const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
   const app = (
     <App
-      view={playback ? new ThrottledView(source, frameMs) : new ThrottledView(source)}
+      view={playback ? new ThrottledView(cluster, frameMs) : new ThrottledView(cluster)}
       size={new TerminalSize(stdout)}
       controls={controls}
       input={reader}
       paint={colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain}
       version={version}
-      now={() => ({ nowMs: source.nowMs() })}
+      now={() => ({ nowMs: cluster.nowMs() })}
       playback={playback}
       guide={options.guide}
       currentStep={options.currentStep}

@@ -3,11 +3,10 @@
  * or care for.
  */
 
-import type { ClusterView } from '../../core/control/index.js';
+import type { ClusterHandle, ClusterView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
 import { isAtRest } from './is-at-rest.js';
 import { isActShown } from './panels/title-line.js';
-import type { TuiSource } from './tui-options.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;
@@ -18,16 +17,16 @@ export const restFrameMs = 1000;
 const livelyMs = 2000;
 
 export class ThrottledView implements ExternalStore<ClusterView> {
-  readonly #source: TuiSource;
+  readonly #cluster: ClusterHandle;
   readonly #restFrameMs: number;
   #view: ClusterView;
   #livelyUntilMs = 0;
 
   /** `restMs` is the interval between frames while the cluster is at rest. */
-  constructor(source: TuiSource, restMs = restFrameMs) {
-    this.#source = source;
+  constructor(cluster: ClusterHandle, restMs = restFrameMs) {
+    this.#cluster = cluster;
     this.#restFrameMs = restMs;
-    this.#view = source.view();
+    this.#view = cluster.view();
   }
 
   current(): ClusterView {
@@ -45,7 +44,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
     const show = () => {
       timer = null;
       isSoon = false;
-      const view = this.#source.view();
+      const view = this.#cluster.view();
       // A copy has the screen drawn again where only a clock has moved.
       this.#view = view === this.#view ? { ...view } : view;
       listener();
@@ -56,7 +55,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
       if (this.#isLively()) schedule(frameMs);
       else if (!timer) schedule(this.#restFrameMs);
     };
-    const unsubscribe = this.#source.subscribe(onChange);
+    const unsubscribe = this.#cluster.watch(onChange, onChange);
     schedule(frameMs);
     return () => {
       unsubscribe();
@@ -66,13 +65,13 @@ export class ThrottledView implements ExternalStore<ClusterView> {
 
   #isLively(): boolean {
     const nowMs = performance.now();
-    if (!isAtRest(this.#view, this.#source.view())) this.#livelyUntilMs = nowMs + livelyMs;
+    if (!isAtRest(this.#view, this.#cluster.view())) this.#livelyUntilMs = nowMs + livelyMs;
     return nowMs < this.#livelyUntilMs;
   }
 
   /** True while the title shows a time, or something that fades, though the cluster may be still. */
   #hasClock(): boolean {
     const { lastAct, faults } = this.#view;
-    return faults.recording !== null || isActShown(lastAct, this.#source.nowMs());
+    return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());
   }
 }

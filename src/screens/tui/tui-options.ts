@@ -1,29 +1,10 @@
 /** What the terminal UI needs from its caller. */
 
-import type {
-  AnswerTo,
-  ClientLine,
-  ClusterView,
-  Intent,
-  Question,
-} from '../../core/control/index.js';
+import type { ClientLine, ClusterHandle } from '../../core/control/index.js';
 import type { LineReply, ReplayControls } from '../picture/index.js';
 import type { Guide } from './panels/guide.js';
 import type { GuideLook, QuitMode } from './scene.js';
 import type { Theme } from './terminal/theme.js';
-
-/** The observed cluster, in this process or behind a socket. */
-export interface TuiSource {
-  /** Returns the same object until something has changed. */
-  view(): ClusterView;
-  /**
-   * Calls the listener whenever the view has changed, possibly thousands of times a second.
-   * @returns a function that unsubscribes it
-   */
-  subscribe(listener: () => void): () => void;
-  /** The current time, on the clock of the views' `startedAtMs`. */
-  nowMs(): number;
-}
 
 /** Controls of a recording, which is played in place of a live cluster. */
 export interface Playback extends ReplayControls {
@@ -32,11 +13,7 @@ export interface Playback extends ReplayControls {
 }
 
 export interface TuiOptions {
-  readonly source: TuiSource;
-  /** Carries out an action. A rejection is shown to the user. */
-  readonly dispatch: (intent: Intent) => Promise<unknown>;
-  /** Asks a node. After a rejection the inspector shows that there is no answer. */
-  readonly ask: <Q extends Question>(question: Q) => Promise<AnswerTo<Q>>;
+  readonly cluster: ClusterHandle;
   /** Sends a line to its node's RESP port. A rejection is shown as the reply. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
   readonly quitMode: QuitMode;

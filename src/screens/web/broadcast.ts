@@ -5,9 +5,8 @@
  */
 
 import type { WebSocket } from 'ws';
-import type { Telemetry } from '../../core/control/index.js';
+import type { ClusterHandle, Telemetry } from '../../core/control/index.js';
 import type { ServerMessage } from './protocol.js';
-import type { WebSource } from './web-source.js';
 
 /** Changes are sent in batches, at this interval. */
 const batchIntervalMs = 50;
@@ -17,21 +16,21 @@ const batchMax = 2000;
 export const unreadBytesMax = 1024 ** 2;
 
 export class Broadcast {
-  readonly #source: WebSource;
+  readonly #cluster: ClusterHandle;
   /** The pages, and whether each has all changes so far. */
   readonly #pages = new Map<WebSocket, boolean>();
   #batch: Telemetry[] = [];
   #timer: NodeJS.Timeout | null = null;
   #stopWatching = () => {};
 
-  constructor(source: WebSource) {
-    this.#source = source;
+  constructor(cluster: ClusterHandle) {
+    this.#cluster = cluster;
   }
 
   /** Sends a full view, and from then on all changes, until the page leaves. */
   add(page: WebSocket): void {
     if (this.#pages.size === 0) {
-      this.#stopWatching = this.#source.watch(
+      this.#stopWatching = this.#cluster.watch(
         (telemetry) => this.#take(telemetry),
         () => this.#beginAgain(),
       );
@@ -71,10 +70,10 @@ export class Broadcast {
     const changes = this.#batch;
     this.#batch = [];
     const isWhole = changes.length < batchMax;
-    const nowMs = this.#source.nowMs();
+    const nowMs = this.#cluster.nowMs();
     const batch = once(() => encode({ type: 'changes', changes, nowMs }));
     const view = once(() =>
-      encode({ type: 'view', view: this.#source.view(), nowMs, dateMs: Date.now() }),
+      encode({ type: 'view', view: this.#cluster.view(), nowMs, dateMs: Date.now() }),
     );
     for (const [page, isCurrent] of this.#pages) {
       const isSlow = page.bufferedAmount > unreadBytesMax;

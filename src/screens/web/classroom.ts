@@ -5,10 +5,14 @@
 
 import type { WebSocket } from 'ws';
 import { LetoError } from '../../core/base/index.js';
-import type { DeskState, ViewerWish } from '../lesson/index.js';
+import type { DeskState, LessonDesk, ViewerWish } from '../lesson/index.js';
 import { encode, unreadBytesMax } from './broadcast.js';
 import type { ViewerAddresses } from './viewer-addresses.js';
-import type { WebSource } from './web-source.js';
+
+export type ClassLessons = Pick<
+  LessonDesk,
+  'state' | 'viewerState' | 'subscribe' | 'take' | 'vote'
+>;
 
 /** A class that votes together causes one message for each page in this time, not one for each vote. */
 const batchIntervalMs = 50;
@@ -26,13 +30,13 @@ interface Seat {
 }
 
 export class Classroom {
-  readonly #lessons: NonNullable<WebSource['lessons']>;
+  readonly #lessons: ClassLessons;
   readonly #invitation: ViewerAddresses;
   readonly #seats = new Map<WebSocket, Seat>();
   readonly #unsubscribe: () => void;
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(lessons: NonNullable<WebSource['lessons']>, invitation: ViewerAddresses) {
+  constructor(lessons: ClassLessons, invitation: ViewerAddresses) {
     this.#lessons = lessons;
     this.#invitation = invitation;
     this.#unsubscribe = lessons.subscribe(() => this.#showSoon());

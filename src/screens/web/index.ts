@@ -2,6 +2,6 @@
 export { DocumentServer } from './document-server.js';
 export { baseUrlName } from './lessons-id.js';
 export { liveReport, recordingBytesMax } from './live-report.js';
+export type { PageBackend } from './page-connection.js';
 export { dataTagOf, documentOf, type PageDocument, pageDocument, pageParts } from './page-html.js';
 export { WebServer } from './web-server.js';
-export type { WebSource } from './web-source.js';

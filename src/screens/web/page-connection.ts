@@ -2,9 +2,15 @@
 
 import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
-import { checkSupported, readClientLine } from '../../core/control/index.js';
+import {
+  type ClientLine,
+  type ClusterHandle,
+  checkSupported,
+  readClientLine,
+} from '../../core/control/index.js';
+import type { LineReply } from '../picture/index.js';
 import { encode } from './broadcast.js';
-import type { Classroom } from './classroom.js';
+import type { ClassLessons, Classroom } from './classroom.js';
 import {
   badTokenCode,
   otherVersionCode,
@@ -13,7 +19,6 @@ import {
   type ServerMessage,
 } from './protocol.js';
 import { readGreeting, readIntent, readRequest } from './read-request.js';
-import type { WebSource } from './web-source.js';
 import type { WebTokens } from './web-tokens.js';
 
 /** How long a page may take to send its token. */
@@ -25,8 +30,16 @@ const requestsMax = 32;
 /** The close code for a message that no page of ours sends. */
 const protocolErrorCode = 1008;
 
+/** What the requests of pages act on. */
+export interface PageBackend {
+  readonly cluster: ClusterHandle;
+  /** Sends a line to its node's RESP port. */
+  readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
+  readonly lessons?: ClassLessons;
+}
+
 interface PageConnectionOptions {
-  readonly source: WebSource;
+  readonly backend: PageBackend;
   readonly tokens: WebTokens;
   /** Null where no lessons are given. */
   readonly classroom: Classroom | null;
@@ -107,8 +120,8 @@ export class PageConnection {
   }
 
   async #carryOut(request: PageRequest) {
-    const { source, classroom } = this.#options;
-    if (request.type === 'ask') return source.ask(request.question);
+    const { backend, classroom } = this.#options;
+    if (request.type === 'ask') return backend.cluster.ask(request.question);
     const wish = request.type === 'lesson' ? request.wish : null;
     if (classroom && (wish?.type === 'join' || wish?.type === 'vote')) {
       classroom.take(this.#socket, wish);
@@ -118,13 +131,15 @@ export class PageConnection {
     switch (request.type) {
       case 'act': {
         const intent = readIntent(request.line);
-        checkSupported(source.view(), intent.type);
-        return source.dispatch(intent);
+        checkSupported(backend.cluster.view(), intent.type);
+        return backend.cluster.dispatch(intent);
       }
       case 'command':
-        return source.sendCommand(readClientLine(request.line, request.node, source.view()));
+        return backend.sendCommand(
+          readClientLine(request.line, request.node, backend.cluster.view()),
+        );
       case 'lesson':
-        source.lessons?.take(request.wish);
+        backend.lessons?.take(request.wish);
         return [];
       default:
         return unreachable(request);

@@ -6,6 +6,7 @@
 import type { ErrorData } from '../../core/base/index.js';
 import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.js';
 import type { DeskState, LessonWish } from '../lesson/index.js';
+import type { LineReply } from '../picture/index.js';
 
 /** A server serves its own page, so it speaks one version. Only a tab that was left open has another. */
 export const pageProtocolVersion = 1;
@@ -31,11 +32,6 @@ export type PageRequest =
     }
   | { readonly type: 'lesson'; readonly number: number; readonly wish: LessonWish };
 
-export interface CommandReply {
-  readonly lines: readonly string[];
-  readonly isFailure: boolean;
-}
-
 export type ServerMessage =
   /** A full view: the first message, and again for a page that read too slowly. */
   | {
@@ -53,7 +49,7 @@ export type ServerMessage =
   | {
       readonly type: 'answer';
       readonly number: number;
-      readonly answer: readonly string[] | Answers[Question['type']] | CommandReply;
+      readonly answer: readonly string[] | Answers[Question['type']] | LineReply;
     }
   | { readonly type: 'failure'; readonly number: number; readonly error: ErrorData };
 

@@ -10,11 +10,11 @@ import { WebSocketServer } from 'ws';
 import { Broadcast } from './broadcast.js';
 import { Classroom } from './classroom.js';
 import { answerWith, listenOn } from './http-document.js';
+import type { PageBackend } from './page-connection.js';
 import { PageConnection } from './page-connection.js';
 import { pageDocument } from './page-html.js';
 import { viewerAddresses } from './viewer-addresses.js';
 import { isOwnRequest } from './web-guard.js';
-import type { WebSource } from './web-source.js';
 import { WebTokens } from './web-tokens.js';
 
 /** The number of connections at once: a class, with some to spare. */
@@ -24,7 +24,7 @@ export const messageBytesMax = 64 * 1024;
 const headersMsMax = 10_000;
 
 interface WebServerOptions {
-  readonly source: WebSource;
+  readonly backend: PageBackend;
   readonly host: string;
   /** 0 takes a free port. */
   readonly port: number;
@@ -50,7 +50,7 @@ export class WebServer {
   }
 
   /** @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION when the host is no address of ours */
-  static async start({ source, host, port }: WebServerOptions): Promise<WebServer> {
+  static async start({ backend, host, port }: WebServerOptions): Promise<WebServer> {
     const respond = answerWith({ document: pageDocument(), path: '/', host });
     const http = createServer({ headersTimeout: headersMsMax }, respond);
     http.maxConnections = connectionsMax;
@@ -60,7 +60,7 @@ export class WebServer {
       perMessageDeflate: false,
     });
     const tokens = new WebTokens();
-    const broadcast = new Broadcast(source);
+    const broadcast = new Broadcast(backend.cluster);
     const site = await listenOn(http, host, port);
     const bound = http.address() as AddressInfo;
     const invitation = viewerAddresses(
@@ -68,7 +68,7 @@ export class WebServer {
       { host: bound.address, port: bound.port },
       tokens.viewer,
     );
-    const classroom = source.lessons ? new Classroom(source.lessons, invitation) : null;
+    const classroom = backend.lessons ? new Classroom(backend.lessons, invitation) : null;
     http.on('upgrade', (request, socket, head) => {
       socket.on('error', () => socket.destroy());
       if (!isOwnRequest(request, host)) {
@@ -77,7 +77,7 @@ export class WebServer {
       }
       sockets.handleUpgrade(request, socket, head, (page) => {
         const onWelcome = () => broadcast.add(page);
-        new PageConnection(page, { source, tokens, classroom, onWelcome });
+        new PageConnection(page, { backend, tokens, classroom, onWelcome });
       });
     });
     http.once('close', () => classroom?.close());

@@ -31,7 +31,7 @@ async function runUntil(count: number, nodes: readonly FakeNode[], probesWrites:
   const addresses = new RespAddresses();
   const views = nodes.map(({ address }, at) => nodeView(`n${at + 1}`, { respPort: address.port }));
   const status = async () => toStatus({ ...clusterView(), nodes: views }, 0);
-  await addresses.refresh({ status, dispatch: async () => {}, onEvent: () => {} });
+  await addresses.refresh({ status, dispatch: async () => [], onEvent: () => () => {} });
   const workload = new Workload(1, '');
   const options = { nodes: addresses, workload, recorder, prng: new PatientPrng(1), probesWrites };
   await new Client(options).run(stopping.signal);

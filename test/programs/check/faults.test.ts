@@ -40,16 +40,17 @@ class FakeCluster implements ClusterUnderTest {
     return toStatus(this.view, 0);
   }
 
-  async dispatch(intent: Intent): Promise<void> {
+  async dispatch(intent: Intent) {
     this.intents.push(intent);
     const transition = transitions[intent.type];
     if (transition && 'target' in intent) this.#changeLives(intent, ...transition);
     else if (linkIntents.includes(intent.type)) this.#changeLinks(intent as LinkIntent);
     else if (intent.type === 'speed') this.view = { ...this.view, speed: intent.factor };
     else this.#count(intent);
+    return [];
   }
 
-  onEvent(): void {}
+  readonly onEvent = () => () => {};
 
   #changeLives(
     intent: Parameters<typeof resolveTarget>[1],
@@ -147,6 +148,7 @@ test('a fault that the cluster refuses is not counted', async () => {
     if (intent.type !== 'pause' || cluster.intents.length % 2 === 0) return;
     refused.add(cluster.intents.length);
     throw new LetoError('LETO_NODE_STATE', 'it has died');
+    return [];
   };
   const counts = await runFaults(cluster, ['pause'], 10);
   const pauses = cluster.intents.filter(({ type }) => type === 'pause').length;
@@ -159,6 +161,7 @@ test('a fault that times out is counted, since it may still take effect', async 
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);
     throw new LetoError('LETO_TIMED_OUT', 'no leader could do it');
+    return [];
   };
   const counts = await runFaults(cluster, ['member'], 5);
   assert.equal(cluster.intents.length, 2 * (counts.member ?? 0));
@@ -168,6 +171,7 @@ test('a node that cannot restart ends the run with its error', async () => {
   const cluster = new FakeCluster();
   cluster.dispatch = async ({ type }) => {
     if (type === 'restart') throw new LetoError('LETO_DATA_DAMAGED', 'n1 is damaged');
+    return [];
   };
   await assert.rejects(runFaults(cluster, ['kill'], 10), { code: 'LETO_DATA_DAMAGED' });
 });

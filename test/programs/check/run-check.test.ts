@@ -49,7 +49,7 @@ async function checkNodes(
   const nodes = await Promise.all(reacts.map((react) => FakeNode.listen(counted(react))));
   const views = nodes.map(({ address }, at) => nodeView(`n${at + 1}`, { respPort: address.port }));
   const status = async () => toStatus({ ...clusterView(), nodes: views }, 0);
-  const cluster = { status, dispatch: async () => {}, onEvent: () => {}, ...changes };
+  const cluster = { status, dispatch: async () => [], onEvent: () => () => {}, ...changes };
   try {
     return await runCheck(cluster, { ...options, ...changes }, stopping.signal, () => {});
   } finally {
@@ -109,6 +109,7 @@ test('crashed nodes are listed with their reasons', async () => {
   };
   const onEvent: ClusterUnderTest['onEvent'] = (listener) => {
     tell = listener;
+    return () => {};
   };
   const { crashes } = await checkNodes([react], 50, { onEvent });
   assert.deepEqual(crashes, ['n2 crashed: out of memory']);

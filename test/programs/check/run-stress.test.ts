@@ -51,7 +51,7 @@ class FakeCluster implements ClusterUnderTest {
     return { ...toStatus({ ...clusterView(), nodes }, 0), ready: true };
   }
 
-  async dispatch(intent: Intent): Promise<void> {
+  async dispatch(intent: Intent) {
     const target = 'target' in intent ? ` ${intent.target}` : '';
     this.intents.push(`${intent.type}${target}`);
     this.onIntent(intent);
@@ -62,10 +62,12 @@ class FakeCluster implements ClusterUnderTest {
       );
     }
     if (intent.type === 'add') await this.#add();
+    return [];
   }
 
-  onEvent(listener: (event: ClusterEvent) => void): void {
+  onEvent(listener: (event: ClusterEvent) => void) {
     this.emit = listener;
+    return () => {};
   }
 
   get hasData(): boolean {

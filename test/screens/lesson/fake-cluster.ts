@@ -30,9 +30,10 @@ export class FakeCluster implements LessonCluster {
     return this.currentView;
   }
 
-  async dispatch(intent: Intent): Promise<void> {
+  async dispatch(intent: Intent) {
     this.dispatched.push(intent);
     this.onDispatch(intent);
+    return [];
   }
 
   async readContents() {

@@ -3,6 +3,7 @@
 import {
   type Answers,
   type ClusterEvent,
+  type ClusterHandle,
   type ClusterView,
   foldTelemetry,
   type Intent,
@@ -13,7 +14,7 @@ import {
   type Telemetry,
 } from '../../../src/core/control/index.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
-import type { TuiOptions, TuiSource } from '../../../src/screens/tui/index.js';
+import type { TuiOptions } from '../../../src/screens/tui/index.js';
 import { droppedBiography } from '../../core/control/example-biography.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
 
@@ -170,7 +171,7 @@ export function withEvents(view: ClusterView, ...events: readonly ClusterEvent[]
 }
 
 /** A cluster whose view the test sets. It records what it was asked for. */
-export class FakeCluster implements TuiSource {
+export class FakeCluster implements ClusterHandle {
   readonly intents: Intent[] = [];
   readonly #listeners = new Set<() => void>();
   #view: ClusterView;
@@ -205,6 +206,10 @@ export class FakeCluster implements TuiSource {
     return () => this.#listeners.delete(listener);
   }
 
+  watch(_listener: unknown, onReplaced = () => {}): () => void {
+    return this.subscribe(onReplaced);
+  }
+
   become(view: ClusterView): void {
     this.#view = view;
     for (const listener of this.#listeners) listener();
@@ -214,9 +219,10 @@ export class FakeCluster implements TuiSource {
     this.become(foldTelemetry(this.#view, telemetry));
   }
 
-  readonly dispatch = (intent: Intent): Promise<void> => {
+  readonly dispatch = async (intent: Intent) => {
     this.intents.push(intent);
-    return this.answer();
+    await this.answer();
+    return [];
   };
 
   /** Answers the next commands. */
@@ -227,7 +233,7 @@ export class FakeCluster implements TuiSource {
     return this.reply(line);
   };
 
-  readonly ask: TuiOptions['ask'] = async (question) => {
+  readonly ask: ClusterHandle['ask'] = async (question) => {
     this.questions.push(question);
     return answerTo(question) as never;
   };

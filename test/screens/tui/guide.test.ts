@@ -57,8 +57,8 @@ test('the keys of a guide go before those of the panels, except in the log and i
     },
   };
   const cluster = new FakeCluster(clusterView());
-  const { dispatch, ask, sendCommand } = cluster;
-  const options = { source: cluster, dispatch, ask, sendCommand, quitMode: 'stop', guide } as const;
+  const { sendCommand } = cluster;
+  const options = { cluster, sendCommand, quitMode: 'stop', guide } as const;
   const terminal = { redraw: () => {}, suspend: () => {}, quit: () => {} };
   const controls = new Controls(options, terminal);
   controls.press(['H', 'Enter', '2', 'Enter', ':', 'H']);

@@ -60,9 +60,8 @@ export async function show(
   const asked = { redraws: 0, suspensions: 0, quits: 0 };
   const controls = new Controls(
     {
-      source: cluster,
-      dispatch: cluster.dispatch,
-      ask: cluster.ask,
+      cluster,
+
       sendCommand: cluster.sendCommand,
       quitMode: 'stop',
       ...lesson,

@@ -14,12 +14,11 @@ const terminal = new FakeTerminal((text) => {
   if (text.includes('q')) setImmediate(end);
 });
 const cluster = new FakeCluster(healthy());
-const { dispatch, ask, sendCommand } = cluster;
+const { sendCommand } = cluster;
 const { stdin, stdout } = terminal;
 await runTui({
-  source: cluster,
-  dispatch,
-  ask,
+  cluster,
+
   sendCommand,
   quitMode: 'stop',
   stdin,

@@ -23,9 +23,9 @@ interface Running {
 async function start(change: Partial<TuiOptions> = {}): Promise<Running> {
   const terminal = new FakeTerminal();
   const cluster = new FakeCluster(healthy());
-  const { dispatch, ask, sendCommand } = cluster;
+  const { sendCommand } = cluster;
   const { stdin, stdout } = terminal;
-  const options = { source: cluster, dispatch, ask, sendCommand, stdin, stdout, ...plainly };
+  const options = { cluster, sendCommand, stdin, stdout, ...plainly };
   const ended = runTui({ ...options, ...change });
   const sees = (text: string) =>
     until(
@@ -76,11 +76,10 @@ test('the caller can end the UI, even before it is shown', async () => {
   await running.ended;
   assertRestored(running);
   const { stdin, stdout } = running.terminal;
-  const { dispatch, ask, sendCommand } = running.cluster;
+  const { sendCommand } = running.cluster;
   const options = {
-    source: running.cluster,
-    dispatch,
-    ask,
+    cluster: running.cluster,
+
     sendCommand,
     stdin,
     stdout,
@@ -149,8 +148,8 @@ test('the UI rejects a stdin or stdout that is not a terminal', async () => {
     Object.assign(terminal[side], { isTTY: false });
     const { stdin, stdout } = terminal;
     const cluster = new FakeCluster(healthy());
-    const { dispatch, ask, sendCommand } = cluster;
-    const options = { source: cluster, dispatch, ask, sendCommand, stdin, stdout, ...plainly };
+    const { sendCommand } = cluster;
+    const options = { cluster, sendCommand, stdin, stdout, ...plainly };
     await assert.rejects(runTui(options), { code: 'LETO_ASSERTION' });
     assert.equal(terminal.written, '');
   }

@@ -11,12 +11,12 @@ import { FakeCluster, healthy } from './fixtures.js';
 /** Returns what the reads have done, and what is left in the prompt. */
 function outcomeOf(reads: readonly string[], isGuided = false) {
   const cluster = new FakeCluster(healthy());
-  const { dispatch, ask, sendCommand } = cluster;
+  const { sendCommand } = cluster;
   const others: string[] = [];
   const press = (key: string) => key === 'Enter' && others.push('go') > 0;
   const guide = isGuided ? { guide: { ...noGuide, press } } : {};
   const controls = new Controls(
-    { source: cluster, dispatch, ask, sendCommand, quitMode: 'stop', ...guide },
+    { cluster, sendCommand, quitMode: 'stop', ...guide },
     { redraw: () => {}, suspend: () => {}, quit: () => others.push('quit') },
   );
   for (const keys of reads.map(keyNames)) {

@@ -19,7 +19,10 @@ test('a phone votes once, and the presenter sees the tally first', options, asyn
   const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
   const lessons = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
   const source = Object.assign(new FakeSource(), { lessons });
-  const server = await endWithTest(t, WebServer.start({ source, host: '127.0.0.1', port: 0 }));
+  const server = await endWithTest(
+    t,
+    WebServer.start({ backend: source, host: '127.0.0.1', port: 0 }),
+  );
   lessons.take({ type: 'begin', name: 'quiz' });
   const browser = await openBrowser(t);
   const [page, phone] = [await newPage(browser), await newPage(browser)];

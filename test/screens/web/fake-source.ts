@@ -3,7 +3,7 @@
 import { LetoError } from '../../../src/core/base/index.js';
 import type { Intent, Telemetry } from '../../../src/core/control/index.js';
 import type { DeskState, LessonWish } from '../../../src/screens/lesson/index.js';
-import type { WebSource } from '../../../src/screens/web/index.js';
+import type { PageBackend } from '../../../src/screens/web/index.js';
 import { healthy } from '../tui/fixtures.js';
 
 const lessonState: DeskState = {
@@ -17,7 +17,8 @@ const lessonState: DeskState = {
   notes: [{ label: 'Say', text: 'The first one.' }],
 };
 
-export class FakeSource implements WebSource {
+export class FakeSource implements PageBackend {
+  readonly cluster = this;
   readonly deeds: Intent[] = [];
   readonly wishes: LessonWish[] = [];
   readonly lessons = {

@@ -6,7 +6,7 @@ import axe from 'axe-core';
 import type { Locator, Page } from 'playwright-core';
 import type { NodeStatus, Status } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { webSourceOf } from '../../../src/programs/cli/cluster/show/web-page.js';
+import { withClient } from '../../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../../src/screens/web/index.js';
 import { endWithTest, fileEnding } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
@@ -36,8 +36,8 @@ function show(): Promise<Shown> {
 
 async function open(): Promise<Shown> {
   const cluster = await endWithTest(end, LocalCluster.start({ ...steadyTiming, port: 0 }));
-  const source = webSourceOf(cluster, {});
-  const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+  const source = withClient(cluster, {});
+  const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
   const server = await endWithTest(end, started);
   const page = await newPage(await openBrowser(end));
   const complaints: string[] = [];
@@ -338,7 +338,7 @@ test(
   async (t) => {
     const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
     const started = WebServer.start({
-      source: webSourceOf(cluster, {}),
+      backend: withClient(cluster, {}),
       host: '127.0.0.1',
       port: 0,
     });

@@ -29,7 +29,7 @@ interface Served {
 async function serve(t: TestContext, lessons?: LessonDesk): Promise<Served> {
   const source = new FakeSource();
   if (lessons) Object.assign(source, { lessons });
-  const started = WebServer.start({ source, host: '127.0.0.1', port: 0 });
+  const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
   const server = await endWithTest(t, started);
   return { source, server, site: new URL('/', server.address.presenter) };
 }

@@ -5,9 +5,8 @@
 
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType } from 'vscode-jsonrpc/node';
-import type { Telemetry } from '../../../core/control/index.js';
+import type { HostedCluster, Telemetry } from '../../../core/control/index.js';
 import { methods } from './control-protocol.js';
-import type { ServedCluster } from './served-cluster.js';
 
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;
@@ -31,7 +30,7 @@ export class ControlFeed {
     });
   }
 
-  streamEvents(cluster: ServedCluster): void {
+  streamEvents(cluster: HostedCluster): void {
     this.#subscribe(
       'events',
       cluster.onEvent((event) => this.#send(methods().event, event, 1)),
@@ -39,7 +38,7 @@ export class ControlFeed {
   }
 
   /** @throws {LetoError} LETO_NO_SUCH_NODE */
-  streamLines(cluster: ServedCluster, node: string): void {
+  streamLines(cluster: HostedCluster, node: string): void {
     this.#subscribe(
       'lines',
       cluster.onLines(node, (lines) => this.#send(methods().newLines, lines, lines.length)),
@@ -47,7 +46,7 @@ export class ControlFeed {
   }
 
   /** The first batch is sent after a delay, and so after the answer that holds the view itself. */
-  streamChanges(cluster: ServedCluster): void {
+  streamChanges(cluster: HostedCluster): void {
     let batch: Telemetry[] = [];
     let timer: NodeJS.Timeout | null = null;
     const flush = () => {

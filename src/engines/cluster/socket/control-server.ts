@@ -8,7 +8,7 @@ import { rm } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../../../core/base/index.js';
-import { commandLineFor } from '../../../core/control/index.js';
+import { commandLineFor, type HostedCluster } from '../../../core/control/index.js';
 import { listenLocally } from '../../../node/platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import { ControlFeed } from './control-feed.js';
@@ -29,7 +29,6 @@ import {
   stoppedDataDirOf,
   writeHomeRecord,
 } from './home.js';
-import type { ServedCluster } from './served-cluster.js';
 
 /** The number of programs that may be connected to one cluster at once. */
 const connectionsMax = 64;
@@ -42,11 +41,11 @@ export class ControlServer {
   readonly #name: string;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  readonly #cluster: Promise<ServedCluster>;
+  readonly #cluster: Promise<HostedCluster>;
   readonly #onDown: () => void;
   /** Where the stopped cluster of this name keeps its data. Null when there is none. */
   #stoppedDataDir: string | null = null;
-  #resolveCluster: (cluster: ServedCluster) => void = () => {};
+  #resolveCluster: (cluster: HostedCluster) => void = () => {};
   #stopListening: () => void = () => {};
   #onSent: ((line: SentLine) => void) | null = null;
 
@@ -87,7 +86,7 @@ export class ControlServer {
   }
 
   /** Starts to answer requests. */
-  async serve(cluster: ServedCluster): Promise<void> {
+  async serve(cluster: HostedCluster): Promise<void> {
     const { dataDir, isTemporary } = cluster;
     const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
     await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
@@ -185,7 +184,7 @@ export class ControlServer {
     );
   }
 
-  async #respond<T>(handle: (cluster: ServedCluster) => T | Promise<T>) {
+  async #respond<T>(handle: (cluster: HostedCluster) => T | Promise<T>) {
     try {
       return await handle(await this.#cluster);
     } catch (error) {

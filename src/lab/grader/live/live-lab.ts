@@ -11,6 +11,7 @@ import {
   type ClusterEvent,
   type ClusterPlan,
   type ClusterView,
+  type HostedCluster,
   type Intent,
   type Question,
   resolveNode,
@@ -32,7 +33,7 @@ type LivePlan = Pick<ClusterPlan, 'name' | 'ids' | 'port' | 'speed'>;
 /** How often the screens get the timers while nothing else happens, in real time. */
 const refreshMs = 100;
 
-export class LiveLab {
+export class LiveLab implements HostedCluster {
   readonly isTemporary = true;
   /** Holds nothing: the disks of the lab are in memory. The control socket records it. */
   readonly dataDir: string;

@@ -85,7 +85,7 @@ function worldAfter(
     dateMs: nowMs,
     timeText: (date) => `${(Date.parse(date) / 1000).toFixed(2)} s`,
     ask: async (question) => watcher.answer(question),
-    act: refuse,
+    dispatch: refuse,
     send: refuse,
   };
   return { view, world };

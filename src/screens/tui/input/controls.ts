@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { toErrorData } from '../../../core/base/index.js';
 import {
   type ClientLine,
+  type ClusterHandle,
   commandLineOf,
   type Intent,
   isSupported,
@@ -39,17 +40,9 @@ import { typedKeysOf } from './typed-keys.js';
 import { refuse, type UiDecision } from './ui-decision.js';
 import { asWatcher, decideAsWatcher } from './watcher.js';
 
-type ControlledCluster = Pick<
+type ControlOptions = Pick<
   TuiOptions,
-  | 'source'
-  | 'dispatch'
-  | 'ask'
-  | 'sendCommand'
-  | 'quitMode'
-  | 'playback'
-  | 'guide'
-  | 'isWatcher'
-  | 'greeting'
+  'cluster' | 'sendCommand' | 'quitMode' | 'playback' | 'guide' | 'isWatcher' | 'greeting'
 >;
 
 interface Terminal {
@@ -59,7 +52,7 @@ interface Terminal {
 }
 
 export class Controls implements ExternalStore<UiState> {
-  readonly #cluster: ControlledCluster;
+  readonly #options: ControlOptions;
   readonly #terminal: Terminal;
   readonly #listeners = new Set<() => void>();
   readonly #backgroundWriter: BackgroundWriter;
@@ -69,26 +62,25 @@ export class Controls implements ExternalStore<UiState> {
   #ui: UiState;
   #isMarkShown = true;
 
-  constructor(cluster: ControlledCluster, terminal: Terminal) {
-    this.#cluster = cluster;
-    const { quitMode, greeting } = cluster;
+  constructor(options: ControlOptions, terminal: Terminal) {
+    this.#options = options;
+    const { quitMode, greeting } = options;
     const note = greeting === undefined ? null : { text: greeting, isFailure: false };
     this.#ui = { ...initialUi, quitMode, note };
     this.#terminal = terminal;
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
       send: (node, words) =>
-        cluster.sendCommand(readClientLine(words.join(' '), node, this.#view())),
+        options.sendCommand(readClientLine(words.join(' '), node, this.#view())),
       onWritten: (outcome) => this.#countBackgroundWrite(outcome),
     });
-    this.#storyTeller = new StoryTeller(cluster.ask, (biography) => {
+    const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
+    this.#storyTeller = new StoryTeller(ask, (biography) => {
       const { story } = this.#ui;
       if (story) this.#show({ ...this.#ui, story: { ...story, biography } });
     });
-    this.#logReader = new LogReader(cluster.ask, (commands) =>
-      this.#show({ ...this.#ui, commands }),
-    );
-    this.#inspector = new Inspector(cluster.ask, (inspection) => {
+    this.#logReader = new LogReader(ask, (commands) => this.#show({ ...this.#ui, commands }));
+    this.#inspector = new Inspector(ask, (inspection) => {
       // Most polls bring nothing new, and a frame for each would double the CPU time at rest.
       if (isDeepStrictEqual(inspection, this.#ui.inspection)) return;
       this.#show({ ...this.#ui, inspection });
@@ -117,7 +109,7 @@ export class Controls implements ExternalStore<UiState> {
   #isForGuide(key: string): boolean {
     const { prompt, isHelpOpen, focus } = this.#ui;
     if (key === 'Enter' && focus === 'log') return false;
-    return prompt === null && !isHelpOpen && this.#cluster.guide?.press(key) === true;
+    return prompt === null && !isHelpOpen && this.#options.guide?.press(key) === true;
   }
 
   /** Handles the mouse on the screen that shows `scene`. */
@@ -126,14 +118,14 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   paste(text: string): void {
-    const { isWatcher, playback } = this.#cluster;
+    const { isWatcher, playback } = this.#options;
     const decision = decidePaste(text, this.#ui);
     this.#perform(isWatcher || playback ? asWatcher(decision, this.#ui) : decision);
   }
 
   /** Handles keys that arrived together, and may have been pasted. */
   pressTogether(keys: readonly string[]): void {
-    const isGuided = this.#cluster.guide !== undefined;
+    const isGuided = this.#options.guide !== undefined;
     const typed = typedKeysOf(keys, { view: this.#view(), ui: this.#ui, isGuided });
     if (typed.length === 0) this.paste('');
     else this.press(typed);
@@ -151,7 +143,7 @@ export class Controls implements ExternalStore<UiState> {
 
   /** Asks for the commands of the entries that the log shows; call with null while it is hidden. */
   readLog(grid: LogGrid | null): void {
-    if (!this.#cluster.playback) this.#logReader.follow(this.#view(), grid);
+    if (!this.#options.playback) this.#logReader.follow(this.#view(), grid);
   }
 
   /** Call when a guide begins a step. */
@@ -168,12 +160,12 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   #decide(key: string): UiDecision {
-    const { playback } = this.#cluster;
+    const { playback } = this.#options;
     if (playback) return decideInPlayback(key, this.#ui, this.#view(), playback);
     if (!this.#isMarkShown && actsOnSelected(key, this.#ui)) {
       return refuse(this.#ui, 'the selected node is out of view; press Esc to see it first');
     }
-    const decideOn = this.#cluster.isWatcher ? decideAsWatcher : decide;
+    const decideOn = this.#options.isWatcher ? decideAsWatcher : decide;
     return decideOn(key, this.#ui, this.#view());
   }
 
@@ -193,7 +185,7 @@ export class Controls implements ExternalStore<UiState> {
       : verbLineOf(intent);
     this.#setNote({ text: `running: ${command}`, isFailure: false });
     try {
-      await this.#cluster.dispatch(intent);
+      await this.#options.cluster.dispatch(intent);
       this.#setNote({ text: `you did: ${command}`, isFailure: false });
     } catch (error) {
       this.#setNote({ text: `failed: ${command}: ${toErrorData(error).message}`, isFailure: true });
@@ -210,13 +202,13 @@ export class Controls implements ExternalStore<UiState> {
     );
     this.#show({ ...this.#ui, transcript: answered });
     // Beside a guide there is no room for the transcript, and its line for the client knows only reads and writes.
-    if (this.#cluster.guide)
+    if (this.#options.guide)
       this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
   }
 
   async #replyTo(line: ClientLine) {
     try {
-      return await this.#cluster.sendCommand(line);
+      return await this.#options.sendCommand(line);
     } catch (error) {
       return { lines: [toErrorData(error).message], isFailure: true };
     }
@@ -248,6 +240,6 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   #view() {
-    return this.#cluster.source.view();
+    return this.#options.cluster.view();
   }
 }

@@ -4,9 +4,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeView } from '../../../core/control/index.js';
+import type { ClusterHandle, NodeView } from '../../../core/control/index.js';
 import type { Inspection } from '../scene.js';
-import type { TuiOptions } from '../tui-options.js';
 
 const askEveryMs = 1000;
 /** The maximum number of keys per answer. */
@@ -15,13 +14,13 @@ const keysMax = 100;
 type InspectionTarget = Pick<Inspection, 'node' | 'prefix'>;
 
 export class Inspector {
-  readonly #ask: TuiOptions['ask'];
+  readonly #ask: ClusterHandle['ask'];
   readonly #onInspected: (inspection: Inspection) => void;
   #timer: NodeJS.Timeout | null = null;
   #findTarget: (() => InspectionTarget | null) | null = null;
   #isAsking = false;
 
-  constructor(ask: TuiOptions['ask'], onInspected: (inspection: Inspection) => void) {
+  constructor(ask: ClusterHandle['ask'], onInspected: (inspection: Inspection) => void) {
     this.#ask = ask;
     this.#onInspected = onInspected;
   }

@@ -1,8 +1,7 @@
 /** Keeps the commands of the entries that the log panel shows. */
 
-import type { ClusterView } from '../../../core/control/index.js';
+import type { ClusterHandle, ClusterView } from '../../../core/control/index.js';
 import { EntryCommands, type LogGrid } from '../../picture/index.js';
-import type { TuiOptions } from '../tui-options.js';
 
 export class LogReader {
   readonly #known = new Map<string, string>();
@@ -11,7 +10,7 @@ export class LogReader {
   #beganAt: string | null = null;
   #isStopped = false;
 
-  constructor(ask: TuiOptions['ask'], onRead: (commands: ReadonlyMap<string, string>) => void) {
+  constructor(ask: ClusterHandle['ask'], onRead: (commands: ReadonlyMap<string, string>) => void) {
     this.#commands = new EntryCommands(this.#known, ask, () => onRead(this.#known));
   }
 

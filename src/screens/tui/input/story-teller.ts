@@ -1,18 +1,17 @@
 /** Asks the nodes what happened to the entry whose story is open, and again while it may go on. */
 
 import { toErrorData } from '../../../core/base/index.js';
-import type { Biography } from '../../../core/control/index.js';
-import type { TuiOptions } from '../tui-options.js';
+import type { Biography, ClusterHandle } from '../../../core/control/index.js';
 
 const askEveryMs = 1000;
 
 export class StoryTeller {
-  readonly #ask: TuiOptions['ask'];
+  readonly #ask: ClusterHandle['ask'];
   readonly #onTold: (biography: Biography) => void;
   #index: number | null = null;
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(ask: TuiOptions['ask'], onTold: (biography: Biography) => void) {
+  constructor(ask: ClusterHandle['ask'], onTold: (biography: Biography) => void) {
     this.#ask = ask;
     this.#onTold = onTold;
   }

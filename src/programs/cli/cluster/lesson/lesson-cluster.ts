@@ -28,7 +28,7 @@ const readingTurnMs = 10;
 export function toLessonCluster(stage: LessonStage, signal: AbortSignal): LessonCluster {
   return {
     view: () => stage.cluster.view(),
-    dispatch: (intent) => stage.dispatch(intent),
+    dispatch: (intent) => stage.dispatchForLesson(intent),
     readContents: (node) => readContents(stage.cluster, node),
     sendCommands: (node, commands, isDeferred) =>
       sendCommands(

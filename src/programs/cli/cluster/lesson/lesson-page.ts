@@ -40,11 +40,7 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
   const cluster = toLessonCluster(stage, shutdown.signal);
   const desk = new LessonDesk({ lessons, cluster, pace, onEvent });
   const page = await startPage(flags, {
-    view: () => stage.cluster.view(),
-    nowMs: () => stage.cluster.nowMs(),
-    watch: (listener, onRenewed) => stage.watch(listener, onRenewed),
-    dispatch: (intent) => stage.cluster.dispatch(intent),
-    ask: (question) => stage.cluster.ask(question),
+    cluster: stage,
     sendCommand: (line) => stage.sendCommand(line),
     lessons: desk,
   });

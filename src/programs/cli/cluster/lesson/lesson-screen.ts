@@ -15,13 +15,7 @@ export async function showLesson(
   // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
-    source: {
-      view: () => stage.cluster.view(),
-      subscribe: (listener) => stage.onChange(listener),
-      nowMs: () => stage.cluster.nowMs(),
-    },
-    dispatch: (intent) => stage.cluster.dispatch(intent),
-    ask: (question) => stage.cluster.ask(question),
+    cluster: stage,
     sendCommand: (line) => stage.sendCommand(line),
     quitMode: 'stop',
     ...screenOptions({ mouse: true }, { color: colour }),

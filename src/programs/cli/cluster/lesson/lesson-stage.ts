@@ -5,9 +5,13 @@
 
 import { LetoError, toErrorData } from '../../../../core/base/index.js';
 import {
+  type AnswerTo,
   type ClientLine,
+  type ClusterHandle,
+  type ClusterView,
   commandLineOf,
   type Intent,
+  type Question,
   type Telemetry,
 } from '../../../../core/control/index.js';
 import { ControlServer, type LocalCluster } from '../../../../engines/cluster/index.js';
@@ -32,10 +36,9 @@ interface StageOptions {
   readonly isWatched: boolean;
 }
 
-export class LessonStage {
+export class LessonStage implements ClusterHandle {
   readonly #options: StageOptions;
   readonly #shutdown: ProcessShutdown;
-  readonly #listeners = new Set<() => void>();
   readonly #renewalListeners = new Set<() => void>();
   readonly #ownIntents = new WeakSet<Intent>();
   #deeds: Deed[] = [];
@@ -76,8 +79,8 @@ export class LessonStage {
     const cluster = await this.#start(settings);
     this.#cluster = cluster;
     this.#deeds = [];
-    if (this.#options.isWatched) cluster.watch(() => this.#notify());
-    else cluster.onChange(() => this.#notify());
+    // Nodes report their messages only while they are watched, and the screen opens later.
+    if (this.#options.isWatched) cluster.watch(() => {});
     cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
     this.#control.onSent((deed) => this.#addDeed(deed));
@@ -87,16 +90,31 @@ export class LessonStage {
     await Promise.race([cluster.waitForReady(), this.#shutdown.untilRequested()]);
   }
 
+  view(): ClusterView {
+    return this.cluster.view();
+  }
+
+  nowMs(): number {
+    return this.cluster.nowMs();
+  }
+
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.cluster.ask(question);
+  }
+
+  dispatch(intent: Intent): Promise<readonly string[]> {
+    return this.cluster.dispatch(intent);
+  }
+
   /** Carries out an intent of the lesson; those of anybody else are the student's. */
-  async dispatch(intent: Intent): Promise<void> {
+  async dispatchForLesson(intent: Intent): Promise<readonly string[]> {
     const own = { ...intent };
     this.#ownIntents.add(own);
-    await this.cluster.dispatch(own);
+    return this.cluster.dispatch(own);
   }
 
   #addDeed(deed: Deed): void {
     if (this.#deeds.length < deedsMax) this.#deeds.push(deed);
-    this.#notify();
   }
 
   takeDeeds(): readonly Deed[] {
@@ -105,17 +123,7 @@ export class LessonStage {
     return deeds;
   }
 
-  /** Calls `listener` when the view has changed, of whichever cluster. Returns the way out. */
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  /**
-   * Calls `listener` with each change of the view, and `onRenewed` when another cluster has taken the place of
-   * the watched one. Returns the way out.
-   */
-  watch(listener: (telemetry: Telemetry) => void, onRenewed: () => void): () => void {
+  watch(listener: (telemetry: Telemetry) => void, onRenewed = () => {}): () => void {
     let stop = this.cluster.watch(listener);
     const goOn = () => {
       stop();
@@ -164,9 +172,5 @@ export class LessonStage {
   #record(intent: Intent, given: Intent): void {
     if (this.#ownIntents.has(given)) return;
     this.#addDeed({ command: commandLineOf(intent, this.#options.name), reply: null });
-  }
-
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
   }
 }

@@ -11,7 +11,6 @@ import type { GlobalOptions } from '../verbs/verb.js';
 import { type BenchReport, benchText } from './bench-report.js';
 import { ProgressBar } from './progress-bar.js';
 import { SavedFigures } from './saved-figures.js';
-import { toClusterUnderTest } from './to-cluster-under-test.js';
 
 /** The options of `bench` as they come from the command line. */
 export interface BenchFlags {
@@ -50,7 +49,7 @@ async function measure(
 ): Promise<BenchReport> {
   const cluster = await startLocalCluster({ name: 'bench', port: 0, nodes, transport });
   shutdown.setTarget(cluster);
-  const checked = toClusterUnderTest(cluster);
+  const checked = cluster;
   await untilFirstWrite(checked, shutdown.signal);
   // performance.now() counts from the start of the process.
   const firstWriteMs = Math.round(performance.now());

@@ -4,7 +4,7 @@
  */
 
 import { randomInt, randomUUID } from 'node:crypto';
-import type { EngineName } from '../../../../core/control/index.js';
+import type { ClusterEvent, EngineName } from '../../../../core/control/index.js';
 import { judge } from '../../../../core/linearizability/index.js';
 import {
   type CheckOptions,
@@ -22,7 +22,6 @@ import { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { startLocalCluster } from '../start-local-cluster.js';
 import { type GlobalOptions, withCluster } from '../verbs/verb.js';
 import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.js';
-import { toClusterUnderTest } from './to-cluster-under-test.js';
 
 /** The options of `check` as they come from the command line. */
 export interface CheckFlags {
@@ -87,7 +86,14 @@ async function runOnOwnCluster(
   });
   shutdown.setTarget(cluster);
   await cluster.waitForReady();
-  const run = await runWithProgress(toClusterUnderTest(cluster), options, shutdown.signal);
+  const { supports } = cluster.view();
+  const checked: ClusterUnderTest = {
+    ...(supports && { supports }),
+    status: () => cluster.status(),
+    dispatch: (intent) => cluster.dispatch(intent),
+    onEvent: (listener) => cluster.onEvent(listener),
+  };
+  const run = await runWithProgress(checked, options, shutdown.signal);
   await shutdown.stop();
   return run;
 }
@@ -100,14 +106,17 @@ async function runOnExistingCluster(
   // On a connection of its own, because the nodes report their messages for as long as somebody watches.
   const { supports } = await withCluster(name, async (client) => (await client.watch()).view());
   return withCluster(name, async (client) => {
-    let onEvent: Parameters<ClusterUnderTest['onEvent']>[0] = () => {};
-    await client.events((event) => onEvent(event));
+    const listeners = new Set<(event: ClusterEvent) => void>();
+    await client.events((event) => {
+      for (const listener of listeners) listener(event);
+    });
     const checked: ClusterUnderTest = {
       ...(supports && { supports }),
       status: () => client.status(),
       dispatch: (intent) => client.dispatch(intent),
       onEvent: (listener) => {
-        onEvent = listener;
+        listeners.add(listener);
+        return () => listeners.delete(listener);
       },
     };
     return runWithProgress(checked, options, signal);

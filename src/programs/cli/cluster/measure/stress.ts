@@ -10,7 +10,6 @@ import { startLocalCluster } from '../start-local-cluster.js';
 import type { GlobalOptions } from '../verbs/verb.js';
 import { ProgressBar } from './progress-bar.js';
 import { stressText, toStressReport } from './stress-report.js';
-import { toClusterUnderTest } from './to-cluster-under-test.js';
 
 /** The options of `stress` as they come from the command line. */
 export interface StressFlags extends StressOptions {
@@ -52,7 +51,7 @@ async function runOnOwnCluster(flags: StressFlags, shutdown: ProcessShutdown): P
   const bar = new ProgressBar(process.stderr);
   try {
     const observe = bar.show.bind(bar);
-    return await runStress(toClusterUnderTest(cluster), flags, shutdown.signal, observe);
+    return await runStress(cluster, flags, shutdown.signal, observe);
   } finally {
     bar.end();
   }

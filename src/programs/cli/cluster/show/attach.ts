@@ -8,16 +8,16 @@ import { LetoError } from '../../../../core/base/index.js';
 import {
   type Address,
   type ClientAccess,
+  type ClusterHandle,
   commandLineFor,
   parseAddress,
   type TlsSettings,
 } from '../../../../core/control/index.js';
 import { isClusterRunning, LocalCluster } from '../../../../engines/cluster/index.js';
-import type { WebSource } from '../../../../screens/web/index.js';
+import type { PageBackend } from '../../../../screens/web/index.js';
 import { print } from '../../shell/output.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { type AccessFlags, addAccessOptions, readAccess } from '../verbs/node-access.js';
-import { sendCommandToNode } from '../verbs/send-command-to-node.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
 import { addScreenOptions, type ScreenFlags, screenOptions } from './screen-options.js';
 import {
@@ -27,7 +27,7 @@ import {
   startPage,
   type WebFlags,
   wantsPage,
-  webSourceOf,
+  withClient,
 } from './web-page.js';
 
 interface AttachFlags extends ScreenFlags, WebFlags, AccessFlags {
@@ -67,18 +67,18 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
   const { password, certificates } = await readAccess(flags);
   await withCluster(name, async (client) => {
     const view = await client.watch();
-    const source: WebSource = {
+    const cluster: ClusterHandle = {
       view: () => view.view(),
       nowMs: () => view.nowMs(),
       watch: (listener) => view.subscribe((changes) => changes.forEach(listener)),
       dispatch: (intent) => client.dispatch(intent),
       ask: (question) => client.ask(question),
-      sendCommand: (line) => sendCommandToNode(view, line, clientAccessOf(password, certificates)),
     };
+    const backend = withClient(cluster, clientAccessOf(password, certificates));
     const disconnected = new AbortController();
     const closed = client.untilClosed().then(() => disconnected.abort());
-    if (wantsPage(flags)) return servePage(source, flags, globals, closed);
-    await showTui(source, flags, globals, disconnected.signal);
+    if (wantsPage(flags)) return servePage(backend, flags, globals, closed);
+    await showTui(backend, flags, globals, disconnected.signal);
     if (disconnected.signal.aborted) await reportDisconnect(name, closed);
     else print(`left ${name}, which keeps running; stop it with: ${commandLineFor(name, 'down')}`);
   });
@@ -96,10 +96,10 @@ async function attachToProcesses(
   ]);
   const { engine, password } = await attachToMembers(address, access);
   const cluster = LocalCluster.on(engine);
-  const source = webSourceOf(cluster, clientAccessOf(password, access.certificates));
+  const backend = withClient(cluster, clientAccessOf(password, access.certificates));
   try {
-    if (wantsPage(flags)) await servePage(source, flags, globals, new Promise(() => {}));
-    else await showTui(source, flags, globals, new AbortController().signal);
+    if (wantsPage(flags)) await servePage(backend, flags, globals, new Promise(() => {}));
+    else await showTui(backend, flags, globals, new AbortController().signal);
   } finally {
     await cluster.close();
   }
@@ -110,7 +110,7 @@ function clientAccessOf(password: string | null, tls: TlsSettings | null): Clien
 }
 
 async function showTui(
-  { view, nowMs, watch, dispatch, ask, sendCommand }: WebSource,
+  backend: PageBackend,
   flags: AttachFlags,
   globals: GlobalOptions,
   signal: AbortSignal,
@@ -118,8 +118,8 @@ async function showTui(
   // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
-    source: { view, nowMs, subscribe: (listener) => watch(listener, listener) },
-    ...{ dispatch, ask, sendCommand, signal },
+    ...backend,
+    signal,
     quitMode: 'detach',
     isWatcher: flags.watch ?? false,
     ...screenOptions(flags, globals),
@@ -128,12 +128,12 @@ async function showTui(
 
 /** Serves the page in place of the terminal UI, until a signal arrives or the cluster has `ended`. */
 async function servePage(
-  source: WebSource,
+  backend: PageBackend,
   flags: AttachFlags,
   globals: GlobalOptions,
   ended: Promise<void>,
 ): Promise<void> {
-  const page = await startPage(flags, source);
+  const page = await startPage(flags, backend);
   const shutdown = new ProcessShutdown();
   try {
     for (const line of await announcePage(page, flags)) showPageLine(line, globals);

@@ -2,12 +2,7 @@
 
 import type { Command } from 'commander';
 import { LetoError } from '../../../../core/base/index.js';
-import {
-  type AnswerTo,
-  biographyInView,
-  type Question,
-  toStatus,
-} from '../../../../core/control/index.js';
+import { toStatus } from '../../../../core/control/index.js';
 import { Player, type Recording } from '../../../../engines/recording/index.js';
 import { printJson } from '../../shell/output.js';
 import { readPort, readTime } from '../option-values.js';
@@ -101,25 +96,13 @@ async function replayInTui(recording: Recording, t: number, screen: ScreenOption
   player.start();
   try {
     await runTui({
-      source: player,
+      cluster: player,
       playback: player,
-      dispatch: refuse,
-      ask: (question) => answerFrom(player, question),
-      sendCommand: refuse,
+      sendCommand: () => player.dispatch(),
       quitMode: 'detach',
       ...screen,
     });
   } finally {
     player.stop();
   }
-}
-
-/** A recording can tell what happened to entries. No node is there to answer anything else. */
-async function answerFrom<Q extends Question>(player: Player, question: Q): Promise<AnswerTo<Q>> {
-  if (question.type !== 'why') return refuse();
-  return biographyInView(player.view(), question.index) as AnswerTo<Q>;
-}
-
-async function refuse(): Promise<never> {
-  throw new LetoError('LETO_NODE_STATE', 'this is a recording: nothing in it can be changed');
 }

@@ -1,9 +1,8 @@
 /** The options by which a verb also shows its cluster in browsers. The server is in src/screens/web. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import type { ClientAccess } from '../../../../core/control/index.js';
-import type { ServedCluster } from '../../../../engines/cluster/index.js';
-import type { WebServer, WebSource } from '../../../../screens/web/index.js';
+import type { ClientAccess, ClusterHandle } from '../../../../core/control/index.js';
+import type { PageBackend, WebServer } from '../../../../screens/web/index.js';
 import { print, printError } from '../../shell/output.js';
 import { readPort } from '../option-values.js';
 import { sendCommandToNode } from '../verbs/send-command-to-node.js';
@@ -47,29 +46,22 @@ function readWebPort(text: string): number {
   }
 }
 
-/** Returns a cluster of this process as the page needs it. `access` is what its clients need. */
-export function webSourceOf(cluster: ServedCluster, access: ClientAccess): WebSource {
-  return {
-    view: () => cluster.view(),
-    nowMs: () => cluster.nowMs(),
-    watch: (listener) => cluster.watch(listener),
-    dispatch: (intent) => cluster.dispatch(intent),
-    ask: (question) => cluster.ask(question),
-    sendCommand: (line) => sendCommandToNode(cluster, line, access),
-  };
+/** Pairs a cluster with a Redis client for its nodes, as both the page and the terminal UI need it. */
+export function withClient(cluster: ClusterHandle, access: ClientAccess): PageBackend {
+  return { cluster, sendCommand: (line) => sendCommandToNode(cluster, line, access) };
 }
 
 /**
  * Starts to serve the page. Null when no flag asks for it.
  * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION
  */
-export async function startPage(flags: WebFlags, source: WebSource): Promise<WebServer | null> {
+export async function startPage(flags: WebFlags, backend: PageBackend): Promise<WebServer | null> {
   if (!wantsPage(flags)) return null;
   const { web, webHost = loopback } = flags;
   // Loaded on demand: most runs need no page.
   const { WebServer } = await import('../../../../screens/web/index.js');
   const port = typeof web === 'number' ? web : 0;
-  return WebServer.start({ source, host: webHost, port });
+  return WebServer.start({ backend, host: webHost, port });
 }
 
 /**

@@ -4,8 +4,8 @@
  */
 
 import type { Command } from 'commander';
-import type { ClientAccess } from '../../../../core/control/index.js';
-import { ControlServer, logPath, type ServedCluster } from '../../../../engines/cluster/index.js';
+import type { ClientAccess, HostedCluster } from '../../../../core/control/index.js';
+import { ControlServer, logPath } from '../../../../engines/cluster/index.js';
 import type { WebServer } from '../../../../screens/web/index.js';
 import { onOutputLost, print, printError, printJson } from '../../shell/output.js';
 import { type Closable, ProcessShutdown } from '../../shell/process-shutdown.js';
@@ -21,13 +21,11 @@ import {
   showPageLine,
   startPage,
   type WebFlags,
-  webSourceOf,
+  withClient,
 } from '../show/web-page.js';
 import { eventLine } from '../verbs/cluster-verbs.js';
 import type { GlobalOptions } from '../verbs/verb.js';
 import { BackgroundLog } from './background-log.js';
-
-type HostedCluster = ServedCluster & Closable;
 
 export interface HostFlags extends ScreenFlags, WebFlags {
   readonly headless?: boolean;
@@ -48,7 +46,7 @@ interface Hosting<Cluster> {
   readonly access: ClientAccess;
 }
 
-export async function hostCluster<Cluster extends HostedCluster>(
+export async function hostCluster<Cluster extends HostedCluster & Closable>(
   { start, announce, access }: Hosting<Cluster>,
   flags: HostFlags,
   globals: GlobalOptions,
@@ -64,7 +62,7 @@ export async function hostCluster<Cluster extends HostedCluster>(
     cluster = await start(isTui ? preloadTui : () => {}, shutdown.signal);
     shutdown.setTarget(cluster);
     await control.serve(cluster);
-    page = await startPage(flags, webSourceOf(cluster, access));
+    page = await startPage(flags, withClient(cluster, access));
     const pageLines = await announcePage(page, flags);
     if (!isTui) {
       printPageLines(pageLines, globals);
@@ -118,12 +116,7 @@ async function showTui(
   // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
-    ...webSourceOf(cluster, access),
-    source: {
-      view: () => cluster.view(),
-      subscribe: (listener) => cluster.watch(() => listener()),
-      nowMs: () => cluster.nowMs(),
-    },
+    ...withClient(cluster, access),
     quitMode: cluster.isTemporary ? 'delete' : 'stop',
     ...screen,
     signal: shutdown.signal,

@@ -41,7 +41,7 @@ export function useDeeds(world: ShownWorld): Deeds {
       ? commandLineOf(intent, view.cluster)
       : verbLineOf(intent);
     if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
-    else world.act(intent).then(() => setNote({ text, isFailure: false }), fail);
+    else world.dispatch(intent).then(() => setNote({ text, isFailure: false }), fail);
   };
   const actOn = (line: string) => {
     try {

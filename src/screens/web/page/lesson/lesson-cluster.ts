@@ -50,7 +50,7 @@ export class SimulatedLessonCluster implements LessonCluster {
     return this.#place.world().view;
   }
 
-  async dispatch(intent: Intent): Promise<unknown> {
+  async dispatch(intent: Intent): Promise<readonly string[]> {
     const nodes = this.#place.world().act(intent);
     this.#deliverReplies();
     return nodes;

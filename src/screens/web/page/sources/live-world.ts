@@ -13,10 +13,9 @@ import {
   verbLineOf,
 } from '../../../../core/control/index.js';
 import type { LessonWish } from '../../../lesson/index.js';
-import { timeOfDay } from '../../../picture/index.js';
+import { type LineReply, timeOfDay } from '../../../picture/index.js';
 import {
   badTokenCode,
-  type CommandReply,
   type Greeting,
   otherVersionCode,
   type PageRequest,
@@ -98,7 +97,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     return this.#tape;
   }
 
-  act(intent: Intent): Promise<readonly string[]> {
+  dispatch(intent: Intent): Promise<readonly string[]> {
     return this.#request({ type: 'act', line: verbLineOf(intent) });
   }
 
@@ -111,7 +110,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
     return this.#request({ type: 'ask', question });
   }
 
-  send(node: string, line: string): Promise<CommandReply> {
+  send(node: string, line: string): Promise<LineReply> {
     return this.#request({ type: 'command', node, line });
   }
 

@@ -1,7 +1,4 @@
-/** A recording in place of a cluster. It can be played and searched, and nothing in it can be changed. */
-
-import { LetoError } from '../../../../core/base/index.js';
-import { type AnswerTo, biographyInView, type Question } from '../../../../core/control/index.js';
+import type { AnswerTo, Question } from '../../../../core/control/index.js';
 import { linesOfText, Player, Recording } from '../../../../engines/recording/index.js';
 import { timeOfDay } from '../../../picture/index.js';
 import type { ShownState, ShownWorld } from './shown-world.js';
@@ -50,18 +47,16 @@ export class RecordedWorld implements ShownWorld {
     player.pauseAt(player.positionMs + dateMs - player.dateMs());
   };
 
-  act(): Promise<never> {
-    return refuse();
+  dispatch(): Promise<never> {
+    return this.player.dispatch();
   }
 
-  /** A recording can tell what happened to entries. No node is there to answer anything else. */
-  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
-    if (question.type !== 'why') return refuse();
-    return biographyInView(this.player.view(), question.index) as AnswerTo<Q>;
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    return this.player.ask(question);
   }
 
   send(): Promise<never> {
-    return refuse();
+    return this.player.dispatch();
   }
 
   #current(): ShownState {
@@ -78,8 +73,4 @@ export class RecordedWorld implements ShownWorld {
       foretold: null,
     };
   }
-}
-
-async function refuse(): Promise<never> {
-  throw new LetoError('LETO_NODE_STATE', 'this is a recording: nothing in it can be changed');
 }

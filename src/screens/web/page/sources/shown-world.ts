@@ -1,8 +1,8 @@
 /** What the page shows and acts on: a running cluster, or something that behaves like one. */
 
-import type { AnswerTo, ClusterView, Intent, Question } from '../../../../core/control/index.js';
+import type { ClusterHandle, ClusterView } from '../../../../core/control/index.js';
 import type { DeskState, LessonWish } from '../../../lesson/index.js';
-import type { CommandReply } from '../../protocol.js';
+import type { LineReply } from '../../../picture/index.js';
 
 export interface ShownState {
   /** Null until the first view has arrived. */
@@ -40,24 +40,20 @@ export interface TeachingWorld extends Pick<ShownWorld, 'state' | 'subscribe'> {
   teach(wish: LessonWish): void;
 }
 
-export interface ShownWorld {
+/** Adds to a cluster the state that React renders, which includes its view. */
+export interface ShownWorld extends Pick<ClusterHandle, 'nowMs' | 'dispatch' | 'ask'> {
   /** Returns the same object until something has changed. */
   readonly state: () => ShownState;
   /** Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;
   /** The commands of entries, by `index term`. An entry never changes (3.5). */
   readonly commands: Map<string, string>;
-  /** The current time, on the clock of the views' `startedAtMs`. */
-  readonly nowMs: () => number;
   /** Writes the time of an event, which is an ISO time. */
   readonly timeText: (at: string) => string;
   /** The current date, in milliseconds. */
   readonly dateMs: () => number;
-  /** Resolves with the nodes that the intent met. A rejection says what to do. */
-  act(intent: Intent): Promise<readonly string[]>;
-  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   /** Lets time run until just before the next turning point. Absent where nobody can look ahead. */
   readonly foretell?: () => void;
   /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
-  send(node: string, line: string): Promise<CommandReply>;
+  send(node: string, line: string): Promise<LineReply>;
 }

@@ -13,8 +13,7 @@ import {
 } from '../../../../core/control/index.js';
 import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.js';
 import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
-import { lastReplyText, lineReplyOf } from '../../../picture/index.js';
-import type { CommandReply } from '../../protocol.js';
+import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.js';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import { Foresight } from './foresight.js';
 import type { LessonBookmark } from './lesson-link.js';
@@ -177,7 +176,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     this.#changed();
   }
 
-  async act(intent: Intent): Promise<readonly string[]> {
+  async dispatch(intent: Intent): Promise<readonly string[]> {
     // What cannot be done begins no branch.
     const nodes = this.#shown.act(intent);
     this.goOn();
@@ -191,7 +190,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   }
 
   /** Resolves once simulated time has brought the reply. */
-  async send(node: string, line: string): Promise<CommandReply> {
+  async send(node: string, line: string): Promise<LineReply> {
     const world = this.#shown;
     const { node: to, text, commands } = readClientLine(line, node, world.view);
     const arrived = requestAll(world, to, commands);
