@@ -12,7 +12,7 @@ import {
 } from './messages.js';
 import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
 
-test('a leader that no majority answers for an election timeout steps down (6.2) [E10]', () => {
+test('a leader that no majority answers for an election timeout steps down (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n1);
@@ -26,7 +26,7 @@ test('a leader that no majority answers for an election timeout steps down (6.2)
   assert.ok(cluster.member(n1).events.some(({ type }) => type === 'steppedDown'));
 });
 
-test('without CheckQuorum a leader without followers stays leader (6.2) [E10]', () => {
+test('without CheckQuorum a leader without followers stays leader (6.2)', () => {
   const cluster = clusterOf(3, { checkQuorum: false });
   cluster.elect(n1);
   cluster.isolate(n1);
@@ -35,7 +35,7 @@ test('without CheckQuorum a leader without followers stays leader (6.2) [E10]', 
   assert.equal(cluster.inRole('leader').length, 2);
 });
 
-test('a leader of three stays leader while one of the others answers (6.2) [E10]', () => {
+test('a leader of three stays leader while one of the others answers (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -51,7 +51,7 @@ test('a single-node leader stays leader, however long it stalled (6.2)', () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('a majority counts from when its round began, not from when it answered (6.2) [E10]', () => {
+test('a majority counts from when its round began, not from when it answered (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.wait(50);
@@ -93,7 +93,7 @@ test('a peer that repeats an old answer is not in contact (6.2)', () => {
   assert.equal(node.state.role, 'follower');
 });
 
-test('replies of learners do not keep a leader in office (6.2) [E10]', () => {
+test('replies of learners do not keep a leader in office (6.2)', () => {
   const node = new Node({ voters: [n1, n2, n3], learners: [n4, n5] });
   makeLeader(node);
   for (let round = 2; node.state.role === 'leader' && round < 100; round += 1) {
@@ -106,7 +106,7 @@ test('replies of learners do not keep a leader in office (6.2) [E10]', () => {
   assert.equal(node.state.role, 'follower');
 });
 
-test('a request for a vote within the smallest timeout of a live leader is ignored (4.2.3) [E9]', () => {
+test('a request for a vote within the smallest timeout of a live leader is ignored (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -119,7 +119,7 @@ test('a request for a vote within the smallest timeout of a live leader is ignor
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 5, true)]);
 });
 
-test('a node that restarts protects the leader that it may have heard (4.2.3) [E9]', () => {
+test('a node that restarts protects the leader that it may have heard (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -139,7 +139,7 @@ test('a node of a new cluster votes at once: there was no leader yet (4.2.3)', (
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 1, true)]);
 });
 
-test('a leader with a majority ignores a request for a vote too (4.2.3) [E9]', () => {
+test('a leader with a majority ignores a request for a vote too (4.2.3)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.member(n1).step(requestVote(n3, n1, 5, [9, 4]));
@@ -147,7 +147,7 @@ test('a leader with a majority ignores a request for a vote too (4.2.3) [E9]', (
   assert.equal(cluster.member(n1).state.currentTerm, 1);
 });
 
-test('a server that keeps campaigning, PreVote or not, disturbs no live leader (4.2.3) [E9]', () => {
+test('a server that keeps campaigning, PreVote or not, disturbs no live leader (4.2.3)', () => {
   const cluster = clusterOf(5, { preVote: false });
   cluster.elect(n1);
   cluster.cut(n1, n5);
@@ -158,7 +158,7 @@ test('a server that keeps campaigning, PreVote or not, disturbs no live leader (
   assert.equal(cluster.leader.state.currentTerm, 1);
 });
 
-test('without CheckQuorum a server that keeps campaigning deposes the leader (4.2.3) [E9]', () => {
+test('without CheckQuorum a server that keeps campaigning deposes the leader (4.2.3)', () => {
   const cluster = clusterOf(5, { preVote: false, checkQuorum: false });
   cluster.elect(n1);
   cluster.cut(n1, n5);
@@ -184,7 +184,7 @@ function assertStable(cluster: Cluster): void {
   assert.ok(raft.state.commitIndex >= index, 'the leader commits nothing');
 }
 
-test('a cut between two nodes that both see the third leaves a stable leader [E12]', () => {
+test('a cut between two nodes that both see the third leaves a stable leader', () => {
   for (const leader of [n1, n2, n3]) {
     const cluster = clusterOf(3);
     cluster.elect(leader);
@@ -194,7 +194,7 @@ test('a cut between two nodes that both see the third leaves a stable leader [E1
   }
 });
 
-test('without PreVote and CheckQuorum a cut between two of three nodes deposes the leader [E12]', () => {
+test('without PreVote and CheckQuorum a cut between two of three nodes deposes the leader', () => {
   const cluster = clusterOf(3, { preVote: false, checkQuorum: false });
   cluster.elect(n1);
   cluster.cutBothWays(n1, n2);
@@ -202,7 +202,7 @@ test('without PreVote and CheckQuorum a cut between two of three nodes deposes t
   assert.ok(cluster.member(n1).state.currentTerm > 1);
 });
 
-test('two of five nodes that each see only one other depose no leader [E12]', () => {
+test('two of five nodes that each see only one other depose no leader', () => {
   for (const leader of [n1, n2, n3, n4]) {
     const cluster = clusterOf(5);
     cluster.elect(leader);
@@ -213,7 +213,7 @@ test('two of five nodes that each see only one other depose no leader [E12]', ()
   }
 });
 
-test('a leader that is heard but hears nothing steps down (6.2) [E12]', () => {
+test('a leader that is heard but hears nothing steps down (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n2, n1);
@@ -222,7 +222,7 @@ test('a leader that is heard but hears nothing steps down (6.2) [E12]', () => {
   assert.notEqual(cluster.leader.id, n1);
 });
 
-test('a leader that hears but is not heard is replaced (3.4) [E12]', () => {
+test('a leader that hears but is not heard is replaced (3.4)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n1, n2);
@@ -231,7 +231,7 @@ test('a leader that hears but is not heard is replaced (3.4) [E12]', () => {
   assert.notEqual(cluster.leader.id, n1);
 });
 
-test('a follower that is heard but hears nothing deposes no leader [E12]', () => {
+test('a follower that is heard but hears nothing deposes no leader', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n1, n3);
@@ -240,7 +240,7 @@ test('a follower that is heard but hears nothing deposes no leader [E12]', () =>
   assert.equal(cluster.leader.id, n1);
 });
 
-test('a follower that hears but is not heard deposes no leader [E12]', () => {
+test('a follower that hears but is not heard deposes no leader', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n3, n1);

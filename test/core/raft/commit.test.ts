@@ -25,7 +25,7 @@ test('an entry is committed once a majority holds it (3.5)', () => {
   assert.equal(node.state.commitIndex, 3);
 });
 
-test('a single-node leader commits an entry once its own disk holds it (10.2.1) [P7]', () => {
+test('a single-node leader commits an entry once its own disk holds it (10.2.1)', () => {
   const node = new Node({ voters: [n1] });
   makeLeader(node);
   node.raft.propose('x');
@@ -102,7 +102,7 @@ function leaderThatWrites(): { node: Node; index: number } {
   return { node, index };
 }
 
-test('a leader whose disk is slow commits by the disks of the others (10.2.1) [R11]', () => {
+test('a leader whose disk is slow commits by the disks of the others (10.2.1)', () => {
   const { node, index } = leaderThatWrites();
   node.step(appendEntriesReply(n2, n1, 1, { match: index }));
   assert.equal(node.state.commitIndex, 1, 'one of three holds it');
@@ -113,7 +113,7 @@ test('a leader whose disk is slow commits by the disks of the others (10.2.1) [R
   assert.equal(node.store.state.entries.length, index - 1);
 });
 
-test('a leader counts itself when its write is synced (10.2.1) [R11]', () => {
+test('a leader counts itself when its write is synced (10.2.1)', () => {
   const { node, index } = leaderThatWrites();
   node.step(appendEntriesReply(n2, n1, 1, { match: index }));
   assert.equal(node.state.commitIndex, 1);
@@ -141,7 +141,7 @@ test('a cluster commits with any majority, and with nothing less (3.5)', () => {
   assert.equal(cluster.leader.state.commitIndex, index);
 });
 
-test('one slow follower does not slow the others (3.5) [R9]', () => {
+test('one slow follower does not slow the others (3.5)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);

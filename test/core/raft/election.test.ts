@@ -31,7 +31,7 @@ test('a node starts as a follower (3.4)', () => {
   assert.deepEqual(node.run(), []);
 });
 
-test('a follower that hears from no leader for its timeout asks all others for a vote (3.4) [E1]', () => {
+test('a follower that hears from no leader for its timeout asks all others for a vote (3.4)', () => {
   const node = new Node({ log: [1, 1, 2], options: bare });
   node.wait(299);
   assert.equal(node.state.role, 'follower');
@@ -43,7 +43,7 @@ test('a follower that hears from no leader for its timeout asks all others for a
   assert.deepEqual(sent, [requestVote(n1, n2, 3, [3, 2]), requestVote(n1, n3, 3, [3, 2])]);
 });
 
-test('a follower that keeps hearing its leader stays a follower (3.4) [E1]', () => {
+test('a follower that keeps hearing its leader stays a follower (3.4)', () => {
   const node = new Node({ options: bare });
   for (let round = 1; round <= 20; round += 1) {
     node.wait(299);
@@ -53,7 +53,7 @@ test('a follower that keeps hearing its leader stays a follower (3.4) [E1]', () 
   assert.equal(node.state.leaderId, n2);
 });
 
-test('each election timeout is drawn anew from [min, max) (3.4) [E1]', () => {
+test('each election timeout is drawn anew from [min, max) (3.4)', () => {
   const node = new Node({ options: bare });
   const timeouts = new Set<number>();
   for (let round = 1; round <= 1000; round += 1) {
@@ -92,7 +92,7 @@ test('an election ends as soon as the votes decide it (3.4)', () => {
   }
 });
 
-test('a candidate without a decision starts another election in a new term (3.4) [E2]', () => {
+test('a candidate without a decision starts another election in a new term (3.4)', () => {
   const node = candidate();
   const before = node.state.electionDeadlineMs - node.state.nowMs;
   node.step(requestVoteReply(n2, n1, 1, false));
@@ -103,7 +103,7 @@ test('a candidate without a decision starts another election in a new term (3.4)
   assert.notEqual(node.state.electionDeadlineMs - node.state.nowMs, before);
 });
 
-test('a split vote is resolved, as the next timeouts differ (3.4) [E2]', () => {
+test('a split vote is resolved, as the next timeouts differ (3.4)', () => {
   for (const options of [bare, {}]) {
     const cluster = clusterOf(4, options);
     cluster.nowMs = 600;
@@ -123,7 +123,7 @@ test('a new cluster elects its first leader before an election timeout (3.4)', (
   }
 });
 
-test('followers seldom campaign at the same time (3.4) [E2]', () => {
+test('followers seldom campaign at the same time (3.4)', () => {
   const roundTripMs = 10;
   let conflicts = 0;
   for (let prngSeed = 0; prngSeed < 1000; prngSeed += 1) {
@@ -136,7 +136,7 @@ test('followers seldom campaign at the same time (3.4) [E2]', () => {
   assert.ok(conflicts < 250, `${conflicts} conflicts in 1000 elections`);
 });
 
-test('a candidate that hears from the leader of its term becomes its follower (3.4) [E3]', () => {
+test('a candidate that hears from the leader of its term becomes its follower (3.4)', () => {
   for (const term of [1, 2]) {
     const node = candidate();
     node.step(appendEntries(n2, n1, term));
@@ -146,7 +146,7 @@ test('a candidate that hears from the leader of its term becomes its follower (3
   }
 });
 
-test('a candidate refuses a leader of an older term, and stays candidate (3.4) [E3]', () => {
+test('a candidate refuses a leader of an older term, and stays candidate (3.4)', () => {
   const node = new Node({ currentTerm: 4, options: bare });
   node.wait(600);
   node.run();
@@ -164,7 +164,7 @@ const higherTerm: Message[] = [
   readIndex(n2, n1, 9, 1),
 ];
 
-test('a node that sees a higher term becomes follower in it, without a vote (3.3) [E4]', () => {
+test('a node that sees a higher term becomes follower in it, without a vote (3.3)', () => {
   for (const message of higherTerm) {
     for (const role of ['follower', 'candidate', 'leader']) {
       const node = new Node({ log: [1], options: bare });
@@ -181,7 +181,7 @@ test('a node that sees a higher term becomes follower in it, without a vote (3.3
   }
 });
 
-test('a higher term is durable before anything is answered in it (3.3) [E4]', () => {
+test('a higher term is durable before anything is answered in it (3.3)', () => {
   for (const message of higherTerm) {
     const node = new Node({ log: [1], options: bare });
     node.step(message);
@@ -193,7 +193,7 @@ test('a higher term is durable before anything is answered in it (3.3) [E4]', ()
   }
 });
 
-test("a vote goes only to a log at least as up to date as the voter's (3.6.1) [E5]", () => {
+test("a vote goes only to a log at least as up to date as the voter's (3.6.1)", () => {
   const cases: [own: number[], last: [number, number], granted: boolean][] = [
     [[1], [1, 1], true],
     [[1], [2, 1], true],
@@ -215,7 +215,7 @@ test("a vote goes only to a log at least as up to date as the voter's (3.6.1) [E
   }
 });
 
-test('a node gives one vote a term, to the first candidate that asks (3.4) [E5]', () => {
+test('a node gives one vote a term, to the first candidate that asks (3.4)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]), requestVote(n3, n1, 1, [5, 1]));
   assert.deepEqual(node.run(), [
@@ -224,7 +224,7 @@ test('a node gives one vote a term, to the first candidate that asks (3.4) [E5]'
   ]);
 });
 
-test('a candidate that asks again is given the same vote again (3.4) [E5]', () => {
+test('a candidate that asks again is given the same vote again (3.4)', () => {
   const node = new Node({ options: bare });
   const request = requestVote(n2, n1, 1, [0, 0]);
   node.step(request, request);
@@ -233,7 +233,7 @@ test('a candidate that asks again is given the same vote again (3.4) [E5]', () =
   assert.equal(node.events.filter((event) => event.type === 'votedFor').length, 1);
 });
 
-test('a candidate of an older term is refused with the current term (3.3) [E5]', () => {
+test('a candidate of an older term is refused with the current term (3.3)', () => {
   const node = new Node({ currentTerm: 5, options: bare });
   node.step(requestVote(n2, n1, 4, [9, 4]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 5, false)]);
@@ -250,7 +250,7 @@ test('only a granted vote resets the election timer (3.4)', () => {
   assert.ok(grants.state.electionDeadlineMs >= 500);
 });
 
-test('a vote survives a crash: no other candidate gets one in its term (3.8) [E6]', () => {
+test('a vote survives a crash: no other candidate gets one in its term (3.8)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 7, [0, 0]));
   node.run();
@@ -262,7 +262,7 @@ test('a vote survives a crash: no other candidate gets one in its term (3.8) [E6
   ]);
 });
 
-test('a vote that a crash loses was never sent, so another candidate may have it (3.8) [E6]', () => {
+test('a vote that a crash loses was never sent, so another candidate may have it (3.8)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 7, [0, 0]));
   assert.deepEqual(node.take(), []);
@@ -271,14 +271,14 @@ test('a vote that a crash loses was never sent, so another candidate may have it
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 7, true)]);
 });
 
-test('a candidate that crashes has still voted for itself (3.8) [E6]', () => {
+test('a candidate that crashes has still voted for itself (3.8)', () => {
   const node = candidate();
   node.restart();
   node.step(requestVote(n2, n1, 1, [9, 1]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 1, false)]);
 });
 
-test('a vote of an older term does not count (3.4) [E7]', () => {
+test('a vote of an older term does not count (3.4)', () => {
   const node = candidate();
   node.wait(600);
   node.run();
@@ -287,7 +287,7 @@ test('a vote of an older term does not count (3.4) [E7]', () => {
   assert.equal(node.state.role, 'candidate');
 });
 
-test('a vote that comes twice counts once (3.4) [E7]', () => {
+test('a vote that comes twice counts once (3.4)', () => {
   const node = candidate([n1, n2, n3, n4, n5]);
   node.step(requestVoteReply(n2, n1, 1, true), requestVoteReply(n2, n1, 1, true));
   assert.equal(node.state.role, 'candidate');
@@ -295,7 +295,7 @@ test('a vote that comes twice counts once (3.4) [E7]', () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('votes that come after the election change nothing (3.4) [E7]', () => {
+test('votes that come after the election change nothing (3.4)', () => {
   const node = candidate();
   node.step(requestVoteReply(n2, n1, 1, true));
   const lastIndex = node.state.log.lastIndex;
@@ -304,13 +304,13 @@ test('votes that come after the election change nothing (3.4) [E7]', () => {
   assert.equal(node.state.log.lastIndex, lastIndex);
 });
 
-test('the vote of a node that is not a voter does not count (4.2.1) [E13]', () => {
+test('the vote of a node that is not a voter does not count (4.2.1)', () => {
   const node = candidate();
   node.step(requestVoteReply(n4, n1, 1, true), requestVoteReply(n5, n1, 1, true));
   assert.equal(node.state.role, 'candidate');
 });
 
-test('delayed requests for votes do not depose a leader (4.2.3) [E13]', () => {
+test('delayed requests for votes do not depose a leader (4.2.3)', () => {
   const cluster = clusterOf(3);
   cluster.campaign(n3);
   cluster.deliver();
@@ -326,7 +326,7 @@ test('delayed requests for votes do not depose a leader (4.2.3) [E13]', () => {
   assert.equal(cluster.leader.state.currentTerm, currentTerm);
 });
 
-test('delayed votes still elect a leader when no other was elected (3.4) [E13]', () => {
+test('delayed votes still elect a leader when no other was elected (3.4)', () => {
   const cluster = clusterOf(3, bare);
   cluster.campaign(n1);
   cluster.deliver();

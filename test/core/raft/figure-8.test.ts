@@ -41,14 +41,14 @@ function untilC(): Cluster {
   return cluster;
 }
 
-test('(c) an entry of term 2 on a majority is not committed in term 4 (3.6.2) [R2]', () => {
+test('(c) an entry of term 2 on a majority is not committed in term 4 (3.6.2)', () => {
   const cluster = untilC();
   const { progress } = cluster.leader.state.leadership ?? {};
   assert.deepEqual([progress?.get(n3)?.matchIndex, progress?.get(n4)?.matchIndex], [2, 2]);
   for (const node of cluster.members) assert.equal(node.state.commitIndex, 0);
 });
 
-test('(d) if S1 dies then, S5 may be elected and replace that entry (3.6.2) [R2]', () => {
+test('(d) if S1 dies then, S5 may be elected and replace that entry (3.6.2)', () => {
   const cluster = untilC();
   cluster.drop();
   cluster.isolate(n1);
@@ -61,7 +61,7 @@ test('(d) if S1 dies then, S5 may be elected and replace that entry (3.6.2) [R2]
   }
 });
 
-test('(e) once an entry of term 4 is on a majority both are committed, and S5 loses [R2]', () => {
+test('(e) once an entry of term 4 is on a majority both are committed, and S5 loses', () => {
   const cluster = untilC();
   cluster.deliver(({ to }) => to === n3 || to === n4);
   cluster.deliver(({ to }) => to === n1);

@@ -207,7 +207,7 @@ for (const [what, start, change, message] of impossible) {
   });
 }
 
-test('the node stops at an impossible state: a committed entry is truncated (3.6) [R8]', () => {
+test('the node stops at an impossible state: a committed entry is truncated (3.6)', () => {
   assert.throws(() => truncateFrom(follower(), index(2), 9 as Term), {
     code: 'LETO_ASSERTION',
     message: /a committed entry is truncated/,

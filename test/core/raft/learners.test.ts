@@ -7,7 +7,7 @@ import { change, leader, refusalOf } from './members.js';
 import { appendEntriesReply, ofType, preVote, preVoteReply, rejection } from './messages.js';
 import { Node, n1, n2, n3, n4 } from './node.js';
 
-test('a server that was never added cannot be promoted (4.2.1) [M3]', () => {
+test('a server that was never added cannot be promoted (4.2.1)', () => {
   assert.equal(refusalOf(leader(), { type: 'promote', id: n4 }), 'notMember');
 });
 
@@ -24,7 +24,7 @@ function withLearner(): Node {
   return node;
 }
 
-test('a new server first receives the log as a learner (4.2.1) [M3]', () => {
+test('a new server first receives the log as a learner (4.2.1)', () => {
   const node = withLearner();
   node.step(
     appendEntriesReply(n4, n1, 1, { round, rejection: rejection(2, { term: null, index: 1 }) }),
@@ -56,7 +56,7 @@ test('a server that joins again gets no credit for what it held before it was re
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a learner is not promoted before its log is known, nor while it lacks much (4.2.1) [M3]', () => {
+test('a learner is not promoted before its log is known, nor while it lacks much (4.2.1)', () => {
   const node = withLearner();
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), 'notCaughtUp');
   for (let write = 0; write < 8; write += 1) node.raft.propose('x');
@@ -67,7 +67,7 @@ test('a learner is not promoted before its log is known, nor while it lacks much
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a learner counts in no quorum, neither by its replies nor by its silence (4.2.1) [M3]', () => {
+test('a learner counts in no quorum, neither by its replies nor by its silence (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.join(newcomer(n4));

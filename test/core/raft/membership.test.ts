@@ -91,7 +91,7 @@ test('a majority of the new members commits the change (4.1)', () => {
   assert.equal(shrunk.state.commitIndex, 2);
 });
 
-test('one change at a time: the next is refused until the last is committed (4.1) [M1]', () => {
+test('one change at a time: the next is refused until the last is committed (4.1)', () => {
   const node = leader();
   node.raft.proposeChange({ type: 'addLearner', id: n4 });
   node.run();
@@ -101,7 +101,7 @@ test('one change at a time: the next is refused until the last is committed (4.1
   assert.equal(refusalOf(node, { type: 'addLearner', id: n5 }), null);
 });
 
-test('a new leader changes nothing before its no-op is committed (4.1, erratum) [M2]', () => {
+test('a new leader changes nothing before its no-op is committed (4.1, erratum)', () => {
   const node = new Node();
   makeLeader(node);
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), 'notReady');
@@ -109,7 +109,7 @@ test('a new leader changes nothing before its no-op is committed (4.1, erratum) 
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('a new leader changes nothing before the change in its log is committed (4.1) [M1] [M2]', () => {
+test('a new leader changes nothing before the change in its log is committed (4.1)', () => {
   const node = new Node({ log: [1] });
   const entries = [configurationEntry(2, 1, [n1, n2, n3, n4])];
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries }));
@@ -126,7 +126,7 @@ test('a new leader changes nothing before the change in its log is committed (4.
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('two leaders that change the members never commit without each other (erratum) [M2]', () => {
+test('two leaders that change the members never commit without each other (erratum)', () => {
   // Of four servers n1 adds n5, and only n1 has that entry. Then n2 removes n1. If n2 did not have to
   // commit its no-op first, n2 and n3 would be a majority of three, and n1, n4 and n5 one of five.
   const cluster = clusterOf(4);
@@ -149,7 +149,7 @@ test('only a leader changes the members (4.1)', () => {
   assert.equal(refusalOf(new Node(), { type: 'remove', id: n3 }), 'notLeader');
 });
 
-test('a change that is in force already appends no entry (4.1) [M6]', () => {
+test('a change that is in force already appends no entry (4.1)', () => {
   const node = leader({ voters: [n1, n2, n3], learners: [n4] });
   const { lastIndex } = node.state.log;
   for (const one of [
@@ -171,7 +171,7 @@ test('the last voter cannot be removed (4.1)', () => {
   assert.equal(refusalOf(node, { type: 'remove', id: n2 }), null);
 });
 
-test('a server that is removed and added again is assumed to hold nothing [M5]', () => {
+test('a server that is removed and added again is assumed to hold nothing', () => {
   const node = leader();
   node.raft.propose('x');
   node.run();
@@ -187,7 +187,7 @@ test('a server that is removed and added again is assumed to hold nothing [M5]',
   assert.equal(refusalOf(node, { type: 'promote', id: n3 }), 'notReady');
 });
 
-test('a server that lost its disk joins under a new id (3.8) [P6]', () => {
+test('a server that lost its disk joins under a new id (3.8)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   for (let write = 0; write < 5; write += 1) cluster.leader.raft.propose(`write ${write}`);
@@ -210,7 +210,7 @@ test('a leader that has just been removed makes no further change (4.2.2)', () =
   assert.equal(refusalOf(node, { type: 'addLearner', id: n1 }), 'notReady');
 });
 
-test('a server that joins takes no snapshot before it knows its cluster (5.1) [S3]', () => {
+test('a server that joins takes no snapshot before it knows its cluster (5.1)', () => {
   const node = newcomer(n4);
   node.step(appendEntries(n1, n4, 1, { entries: entriesOf([1, 1]), commit: 2 }));
   node.run();
@@ -284,7 +284,7 @@ test('a cluster as large as its stored form allows takes no further member', () 
   assert.equal(refusalOf(node, { type: 'addLearner', id: n4 }), null, 'a member already');
 });
 
-test('a cluster of 1 becomes one of 3, of 5, and of 3 again, and loses nothing [M6]', () => {
+test('a cluster of 1 becomes one of 3, of 5, and of 3 again, and loses nothing', () => {
   const cluster = clusterOf(1);
   cluster.elect(n1);
   const written: string[] = [];

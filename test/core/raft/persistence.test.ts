@@ -130,7 +130,7 @@ test('what is truncated while it is written does not count as durable (3.5)', ()
   );
 });
 
-test('an entry that is replaced and comes back counts from its own write on (ABA) [R6]', () => {
+test('an entry that is replaced and comes back counts from its own write on (ABA)', () => {
   const node = new Node({ log: [1] });
   const lost = appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1], 2) });
   node.step(lost);

@@ -31,7 +31,7 @@ function eventCounts(cluster: Cluster): number[] {
   return cluster.members.map((node) => node.events.length);
 }
 
-test('a node first asks whether it could win, without a change of term or vote (9.6) [E8]', () => {
+test('a node first asks whether it could win, without a change of term or vote (9.6)', () => {
   const node = preCandidate();
   assert.equal(node.state.role, 'preCandidate');
   assert.deepEqual(node.take(), [preVote(n1, n2, 2, [2, 1]), preVote(n1, n3, 2, [2, 1])]);
@@ -56,7 +56,7 @@ test('refused PreVotes of a majority make the node a follower again, in its term
   assert.equal(node.state.currentTerm, 1);
 });
 
-test('a granted PreVote of an earlier campaign does not count (9.6) [E7]', () => {
+test('a granted PreVote of an earlier campaign does not count (9.6)', () => {
   const node = preCandidate();
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1] }));
   node.run();
@@ -66,7 +66,7 @@ test('a granted PreVote of an earlier campaign does not count (9.6) [E7]', () =>
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a granted PreVote changes nothing on a node that does not campaign (9.6) [E7]', () => {
+test('a granted PreVote changes nothing on a node that does not campaign (9.6)', () => {
   const node = new Node({ log: [1] });
   node.step(preVoteReply(n2, n1, 2, true), preVoteReply(n3, n1, 2, true));
   assert.equal(node.state.role, 'follower');
@@ -108,7 +108,7 @@ test('a node may grant many PreVotes of one term (9.6)', () => {
   );
 });
 
-test('a follower refuses PreVotes within the smallest timeout of hearing a leader (9.6) [E11]', () => {
+test('a follower refuses PreVotes within the smallest timeout of hearing a leader (9.6)', () => {
   for (const [silenceMs, granted] of [
     [299, false],
     [300, true],
@@ -122,14 +122,14 @@ test('a follower refuses PreVotes within the smallest timeout of hearing a leade
   }
 });
 
-test('a leader that has its majority refuses PreVotes (9.6) [E11]', () => {
+test('a leader that has its majority refuses PreVotes (9.6)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.member(n1).step(preVote(n3, n1, 9, [99, 9]));
   assert.deepEqual(cluster.member(n1).run(), [preVoteReply(n1, n3, 1, false)]);
 });
 
-test('a node that was cut off for ten timeouts rejoins without a new term (9.6) [E8]', () => {
+test('a node that was cut off for ten timeouts rejoins without a new term (9.6)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -143,7 +143,7 @@ test('a node that was cut off for ten timeouts rejoins without a new term (9.6) 
   assert.equal(electionsSince(cluster, before), 0);
 });
 
-test('without PreVote a node that rejoins disturbs the leader once, and only once (9.6) [E8]', () => {
+test('without PreVote a node that rejoins disturbs the leader once, and only once (9.6)', () => {
   const cluster = clusterOf(3, { preVote: false });
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -157,7 +157,7 @@ test('without PreVote a node that rejoins disturbs the leader once, and only onc
   assert.ok(cluster.leader.state.currentTerm > currentTerm);
 });
 
-test('a node with a higher term than the leader rejoins through a new election [E11]', () => {
+test('a node with a higher term than the leader rejoins through a new election', () => {
   const cluster = clusterWith([{ currentTerm: 1 }, { currentTerm: 1 }, { currentTerm: 8 }]);
   cluster.isolate(n3);
   cluster.elect(n1);
@@ -172,13 +172,13 @@ test('a node with a higher term than the leader rejoins through a new election [
   }
 });
 
-test('a leader of an older term learns the higher one from a refusal (3.3) [E11]', () => {
+test('a leader of an older term learns the higher one from a refusal (3.3)', () => {
   const stuck = new Node({ currentTerm: 8 });
   stuck.step(appendEntries(n2, n1, 2));
   assert.deepEqual(stuck.run(), [appendEntriesReply(n1, n2, 8, { round: 0 })]);
 });
 
-test('a mixed cluster, some nodes with PreVote and some without, elects a stable leader [E11]', () => {
+test('a mixed cluster, some nodes with PreVote and some without, elects a stable leader', () => {
   for (const lonely of [n1, n2, n3]) {
     const cluster = clusterWith([
       { options: { preVote: true } },
@@ -206,7 +206,7 @@ test('a preCandidate gives its vote to a candidate of a higher term (3.3)', () =
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 2, true)]);
 });
 
-test('a preCandidate that hears from the leader of its term follows it (3.4) [E3]', () => {
+test('a preCandidate that hears from the leader of its term follows it (3.4)', () => {
   const node = preCandidate();
   node.step(appendEntries(n2, n1, 1, { prev: [2, 1] }));
   assert.equal(node.state.role, 'follower');

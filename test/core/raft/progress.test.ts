@@ -39,7 +39,7 @@ test('a new leader knows nothing about its peers: nextIndex is after its own log
   assert.deepEqual({ mode, nextIndex, matchIndex }, { mode: 'probe', nextIndex: 4, matchIndex: 0 });
 });
 
-test('a probe is one AppendEntries, until it is answered or a heartbeat is due (10.2.2) [R9]', () => {
+test('a probe is one AppendEntries, until it is answered or a heartbeat is due (10.2.2)', () => {
   const node = new Node();
   makeLeader(node);
   propose(node, 10);
@@ -83,7 +83,7 @@ test('an entry larger than a message may be goes alone', () => {
   );
 });
 
-test('the number of messages in flight to one peer is bounded (10.2.2) [R9]', () => {
+test('the number of messages in flight to one peer is bounded (10.2.2)', () => {
   const node = streaming({ inflightMessagesMax: 4, appendBytesMax: 1 });
   propose(node, 10);
   assert.equal(sentTo(node, n2).length, 4);
@@ -94,7 +94,7 @@ test('the number of messages in flight to one peer is bounded (10.2.2) [R9]', ()
   );
 });
 
-test('the bytes in flight to one peer are bounded (10.2.2) [R9]', () => {
+test('the bytes in flight to one peer are bounded (10.2.2)', () => {
   const node = streaming({ inflightBytesMax: 250, appendBytesMax: 1 });
   propose(node, 10, 'x'.repeat(76));
   assert.equal(sentTo(node, n2).length, 3);
@@ -104,7 +104,7 @@ test('the bytes in flight to one peer are bounded (10.2.2) [R9]', () => {
   assert.equal(sentTo(node, n2).length, 3);
 });
 
-test('a full window holds back entries, not heartbeats (3.4) [R9]', () => {
+test('a full window holds back entries, not heartbeats (3.4)', () => {
   const node = streaming({ inflightMessagesMax: 1 });
   propose(node, 1);
   node.run();
@@ -116,7 +116,7 @@ test('a full window holds back entries, not heartbeats (3.4) [R9]', () => {
   assert.deepEqual(beat?.entries, []);
 });
 
-test('a silent peer is sent no more than its window and heartbeats [R9]', () => {
+test('a silent peer is sent no more than its window and heartbeats', () => {
   const node = streaming({ inflightMessagesMax: 4, appendBytesMax: 1 });
   let messages = 0;
   let entries = 0;
@@ -182,7 +182,7 @@ test('a rejection while streaming starts a probe at the index that the peer name
   assert.equal(progressOf(node).inflightBytes, 0);
 });
 
-test('replies that arrive twice or out of order lower no index (3.5) [R6]', () => {
+test('replies that arrive twice or out of order lower no index (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -196,7 +196,7 @@ test('replies that arrive twice or out of order lower no index (3.5) [R6]', () =
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test('a reply to an earlier round does not undo a later one (6.4) [R6]', () => {
+test('a reply to an earlier round does not undo a later one (6.4)', () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);
@@ -207,7 +207,7 @@ test('a reply to an earlier round does not undo a later one (6.4) [R6]', () => {
   assert.equal(progressOf(node).ackedRound, 3);
 });
 
-test('a rejection of an index that is known to match is stale (3.5) [R6]', () => {
+test('a rejection of an index that is known to match is stale (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -221,7 +221,7 @@ test('a rejection of an index that is known to match is stale (3.5) [R6]', () =>
   );
 });
 
-test('a rejection of an index that is not probed is stale (3.5) [R6]', () => {
+test('a rejection of an index that is not probed is stale (3.5)', () => {
   const node = new Node({ log: [1, 1, 1, 1] });
   makeLeader(node);
   const late = rejection(2, { term: null, index: 1 });
@@ -229,7 +229,7 @@ test('a rejection of an index that is not probed is stale (3.5) [R6]', () => {
   assert.equal(progressOf(node).nextIndex, 5);
 });
 
-test('a rejection never lowers nextIndex to an index that is known to match (3.5) [R6]', () => {
+test('a rejection never lowers nextIndex to an index that is known to match (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -239,7 +239,7 @@ test('a rejection never lowers nextIndex to an index that is known to match (3.5
   assert.equal(progressOf(node).nextIndex, 7);
 });
 
-test('a reply of an older term says nothing about this one (3.5) [R6]', () => {
+test('a reply of an older term says nothing about this one (3.5)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.step(appendEntriesReply(n2, n1, 1, { match: 1 }));
@@ -247,7 +247,7 @@ test('a reply of an older term says nothing about this one (3.5) [R6]', () => {
   assert.equal(progressOf(node).mode, 'probe');
 });
 
-test('replies from before a crash of the peer do no harm: they report its disk [R6]', () => {
+test('replies from before a crash of the peer do no harm: they report its disk', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -290,7 +290,7 @@ test('a follower that restarts with a shorter log is probed and brought up to da
   assert.equal(progressOf(leader).mode, 'replicate');
 });
 
-test('replication completes when the network loses, doubles and reorders messages (3.5) [R6]', () => {
+test('replication completes when the network loses, doubles and reorders messages (3.5)', () => {
   for (let seed = 1; seed <= 30; seed += 1) {
     const prng = new Prng(seed);
     const cluster = clusterOf(3, { appendBytesMax: 60, inflightMessagesMax: 3 });

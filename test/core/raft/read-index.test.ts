@@ -67,7 +67,7 @@ test('a read index may be ahead of lastApplied, and the read must wait for it (6
   assert.deepEqual(node.readResults, [{ readId: 7, index: 4 }]);
 });
 
-test('a new leader serves no read before its no-op is committed (6.4 step 1) [R3]', () => {
+test('a new leader serves no read before its no-op is committed (6.4 step 1)', () => {
   const node = new Node({ log: [1, 1] });
   makeLeader(node);
   node.raft.requestRead(7, 'round');
@@ -95,7 +95,7 @@ test('one round serves all reads that came before it (6.4)', () => {
   );
 });
 
-test('a read that comes while a round is under way waits for the next (6.4) [C2]', () => {
+test('a read that comes while a round is under way waits for the next (6.4)', () => {
   const node = leader();
   node.raft.requestRead(1, 'round');
   node.run();
@@ -137,7 +137,7 @@ test('the reply of a learner proves no leadership (4.2.1)', () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('a deposed leader that is cut off serves no read (6.4) [C1]', () => {
+test('a deposed leader that is cut off serves no read (6.4)', () => {
   const cluster = ledByN1();
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -147,7 +147,7 @@ test('a deposed leader that is cut off serves no read (6.4) [C1]', () => {
   assert.deepEqual(old.readResults, [{ readId: 1, index: null }]);
 });
 
-test('a deposed leader that still believes that it leads serves no read (6.4) [C1]', () => {
+test('a deposed leader that still believes that it leads serves no read (6.4)', () => {
   const cluster = clusterOf(3, { checkQuorum: false });
   cluster.elect(n1);
   cluster.advance(100);
@@ -166,7 +166,7 @@ test('a deposed leader that still believes that it leads serves no read (6.4) [C
   ]);
 });
 
-test('a leader that was paused for five timeouts gives no stale answer (6.4) [C2]', () => {
+test('a leader that was paused for five timeouts gives no stale answer (6.4)', () => {
   for (const proof of ['round', 'lease'] as const) {
     const cluster = ledByN1();
     cluster.pause(n1);
@@ -181,7 +181,7 @@ test('a leader that was paused for five timeouts gives no stale answer (6.4) [C2
   }
 });
 
-test('a follower asks its leader, and is told the index to wait for (6.4) [C4]', () => {
+test('a follower asks its leader, and is told the index to wait for (6.4)', () => {
   const cluster = ledByN1();
   const follower = cluster.member(n2);
   follower.raft.requestRead(5, 'round');
@@ -190,20 +190,20 @@ test('a follower asks its leader, and is told the index to wait for (6.4) [C4]',
   assert.equal(follower.state.commitIndex, 1, 'the round has told it');
 });
 
-test('a read on a node that knows no leader fails at once (6.4) [C4]', () => {
+test('a read on a node that knows no leader fails at once (6.4)', () => {
   const node = new Node();
   node.raft.requestRead(5, 'round');
   assert.deepEqual(node.run(), []);
   assert.deepEqual(node.readResults, [{ readId: 5, index: null }]);
 });
 
-test('a node that does not lead answers a ReadIndex with null (6.4) [C4]', () => {
+test('a node that does not lead answers a ReadIndex with null (6.4)', () => {
   const node = new Node({ currentTerm: 1 });
   node.step(readIndex(n2, n1, 1, 5));
   assert.deepEqual(node.run(), [readIndexReply(n1, n2, 1, 5, null)]);
 });
 
-test('an index from before a change of leaders is dropped (6.4) [C3]', () => {
+test('an index from before a change of leaders is dropped (6.4)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1] }));
   node.raft.requestRead(5, 'round');
@@ -214,7 +214,7 @@ test('an index from before a change of leaders is dropped (6.4) [C3]', () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('a late reply to a round of an earlier leadership confirms nothing (6.4) [C3]', () => {
+test('a late reply to a round of an earlier leadership confirms nothing (6.4)', () => {
   const node = leader();
   for (let round = 2; round < 10; round += 1) {
     node.wait(50);
@@ -311,7 +311,7 @@ test('there is no lease without CheckQuorum, which keeps others from being elect
   assert.deepEqual(node.readResults, []);
 });
 
-test('a leader that steps down refuses also the reads that no round carries yet (6.4) [C1]', () => {
+test('a leader that steps down refuses also the reads that no round carries yet (6.4)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'round');
@@ -321,7 +321,7 @@ test('a leader that steps down refuses also the reads that no round carries yet 
   assert.deepEqual(node.readResults, [{ readId: 1, index: null }]);
 });
 
-test('there is no lease before the no-op is committed (6.4 step 1) [R3]', () => {
+test('there is no lease before the no-op is committed (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'lease');
@@ -329,7 +329,7 @@ test('there is no lease before the no-op is committed (6.4 step 1) [R3]', () => 
   assert.deepEqual(node.readResults, []);
 });
 
-test('there is no lease before the no-op is committed, even if all before it is (6.4 step 1) [R3]', () => {
+test('there is no lease before the no-op is committed, even if all before it is (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], commit: 1 }));
   makeLeader(node);
@@ -339,13 +339,13 @@ test('there is no lease before the no-op is committed, even if all before it is 
   assert.deepEqual(node.readResults, []);
 });
 
-test('a follower may ask with the lease of its leader (6.4.1) [C4]', () => {
+test('a follower may ask with the lease of its leader (6.4.1)', () => {
   const node = leader();
   node.step(readIndex(n2, n1, 1, 9, 'lease'));
   assert.deepEqual(node.run(), [readIndexReply(n1, n2, 1, 9, 1)]);
 });
 
-test('there is no lease where a broken connection is enough to campaign (6.4.1) [C1]', () => {
+test('there is no lease where a broken connection is enough to campaign (6.4.1)', () => {
   const node = leader({ options: { fastFailover: true } });
   node.raft.requestRead(1, 'lease');
   node.run();

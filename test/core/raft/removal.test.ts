@@ -31,7 +31,7 @@ function remove(cluster: Cluster, id: NodeId): void {
   assert.ok('index' in cluster.leader.raft.proposeChange({ type: 'remove', id }));
 }
 
-test('a leader that removes itself does not count itself (4.2.2) [M4]', () => {
+test('a leader that removes itself does not count itself (4.2.2)', () => {
   const node = removingItself();
   node.step(appendEntriesReply(n2, n1, 1, { match: 2 }));
   assert.equal(node.state.commitIndex, 1, 'one of two');
@@ -39,7 +39,7 @@ test('a leader that removes itself does not count itself (4.2.2) [M4]', () => {
   assert.equal(node.state.commitIndex, 2);
 });
 
-test('a leader that removes itself leads until that is committed, then steps down (4.2.2) [M4]', () => {
+test('a leader that removes itself leads until that is committed, then steps down (4.2.2)', () => {
   const node = removingItself();
   assert.equal(node.state.role, 'leader');
   node.step(
@@ -52,7 +52,7 @@ test('a leader that removes itself leads until that is committed, then steps dow
   assert.ok(node.events.some(({ type }) => type === 'steppedDown'));
 });
 
-test('a removed leader asks the voter with the most up-to-date log to take over (4.2.2, 3.10) [M4]', () => {
+test('a removed leader asks the voter with the most up-to-date log to take over (4.2.2, 3.10)', () => {
   for (const [matches, expected] of [
     [[3, 2], n2],
     [[2, 3], n3],
@@ -66,7 +66,7 @@ test('a removed leader asks the voter with the most up-to-date log to take over 
   }
 });
 
-test('a removed leader is succeeded at once, and stays out (4.2.2) [M4] [M5]', () => {
+test('a removed leader is succeeded at once, and stays out (4.2.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -80,7 +80,7 @@ test('a removed leader is succeeded at once, and stays out (4.2.2) [M4] [M5]', (
   assert.deepEqual(cluster.leader.state.configuration.voters, [n2, n3]);
 });
 
-test('a server that is removed is told, and does not campaign (4.2.3) [M5]', () => {
+test('a server that is removed is told, and does not campaign (4.2.3)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -124,7 +124,7 @@ for (const [what, options] of [
   ['with PreVote and CheckQuorum', {}],
   ['with CheckQuorum alone', { preVote: false }],
 ] as const satisfies [string, Partial<RaftOptions>][]) {
-  test(`a server that missed its removal deposes no leader, ${what} (4.2.3) [E9]`, () => {
+  test(`a server that missed its removal deposes no leader, ${what} (4.2.3)`, () => {
     const cluster = withMissedRemoval(options);
     assert.ok(cluster.member(n4).state.configuration.voters.includes(n4), 'it does not know');
     assert.equal(cluster.leader.id, n1);
@@ -132,12 +132,12 @@ for (const [what, options] of [
   });
 }
 
-test('without either, a server that missed its removal deposes leaders again and again (4.2.3) [E9]', () => {
+test('without either, a server that missed its removal deposes leaders again and again (4.2.3)', () => {
   const cluster = withMissedRemoval({ preVote: false, checkQuorum: false });
   assert.ok(cluster.leader.state.currentTerm > 3);
 });
 
-test('a RequestVote within the smallest timeout of a live leader does not raise the term (4.2.3) [E9]', () => {
+test('a RequestVote within the smallest timeout of a live leader does not raise the term (4.2.3)', () => {
   const cluster = clusterOf(3, { preVote: false });
   cluster.elect(n1);
   cluster.advance(100);
@@ -165,7 +165,7 @@ test('a voter that is down can be removed (4.2.2)', () => {
   assert.equal(cluster.leader.state.commitIndex, index);
 });
 
-test('a server that alone holds its own removal still campaigns (Figure 4.6) [M4]', () => {
+test('a server that alone holds its own removal still campaigns (Figure 4.6)', () => {
   const cluster = clusterOf(2);
   cluster.elect(n1);
   cluster.advance(100);

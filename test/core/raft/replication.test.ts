@@ -12,14 +12,14 @@ function follower(log: readonly number[], currentTerm = 2): Node {
   return new Node({ log, currentTerm });
 }
 
-test('a new leader appends a no-op of its term at once (6.4) [R3]', () => {
+test('a new leader appends a no-op of its term at once (6.4)', () => {
   const node = new Node({ log: [1, 1] });
   makeLeader(node);
   const noop = node.state.log.entryAt(node.state.log.lastIndex);
   assert.deepEqual({ ...noop }, { index: 3, term: 2, kind: 'noop', data: '' });
 });
 
-test('entries of earlier leaders are committed with the no-op of the next one (6.4) [R3]', () => {
+test('entries of earlier leaders are committed with the no-op of the next one (6.4)', () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   cluster.elect(n2);
   cluster.advance(100);
@@ -88,7 +88,7 @@ test('a conflicting entry is removed, with all that follow it (3.5)', () => {
   assert.deepEqual(node.dropped, entriesOf([1, 1], 3));
 });
 
-test('a delayed AppendEntries with fewer entries shortens nothing (Figure 3.1, step 3) [R4]', () => {
+test('a delayed AppendEntries with fewer entries shortens nothing (Figure 3.1, step 3)', () => {
   const node = follower([1]);
   const all = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2, 2, 2], 2) });
   const few = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2], 2) });
@@ -101,7 +101,7 @@ test('a delayed AppendEntries with fewer entries shortens nothing (Figure 3.1, s
   assert.equal(theOnly(node.run(), 'AppendEntriesReply').matchIndex, 4, 'it still holds all');
 });
 
-test('an AppendEntries that arrives twice changes nothing the second time (3.5) [R4]', () => {
+test('an AppendEntries that arrives twice changes nothing the second time (3.5)', () => {
   const node = follower([1]);
   const message = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2, 2], 2) });
   node.step(message);
@@ -111,7 +111,7 @@ test('an AppendEntries that arrives twice changes nothing the second time (3.5) 
   assert.deepEqual(node.log, [1, 2, 2]);
 });
 
-test('a follower commits no further than the last new entry (Figure 3.1) [R5]', () => {
+test('a follower commits no further than the last new entry (Figure 3.1)', () => {
   const cases: [entries: number[], leaderCommit: number, commitIndex: number][] = [
     [[], 9, 1],
     [[2], 9, 2],
@@ -127,14 +127,14 @@ test('a follower commits no further than the last new entry (Figure 3.1) [R5]', 
   }
 });
 
-test('commitIndex never falls (Figure 3.1) [R5]', () => {
+test('commitIndex never falls (Figure 3.1)', () => {
   const node = follower([2, 2, 2]);
   node.step(appendEntries(n2, n1, 2, { prev: [3, 2], commit: 3 }));
   node.step(appendEntries(n2, n1, 2, { prev: [1, 2], commit: 1 }));
   assert.equal(node.state.commitIndex, 3);
 });
 
-test('entries that begin inside the snapshot are appended from its end on (5.1) [R7]', () => {
+test('entries that begin inside the snapshot are appended from its end on (5.1)', () => {
   const node = new Node({ base: { index: 5, term: 2 }, log: [2], currentTerm: 2 });
   const entries = entriesOf([1, 2, 2, 2, 2], 3);
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1], entries, commit: 7 }));
@@ -144,7 +144,7 @@ test('entries that begin inside the snapshot are appended from its end on (5.1) 
   assert.deepEqual(sent.at(-1), appendEntriesReply(n1, n2, 2, { match: 7 }));
 });
 
-test('entries that end inside the snapshot change nothing (5.1) [R7]', () => {
+test('entries that end inside the snapshot change nothing (5.1)', () => {
   const node = new Node({ base: { index: 5, term: 2 }, log: [2], currentTerm: 2 });
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([1, 1], 2), commit: 3 }));
   assert.deepEqual(node.run(), [appendEntriesReply(n1, n2, 2, { match: 3 })]);
@@ -152,14 +152,14 @@ test('entries that end inside the snapshot change nothing (5.1) [R7]', () => {
   assert.deepEqual(node.log, [2]);
 });
 
-test("the consistency check accepts the snapshot's last entry (5.1) [R7]", () => {
+test("the consistency check accepts the snapshot's last entry (5.1)", () => {
   const node = new Node({ base: { index: 5, term: 2 }, currentTerm: 3 });
   node.step(appendEntries(n2, n1, 3, { prev: [5, 2], entries: entriesOf([3], 6) }));
   node.run();
   assert.deepEqual(node.log, [3]);
 });
 
-test('uncommitted writes of a leader that was cut off vanish when it rejoins (3.5) [R10]', () => {
+test('uncommitted writes of a leader that was cut off vanish when it rejoins (3.5)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n1);

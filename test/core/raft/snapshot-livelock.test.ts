@@ -8,7 +8,7 @@ import { Node, n1, n2, n3 } from './node.js';
 const chunkCount = 50;
 const voters = [n1, n2, n3];
 
-test('a follower catches up although snapshots are taken while it receives one (5) [S4]', () => {
+test('a follower catches up although snapshots are taken while it receives one (5)', () => {
   const nodes = voters.map((id) => new Node({ id, voters, options: { trailingBytesMax: 0 } }));
   const [leader, , third] = nodes as [Node, Node, Node];
   let nowMs = 600;

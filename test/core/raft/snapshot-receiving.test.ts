@@ -43,7 +43,7 @@ function receive(node: Node, messages: readonly Message[]): Message[] {
   });
 }
 
-test('a snapshot replaces log and state, chunk by chunk (Figure 5.3) [S1]', () => {
+test('a snapshot replaces log and state, chunk by chunk (Figure 5.3)', () => {
   const node = behind();
   const answers = receive(node, snapshotOf());
   assert.deepEqual(answers, [
@@ -68,7 +68,7 @@ test('a snapshot of one chunk is first and last at once (Figure 5.3)', () => {
   assert.deepEqual(node.restored, ['all']);
 });
 
-test("entries after a leader's snapshot are appended to it (5.1) [S1]", () => {
+test("entries after a leader's snapshot are appended to it (5.1)", () => {
   const node = behind();
   receive(node, snapshotOf());
   const entries = entriesOf([2, 2], 10);
@@ -121,7 +121,7 @@ test('a chunk that arrives too early is refused, and the missing one requested (
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a follower without the beginning of a snapshot requests its first chunk (5) [S6]', () => {
+test('a follower without the beginning of a snapshot requests its first chunk (5)', () => {
   const node = behind();
   assert.deepEqual(receive(node, snapshotOf().slice(1, 2)), [
     installSnapshotReply(n1, n2, 2, 9, 0),
@@ -148,7 +148,7 @@ test('a chunk is a sign of life: it resets the election timer, and a candidate g
   assert.ok(node.state.electionDeadlineMs >= node.state.nowMs + 300);
 });
 
-test('a newer snapshot of the same leader replaces an unfinished older one (5) [S4]', () => {
+test('a newer snapshot of the same leader replaces an unfinished older one (5)', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   const newer = snapshotOf({ last: [12, 2], data: ['new,', 'all of it'] });
@@ -176,7 +176,7 @@ test('the same leader, elected again, starts again: its snapshot may be another 
   assert.deepEqual(node.restored, ['second life']);
 });
 
-test('a log that has the last entry of the snapshot is kept, and no byte is written (5.1) [S2]', () => {
+test('a log that has the last entry of the snapshot is kept, and no byte is written (5.1)', () => {
   const node = new Node({ log: [1, 1, 2, 2], currentTerm: 2 });
   const answers = receive(node, snapshotOf({ last: [3, 2] }).slice(0, 1));
   assert.deepEqual(answers, [appendEntriesReply(n1, n2, 2, { match: 3, round: 0 })]);
@@ -186,7 +186,7 @@ test('a log that has the last entry of the snapshot is kept, and no byte is writ
   assert.equal(node.store.state.snapshot.index, 0);
 });
 
-test("a log with another entry at the snapshot's index is discarded entirely (5.1) [S2]", () => {
+test("a log with another entry at the snapshot's index is discarded entirely (5.1)", () => {
   const node = new Node({ log: [1, 1, 1, 1, 1, 1], currentTerm: 2 });
   receive(node, snapshotOf({ last: [4, 2] }));
   assert.deepEqual(node.log, []);
@@ -195,7 +195,7 @@ test("a log with another entry at the snapshot's index is discarded entirely (5.
   assert.deepEqual(node.dropped, entriesOf([1, 1, 1, 1, 1, 1]));
 });
 
-test('a snapshot of entries that are committed here already changes nothing (5.1) [S4]', () => {
+test('a snapshot of entries that are committed here already changes nothing (5.1)', () => {
   const node = new Node({ base: { index: 9, term: 2 }, log: [2, 2], currentTerm: 2 });
   for (const last of [[9, 2] as const, [5, 1] as const]) {
     const answers = receive(node, snapshotOf({ last }).slice(0, 1));
@@ -206,7 +206,7 @@ test('a snapshot of entries that are committed here already changes nothing (5.1
   }
 });
 
-test('an incoming snapshot is given up when the log overtakes it (5.1) [S4]', () => {
+test('an incoming snapshot is given up when the log overtakes it (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -219,7 +219,7 @@ test('an incoming snapshot is given up when the log overtakes it (5.1) [S4]', ()
   assert.deepEqual(node.restored, []);
 });
 
-test('an overtaken snapshot is given up even if its last chunk waits to be written (5.1) [S4]', () => {
+test('an overtaken snapshot is given up even if its last chunk waits to be written (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -230,7 +230,7 @@ test('an overtaken snapshot is given up even if its last chunk waits to be writt
   assert.deepEqual(node.restored, []);
 });
 
-test('entries that arrive while the last chunk is written stay after it (5.1) [S2]', () => {
+test('entries that arrive while the last chunk is written stay after it (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -248,7 +248,7 @@ test('entries that arrive while the last chunk is written stay after it (5.1) [S
   );
 });
 
-test('entries after an installed snapshot are not acknowledged until rewritten (3.8) [S5]', () => {
+test('entries after an installed snapshot are not acknowledged until rewritten (3.8)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -261,7 +261,7 @@ test('entries after an installed snapshot are not acknowledged until rewritten (
   }
 });
 
-test('the configuration becomes that of the snapshot (5.1) [S3]', () => {
+test('the configuration becomes that of the snapshot (5.1)', () => {
   const node = behind();
   const chunk = chunksOf(['all'])[0] as InstallSnapshot['chunk'];
   const fields = { last: [9, 2] as const, chunk, voters: [n1, n2], learners: [n4] };
@@ -293,7 +293,7 @@ test('a chunk with a wrong checksum stops the node', () => {
 });
 
 for (const written of [0, 1, 2]) {
-  test(`a crash after ${written} of three chunks are written: the snapshot starts again [S1] [S6]`, () => {
+  test(`a crash after ${written} of three chunks are written: the snapshot starts again`, () => {
     const node = behind();
     receive(node, snapshotOf().slice(0, written));
     node.step(snapshotOf()[written] as Message);
@@ -311,7 +311,7 @@ for (const written of [0, 1, 2]) {
   });
 }
 
-test('a crash after the last chunk is written: the node restarts with the snapshot [S1] [S5]', () => {
+test('a crash after the last chunk is written: the node restarts with the snapshot', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -334,7 +334,7 @@ function takingOwnSnapshot(chunk: string, isLast: boolean): Node {
   return node;
 }
 
-test("a node's own unfinished snapshot gives way to that of a leader (5) [S4]", () => {
+test("a node's own unfinished snapshot gives way to that of a leader (5)", () => {
   const node = takingOwnSnapshot('own,', false);
   node.run();
   receive(node, snapshotOf());
@@ -343,7 +343,7 @@ test("a node's own unfinished snapshot gives way to that of a leader (5) [S4]", 
   assert.equal(node.store.chunks.length, 3);
 });
 
-test("a node's own snapshot whose last chunk is being written comes first (5) [S4]", () => {
+test("a node's own snapshot whose last chunk is being written comes first (5)", () => {
   const node = takingOwnSnapshot('own', true);
   node.take();
   node.step(snapshotOf()[0] as Message);
@@ -368,7 +368,7 @@ test("a chunk of the node's own snapshot does not count for a leader's snapshot 
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a last chunk that is being written counts, even if its leader is deposed meanwhile [S1]', () => {
+test('a last chunk that is being written counts, even if its leader is deposed meanwhile', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -382,7 +382,7 @@ test('a last chunk that is being written counts, even if its leader is deposed m
   assert.equal(node.state.votedFor, n3);
 });
 
-test('an unfinished snapshot of a deposed leader is dropped [S1]', () => {
+test('an unfinished snapshot of a deposed leader is dropped', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   receive(node, [appendEntries(n3, n1, 3, { prev: [2, 1] })]);

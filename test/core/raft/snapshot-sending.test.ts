@@ -14,7 +14,7 @@ import {
 import { makeLeader, Node, n1, n2, n3, n4 } from './node.js';
 import { data, leader, numbersOf, progressOf } from './snapshot-leader.js';
 
-test('a peer whose next entry is compacted away is sent the snapshot (Figure 5.3) [S1]', () => {
+test('a peer whose next entry is compacted away is sent the snapshot (Figure 5.3)', () => {
   const node = leader();
   const message = theOnly(node.run(), 'InstallSnapshot');
   assert.equal(message.to, n2);
@@ -34,7 +34,7 @@ test("chunks are read from the leader's disk, which may be slow", () => {
   assert.deepEqual(numbersOf(node.take()), [0]);
 });
 
-test('after the last chunk the entries after the snapshot follow (5.1) [S1]', () => {
+test('after the last chunk the entries after the snapshot follow (5.1)', () => {
   const node = leader();
   node.run();
   node.raft.propose('x');
@@ -72,7 +72,7 @@ test('a reply of another term, or about another snapshot, changes nothing (5)', 
   assert.equal(progressOf(node).sending?.ackedChunks, 0);
 });
 
-test('a peer that has lost all that it had is sent the first chunk again (5) [S1]', () => {
+test('a peer that has lost all that it had is sent the first chunk again (5)', () => {
   const node = leader();
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -106,7 +106,7 @@ test('heartbeats continue during a snapshot, and claim nothing about the log (3.
   }
 });
 
-test('replies to heartbeats during a snapshot keep the leader in office (6.2) [E10]', () => {
+test('replies to heartbeats during a snapshot keep the leader in office (6.2)', () => {
   const node = leader();
   node.run();
   for (let beat = 0; beat < 40; beat += 1) {
@@ -131,7 +131,7 @@ test('replies to heartbeats during a snapshot confirm reads (6.4)', () => {
 /** A leader whose log is half full replaces its snapshot, whoever is still being sent it. */
 const replacing = { trailingBytesMax: 0, logBytesMax: 1 };
 
-test('a snapshot that is replaced on the disk is followed by the new one from its start (5) [S4]', () => {
+test('a snapshot that is replaced on the disk is followed by the new one from its start (5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
@@ -143,7 +143,7 @@ test('a snapshot that is replaced on the disk is followed by the new one from it
   assert.equal(message.chunk.data, 'new,');
 });
 
-test('the new snapshot is sent also to a peer that was silent when it replaced the old (5) [S4]', () => {
+test('the new snapshot is sent also to a peer that was silent when it replaced the old (5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
@@ -151,7 +151,7 @@ test('the new snapshot is sent also to a peer that was silent when it replaced t
   assert.equal(theOnly(node.run(), 'InstallSnapshot').snapshot.index, 11);
 });
 
-test('a chunk that the disk returns too late is not sent (5) [S4]', () => {
+test('a chunk that the disk returns too late is not sent (5)', () => {
   const node = leader({ options: replacing });
   node.take();
   const [request] = node.chunkRequests;
@@ -175,7 +175,7 @@ test('a deposed leader asks its disk for no more chunks', () => {
   assert.deepEqual(ofType(node.take(), 'InstallSnapshot'), []);
 });
 
-test('a peer in replicate mode gets the snapshot when its next entries are compacted (5) [S1]', () => {
+test('a peer in replicate mode gets the snapshot when its next entries are compacted (5)', () => {
   const node = new Node({ options: { trailingBytesMax: 0, inflightMessagesMax: 1 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -192,7 +192,7 @@ test('a peer in replicate mode gets the snapshot when its next entries are compa
   assert.equal(progressOf(node).mode, 'snapshot');
 });
 
-test('a peer whose compacted entries are in flight gets no snapshot: it may have them [R9]', () => {
+test('a peer whose compacted entries are in flight gets no snapshot: it may have them', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -236,7 +236,7 @@ function withOneBehind(): Cluster {
   return cluster;
 }
 
-test('a follower that was cut off too long catches up by the snapshot [S1]', () => {
+test('a follower that was cut off too long catches up by the snapshot', () => {
   const cluster = withOneBehind();
   cluster.heal();
   cluster.advance(1500);
@@ -248,7 +248,7 @@ test('a follower that was cut off too long catches up by the snapshot [S1]', () 
   assert.equal(third.committed.at(-1)?.data, 'more');
 });
 
-test('it catches up when the network loses and doubles every second message [S1]', () => {
+test('it catches up when the network loses and doubles every second message', () => {
   const cluster = withOneBehind();
   cluster.heal();
   for (let turn = 0; turn < 600; turn += 1) {
@@ -262,7 +262,7 @@ test('it catches up when the network loses and doubles every second message [S1]
   assert.equal(cluster.member(n3).state.commitIndex, cluster.leader.state.commitIndex);
 });
 
-test('it catches up although it crashes after each chunk but the last [S1]', () => {
+test('it catches up although it crashes after each chunk but the last', () => {
   const cluster = withOneBehind();
   const third = cluster.member(n3);
   cluster.heal();
@@ -285,7 +285,7 @@ test('it catches up although it crashes after each chunk but the last [S1]', () 
   assert.deepEqual(third.restored, ['one,two,three']);
 });
 
-test('it catches up although its leader is replaced in the middle of the snapshot [S1]', () => {
+test('it catches up although its leader is replaced in the middle of the snapshot', () => {
   const cluster = withOneBehind();
   cluster.member(n2).snapshot('the same ', 'in other pieces');
   cluster.heal();
@@ -307,7 +307,7 @@ test('it catches up although its leader is replaced in the middle of the snapsho
   assert.deepEqual(third.restored, ['the same in other pieces']);
 });
 
-test('a server that joins a compacted cluster gets the snapshot and the members in it [S3]', () => {
+test('a server that joins a compacted cluster gets the snapshot and the members in it', () => {
   const cluster = withOneBehind();
   cluster.heal();
   cluster.advance(1500);

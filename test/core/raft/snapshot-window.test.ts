@@ -91,7 +91,7 @@ test('a reply that repeats the last one tells of a gap, which is filled once (5)
   assert.deepEqual(numbersOf(node.run()), []);
 });
 
-test('acknowledged chunks are contact: they keep the leader in office (6.2) [E10]', () => {
+test('acknowledged chunks are contact: they keep the leader in office (6.2)', () => {
   const node = leader({ chunks: many });
   node.run();
   for (let next = 1; next <= many.length; next += 1) {
@@ -102,7 +102,7 @@ test('acknowledged chunks are contact: they keep the leader in office (6.2) [E10
   assert.equal(node.state.role, 'leader');
 });
 
-test('a newer snapshot waits while a peer gets on with the one in force (5) [S4]', () => {
+test('a newer snapshot waits while a peer gets on with the one in force (5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   for (let next = 1; next < many.length; next += 1) {
@@ -122,7 +122,7 @@ test('a newer snapshot waits while a peer gets on with the one in force (5) [S4]
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a newer snapshot does not wait for a peer that gets on no more (5) [S4]', () => {
+test('a newer snapshot does not wait for a peer that gets on no more (5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0, checkQuorum: false } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -136,7 +136,7 @@ test('a newer snapshot does not wait for a peer that gets on no more (5) [S4]', 
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a newer snapshot does not wait when the log fills up (5) [S4]', () => {
+test('a newer snapshot does not wait when the log fills up (5)', () => {
   const options = { trailingBytesMax: 0, logBytesMax: 10_000 };
   const node = leader({ chunks: many, options });
   node.run();
@@ -150,7 +150,7 @@ test('a newer snapshot does not wait when the log fills up (5) [S4]', () => {
   assert.equal(node.raft.isOverloaded, false);
 });
 
-test('a leader that is deposed meanwhile puts its newer snapshot into force (5) [S4]', () => {
+test('a leader that is deposed meanwhile puts its newer snapshot into force (5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

@@ -30,13 +30,13 @@ function indexesOf(entries: readonly Entry[]): number[] {
   return entries.map(({ index }) => index);
 }
 
-test('a snapshot covers all that is applied (5.1) [S2]', () => {
+test('a snapshot covers all that is applied (5.1)', () => {
   const node = follower();
   const { configuration } = node.state;
   assert.deepEqual(node.raft.beginSnapshot(), { index: 5, term: 1, configuration });
 });
 
-test('a snapshot comes into force with its last chunk, and the log then begins after it (5.1) [S2]', () => {
+test('a snapshot comes into force with its last chunk, and the log then begins after it (5.1)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -55,7 +55,7 @@ test('a snapshot comes into force with its last chunk, and the log then begins a
   assert.deepEqual(node.events.at(-1), { type: 'snapshotTaken', index: 5 });
 });
 
-test('a snapshot is of one index, although entries continue while it is written (5.1) [S7]', () => {
+test('a snapshot is of one index, although entries continue while it is written (5.1)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all up to', false);
@@ -79,7 +79,7 @@ test('a write takes a single chunk while the log grows slowly, so that clients w
   assert.equal(node.raft.wantsChunk, true, 'the writes have ended');
 });
 
-test('each write carries the chunks that wait beside the entries that wait (10.2.2) [S7]', () => {
+test('each write carries the chunks that wait beside the entries that wait (10.2.2)', () => {
   const node = follower({ snapshotChunkBytesMax: 8 });
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -145,7 +145,7 @@ test('covered entries stay in the log as far as they fit, for slightly slow peer
   }
 });
 
-test('the log never begins earlier than it did, however much may stay behind (5.1) [S4]', () => {
+test('the log never begins earlier than it did, however much may stay behind (5.1)', () => {
   const before = follower();
   before.snapshot('all');
   const node = new Node({ base: before.state.snapshot, options: { trailingBytesMax: 1_000_000 } });
@@ -173,7 +173,7 @@ test("a leader's snapshot waits for its own disk, where the commit is ahead of t
   assert.equal(nextWrite(node)?.snapshot?.install?.snapshot.index, 3);
 });
 
-test('a snapshot holds the members as of its index, not later ones (5.1) [S3]', () => {
+test('a snapshot holds the members as of its index, not later ones (5.1)', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -194,7 +194,7 @@ test('a snapshot holds the members as of its index, not later ones (5.1) [S3]', 
   assert.deepEqual(node.state.configuration.learners, [n4], 'from the snapshot alone');
 });
 
-test('a node restarts with its snapshot applied and committed (5.1) [S6]', () => {
+test('a node restarts with its snapshot applied and committed (5.1)', () => {
   const node = follower();
   node.snapshot('all');
   node.restart();
@@ -207,7 +207,7 @@ for (const [what, steps] of [
   ['between two chunks', 2],
   ['while the last chunk is written', 3],
 ] as const) {
-  test(`a crash ${what} leaves the log and the snapshot before it [S5] [S6]`, () => {
+  test(`a crash ${what} leaves the log and the snapshot before it`, () => {
     const node = follower();
     node.snapshot('old');
     node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1, 1], 6), commit: 7 }));
@@ -232,7 +232,7 @@ for (const [what, steps] of [
   });
 }
 
-test('a crash after the last chunk is written leaves the new snapshot, and no old entry [S5]', () => {
+test('a crash after the last chunk is written leaves the new snapshot, and no old entry', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -242,7 +242,7 @@ test('a crash after the last chunk is written leaves the new snapshot, and no ol
   assert.deepEqual(node.log, []);
 });
 
-test('no snapshot begins without new entries, or while another is written [S4] [S8]', () => {
+test('no snapshot begins without new entries, or while another is written', () => {
   const node = follower();
   assert.ok(node.raft.maySnapshot);
   node.raft.beginSnapshot();
@@ -253,7 +253,7 @@ test('no snapshot begins without new entries, or while another is written [S4] [
   assert.ok(!node.raft.maySnapshot, 'nothing is new');
 });
 
-test('two snapshots in quick succession: the newer stays (5.1) [S4]', () => {
+test('two snapshots in quick succession: the newer stays (5.1)', () => {
   const node = follower();
   node.snapshot('old');
   node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1], 6), commit: 6 }));
@@ -293,7 +293,7 @@ test('entries after a snapshot may still be truncated (3.5, 5.1)', () => {
   assert.equal(node.state.durable.lastIndex, 6);
 });
 
-test('a node with an empty log votes by the last entry of its snapshot (3.6.1) [S2]', () => {
+test('a node with an empty log votes by the last entry of its snapshot (3.6.1)', () => {
   const node = follower();
   node.snapshot('all');
   const { log } = node.state;
@@ -303,7 +303,7 @@ test('a node with an empty log votes by the last entry of its snapshot (3.6.1) [
   assert.ok(log.isCandidateUpToDate(5 as LogIndex, log.lastTerm));
 });
 
-test('a leader goes on counting and committing while it writes a snapshot (5.1) [S7]', () => {
+test('a leader goes on counting and committing while it writes a snapshot (5.1)', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -321,7 +321,7 @@ test('a leader goes on counting and committing while it writes a snapshot (5.1) 
   assert.equal(node.state.snapshot.index, 1);
 });
 
-test('a snapshot waits for a backup that reads the one before it, but not for one that has stopped (5) [S4]', () => {
+test('a snapshot waits for a backup that reads the one before it, but not for one that has stopped (5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('before', true);

@@ -30,7 +30,7 @@ function votersOf(cluster: Cluster<ReplicaNode>): readonly NodeId[] {
   return cluster.leader.state.configuration.voters;
 }
 
-test('a new member starts as a learner and becomes a voter once it has caught up (4.2.1) [M3]', () => {
+test('a new member starts as a learner and becomes a voter once it has caught up (4.2.1)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v');
   join(cluster, n4);
@@ -62,7 +62,7 @@ test('a member can be removed (4.2)', () => {
   assert.deepEqual(votersOf(cluster), [n1, n2]);
 });
 
-test('a leader that removes itself answers although it no longer leads (4.2.2) [M4]', () => {
+test('a leader that removes itself answers although it no longer leads (4.2.2)', () => {
   const cluster = threeReplicas();
   assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n1 }), done);
   assert.notEqual(cluster.leader.id, n1);
@@ -78,7 +78,7 @@ test('a change that is already in effect is answered as done (M6)', () => {
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex);
 });
 
-test('admin commands that arrive together are done one after the other (4.1) [M1]', () => {
+test('admin commands that arrive together are done one after the other (4.1)', () => {
   const cluster = threeReplicas();
   for (const id of [n4, n5]) join(cluster, id);
   const { leader } = cluster;
@@ -130,7 +130,7 @@ test('a node that knows no leader answers without one', () => {
   assert.deepEqual(node.adminOutcome(request), notLeader(null));
 });
 
-test('when a new member never catches up the command times out and it stays a learner (4.2.1) [M3]', () => {
+test('when a new member never catches up the command times out and it stays a learner (4.2.1)', () => {
   const cluster = threeReplicas();
   const request = cluster.leader.sendAdmin({ type: 'addVoter', id: n4 });
   cluster.advance(9990);
@@ -270,7 +270,7 @@ test('a snapshot is taken on the node that gets the command, leader or not (5)',
   assert.equal(cluster.leader.store.state.snapshot.index, 0);
 });
 
-test('a snapshot is refused when nothing was applied since the last one (5) [S4]', () => {
+test('a snapshot is refused when nothing was applied since the last one (5)', () => {
   const node = oneReplica();
   node.sendAdmin({ type: 'snapshot' });
   node.run();
@@ -279,7 +279,7 @@ test('a snapshot is refused when nothing was applied since the last one (5) [S4]
   assert.deepEqual(node.adminOutcome(again), { type: 'nothingNew' });
 });
 
-test('a snapshot command during another snapshot waits for one that covers what was applied (5) [S4]', () => {
+test('a snapshot command during another snapshot waits for one that covers what was applied (5)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 10 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(100)}`);

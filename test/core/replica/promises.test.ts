@@ -57,7 +57,7 @@ const allowed: Partial<Record<Outcome['type'], readonly number[]>> = {
   uncertain: [0, 1],
 };
 
-test('an acknowledged write is in the state once, a refused one never, others at most once [C5] [C6]', () => {
+test('an acknowledged write is in the state once, a refused one never, others at most once', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed += 1) {
     const { cluster, sent } = disturbedRun(seed);

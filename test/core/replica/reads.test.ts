@@ -36,7 +36,7 @@ test('a read at the leader sees every write that was answered before it (6.4)', 
   }
 });
 
-test('a read at a follower sees every write that was answered before it (6.4) [C4]', () => {
+test('a read at a follower sees every write that was answered before it (6.4)', () => {
   const cluster = threeReplicas();
   for (const value of ['1', '2', '3']) {
     cluster.leader.send(connection(), `set k ${value}`);
@@ -52,7 +52,7 @@ test('a read at a follower sees every write that was answered before it (6.4) [C
   }
 });
 
-test('a follower answers a read only after it has applied the read index (6.4) [C4]', () => {
+test('a follower answers a read only after it has applied the read index (6.4)', () => {
   const cluster = threeReplicas();
   cluster.cut(n1, n2);
   cluster.leader.send(connection(), 'set k v');
@@ -69,7 +69,7 @@ test('a follower answers a read only after it has applied the read index (6.4) [
   assert.deepEqual(follower.outcome(read), bulk('v'));
 });
 
-test('a read and the commit that it waits for may arrive in one batch (6.4) [C4]', () => {
+test('a read and the commit that it waits for may arrive in one batch (6.4)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k old');
   cluster.advance(100);
@@ -90,7 +90,7 @@ test('a read and the commit that it waits for may arrive in one batch (6.4) [C4]
   assert.deepEqual(follower.outcome(read), bulk('new'));
 });
 
-test('a read sees the writes that its own connection sent before it [C9]', () => {
+test('a read sees the writes that its own connection sent before it', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   for (const mode of ['linearizable', 'lease', 'local'] as const) {
@@ -103,7 +103,7 @@ test('a read sees the writes that its own connection sent before it [C9]', () =>
   }
 });
 
-test('a read sees the earlier write of its connection when both come in one batch [C9]', () => {
+test('a read sees the earlier write of its connection when both come in one batch', () => {
   const node = oneReplica();
   const client = connection();
   node.send(client, 'set k v');
@@ -168,7 +168,7 @@ test('a read whose ReadIndex is sent and answered twice is answered once (6.4)',
   assert.deepEqual(follower.outcome(read), missing);
 });
 
-test('a follower without a leader refuses reads without naming one (6.4) [C4]', () => {
+test('a follower without a leader refuses reads without naming one (6.4)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   const follower = cluster.member(n2);
@@ -177,7 +177,7 @@ test('a follower without a leader refuses reads without naming one (6.4) [C4]', 
   assert.deepEqual(follower.outcome(read), notLeader(null));
 });
 
-test('a deposed leader that is cut off never answers a read with a value (6.4) [C1]', () => {
+test('a deposed leader that is cut off never answers a read with a value (6.4)', () => {
   for (const mode of ['linearizable', 'lease'] as const) {
     const cluster = threeReplicas();
     const old = cluster.leader;
@@ -193,7 +193,7 @@ test('a deposed leader that is cut off never answers a read with a value (6.4) [
   }
 });
 
-test('a leader that was paused does not answer reads with stale values (6.4) [C2]', () => {
+test('a leader that was paused does not answer reads with stale values (6.4)', () => {
   for (const mode of ['linearizable', 'lease'] as const) {
     const cluster = threeReplicas();
     const old = cluster.leader;
@@ -214,7 +214,7 @@ test('a leader that was paused does not answer reads with stale values (6.4) [C2
   }
 });
 
-test('an answer from before a change of leaders does not serve a later read (6.4) [C3]', () => {
+test('an answer from before a change of leaders does not serve a later read (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const read = follower.send(connection(), 'get k');
@@ -244,7 +244,7 @@ test('a node that is elected while its ReadIndex is pending asks itself (6.4)', 
   assert.deepEqual(node.outcome(read), missing);
 });
 
-test('an answer to a ReadIndex of an earlier life is ignored (6.4) [C2]', () => {
+test('an answer to a ReadIndex of an earlier life is ignored (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   follower.send(connection(), 'get k');
@@ -262,7 +262,7 @@ test('an answer to a ReadIndex of an earlier life is ignored (6.4) [C2]', () => 
   assert.equal(follower.outcome(read), undefined);
 });
 
-test('a leader whose follower restarted serves no stale read by its lease (6.4.1) [C1]', () => {
+test('a leader whose follower restarted serves no stale read by its lease (6.4.1)', () => {
   const cluster = threeReplicas();
   const third = cluster.member(n3);
   cluster.isolate(n3);
@@ -314,7 +314,7 @@ test('a read that timed out is not answered again once the leader is reachable',
   assert.deepEqual(old.outcome(read), notLeader(null));
 });
 
-test('a local read needs no other node and may be stale (6.4) [C4]', () => {
+test('a local read needs no other node and may be stale (6.4)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k old');
   cluster.advance(100);
@@ -346,7 +346,7 @@ test('a leader without a lease or without CheckQuorum needs a round (6.4.1)', ()
   }
 });
 
-test('a follower can read by the lease of its leader (6.4.1) [C4]', () => {
+test('a follower can read by the lease of its leader (6.4.1)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v');
   cluster.settle();

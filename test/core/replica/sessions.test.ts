@@ -10,7 +10,7 @@ import { bulk, connection, ok, oneReplica, threeReplicas } from './replica-node.
 const session = (serial: number, id = 'client') => ({ id, serial });
 const integer = (value: bigint): Outcome => ({ type: 'integer', value });
 
-test('a command that is sent again gets the same reply and takes effect once (6.3) [C5]', () => {
+test('a command that is sent again gets the same reply and takes effect once (6.3)', () => {
   const node = oneReplica();
   const outcomes = [1, 1, 2, 2].map((serial) => {
     const request = node.send(connection(), 'incr n', session(serial));
@@ -35,7 +35,7 @@ test('the serials of different sessions are independent (6.3)', () => {
   assert.equal(node.value('n'), '3');
 });
 
-test('an uncertain write that is sent again to the next leader takes effect once (6.3) [C5]', () => {
+test('an uncertain write that is sent again to the next leader takes effect once (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const first = old.send(connection(), 'incr n', session(1));
@@ -53,7 +53,7 @@ test('an uncertain write that is sent again to the next leader takes effect once
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('a retried write whose first entry was lost with its leader takes effect once (6.3) [C5]', () => {
+test('a retried write whose first entry was lost with its leader takes effect once (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -67,7 +67,7 @@ test('a retried write whose first entry was lost with its leader takes effect on
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('when one log holds two uncommitted copies the second changes nothing (6.3) [C5]', () => {
+test('when one log holds two uncommitted copies the second changes nothing (6.3)', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const both = [1, 1].map((serial) => leader.send(connection(), 'incr n', session(serial)));
@@ -90,7 +90,7 @@ test('a restarted node knows the sessions from its log (6.3)', () => {
   assert.deepEqual(node.outcome(again), integer(1n));
 });
 
-test('a restarted node knows the sessions from its snapshot (6.3, 5.1) [S3]', () => {
+test('a restarted node knows the sessions from its snapshot (6.3, 5.1)', () => {
   const node = oneReplica({ trailingBytesMax: 0 });
   node.send(connection(), 'incr n', session(1));
   node.run();
@@ -168,7 +168,7 @@ test('the next leader continues from the highest log time that it has applied', 
   assert.ok(next >= logTimeMs && next < logTimeMs + 1000, `${next} after ${logTimeMs}`);
 });
 
-test('log time never falls, even when a leader is elected that has applied little [C8]', () => {
+test('log time never falls, even when a leader is elected that has applied little', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   cluster.advance(3000);

@@ -187,7 +187,7 @@ test('while the disk writes, one chunk a turn is cut, and no more than the next 
   assert.equal(node.replica.takeEffects().persist?.snapshot?.chunks.length, 3);
 });
 
-test('a snapshot holds the state of one index, whatever is applied meanwhile (5.1) [S7]', () => {
+test('a snapshot holds the state of one index, whatever is applied meanwhile (5.1)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, trailingBytesMax: 0 });
   const client = connection();
   for (let key = 0; key < 20; key += 1) node.send(client, `set key${key} old`);
@@ -211,7 +211,7 @@ test('a snapshot holds the state of one index, whatever is applied meanwhile (5.
   assert.equal(node.value('other19'), 'new');
 });
 
-test('a restarted node starts from its snapshot and applies later entries once (5.1) [P5]', () => {
+test('a restarted node starts from its snapshot and applies later entries once (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   for (let write = 0; write < 25; write += 1) node.send(connection(), 'incr n');
   node.run();
@@ -223,7 +223,7 @@ test('a restarted node starts from its snapshot and applies later entries once (
   assert.equal(node.value('n'), '25');
 });
 
-test('a follower that was away too long gets the state of the leader by snapshot (5.1) [S1]', () => {
+test('a follower that was away too long gets the state of the leader by snapshot (5.1)', () => {
   const cluster = threeReplicas({ trailingBytesMax: 0, snapshotLogEntriesMin: 5 });
   const third = cluster.member(n3);
   cluster.leader.send(connection(), 'set gone 1');
@@ -258,7 +258,7 @@ test('the state changes when a snapshot comes into force, not chunk by chunk (5)
   assert.equal(node.value('b'), '2');
 });
 
-test('reads that wait for an index that a snapshot covers are answered from it (6.4) [C4]', () => {
+test('reads that wait for an index that a snapshot covers are answered from it (6.4)', () => {
   const node = new ReplicaNode();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -282,7 +282,7 @@ test('reads that wait for an index that a snapshot covers are answered from it (
   );
 });
 
-test('a node abandons its own snapshot when the leader sends one (5) [S4]', () => {
+test('a node abandons its own snapshot when the leader sends one (5)', () => {
   const node = new ReplicaNode({ options: { snapshotChunkBytesMax: 2 } });
   const first = appendEntries(n2, n1, 1, { entries: oneEntry(), commit: 1 });
   node.step(first);
@@ -325,7 +325,7 @@ test('the memory of a snapshot is counted as the state that it holds (5.1)', () 
   assert.equal(node.replica.machine.store.usedBytes, twin.replica.machine.store.usedBytes);
 });
 
-test('a snapshot that cannot be restored stops the node and keeps its state [S6]', () => {
+test('a snapshot that cannot be restored stops the node and keeps its state', () => {
   const node = new ReplicaNode();
   const [message] = chunksOf(['nonsense']).map((chunk) =>
     installSnapshot(n2, n1, 1, { last: [9, 1], chunk, voters: [n1, n2, n3] }),
@@ -349,7 +349,7 @@ test('a follower that receives a snapshot still names its leader when it refuses
   assert.deepEqual(node.outcome(write), notLeader(n2));
 });
 
-test('all nodes have the same state, whatever the order of snapshots and crashes [S1] [S7]', () => {
+test('all nodes have the same state, whatever the order of snapshots and crashes', () => {
   const cluster = threeReplicas({
     trailingBytesMax: 200,
     snapshotLogEntriesMin: 7,

@@ -42,7 +42,7 @@ test('each write is answered once, in the order of the log', () => {
   );
 });
 
-test('a follower refuses a write and names the leader [C6]', () => {
+test('a follower refuses a write and names the leader', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const request = follower.send(connection(), 'set k v');
@@ -51,7 +51,7 @@ test('a follower refuses a write and names the leader [C6]', () => {
   for (const node of cluster.members) assert.equal(node.state.log.lastIndex, 1);
 });
 
-test('a node without a leader refuses a write and names none [C6]', () => {
+test('a node without a leader refuses a write and names none', () => {
   const node = new ReplicaNode();
   const request = node.send(connection(), 'set k v');
   node.run();
@@ -59,7 +59,7 @@ test('a node without a leader refuses a write and names none [C6]', () => {
   assert.equal(node.state.log.lastIndex, 0);
 });
 
-test('a write of a leader that loses its quorum is uncertain rather than refused [E10]', () => {
+test('a write of a leader that loses its quorum is uncertain rather than refused', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -71,7 +71,7 @@ test('a write of a leader that loses its quorum is uncertain rather than refused
   assert.deepEqual(old.uncertain, [{ from: 2, to: 3, reason: { type: 'leadershipLost' } }]);
 });
 
-test('a leader that sees a higher term answers its writes as uncertain at once [C6]', () => {
+test('a leader that sees a higher term answers its writes as uncertain at once', () => {
   const cluster = threeReplicas();
   cluster.isolate(n1);
   const request = cluster.member(n1).send(connection(), 'set k v');
@@ -84,7 +84,7 @@ test('a leader that sees a higher term answers its writes as uncertain at once [
   });
 });
 
-test('a write without a quorum is uncertain after the timeout [E10]', () => {
+test('a write without a quorum is uncertain after the timeout', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 2000 });
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -129,7 +129,7 @@ test('a write that is committed after an uncertain answer is applied and not ans
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('an uncertain write that the next leader commits is applied once [C5]', () => {
+test('an uncertain write that the next leader commits is applied once', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const request = old.send(connection(), 'incr n');
@@ -144,7 +144,7 @@ test('an uncertain write that the next leader commits is applied once [C5]', () 
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('uncommitted writes of a leader that was cut off vanish from its log and state [R10]', () => {
+test('uncommitted writes of a leader that was cut off vanish from its log and state', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -162,7 +162,7 @@ test('uncommitted writes of a leader that was cut off vanish from its log and st
   }
 });
 
-test('an entry of another leader at the same index answers no request [C6]', () => {
+test('an entry of another leader at the same index answers no request', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -175,7 +175,7 @@ test('an entry of another leader at the same index answers no request [C6]', () 
   assert.equal(old.outcome(lost)?.type, 'uncertain');
 });
 
-test('replies are computed when entries are applied, not when they are proposed [C7]', () => {
+test('replies are computed when entries are applied, not when they are proposed', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const client = connection();

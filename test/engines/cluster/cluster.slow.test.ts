@@ -196,7 +196,7 @@ const losses = [
 ];
 
 for (const { what, path } of losses) {
-  test(`a node that lost ${what} stays dead and says why, and runs once it is restored [P6]`, async (t) => {
+  test(`a node that lost ${what} stays dead and says why, and runs once it is restored`, async (t) => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
     await (
       await endWithTest(

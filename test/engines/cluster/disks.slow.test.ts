@@ -22,7 +22,7 @@ for (const { type, says } of [
   { type: 'full', says: /space/ },
   { type: 'failing', says: /disk/ },
 ] as const) {
-  test(`a node whose disk is ${type} crashes with a reason, until the fault is removed [P4]`, async () => {
+  test(`a node whose disk is ${type} crashes with a reason, until the fault is removed`, async () => {
     await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
     await cluster.waitForReady();
     const broken = 'n2';
@@ -52,7 +52,7 @@ test('with slow disks a leader is elected, and commits', async () => {
   await assertEqualLogs(cluster);
 });
 
-test('a lying disk loses an acknowledged write at the next kill; a healthy one does not [P2]', async () => {
+test('a lying disk loses an acknowledged write at the next kill; a healthy one does not', async () => {
   await using cluster = await LocalCluster.start({ nodes: 1, ...(await clusterPorts()) });
   const get = (key: string) => withClient(cluster, 'n1', (client) => client.get(key));
   const liveAgain = async () => {

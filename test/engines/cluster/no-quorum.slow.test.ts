@@ -9,7 +9,7 @@ import { writeToLeader } from './fault-cluster.js';
 
 const writes = 20_000;
 
-test('without a quorum every write is answered, and writes succeed once it is back [C10]', async (t) => {
+test('without a quorum every write is answered, and writes succeed once it is back', async (t) => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());

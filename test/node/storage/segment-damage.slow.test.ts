@@ -87,7 +87,7 @@ async function checkRefused(folder: string, what: RegExp): Promise<void> {
   }
 }
 
-test('a write that a kill has torn at any byte is dropped [P3]', async (t) => {
+test('a write that a kill has torn at any byte is dropped', async (t) => {
   const { killed, stateBeforeLastWrite, last } = await writeLog(t, 3000);
   const length = last.to - last.from;
   for (const kept of [0, 3, 4, 23, 24, 30, 100, 3000, length - 100, length - 1]) {

@@ -13,7 +13,7 @@ import { steadyFlags } from '../../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
-test('kill -9 of the whole program during writes loses no acknowledged write [P1]', async (t) => {
+test('kill -9 of the whole program during writes loses no acknowledged write', async (t) => {
   const port = await reservePorts(3);
   const flags = ['--port', String(port), '--data-dir', join(program.home, 'data'), ...steadyFlags];
   const { child, status } = await startReady('kept', ...flags);
