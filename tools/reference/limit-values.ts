@@ -85,7 +85,7 @@ export { votersMax } from '../../src/screens/lesson/class-votes.js';
 export { lessonLimits } from '../../src/screens/lesson/lesson-limits.js';
 export { linkLimits } from '../../src/screens/picture/link-fields.js';
 export { eventsListedMax } from '../../src/screens/report/report-page.js';
-export { viewerWindowMs, viewerWishesMax } from '../../src/screens/web/classroom.js';
+export { viewerRequestsMax, viewerWindowMs } from '../../src/screens/web/classroom.js';
 export { recordingBytesMax } from '../../src/screens/web/index.js';
 export {
   connectionsMax as pageConnectionsMax,

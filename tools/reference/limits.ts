@@ -248,7 +248,7 @@ const watching: readonly Row[] = [
   ['Voters in one lesson', count(limits.votersMax), 'Further voters are not counted.'],
   [
     'Votes from one connection',
-    `${count(limits.viewerWishesMax)} in ${time(limits.viewerWindowMs)}`,
+    `${count(limits.viewerRequestsMax)} in ${time(limits.viewerWindowMs)}`,
     'Further votes in that time are refused.',
   ],
   ['Command sent from the page', bytes(limits.pageMessageBytesMax), closed],

@@ -19,11 +19,11 @@ export {
   type NodeEvent,
   type RawEvent,
 } from './events/events.js';
-export { foretellEvent } from './events/foretell-event.js';
 export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
 export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './events/link-fault.js';
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
+export { predictEvent } from './events/predict-event.js';
 export { checkDiskIntent, type DiskIntent } from './intents/disk-intent.js';
 export {
   defaultClusterName,
@@ -177,12 +177,12 @@ export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/v
 export { commandLineFor, commandLineOf, usageOfVerb, verbLineOf } from './verbs/write-verb.js';
 export { AlignmentTrigger, canReachPeers } from './view/alignment-trigger.js';
 export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
-export { biographyInView } from './view/biography-in-view.js';
 export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';
 export type { ClusterHandle, HostedCluster } from './view/cluster-handle.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
 export { armedFaultTexts, nodeFaultTexts } from './view/fault-texts.js';
+export { entryHistoryInView } from './view/history-in-view.js';
 export { newClusterView, newNodeView } from './view/new-view.js';
 export { resolveNode, resolveNodeOrLeader } from './view/node-names.js';
 export {
@@ -231,5 +231,5 @@ export {
   type Telemetry,
   termOf,
 } from './view/view.js';
-export { type Biography, biographyOf, type EntryBiography } from './why/biography.js';
+export { type Biography, type EntryBiography, entryHistoryOf } from './why/entry-history.js';
 export { nodeAccountOf } from './why/node-account.js';

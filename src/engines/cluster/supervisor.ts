@@ -41,8 +41,8 @@ import { loopback, toNodeSettings } from './threads/node-settings.js';
 import type { Threads } from './threads/threads.js';
 import { StepRequests } from './time/step-requests.js';
 import { ClusterTime } from './time/time.js';
-import { Biographies } from './watch/biographies.js';
 import { Board } from './watch/board.js';
+import { EntryHistories } from './watch/entry-histories.js';
 import { NodeEventRouter } from './watch/node-event-router.js';
 import { NodeLines } from './watch/node-lines.js';
 import { RunRecording } from './watch/run-recording.js';
@@ -72,7 +72,7 @@ export class Supervisor implements ClusterEngine {
   readonly #counters = new ClusterCounters();
   readonly #rows = new ClusterRows();
   readonly #watchers: Watchers;
-  readonly #biographies: Biographies;
+  readonly #biographies: EntryHistories;
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
   readonly #threads: Threads;
@@ -91,7 +91,7 @@ export class Supervisor implements ClusterEngine {
       this.#rows,
     );
     this.#watchers = new Watchers(this.board, this.#nodes);
-    this.#biographies = new Biographies(this.board, this.#nodes);
+    this.#biographies = new EntryHistories(this.board, this.#nodes);
     const stepRequests = new StepRequests(this.board, this.#nodes);
     this.#time = new ClusterTime(this.board, this.#nodes, stepRequests);
     this.#recording = new RunRecording(this.board, (listener) => this.watch(listener));

@@ -6,10 +6,10 @@
 import { LetoError } from '../../core/base/index.js';
 import {
   type AnswerTo,
-  biographyInView,
   type ClusterHandle,
   type ClusterView,
   clockText,
+  entryHistoryInView,
   type Question,
   speedText,
 } from '../../core/control/index.js';
@@ -84,7 +84,7 @@ export class Player implements ClusterHandle {
   /** A recording has the history of entries, but no node that could answer another question. */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     if (question.type !== 'why') throw readOnlyError();
-    return biographyInView(this.view(), question.index) as AnswerTo<Q>;
+    return entryHistoryInView(this.view(), question.index) as AnswerTo<Q>;
   }
 
   /** Calls `listener` after every change of the view. Returns a function that unsubscribes it. */

@@ -6,8 +6,8 @@
 import type { ErrorData } from '../../core/base/index.js';
 import {
   type Biography,
-  biographyOf,
   ClusterRows,
+  entryHistoryOf,
   type HeldEvent,
   heldShownMax,
   isReady,
@@ -129,7 +129,7 @@ export class WorldWatch {
       const [entry = null] = replica ? readLog(replica, question, false).entries : [];
       return nodeAccountOf({ id, host, report }, index, ledger.read(index), entry);
     });
-    return biographyOf(index, accounts, dateOf);
+    return entryHistoryOf(index, accounts, dateOf);
   }
 
   /** Publishes the present state of the nodes, of their messages, and of what is held. */

@@ -13,11 +13,11 @@ import {
   isExportCommand,
 } from './export-format.js';
 import { describeDataFile } from './file-kinds.js';
-import { type CommandWords, pieceBytesMax, type TransferSource } from './steps.js';
+import { type CommandWords, type CopySource, pieceBytesMax } from './steps.js';
 
 const headerBytesMax = 4096;
 
-export class ExportReader implements TransferSource {
+export class ExportReader implements CopySource {
   readonly label: string;
   readonly isLive = false;
   readonly clockAheadMs = null;

@@ -18,14 +18,14 @@ import {
 import { encodeRequest } from '../../node/resp/index.js';
 import { exportHeader, exportTrailer } from './export-format.js';
 import { ExportReader } from './export-reader.js';
-import type { CommandWords, TransferTarget } from './steps.js';
+import type { CommandWords, CopyTarget } from './steps.js';
 
 interface ExportOptions {
   readonly replaces: boolean;
   readonly writtenBy: string;
 }
 
-export class ExportWriter implements TransferTarget {
+export class ExportWriter implements CopyTarget {
   readonly label: string;
   readonly rehearse = null;
   readonly warnings = [];

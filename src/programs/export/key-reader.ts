@@ -8,15 +8,15 @@ import { dateOfTime, replyItems, replyNumber, replyText } from './replies.js';
 import { knowsCommand, type Responder } from './responder.js';
 import {
   type CommandWords,
+  type CopyStep,
+  copyError,
   pieceBytesMax,
   pieceElementsMax,
   quotedName,
-  type TransferStep,
-  transferError,
 } from './steps.js';
 import { type FoundKey, type PieceForm, valueForms, writingCommands } from './value-forms.js';
 
-type Steps = AsyncGenerator<readonly TransferStep[]>;
+type Steps = AsyncGenerator<readonly CopyStep[]>;
 
 interface SizedKey extends FoundKey {
   /** An estimate of its first piece. */
@@ -72,7 +72,7 @@ export class KeyReader {
     if (again[0] === undefined) return;
     if (attempt < keyAttemptsMax) return yield* this.read(again, attempt + 1);
     const name = quotedName(again[0]);
-    throw transferError(`${name} changes whenever it is read; stop the clients that write it`);
+    throw copyError(`${name} changes whenever it is read; stop the clients that write it`);
   }
 
   /** Leaves out the keys that are gone. */
@@ -150,7 +150,7 @@ export class KeyReader {
     found: FoundKey,
     form: PieceForm,
     first: RespReply | undefined,
-  ): AsyncGenerator<readonly TransferStep[], boolean> {
+  ): AsyncGenerator<readonly CopyStep[], boolean> {
     const { key, type } = found;
     let reply = checkKeyReply(this.#source, form.request(found, '0'), first);
     let [cursor, count, isOmitted] = ['0', 0, false];

@@ -8,7 +8,7 @@ import type { RespReply } from '../../node/client/index.js';
 import { askAboutKey, checkKeyReply } from './key-replies.js';
 import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.js';
 import type { Responder } from './responder.js';
-import { type CommandWords, pieceElementsMax, type TransferStep } from './steps.js';
+import { type CommandWords, type CopyStep, pieceElementsMax } from './steps.js';
 import type { FoundKey } from './value-forms.js';
 
 type Fields = ReadonlyMap<string, RespReply>;
@@ -68,10 +68,7 @@ class Pages {
 }
 
 /** Yields nothing that was added after the call, so a busy stream ends too. */
-export async function* readStream(
-  source: Responder,
-  found: FoundKey,
-): AsyncGenerator<TransferStep[]> {
+export async function* readStream(source: Responder, found: FoundKey): AsyncGenerator<CopyStep[]> {
   const { key } = found;
   const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
   const groups = replyItems(await askAboutKey(source, ['XINFO', 'GROUPS', key])).map(replyFields);

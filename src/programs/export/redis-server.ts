@@ -12,7 +12,7 @@ import {
 } from '../../node/client/index.js';
 import { dateOfTime, errorTextOf, infoFields, replyFields, replyText } from './replies.js';
 import { askOrFail, knowsCommand, type Responder } from './responder.js';
-import { type CommandWords, transferError } from './steps.js';
+import { type CommandWords, copyError } from './steps.js';
 
 export interface ServerAccess extends Address, Passwords {
   readonly label: string;
@@ -68,7 +68,7 @@ export class RedisServer implements Responder {
       const silence = this.#access.tls ? 'no answer to the TLS handshake' : 'no answer';
       const error = deadline.signal.aborted ? new Error(silence) : thrown;
       const reason = printable(thrownMessage(error).trim(), shownReasonBytesMax);
-      throw transferError(`can't connect to ${this.label}: ${reason}; ${this.#adviceFor(error)}`);
+      throw copyError(`can't connect to ${this.label}: ${reason}; ${this.#adviceFor(error)}`);
     } finally {
       clearTimeout(timer);
     }
@@ -79,7 +79,7 @@ export class RedisServer implements Responder {
 
   async askAll(commands: readonly CommandWords[]): Promise<readonly RespReply[]> {
     if (commands.length === 0) return [];
-    const lost = () => transferError(`the connection to ${this.label} was lost`);
+    const lost = () => copyError(`the connection to ${this.label} was lost`);
     if (!this.#connection?.isOpen) throw lost();
     return this.#connection.askAll(commands).catch(() => {
       throw lost();

@@ -2,7 +2,7 @@
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
-import { transferError } from './steps.js';
+import { copyError } from './steps.js';
 
 type Given = RespReply | undefined;
 
@@ -55,7 +55,5 @@ export function dateOfTime(reply: Given): number {
 }
 
 function unexpected(reply: Given): Error {
-  return transferError(
-    `a server gave a reply that Redis would not give (${reply?.type ?? 'none'})`,
-  );
+  return copyError(`a server gave a reply that Redis would not give (${reply?.type ?? 'none'})`);
 }

@@ -3,7 +3,7 @@
 import { printable } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
 import { errorTextOf, replyNumber } from './replies.js';
-import { type CommandWords, transferError } from './steps.js';
+import { type CommandWords, copyError } from './steps.js';
 
 export interface Responder {
   readonly label: string;
@@ -18,7 +18,7 @@ const shownReplyBytesMax = 300;
 /** Redis repeats the arguments of a command that it does not know, and those may be a user's values. */
 export function refusalBy({ label }: Responder, [name]: CommandWords, text: string): Error {
   const [reason = ''] = text.split(', with args beginning');
-  return transferError(`${label} refused ${name}: ${printable(reason, shownReplyBytesMax)}`);
+  return copyError(`${label} refused ${name}: ${printable(reason, shownReplyBytesMax)}`);
 }
 
 /** @throws {LetoError} LETO_TRANSFER_FAILED, also for an error reply */

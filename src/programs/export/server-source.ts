@@ -4,14 +4,9 @@ import { KeyReader } from './key-reader.js';
 import type { RedisServer } from './redis-server.js';
 import { errorTextOf, replyFields, replyItems, replyText } from './replies.js';
 import { askOrFail, keysByDatabase, knowsCommand, type Responder, refusalBy } from './responder.js';
-import {
-  pieceElementsMax,
-  type TransferSource,
-  type TransferStep,
-  transferError,
-} from './steps.js';
+import { type CopySource, type CopyStep, copyError, pieceElementsMax } from './steps.js';
 
-export class ServerSource implements TransferSource {
+export class ServerSource implements CopySource {
   readonly label: string;
   readonly isLive: boolean;
   readonly clockAheadMs: number;
@@ -40,7 +35,7 @@ export class ServerSource implements TransferSource {
     return (await keysByDatabase(this.#responder)).reduce((sum, count) => sum + count, 0);
   }
 
-  async *read(): AsyncGenerator<readonly TransferStep[]> {
+  async *read(): AsyncGenerator<readonly CopyStep[]> {
     const source = this.#responder;
     const writesBefore = await this.#countWrites();
     const reader = await KeyReader.of(source);
@@ -58,14 +53,14 @@ export class ServerSource implements TransferSource {
     }
     const hasChanged = reader.changedCount > 0 || (await this.#countWrites()) > writesBefore;
     if (isComplete && !hasChanged) return;
-    if (!this.isLive) throw transferError(`${this.label} did not yield all that it has counted`);
+    if (!this.isLive) throw copyError(`${this.label} did not yield all that it has counted`);
     this.warnings = [
       `${this.label} changed while it was read, so the copy is not of one moment; for an exact copy, stop its writers and import again`,
     ];
   }
 
   /** Returns the number of keys that the scan has found. */
-  async *#readDatabase(reader: KeyReader): AsyncGenerator<readonly TransferStep[], number> {
+  async *#readDatabase(reader: KeyReader): AsyncGenerator<readonly CopyStep[], number> {
     let [cursor, count] = ['0', 0];
     do {
       const scan = ['SCAN', cursor, 'COUNT', `${pieceElementsMax}`];
@@ -82,7 +77,7 @@ export class ServerSource implements TransferSource {
     return Number((await this.#server?.info())?.get('rdb_changes_since_last_save') ?? 0);
   }
 
-  async #readLibraries(): Promise<TransferStep[]> {
+  async #readLibraries(): Promise<CopyStep[]> {
     if (!(await knowsCommand(this.#responder, 'FUNCTION'))) return [];
     const list = ['FUNCTION', 'LIST', 'WITHCODE'];
     const [reply] = await this.#responder.askAll([list]);
@@ -96,7 +91,7 @@ export class ServerSource implements TransferSource {
   }
 
   /** The search module keeps its indexes outside the keys. */
-  async #findIndexes(): Promise<TransferStep[]> {
+  async #findIndexes(): Promise<CopyStep[]> {
     const [reply] = await this.#responder.askAll([['FT._LIST']]);
     const names = reply?.type === 'array' ? reply.items.map(replyText) : [];
     return names.map((name) => ({ what: 'search indexes', name }));

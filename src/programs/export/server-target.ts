@@ -9,11 +9,11 @@ import { replyItems, replyNumber } from './replies.js';
 import { keysByDatabase, refusalBy } from './responder.js';
 import {
   type CommandWords,
+  type CopySource,
+  type CopyStep,
+  type CopyTarget,
+  copyError,
   quotedName,
-  type TransferSource,
-  type TransferStep,
-  type TransferTarget,
-  transferError,
 } from './steps.js';
 import { TargetFit } from './target-fit.js';
 
@@ -21,13 +21,13 @@ import { TargetFit } from './target-fit.js';
 const sameClockMsMax = 100;
 const dateMsMax = 2n ** 63n - 1n;
 
-export class ServerTarget implements TransferTarget {
+export class ServerTarget implements CopyTarget {
   readonly label: string;
   readonly #server: RedisServer;
   readonly #fit: TargetFit;
   readonly #mayHoldData: boolean;
   readonly #tallies = new Map<number, KeyTally>();
-  #source: Pick<TransferSource, 'isLive' | 'clockAheadMs'> = { isLive: false, clockAheadMs: null };
+  #source: Pick<CopySource, 'isLive' | 'clockAheadMs'> = { isLive: false, clockAheadMs: null };
   #infoBefore: ReadonlyMap<string, string> = new Map();
   #tally = new KeyTally(0);
   #confirmedKeys = 0;
@@ -66,7 +66,7 @@ export class ServerTarget implements TransferTarget {
 
   readonly rehearse = (command: CommandWords): void => this.#fit.check(command);
 
-  adapt(command: CommandWords): TransferStep | null {
+  adapt(command: CommandWords): CopyStep | null {
     const step = this.#fit.adapt(command);
     const at = command[0] === 'XCLAIM' ? claimDateAt : command[0] === 'PEXPIREAT' ? 2 : null;
     if (step !== command || at === null || this.#shiftMs === 0) return step;
@@ -74,7 +74,7 @@ export class ServerTarget implements TransferTarget {
     return command.with(at, `${shifted < dateMsMax ? shifted : dateMsMax}`);
   }
 
-  async begin(source: TransferSource): Promise<void> {
+  async begin(source: CopySource): Promise<void> {
     this.#source = source;
     await this.#server.reconnect();
     await this.#checkEmpty();
@@ -99,13 +99,13 @@ export class ServerTarget implements TransferTarget {
     const evictedIn = (info: ReadonlyMap<string, string>) => Number(info.get('evicted_keys') ?? 0);
     const evicted = evictedIn(await this.#server.info()) - evictedIn(this.#infoBefore);
     if (evicted > 0)
-      throw transferError(`${this.label} evicted ${evicted} keys meanwhile; raise its maxmemory`);
+      throw copyError(`${this.label} evicted ${evicted} keys meanwhile; raise its maxmemory`);
     let expired = 0;
     for (const [database, tally] of this.#tallies) {
       const [found, expected] = [counts[database] ?? 0, tally.remainingAt(nowMs)];
       expired += tally.expiredBy(nowMs);
       if (found >= expected) continue;
-      throw transferError(
+      throw copyError(
         `database ${database} of ${this.label} holds ${found} keys instead of ${expected}; stop the clients that delete keys there`,
       );
     }
@@ -146,7 +146,7 @@ export class ServerTarget implements TransferTarget {
 
   #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
     if (replyItems(reply).length !== 1)
-      throw transferError(`${this.label} ignored ${commandText(command)}`);
+      throw copyError(`${this.label} ignored ${commandText(command)}`);
     // A cluster has no date before the start of its log.
     const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
     if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
@@ -159,7 +159,7 @@ export class ServerTarget implements TransferTarget {
     const hasLibraries = libraries?.type === 'array' && libraries.items.length > 0;
     if (keys === 0 && !hasLibraries) return;
     const content = keys === 0 ? 'functions' : keys === 1 ? '1 key' : `${keys} keys`;
-    throw transferError(
+    throw copyError(
       `${this.label} is not empty: it holds ${content}; empty it, or add --force to replace what has the same name and keep the rest`,
     );
   }

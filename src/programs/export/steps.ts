@@ -17,13 +17,13 @@ export interface Omission {
   readonly name: ByteString | null;
 }
 
-export type TransferStep = CommandWords | Omission;
+export type CopyStep = CommandWords | Omission;
 
-export function isCommandStep(step: TransferStep): step is CommandWords {
+export function isCommandStep(step: CopyStep): step is CommandWords {
   return Array.isArray(step);
 }
 
-export interface TransferSource {
+export interface CopySource {
   /** What messages call it. It never contains a password. */
   readonly label: string;
   /** True when clients may change it while it is read, so that a key may even come twice. */
@@ -33,18 +33,18 @@ export interface TransferSource {
   /** The number of keys, as far as it is known before they are read. */
   countKeys(): Promise<number>;
   /** Yields all data in pieces of bounded size, from the beginning at each call. */
-  read(): AsyncIterable<readonly TransferStep[]>;
+  read(): AsyncIterable<readonly CopyStep[]>;
   /** What the user should know about the last reading. */
   readonly warnings: readonly string[];
 }
 
-export interface TransferTarget {
+export interface CopyTarget {
   readonly label: string;
   /** Null when the target takes everything. Otherwise it sees all commands before any is written, and may throw. */
   readonly rehearse: ((command: CommandWords) => void) | null;
   /** Returns the command in the form that this target takes; null when it is not needed. */
-  adapt(command: CommandWords): TransferStep | null;
-  begin(source: TransferSource): Promise<void>;
+  adapt(command: CommandWords): CopyStep | null;
+  begin(source: CopySource): Promise<void>;
   write(commands: readonly CommandWords[]): Promise<void>;
   /** Verifies what was written. Returns the number of keys that have expired on the way. */
   finish(): Promise<number>;
@@ -68,6 +68,6 @@ export function quotedName(name: ByteString): string {
   return `"${printable(name, shownNameBytesMax)}"`;
 }
 
-export function transferError(message: string): LetoError {
+export function copyError(message: string): LetoError {
   return new LetoError('LETO_TRANSFER_FAILED', message);
 }

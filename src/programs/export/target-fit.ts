@@ -4,13 +4,7 @@ import { commandBytesMax, valueBytesMax } from '../../core/base/index.js';
 import { requestLimits } from '../../node/resp/index.js';
 import type { RedisServer } from './redis-server.js';
 import { knowsCommand } from './responder.js';
-import {
-  bytesOfWords,
-  type CommandWords,
-  quotedName,
-  type TransferStep,
-  transferError,
-} from './steps.js';
+import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName } from './steps.js';
 
 interface TargetFacts {
   readonly databaseCount: number;
@@ -46,7 +40,7 @@ export class TargetFit {
     });
   }
 
-  adapt(command: CommandWords): TransferStep | null {
+  adapt(command: CommandWords): CopyStep | null {
     const [name = ''] = command;
     if (name.startsWith('X'))
       return this.#facts.hasStreams ? this.#adaptToStreams(command) : withoutStreams(command);
@@ -55,7 +49,7 @@ export class TargetFit {
     return { what: 'function libraries, which need Redis 7', name: library };
   }
 
-  #adaptToStreams(command: CommandWords): TransferStep | null {
+  #adaptToStreams(command: CommandWords): CopyStep | null {
     const { createsConsumers, hasFunctions } = this.#facts;
     const [name, first, second = ''] = command;
     const subcommand = name === 'XGROUP' ? first : null;
@@ -73,7 +67,7 @@ export class TargetFit {
     const { databaseCount, memoryBytesMax } = this.#facts;
     const [name = '', key = '', ...words] = command;
     if (name === 'SELECT' && Number(key) >= databaseCount) {
-      throw transferError(
+      throw copyError(
         `database ${key} has keys, but those of ${label} end at ${databaseCount - 1}; move them to a lower one with SWAPDB or MOVE`,
       );
     }
@@ -86,20 +80,20 @@ export class TargetFit {
       command.some(({ length }) => length > valueBytesMax) ||
       bytes + key.length > commandBytesMax;
     if (isTooLarge) {
-      throw transferError(
+      throw copyError(
         `${quotedName(key)} holds a value that is too large for ${label}, which takes ${mebibytes(valueBytesMax)} and ${requestLimits.argumentCountMax} words; delete or split it`,
       );
     }
     if (storingCommands.has(name)) this.#valueBytes += bytes;
     if (memoryBytesMax === null || this.#valueBytes <= memoryBytesMax) return;
-    throw transferError(
+    throw copyError(
       `the data is larger than the ${mebibytes(memoryBytesMax)} that ${label} may hold; see --max-memory of leto-cluster up`,
     );
   }
 }
 
 /** A stream begins with a group that is created and destroyed. Its key is then counted as one that has expired. */
-function withoutStreams(command: CommandWords): TransferStep | null {
+function withoutStreams(command: CommandWords): CopyStep | null {
   const [name, subcommand, key = ''] = command;
   if (name !== 'XGROUP') return null;
   if (subcommand === 'DESTROY') return { what: 'streams, which need Redis 5', name: key };

@@ -14,6 +14,6 @@ export type Audience =
   | { readonly role: 'viewer'; readonly hasJoined: boolean };
 
 /** What a viewer wants. Neither reaches the cluster, or moves the lesson. */
-export type ViewerWish =
+export type ViewerRequest =
   | { readonly type: 'join'; readonly voter: string }
   | { readonly type: 'vote'; readonly step: number; readonly choice: number };

@@ -9,7 +9,7 @@ import { keyOf } from '../../core/control/index.js';
 import type { Look } from './lesson.js';
 import type { LessonRequest } from './lesson-environment.js';
 import type { LessonEvent, LessonEventOf } from './lesson-events.js';
-import { corePathEndText } from './lesson-journal.js';
+import { corePathEndText } from './lesson-transcript.js';
 import { type Score, scoreText } from './predictions.js';
 import { typedHere } from './typed-command.js';
 

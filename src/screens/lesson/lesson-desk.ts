@@ -4,14 +4,14 @@
  */
 
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
-import type { Audience, ViewerWish } from './audience.js';
+import type { Audience, ViewerRequest } from './audience.js';
 import type { Lesson } from './lesson.js';
-import { LessonBoard } from './lesson-board.js';
 import { type LessonCard, wayOut } from './lesson-card.js';
+import { LessonDisplay } from './lesson-display.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
-import type { Course } from './lesson-journal.js';
 import type { LessonPace } from './lesson-pace.js';
+import type { Course } from './lesson-transcript.js';
 import type { PredictionsByStep } from './predictions.js';
 import { type PresenterNote, presenterNotes } from './presenter-notes.js';
 import { renderLessonReport } from './report.js';
@@ -40,7 +40,7 @@ export interface DeskState {
 }
 
 /** What a student wants of the desk. */
-export type LessonWish =
+export type DeskRequest =
   /** `step` and `predictions` resume an earlier visit. */
   | {
       readonly type: 'begin';
@@ -51,7 +51,7 @@ export type LessonWish =
   | { readonly type: 'ask'; readonly request: LessonRequest }
   | { readonly type: 'predict'; readonly choice: number }
   | { readonly type: 'leave' }
-  | ViewerWish;
+  | ViewerRequest;
 
 interface DeskOptions {
   readonly lessons: readonly Lesson[];
@@ -64,7 +64,7 @@ interface DeskOptions {
 /** A lesson from when it is chosen until it is left. */
 interface Visit {
   readonly lesson: Lesson;
-  readonly board: LessonBoard;
+  readonly board: LessonDisplay;
   readonly ending: AbortController;
   readonly firstStep: number;
 }
@@ -95,7 +95,7 @@ export class LessonDesk {
   };
 
   /** @throws {LetoError} LETO_BAD_OPTION for an unknown lesson */
-  take(wish: LessonWish): void {
+  take(wish: DeskRequest): void {
     switch (wish.type) {
       case 'begin':
         this.#begin(this.#find(wish.name), wish.step, wish.predictions);
@@ -164,7 +164,7 @@ export class LessonDesk {
   #enter(lesson: Lesson, firstStep = 1, predictions: PredictionsByStep = {}): Visit {
     this.#leave();
     const { cluster, pace, onEvent, lessons: course } = this.#options;
-    const board = new LessonBoard({ view: () => cluster.view(), pace, course, onEvent });
+    const board = new LessonDisplay({ view: () => cluster.view(), pace, course, onEvent });
     board.journal.resume(lesson, predictions, firstStep);
     board.subscribe(() => {
       if (board === this.#visit?.board) this.#changed();

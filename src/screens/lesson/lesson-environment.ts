@@ -31,7 +31,7 @@ export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> 
   /** Replaces the cluster by a new one, and resolves when that is ready. */
   renew(settings: LessonSettings): Promise<void>;
   /** Returns what the student has done since the last call, oldest first. */
-  takeDeeds(): readonly Deed[];
+  takeStudentActions(): readonly StudentAction[];
 }
 
 export interface SentCommands {
@@ -42,7 +42,7 @@ export interface SentCommands {
 }
 
 /** A command of the student. One that goes to a node is a deed when it is sent, and again with its reply. */
-export interface Deed {
+export interface StudentAction {
   readonly command: string;
   readonly reply: string | null;
 }

@@ -1,14 +1,14 @@
-/** Collects the scenes of a lesson, and watches Raft's guarantees (witness.ts) in each of them. */
+/** Collects the scenes of a lesson, and watches Raft's guarantees (guarantee-checker.ts) in each of them. */
 
 import { LetoError } from '../../core/base/index.js';
 import { type ClusterView, isSupported } from '../../core/control/index.js';
+import { GuaranteeChecker } from './guarantee-checker.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
-import { Witness } from './witness.js';
 
 export class SceneReader {
   readonly cluster: LessonCluster;
-  readonly witness = new Witness();
+  readonly witness = new GuaranteeChecker();
   /** The nodes that steps gave a name. */
   memory: LessonScene['memory'] = {};
   /** The view when the current step began. */

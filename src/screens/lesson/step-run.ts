@@ -189,7 +189,7 @@ export class StepRun {
   /** Shows what the student has done, and returns whether that is anything. */
   async #followStudent(): Promise<boolean> {
     const { cluster } = this.#reader;
-    const deeds = cluster.takeDeeds();
+    const deeds = cluster.takeStudentActions();
     const isControlled = this.#step.play !== null;
     for (const { command, reply } of deeds) {
       if (reply === null) {

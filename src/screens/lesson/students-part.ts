@@ -3,7 +3,7 @@
 import type { ClusterView } from '../../core/control/index.js';
 import { shellCommandOf } from './actions.js';
 import type { Action } from './lesson.js';
-import type { Deed } from './lesson-environment.js';
+import type { StudentAction } from './lesson-environment.js';
 import { typedHere } from './typed-command.js';
 
 const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
@@ -29,7 +29,7 @@ export class StudentsPart {
    * Returns true when the student has done something since the last call. `isWaiting` is true while the lesson
    * holds time still: a log that grows then was written to by a client in another terminal.
    */
-  follow(deeds: readonly Deed[], view: ClusterView, isWaiting: boolean): boolean {
+  follow(deeds: readonly StudentAction[], view: ClusterView, isWaiting: boolean): boolean {
     const known = this.#commands.size;
     for (const { command, reply } of deeds) {
       if (reply !== null) this.replies.push(reply);

@@ -5,8 +5,8 @@
 import { clockText } from '../../core/control/index.js';
 import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
 import { figureHtml } from './drawing-svg.js';
+import { entryHistoriesHtml } from './entry-histories.js';
 import { joined, Markup, markup } from './html.js';
-import { biographiesHtml } from './report-biographies.js';
 import { reportStyle } from './report-style.js';
 import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
 import type { RunSummary } from './summary.js';
@@ -42,7 +42,7 @@ ${timelineHtml(summary)}
 <h2>Space and time</h2>
 <p class="quiet">Each line is a node and each mark an event, in their order. Arrows are the messages that caused them.</p>
 ${spaceTimeHtml(summary)}
-${biographiesHtml(summary.dropped, summary.startedAt)}
+${entryHistoriesHtml(summary.dropped, summary.startedAt)}
 <h2>Events</h2>
 ${eventsTable(summary)}
 </main>

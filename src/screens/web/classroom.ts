@@ -5,7 +5,7 @@
 
 import type { WebSocket } from 'ws';
 import { LetoError } from '../../core/base/index.js';
-import type { DeskState, LessonDesk, ViewerWish } from '../lesson/index.js';
+import type { DeskState, LessonDesk, ViewerRequest } from '../lesson/index.js';
 import { encode, unreadBytesMax } from './broadcast.js';
 import type { ViewerAddresses } from './viewer-addresses.js';
 
@@ -17,7 +17,7 @@ export type ClassLessons = Pick<
 /** A class that votes together causes one message for each page in this time, not one for each vote. */
 const batchIntervalMs = 50;
 /** The number of wishes that a viewer may send in one window of time. */
-export const viewerWishesMax = 20;
+export const viewerRequestsMax = 20;
 export const viewerWindowMs = 10_000;
 
 interface Seat {
@@ -54,10 +54,10 @@ export class Classroom {
   }
 
   /** @throws {LetoError} LETO_NODE_STATE, LETO_BAD_OPTION */
-  take(page: WebSocket, wish: ViewerWish): void {
+  take(page: WebSocket, wish: ViewerRequest): void {
     const seat = this.#seats.get(page);
     if (!seat || seat.mayAct) throw refusal('only viewers vote');
-    countWish(seat);
+    countRequest(seat);
     if (wish.type === 'join') {
       if ((seat.voter ?? wish.voter) !== wish.voter) throw refusal('a page votes under one name');
       seat.voter = wish.voter;
@@ -102,14 +102,14 @@ export class Classroom {
   }
 }
 
-function countWish(seat: Seat): void {
+function countRequest(seat: Seat): void {
   const nowMs = performance.now();
   if (nowMs >= seat.windowEndMs) {
     seat.windowEndMs = nowMs + viewerWindowMs;
     seat.wishes = 0;
   }
   seat.wishes += 1;
-  if (seat.wishes > viewerWishesMax) throw refusal('too many votes; wait a few seconds');
+  if (seat.wishes > viewerRequestsMax) throw refusal('too many votes; wait a few seconds');
 }
 
 function refusal(message: string): LetoError {

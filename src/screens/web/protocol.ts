@@ -5,7 +5,7 @@
 
 import type { ErrorData } from '../../core/base/index.js';
 import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.js';
-import type { DeskState, LessonWish } from '../lesson/index.js';
+import type { DeskRequest, DeskState } from '../lesson/index.js';
 import type { LineReply } from '../picture/index.js';
 
 /** A server serves its own page, so it speaks one version. Only a tab that was left open has another. */
@@ -30,7 +30,7 @@ export type PageRequest =
       readonly node: string;
       readonly line: string;
     }
-  | { readonly type: 'lesson'; readonly number: number; readonly wish: LessonWish };
+  | { readonly type: 'lesson'; readonly number: number; readonly wish: DeskRequest };
 
 export type ServerMessage =
   /** A full view: the first message, and again for a page that read too slowly. */

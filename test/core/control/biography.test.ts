@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   type Biography,
-  biographyInView,
-  biographyOf,
+  entryHistoryInView,
+  entryHistoryOf,
   foldTelemetry,
   Ledger,
   type LogEntryView,
@@ -32,7 +32,7 @@ class Scene {
       const entry = command === undefined ? null : entryView(index, term ?? 0, command);
       return nodeAccountOf(nodeView(id), index, this[id].read(index), entry);
     });
-    return biographyOf(index, accounts, (atMs) => `${atMs} ms`);
+    return entryHistoryOf(index, accounts, (atMs) => `${atMs} ms`);
   }
 }
 
@@ -274,10 +274,10 @@ test('the biography says where the knowledge ends', () => {
 test('a recording tells dropped entries whole, and of others who had them at that moment', () => {
   const told = droppedBiography(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: told });
-  assert.equal(biographyInView(view, 7), told);
-  const other = biographyInView(view, 8);
+  assert.equal(entryHistoryInView(view, 7), told);
+  const other = entryHistoryInView(view, 8);
   assert.equal(other.entries[0]?.title, 'entry 8 of term 2 is committed');
   assert.deepEqual(other.entries[0]?.heldBy, ['n1', 'n2', 'n3']);
   assert.match(other.note ?? '', /a recording has the full history of dropped entries only/);
-  assert.match(biographyInView(view, 10).note ?? '', /there is no entry 10 yet/);
+  assert.match(entryHistoryInView(view, 10).note ?? '', /there is no entry 10 yet/);
 });

@@ -2,7 +2,7 @@
 
 import {
   type Biography,
-  biographyOf,
+  entryHistoryOf,
   Ledger,
   nodeAccountOf,
 } from '../../../src/core/control/index.js';
@@ -22,5 +22,5 @@ export function droppedBiography(index: number, command: string, startedAt: stri
     nodeAccountOf(nodeView('n2'), index, others.read(index), null),
   ];
   const toDate = (atMs: number) => new Date(Date.parse(startedAt) + atMs).toISOString();
-  return biographyOf(index, accounts, toDate);
+  return entryHistoryOf(index, accounts, toDate);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { foretellEvent, type RawEvent } from '../../../src/core/control/index.js';
+import { predictEvent, type RawEvent } from '../../../src/core/control/index.js';
 import { exampleClusterEvent } from './example-events.js';
 
 const turningPoints: readonly RawEvent['type'][] = [
@@ -20,8 +20,8 @@ const turningPoints: readonly RawEvent['type'][] = [
 
 test('a turning point is foretold with its reason, and other events are not', () => {
   for (const type of turningPoints) {
-    assert.match(foretellEvent(exampleClusterEvent(1, 'n1', type)) ?? type, /^n1 will [^:]+: ./);
+    assert.match(predictEvent(exampleClusterEvent(1, 'n1', type)) ?? type, /^n1 will [^:]+: ./);
   }
-  assert.equal(foretellEvent(exampleClusterEvent(1, 'n1', 'killed')), null);
-  assert.equal(foretellEvent(exampleClusterEvent(1, 'n1', 'becameFollower')), null);
+  assert.equal(predictEvent(exampleClusterEvent(1, 'n1', 'killed')), null);
+  assert.equal(predictEvent(exampleClusterEvent(1, 'n1', 'becameFollower')), null);
 });

@@ -4,11 +4,11 @@ import { setImmediate } from 'node:timers/promises';
 import { expandWord, parseVerbLine } from '../../../src/core/control/index.js';
 import { createWorld } from '../../../src/engines/world/index.js';
 import {
-  type Deed,
   type Lesson,
   type LessonEvent,
   type LessonRequest,
   runLesson,
+  type StudentAction,
 } from '../../../src/screens/lesson/index.js';
 import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
 
@@ -27,7 +27,7 @@ interface Habits {
 
 export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Habits = {}) {
   let world = createWorld();
-  const deeds: Deed[] = [];
+  const deeds: StudentAction[] = [];
   const cluster = new SimulatedLessonCluster({
     world: () => world,
     replaceWorld: (next) => {
@@ -37,7 +37,7 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
       world.advance(lookMs);
       await setImmediate();
     },
-    takeDeeds: () => deeds.splice(0),
+    takeStudentActions: () => deeds.splice(0),
   });
   const events: LessonEvent[] = [];
   const plan: (() => LessonRequest | null)[] = [];
@@ -79,7 +79,7 @@ function fail(message: string): never {
   throw new Error(`the class is stuck: ${message}`);
 }
 
-function type(command: string, cluster: SimulatedLessonCluster, deeds: Deed[]): null {
+function type(command: string, cluster: SimulatedLessonCluster, deeds: StudentAction[]): null {
   const [, times = '1', name, line] = /^(?:(\d+) x )?(n\d)> (.+)$/.exec(command) ?? [];
   const node = cluster.view().nodes.find(({ id }) => id === name);
   deeds.push({ command, reply: null });

@@ -5,7 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { biographyInView, type ClusterEvent, toStatus } from '../../../src/core/control/index.js';
+import {
+  type ClusterEvent,
+  entryHistoryInView,
+  toStatus,
+} from '../../../src/core/control/index.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
 import { fixtureText, newerError } from './format-fixtures.js';
@@ -105,7 +109,7 @@ test('version 1 shows faults of disks while they last, and held messages', () =>
 });
 
 test('version 1 says that it lacks the story of a dropped entry', () => {
-  const { note } = biographyInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
+  const { note } = entryHistoryInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
   assert.match(note ?? '', /^n1 dropped an entry at this index/);
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import {
-  DataTransfer,
+  DataCopy,
   RedisServer,
   ServerSource,
   ServerTarget,
@@ -30,11 +30,7 @@ test('a key keeps its TTL when the clock of the source is an hour behind', { ski
   await from.client.set('lock', 'mine', 'PXAT', farMs);
   from.server.clockAheadMs = -3_600_000;
   const target = await ServerTarget.open(to.server, false);
-  const { warnings } = await new DataTransfer(
-    ServerSource.live(from.server),
-    target,
-    options,
-  ).run();
+  const { warnings } = await new DataCopy(ServerSource.live(from.server), target, options).run();
   assert.match(warnings.join(), /is 3600000 ms ahead of the source's/);
   assert.equal(await to.client.pexpiretime('lock'), `${farMs + 3_600_000}`);
 });

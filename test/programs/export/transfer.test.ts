@@ -13,7 +13,7 @@ import type { RespReply } from '../../../src/node/client/index.js';
 import { readUrlOrFile } from '../../../src/programs/export/index.js';
 import { KeyReader } from '../../../src/programs/export/key-reader.js';
 import { KeyTally } from '../../../src/programs/export/key-tally.js';
-import type { TransferStep } from '../../../src/programs/export/steps.js';
+import type { CopyStep } from '../../../src/programs/export/steps.js';
 
 test('an argument is a URL or a file, and what may be a mistyped URL is neither', () => {
   const address = { host: '::1', port: 6379, usesTls: true, user: 'a@b' };
@@ -36,13 +36,13 @@ test('an argument is a URL or a file, and what may be a mistyped URL is neither'
 });
 
 /** Reads the key `k` from a server that answers each command with the next of its replies, and then with the last. */
-async function stepsFrom(replies: Record<string, RespReply[]>): Promise<TransferStep[]> {
+async function stepsFrom(replies: Record<string, RespReply[]>): Promise<CopyStep[]> {
   const answer = ([name = '']: readonly string[]) => {
     const left = replies[name] ?? [errorReply('ERR unknown command')];
     return (left.length > 1 ? left.shift() : left[0]) as RespReply;
   };
   const reader = await KeyReader.of({ label: 'a server', askAll: async (all) => all.map(answer) });
-  const steps: TransferStep[] = [];
+  const steps: CopyStep[] = [];
   for await (const piece of reader.read(['k'])) steps.push(...piece);
   return steps;
 }

@@ -2,12 +2,12 @@
 
 import type { ClusterView, Intent } from '../../../src/core/control/index.js';
 import type {
-  Deed,
   LessonCluster,
   LessonEvent,
   LessonRequest,
   LessonSettings,
   LessonUi,
+  StudentAction,
 } from '../../../src/screens/lesson/index.js';
 import { clusterView } from '../../core/control/fixtures.js';
 import { turn } from '../../helpers/load.js';
@@ -20,7 +20,7 @@ export class FakeCluster implements LessonCluster {
   readonly sent: string[] = [];
   readonly renewed: LessonSettings[] = [];
   /** What the student has done, until the lesson looks at it. */
-  readonly deeds: Deed[] = [];
+  readonly deeds: StudentAction[] = [];
   currentView: ClusterView = clusterView();
   onDispatch: (intent: Intent) => void = () => {};
   /** Returns the reply to a command. */
@@ -65,7 +65,7 @@ export class FakeCluster implements LessonCluster {
     for (const key of Object.keys(this.values)) delete this.values[key];
   }
 
-  takeDeeds(): readonly Deed[] {
+  takeStudentActions(): readonly StudentAction[] {
     return this.deeds.splice(0);
   }
 }

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LogEntryView } from '../../../src/core/control/index.js';
 import type { Term } from '../../../src/core/raft/index.js';
+import { GuaranteeChecker } from '../../../src/screens/lesson/guarantee-checker.js';
 import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
-import { Witness } from '../../../src/screens/lesson/witness.js';
 import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
 
 function entry(index: number, term: number, command: string, applied = true): LogEntryView {
@@ -25,7 +25,7 @@ function inTerm(term: number, startedAtMs = 1000): LessonScene['view'] {
 }
 
 test('a term that falls within a life is a violation; after a restart it may be lower', () => {
-  const witness = new Witness();
+  const witness = new GuaranteeChecker();
   assert.equal(witness.findViolation(sceneOf(inTerm(4))), null);
   assert.equal(witness.findViolation(sceneOf(inTerm(3, 2000))), null);
   assert.equal(
@@ -35,7 +35,7 @@ test('a term that falls within a life is a violation; after a restart it may be 
 });
 
 test('different commands that two nodes applied at one index are a violation', () => {
-  const witness = new Witness();
+  const witness = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2', false)] };
   assert.equal(witness.findViolation(sceneOf(clusterView(), logs)), null);
   const applied = { n2: [entry(1, 2, 'SET a 2')] };
@@ -47,14 +47,14 @@ test('different commands that two nodes applied at one index are a violation', (
 
 test('entries may vanish once a disk has lied', () => {
   const events = [{ at: '', node: 'n1', event: 'diskChanged', fault: 'lying' } as never];
-  const witness = new Witness();
+  const witness = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2')] };
   assert.equal(witness.findViolation(sceneOf({ ...clusterView(), events }, logs)), null);
   assert.equal(witness.heldGuarantees().length, 2);
 });
 
 test('the guarantees that held are described', () => {
-  const witness = new Witness();
+  const witness = new GuaranteeChecker();
   const leads = { at: '', node: 'n1', event: 'becameLeader', term: 2 } as never;
   witness.findViolation(
     sceneOf({ ...clusterView(), events: [leads] }, { n1: [entry(1, 1, 'no-op')] }),

@@ -2,7 +2,7 @@
 
 import { LetoError } from '../../../src/core/base/index.js';
 import type { Intent, Telemetry } from '../../../src/core/control/index.js';
-import type { DeskState, LessonWish } from '../../../src/screens/lesson/index.js';
+import type { DeskRequest, DeskState } from '../../../src/screens/lesson/index.js';
 import type { PageBackend } from '../../../src/screens/web/index.js';
 import { healthy } from '../tui/fixtures.js';
 
@@ -20,13 +20,13 @@ const lessonState: DeskState = {
 export class FakeSource implements PageBackend {
   readonly cluster = this;
   readonly deeds: Intent[] = [];
-  readonly wishes: LessonWish[] = [];
+  readonly wishes: DeskRequest[] = [];
   readonly lessons = {
     state: () => lessonState,
     viewerState: () => ({ ...lessonState, notes: [] }),
     vote: () => {},
     subscribe: () => () => true,
-    take: (wish: LessonWish) => {
+    take: (wish: DeskRequest) => {
       this.wishes.push(wish);
     },
   };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { foretellEvent } from '../../../src/core/control/index.js';
+import { predictEvent } from '../../../src/core/control/index.js';
 import { createWorld, type World } from '../../../src/engines/world/index.js';
 import { Foresight } from '../../../src/screens/web/page/sources/foresight.js';
 
@@ -20,7 +20,7 @@ test('each turning point is foretold once, before it happens, until the cluster 
   const [world, foresight] = [settledWorld(), new Foresight()];
   world.act({ type: 'kill', target: 'leader' });
   const before = world.view.events.length;
-  const happened = () => world.view.events.slice(before).flatMap((one) => foretellEvent(one) ?? []);
+  const happened = () => world.view.events.slice(before).flatMap((one) => predictEvent(one) ?? []);
   const told: string[] = [];
   for (let next = whatNext(foresight, world); next?.length; next = whatNext(foresight, world)) {
     assert.deepEqual(happened(), told);

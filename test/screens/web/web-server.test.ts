@@ -6,7 +6,7 @@ import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.js';
-import { viewerWishesMax } from '../../../src/screens/web/classroom.js';
+import { viewerRequestsMax } from '../../../src/screens/web/classroom.js';
 import { WebServer } from '../../../src/screens/web/index.js';
 import {
   badTokenCode,
@@ -197,7 +197,7 @@ test('a class of 200 votes once each, also across a reconnect, and cannot move t
   assert.match(String(await again.wishes({ type: 'predict', choice: 0 })), /only looks/);
   assert.match(String(await presenter.wishes(vote(0))), /only viewers/);
   const flood = await Promise.all(
-    Array.from({ length: viewerWishesMax + 1 }, () => again.wishes(vote(1))),
+    Array.from({ length: viewerRequestsMax + 1 }, () => again.wishes(vote(1))),
   );
   assert.match(String(flood), /too many votes/);
   assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));

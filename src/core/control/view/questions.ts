@@ -6,7 +6,7 @@
 import { badOption } from '../../base/index.js';
 import type { LogIndex, NodeId } from '../../raft/index.js';
 import type { LogEntryView } from '../events/log-entry-view.js';
-import type { Biography } from '../why/biography.js';
+import type { Biography } from '../why/entry-history.js';
 
 /** A question about one node. */
 export type Question =

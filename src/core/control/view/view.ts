@@ -17,7 +17,7 @@ import {
 } from '../events/message-note.js';
 import { type NodeReport, withRow } from '../shared/node-report.js';
 import { decodeRow, type NumberedRow } from '../shared/node-row.js';
-import type { Biography } from '../why/biography.js';
+import type { Biography } from '../why/entry-history.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { type ClientSide, withConnectionsLost } from './client-side.js';
 import { type Capability, isSupported } from './support.js';

@@ -1,6 +1,6 @@
 /**
  * The traces of entries: what one node knows of the entries that have stood at one index of its log. They
- * are read from its ledger and from the log itself. biography.ts joins those of all nodes.
+ * are read from its ledger and from the log itself. entry-history.ts joins those of all nodes.
  */
 
 import { unreachable } from '../../base/index.js';

@@ -3,8 +3,8 @@
 import type { NodeId } from '../../raft/index.js';
 import type { LedgerExcerpt } from '../shared/ledger.js';
 import type { NodeReport } from '../shared/node-report.js';
-import type { CoveringSnapshot } from './biography-steps.js';
 import { type EntryTrace, type LogEntry, tracesInLedger, withLogEntry } from './entry-trace.js';
+import type { CoveringSnapshot } from './history-steps.js';
 
 /** The part of a node's view that is needed here. */
 interface KnownNode {

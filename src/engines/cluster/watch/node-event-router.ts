@@ -17,8 +17,8 @@ import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.j
 import type { Death } from '../threads/node-life.js';
 import type { StepRequests } from '../time/step-requests.js';
 import type { ClusterTime } from '../time/time.js';
-import type { Biographies } from './biographies.js';
 import { type Board, sharedNowMs } from './board.js';
+import type { EntryHistories } from './entry-histories.js';
 import type { NodeLines } from './node-lines.js';
 import type { Watchers } from './watchers.js';
 
@@ -30,7 +30,7 @@ interface Listeners {
   readonly time: ClusterTime;
   readonly watchers: Watchers;
   readonly lines: NodeLines;
-  readonly biographies: Biographies;
+  readonly biographies: EntryHistories;
 }
 
 export class NodeEventRouter implements NodeLifecycleHandlers {

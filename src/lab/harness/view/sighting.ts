@@ -10,13 +10,13 @@ import {
   toClusterEvent,
 } from '../../../core/control/index.js';
 import type { LabNodeState, LabTurn } from '../cluster/state.js';
-import type { NodeWitness } from './node-witness.js';
+import type { NodeTraffic } from './node-traffic.js';
 
 export type Sighting = Omit<ClusterEvent, 'at' | 'order' | 'node'>;
 
 /** A turn, and all that the harness knows beside it. */
 export interface SeenTurn extends LabTurn {
-  readonly witness: NodeWitness;
+  readonly witness: NodeTraffic;
   /** All nodes, after the turn. */
   readonly nodes: readonly LabNodeState[];
 }

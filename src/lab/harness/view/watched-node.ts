@@ -20,7 +20,7 @@ import type { LabNodeState } from '../cluster/state.js';
 import { shownCommand, shownLabText } from './client-notes.js';
 import { sharedLength } from './log-events.js';
 import { SendingRate } from './message-notes.js';
-import { NodeWitness } from './node-witness.js';
+import { NodeTraffic } from './node-traffic.js';
 
 const lastCommandsMax = 40;
 const sampledKeysMax = 8;
@@ -36,7 +36,7 @@ interface Told {
 
 export class WatchedNode {
   readonly id: NodeId;
-  readonly witness: NodeWitness;
+  readonly witness: NodeTraffic;
   readonly rate = new SendingRate();
   readonly #ids: readonly NodeId[];
   #state: LabNodeState;
@@ -49,7 +49,7 @@ export class WatchedNode {
 
   constructor(state: LabNodeState, ids: readonly string[]) {
     this.id = nodeId(state.id);
-    this.witness = new NodeWitness(ids);
+    this.witness = new NodeTraffic(ids);
     this.#ids = ids.map(nodeId);
     this.#state = state;
   }

@@ -8,7 +8,7 @@ import {
   type Intent,
   unsupportedText,
 } from '../../../core/control/index.js';
-import type { ShownState, ShownWorld } from '../../../screens/web/page/index.js';
+import type { ShownCluster, ShownState } from '../../../screens/web/page/index.js';
 import { History, NodeStage } from '../../../screens/web/page/index.js';
 import { heldEventsOf, LabWatcher, labSupport, type StepRecord } from '../../harness/index.js';
 import { NodeCard } from './node-card.js';
@@ -63,7 +63,7 @@ function worldAfter(
   records: readonly StepRecord[],
   at: number,
   mayAct: boolean,
-): { readonly view: ClusterView; readonly world: ShownWorld } {
+): { readonly view: ClusterView; readonly world: ShownCluster } {
   const supports = mayAct ? labSupport.challenge : labSupport.failure;
   const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0, supports });
   watcher.apply({ type: 'speed', speed: 0 });
@@ -77,7 +77,7 @@ function worldAfter(
   };
   const nowMs = () => moment?.nowMs ?? 0;
   const refuse = () => Promise.reject(badOption(unsupportedText('this')));
-  const world: ShownWorld = {
+  const world: ShownCluster = {
     state: () => state,
     subscribe: () => ignore,
     commands: new Map(),

@@ -31,10 +31,10 @@ import {
   definePs,
   defineStatus,
 } from './verbs/cluster-verbs.js';
+import { defineExport, defineImport } from './verbs/export-verbs.js';
 import { carryOut, describeFields } from './verbs/intent-verbs.js';
 import { defineLog, defineLogs } from './verbs/log-verbs.js';
 import { defineSend } from './verbs/send-verb.js';
-import { defineExport, defineImport } from './verbs/transfer-verbs.js';
 import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
 import { defineWhy } from './verbs/why-verb.js';
 

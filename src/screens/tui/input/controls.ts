@@ -32,10 +32,10 @@ import type { TuiOptions } from '../tui-options.js';
 import { actsOnSelected, decide } from './decide.js';
 import { decideMouse } from './decide-mouse.js';
 import { decidePaste } from './decide-prompt.js';
+import { HistoryReader } from './history-reader.js';
 import { Inspector } from './inspector.js';
 import { LogReader } from './log-reader.js';
 import { decideInPlayback } from './playback.js';
-import { StoryTeller } from './story-teller.js';
 import { typedKeysOf } from './typed-keys.js';
 import { refuse, type UiDecision } from './ui-decision.js';
 import { asWatcher, decideAsWatcher } from './watcher.js';
@@ -57,7 +57,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #listeners = new Set<() => void>();
   readonly #backgroundWriter: BackgroundWriter;
   readonly #inspector: Inspector;
-  readonly #storyTeller: StoryTeller;
+  readonly #historyReader: HistoryReader;
   readonly #logReader: LogReader;
   #ui: UiState;
   #isMarkShown = true;
@@ -75,7 +75,7 @@ export class Controls implements ExternalStore<UiState> {
       onWritten: (outcome) => this.#countBackgroundWrite(outcome),
     });
     const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
-    this.#storyTeller = new StoryTeller(ask, (biography) => {
+    this.#historyReader = new HistoryReader(ask, (biography) => {
       const { story } = this.#ui;
       if (story) this.#show({ ...this.#ui, story: { ...story, biography } });
     });
@@ -155,7 +155,7 @@ export class Controls implements ExternalStore<UiState> {
   stop(): void {
     this.#backgroundWriter.setRunning(false);
     this.#inspector.watch(null);
-    this.#storyTeller.tell(null);
+    this.#historyReader.tell(null);
     this.#logReader.stop();
   }
 
@@ -175,7 +175,7 @@ export class Controls implements ExternalStore<UiState> {
     else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
     else if (decision.type !== 'update') this.#terminal[decision.type]();
     this.#backgroundWriter.setRunning(this.#ui.backgroundWrites.isOn);
-    this.#storyTeller.tell(this.#ui.story && this.#ui.entry);
+    this.#historyReader.tell(this.#ui.story && this.#ui.entry);
   }
 
   async #dispatch(intent: Intent): Promise<void> {

@@ -6,7 +6,7 @@ import { asReplayed, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
 import { useLogsInView } from './input/use-logs-in-view.js';
 import { useStageInView } from './input/use-stage-in-view.js';
-import { BiographyPanel } from './panels/biography-panel.js';
+import { EntryHistoryPanel } from './panels/entry-history-panel.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
 import { History } from './panels/history.js';
@@ -15,11 +15,11 @@ import { Narration } from './panels/narration.js';
 import { NodePanel } from './panels/node-panel.js';
 import { Toolbar } from './panels/toolbar.js';
 import { Welcome } from './panels/welcome.js';
-import type { ShownWorld, TeachingWorld } from './sources/shown-world.js';
+import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
 import { NodeStage } from './stage/node-stage.js';
 
 interface ClusterProps {
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
   readonly view: ClusterView;
   readonly mayAct: boolean;
   readonly timeline: ReactNode;
@@ -28,7 +28,7 @@ interface ClusterProps {
   /** The lesson beside the stage. */
   readonly lesson?: ReactNode;
   /** Given while the world is new and nothing was done to it: then the page welcomes its visitor. */
-  readonly newWorld?: TeachingWorld | undefined;
+  readonly newWorld?: TeachingCluster | undefined;
 }
 
 export function ClusterPage(props: ClusterProps): ReactNode {
@@ -125,7 +125,7 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
   return (
     <aside ref={side.ref}>
       {content?.type === 'entry' && (
-        <BiographyPanel key={course} world={world} index={content.index} onClose={side.close} />
+        <EntryHistoryPanel key={course} world={world} index={content.index} onClose={side.close} />
       )}
       {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}

@@ -6,7 +6,7 @@ import type { Lesson } from '../../lesson/index.js';
 import { damagedLinkError, fieldsOfLink } from '../../picture/index.js';
 import { SimulatedPage } from './panels/simulation.js';
 import { fromLessonLink } from './sources/lesson-link.js';
-import { SimulatedWorld } from './sources/simulated-world.js';
+import { SimulatedCluster } from './sources/simulated-cluster.js';
 import { SlicedReplay } from './sources/sliced-replay.js';
 import { fromWorldLink, replayOfLink } from './sources/world-link.js';
 
@@ -21,7 +21,7 @@ interface Replaying {
   readonly atMs: number | null;
 }
 
-type Opening = { readonly world: SimulatedWorld; readonly problem: string | null } | Replaying;
+type Opening = { readonly world: SimulatedCluster; readonly problem: string | null } | Replaying;
 
 export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
   const [opening, setOpening] = useState<Opening | null>(null);
@@ -41,7 +41,7 @@ export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
   if (!opening) return null;
   if ('world' in opening) return <SimulatedPage {...opening} />;
   const { reachedMs, untilMs } = opening.replay;
-  const cancel = () => setOpening({ world: new SimulatedWorld(null, lessons), problem: null });
+  const cancel = () => setOpening({ world: new SimulatedCluster(null, lessons), problem: null });
   return (
     <p className="waiting replaying">
       Replaying this link …
@@ -62,7 +62,7 @@ async function open(fragment: string, lessons: readonly Lesson[]): Promise<Openi
   const lesson = fromLessonLink(fragment, lessons);
   const fields = fieldsOfLink(fragment);
   if (!lesson && fields.size > 0 && !fields.has('world')) throw damagedLinkError();
-  const world = new SimulatedWorld(null, lessons);
+  const world = new SimulatedCluster(null, lessons);
   if (lesson) world.teach({ type: 'begin', ...lesson.bookmark });
   return { world, problem: lesson?.problem ?? null };
 }
@@ -70,12 +70,12 @@ async function open(fragment: string, lessons: readonly Lesson[]): Promise<Openi
 function proceed({ replay, atMs }: Replaying, lessons: readonly Lesson[]): Opening {
   const replayed = replay.proceed();
   if (!replayed) return { replay, atMs };
-  const world = new SimulatedWorld(replayed, lessons);
+  const world = new SimulatedCluster(replayed, lessons);
   if (atMs !== null) world.seek(atMs);
   return { world, problem: null };
 }
 
 function newWorldAfter(error: unknown, lessons: readonly Lesson[]): Opening {
   const problem = `This link does not work: ${thrownMessage(error)}. Here is a new world instead.`;
-  return { world: new SimulatedWorld(null, lessons), problem };
+  return { world: new SimulatedCluster(null, lessons), problem };
 }

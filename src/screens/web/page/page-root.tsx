@@ -5,11 +5,11 @@ import { ClusterPage } from './cluster-page.js';
 import { LessonAtPresent } from './lesson/lesson-at-present.js';
 import { LessonPanel } from './lesson/lesson-panel.js';
 import { Problem } from './panels/problem.js';
-import type { LiveWorld } from './sources/live-world.js';
+import type { LiveCluster } from './sources/live-cluster.js';
 import { useRecording } from './sources/use-recording.js';
 import { LiveTimeline, PlaybackTimeline } from './time/timelines.js';
 
-export function PageRoot({ live }: { live: LiveWorld }): ReactNode {
+export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
   const { recorded, problem, open, leave, closeProblem } = useRecording();
   const goBack = useCallback(
     (dateMs: number) => {

@@ -7,7 +7,7 @@ import { lessonsInDocument } from './lesson/lesson-texts.js';
 import { LinkedPage } from './linked-page.js';
 import { PageRoot } from './page-root.js';
 import { RecordedPage, recordingId } from './recorded-page.js';
-import { LiveWorld } from './sources/live-world.js';
+import { LiveCluster } from './sources/live-cluster.js';
 import { tokenOfTab } from './sources/tab-token.js';
 import { showControlsIn } from './visible-controls.js';
 
@@ -23,7 +23,7 @@ function contents(): ReactNode {
   if (isSimulated || location.protocol === 'file:') {
     return <LinkedPage fragment={hash} lessons={lessons} />;
   }
-  return <PageRoot live={new LiveWorld(tokenOfTab())} />;
+  return <PageRoot live={new LiveCluster(tokenOfTab())} />;
 }
 
 freeKeysAfterClicks();

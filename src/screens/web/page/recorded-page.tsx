@@ -1,7 +1,7 @@
 /** The part of a report that plays: it takes the place of the text, and gives it back. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { RecordedWorld } from './sources/recorded-world.js';
+import { RecordedCluster } from './sources/recorded-cluster.js';
 import { unpackedText } from './sources/unpacked-text.js';
 import { Playing } from './time/playing.js';
 
@@ -9,7 +9,7 @@ import { Playing } from './time/playing.js';
 export const recordingId = 'recording';
 
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
-  const [world, setWorld] = useState<RecordedWorld | null>(null);
+  const [world, setWorld] = useState<RecordedCluster | null>(null);
   const play = () =>
     void unpackedText(recording.textContent).then((text) => setWorld(openReport(text)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the address asks for it once.
@@ -25,8 +25,8 @@ export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNo
   );
 }
 
-function openReport(text: string): RecordedWorld {
-  return new RecordedWorld('the recording in this report', text);
+function openReport(text: string): RecordedCluster {
+  return new RecordedCluster('the recording in this report', text);
 }
 
 /** Shows either the text or what plays, each with its own style sheet. */

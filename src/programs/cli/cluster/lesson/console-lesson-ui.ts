@@ -8,9 +8,9 @@ import type { Readable } from 'node:stream';
 import { LetoError } from '../../../../core/base/index.js';
 import {
   type LessonEvent,
-  LessonJournal,
   LessonPace,
   type LessonRequest,
+  LessonTranscript,
   type LessonUi,
   type TimedLessonEvent,
 } from '../../../../screens/lesson/index.js';
@@ -32,7 +32,7 @@ const nothingToChoose = 'There is nothing to choose now.';
 
 export class ConsoleLessonUi implements LessonUi {
   readonly pausesAfterSteps: boolean;
-  readonly #journal = new LessonJournal(readLessons());
+  readonly #journal = new LessonTranscript(readLessons());
   readonly #show: (event: TimedLessonEvent) => void;
   readonly #pace: LessonPace | null;
   /** Null when no input is read, since the program sets the pace. */

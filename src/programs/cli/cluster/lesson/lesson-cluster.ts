@@ -11,7 +11,7 @@ import type {
   SentCommands,
 } from '../../../../screens/lesson/index.js';
 import { replyLines } from '../../../../screens/picture/index.js';
-import type { LessonStage } from './lesson-stage.js';
+import type { LessonHost } from './lesson-host.js';
 
 /** How long to wait for a reply: longer than a write may wait for a majority. */
 const replyTimeoutMs = 30_000;
@@ -25,7 +25,7 @@ const readingTurns = 3;
 const readingTurnMs = 10;
 
 /** Adapts the stage; `signal` aborts the commands that wait for a reply. */
-export function toLessonCluster(stage: LessonStage, signal: AbortSignal): LessonCluster {
+export function toLessonCluster(stage: LessonHost, signal: AbortSignal): LessonCluster {
   return {
     view: () => stage.cluster.view(),
     dispatch: (intent) => stage.dispatchForLesson(intent),
@@ -41,7 +41,7 @@ export function toLessonCluster(stage: LessonStage, signal: AbortSignal): Lesson
     passTime: (ms) => stage.cluster.passTime(ms),
     untilChange: (isExpected) => pause(isExpected ? lookIntervalMs.busy : lookIntervalMs.quiet),
     renew: (settings) => stage.renew(settings),
-    takeDeeds: () => stage.takeDeeds(),
+    takeStudentActions: () => stage.takeStudentActions(),
   };
 }
 

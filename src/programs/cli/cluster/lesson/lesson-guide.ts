@@ -7,8 +7,8 @@ import type { ClusterView } from '../../../../core/control/index.js';
 import { actionOf, keyOf } from '../../../../core/control/index.js';
 import {
   type CardChoice,
-  LessonBoard,
   type LessonCard,
+  LessonDisplay,
   type LessonPace,
   proseBlocks,
   proseSpans,
@@ -16,7 +16,7 @@ import {
 import type { Guide, GuideParagraph, GuideText } from '../../../../screens/tui/index.js';
 import { readLessons } from './lesson-files.js';
 
-export class LessonGuide extends LessonBoard implements Guide {
+export class LessonGuide extends LessonDisplay implements Guide {
   readonly #isAuto: boolean;
   #page = 0;
   /** Which card the page belongs to. */

@@ -12,12 +12,12 @@ import type { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { announcePage, showPageLine, startPage, type WebFlags } from '../show/web-page.js';
 import { toLessonCluster } from './lesson-cluster.js';
 import { readLessons } from './lesson-files.js';
-import type { LessonStage } from './lesson-stage.js';
+import type { LessonHost } from './lesson-host.js';
 
 interface PageTeaching {
   readonly lesson: Lesson;
   /** Has a cluster that is ready. */
-  readonly stage: LessonStage;
+  readonly stage: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: WebFlags & { readonly json: boolean };
   /** Null when a student sets the pace. */

@@ -1,14 +1,14 @@
 /** Shows the cluster of a lesson in the terminal UI, with the lesson below it. */
 
-import type { LessonBoard } from '../../../../screens/lesson/index.js';
+import type { LessonDisplay } from '../../../../screens/lesson/index.js';
 import type { Guide } from '../../../../screens/tui/index.js';
 import { screenOptions } from '../show/screen-options.js';
-import type { LessonStage } from './lesson-stage.js';
+import type { LessonHost } from './lesson-host.js';
 
 /** Resolves when the student leaves, or `signal` aborts. */
 export async function showLesson(
-  stage: LessonStage,
-  guide: Guide & Pick<LessonBoard, 'events'>,
+  stage: LessonHost,
+  guide: Guide & Pick<LessonDisplay, 'events'>,
   colour: boolean,
   signal: AbortSignal,
 ): Promise<void> {

@@ -23,9 +23,9 @@ import { ConsoleLessonUi } from './console-lesson-ui.js';
 import { toLessonCluster } from './lesson-cluster.js';
 import { findLesson, readLessons } from './lesson-files.js';
 import { LessonGuide } from './lesson-guide.js';
+import { LessonHost } from './lesson-host.js';
 import { teachOnPage } from './lesson-page.js';
 import { showLesson } from './lesson-screen.js';
-import { LessonStage } from './lesson-stage.js';
 import { lessonNarrator, lessonTable } from './lesson-text.js';
 
 /** The options of `lesson` as they come from the command line. */
@@ -83,7 +83,7 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
     usesFixedPorts: hasTerminal,
     isWatched: isOnScreen,
   };
-  const stage = new LessonStage(stageOptions, shutdown);
+  const stage = new LessonHost(stageOptions, shutdown);
   let report: OutputFile | null = null;
   try {
     if (flags.report !== undefined) report = await OutputFile.open(flags.report, '--report');
@@ -125,7 +125,7 @@ async function confirmOverwriting({ report, json }: LessonFlags): Promise<void> 
 
 interface Teaching {
   readonly lesson: Lesson;
-  readonly stage: LessonStage;
+  readonly stage: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: LessonFlags;
   readonly report: OutputFile | null;

@@ -3,7 +3,10 @@
 import { badOption, LetoError } from '../../../../core/base/index.js';
 import { FrozenState } from '../../../../node/runtime/index.js';
 import {
-  DataTransfer,
+  type CopyResult,
+  type CopySource,
+  type CopyTarget,
+  DataCopy,
   ExportReader,
   ExportWriter,
   RedisServer,
@@ -11,9 +14,6 @@ import {
   type ServerAccess,
   ServerSource,
   ServerTarget,
-  type TransferResult,
-  type TransferSource,
-  type TransferTarget,
 } from '../../../export/index.js';
 import { version } from '../../own-files.js';
 import { backupMember } from '../../shell/backup-member.js';
@@ -21,7 +21,7 @@ import { print, printError, printJson } from '../../shell/output.js';
 import { exitAtSignals } from '../../shell/process-shutdown.js';
 import { ProgressBar } from '../measure/progress-bar.js';
 import { readPath } from '../path-options.js';
-import { clusterAccess, type TransferFlags, urlAccess } from './transfer-access.js';
+import { type CopyFlags, clusterAccess, urlAccess } from './export-access.js';
 import type { GlobalOptions } from './verb.js';
 
 type Direction = 'export' | 'import';
@@ -30,7 +30,7 @@ type Direction = 'export' | 'import';
 export async function moveData(
   direction: Direction,
   text: string,
-  flags: TransferFlags,
+  flags: CopyFlags,
   { name, json }: GlobalOptions,
 ): Promise<void> {
   const url = readUrlOrFile(text);
@@ -47,18 +47,18 @@ export async function moveData(
 
 class Move {
   readonly #access: ServerAccess;
-  readonly #flags: TransferFlags;
+  readonly #flags: CopyFlags;
   readonly #opened: { close(): unknown }[] = [];
   readonly #bar = process.stderr.isTTY ? new ProgressBar(process.stderr) : null;
-  #target: TransferTarget | null = null;
+  #target: CopyTarget | null = null;
 
-  constructor(access: ServerAccess, flags: TransferFlags) {
+  constructor(access: ServerAccess, flags: CopyFlags) {
     this.#access = access;
     this.#flags = flags;
   }
 
   /** `place` is a server, or the path of a file. */
-  async run(direction: Direction, place: ServerAccess | string): Promise<TransferResult> {
+  async run(direction: Direction, place: ServerAccess | string): Promise<CopyResult> {
     const cluster = this.#keep(await RedisServer.open(this.#access));
     const other = typeof place === 'string' ? place : this.#keep(await RedisServer.open(place));
     if (typeof other !== 'string' && (await other.sharesDataWith(cluster)))
@@ -68,7 +68,7 @@ class Move {
         ? await this.#openExport(cluster, other)
         : await this.#openImport(cluster, other);
     this.#target = target;
-    return new DataTransfer(source, target, {
+    return new DataCopy(source, target, {
       skipsUnsupported: this.#flags.skipUnsupported ?? false,
       onProgress: (progress) => this.#bar?.show(progress),
     }).run();
@@ -106,7 +106,7 @@ class Move {
   }
 
   /** Fetches one moment of the cluster as a backup does. Whatever happens to the cluster afterwards does not matter. */
-  async #freeze(cluster: RedisServer): Promise<TransferSource> {
+  async #freeze(cluster: RedisServer): Promise<CopySource> {
     this.#bar?.show({ step: 'fetching a snapshot', done: 0, total: 0 });
     const logStartMs = Number((await cluster.info()).get('raft_log_start_ms')) || null;
     const state = new FrozenState("the cluster's snapshot");
@@ -127,7 +127,7 @@ class Move {
   }
 }
 
-function contentText({ keys, expired, databases, libraries }: TransferResult): string {
+function contentText({ keys, expired, databases, libraries }: CopyResult): string {
   const counted = (count: number, one: string, many = `${one}s`) =>
     `${count} ${count === 1 ? one : many}`;
   return [

@@ -9,9 +9,9 @@ import {
   leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
-import { type Deeds, useDeeds } from './use-deeds.js';
+import { type Deeds, useActions } from './use-actions.js';
 import { useKeys } from './use-keys.js';
 import { type Side, useSide } from './use-side.js';
 import { useWrites } from './use-writes.js';
@@ -34,7 +34,7 @@ export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
   readonly press: (action: DirectAction) => void;
 }
 
-export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolean): PageControls {
+export function useControls(world: ShownCluster, view: ClusterView, mayAct: boolean): PageControls {
   const [chosen, setChosen] = useState<string | null>(null);
   const side = useSide(world.state().lessons);
   const select = (id: string) => {
@@ -46,7 +46,7 @@ export function useControls(world: ShownWorld, view: ClusterView, mayAct: boolea
   useWrites(world, isWriting && mayAct);
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
-  const { act, actOn, refuse, note } = useDeeds(world);
+  const { act, actOn, refuse, note } = useActions(world);
   // If you break the leader's disk, you want to keep watching that node, not the next leader.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);

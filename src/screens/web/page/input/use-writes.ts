@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { BackgroundWriter } from '../../../picture/index.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 
 /** Runs the background writes while `isOn`. */
-export function useWrites(world: ShownWorld, isOn: boolean): void {
+export function useWrites(world: ShownCluster, isOn: boolean): void {
   useEffect(() => {
     const writer = new BackgroundWriter({
       view: () => world.state().view,

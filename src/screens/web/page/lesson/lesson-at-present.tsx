@@ -1,10 +1,10 @@
 /** Takes the place of a lesson while an earlier moment is shown: its card tells of what has not happened yet. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
-import type { TeachingWorld } from '../sources/shown-world.js';
+import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 interface LessonAtPresentProps {
-  readonly world: TeachingWorld;
+  readonly world: TeachingCluster;
   readonly onReturn: () => void;
 }
 

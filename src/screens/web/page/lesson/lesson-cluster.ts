@@ -9,11 +9,11 @@ import {
 } from '../../../../core/control/index.js';
 import { createWorld, passStoppedTime, type World } from '../../../../engines/world/index.js';
 import type {
-  Deed,
   LessonCluster,
   LessonSettings,
   NodeContents,
   SentCommands,
+  StudentAction,
 } from '../../../lesson/index.js';
 import { replyLines } from '../../../picture/index.js';
 import { requestAll } from '../sources/world-client.js';
@@ -26,7 +26,7 @@ interface LessonPlace {
   /** Resolves when the world may have changed: soon when something is expected. */
   readonly untilChange: (isExpected: boolean) => Promise<void>;
   /** Returns what the student has done since the last call. */
-  readonly takeDeeds: () => readonly Deed[];
+  readonly takeStudentActions: () => readonly StudentAction[];
 }
 
 /** Everybody sees the same, and with this seed each lesson goes as its text says. */
@@ -108,7 +108,7 @@ export class SimulatedLessonCluster implements LessonCluster {
     this.#place.replaceWorld(world);
   }
 
-  takeDeeds(): readonly Deed[] {
-    return this.#place.takeDeeds();
+  takeStudentActions(): readonly StudentAction[] {
+    return this.#place.takeStudentActions();
   }
 }

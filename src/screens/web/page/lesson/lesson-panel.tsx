@@ -5,7 +5,7 @@ import { actionOf, keyTip } from '../../../../core/control/index.js';
 import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
-import type { TeachingWorld } from '../sources/shown-world.js';
+import type { TeachingCluster } from '../sources/shown-cluster.js';
 import { CardView } from './card-view.js';
 import { ChoiceList } from './choice-list.js';
 import { ClassBar } from './class-bar.js';
@@ -13,12 +13,12 @@ import { ProseView } from './prose-view.js';
 import { useFittedText } from './use-fitted-text.js';
 import { useVoter } from './use-voter.js';
 
-export function LessonPanel({ world }: { world: TeachingWorld }): ReactNode {
+export function LessonPanel({ world }: { world: TeachingCluster }): ReactNode {
   const lessons = useSyncExternalStore(world.subscribe, () => world.state().lessons);
   return lessons?.current == null ? null : <Panel lessons={lessons} world={world} />;
 }
 
-function Panel({ lessons, world }: { lessons: DeskState; world: TeachingWorld }): ReactNode {
+function Panel({ lessons, world }: { lessons: DeskState; world: TeachingCluster }): ReactNode {
   const { card, current, audience } = lessons;
   const mayAct = useSyncExternalStore(world.subscribe, () => world.state().mayAct);
   const [hasNotes, setNotes] = useState(false);

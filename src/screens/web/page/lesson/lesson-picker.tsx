@@ -1,7 +1,7 @@
 /** Chooses a lesson, where lessons can be given. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
-import type { TeachingWorld } from '../sources/shown-world.js';
+import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 const groups = [
   { track: 'core', label: 'Core path, in this order' },
@@ -9,7 +9,7 @@ const groups = [
   { track: null, label: 'More lessons' },
 ] as const;
 
-export function LessonPicker({ world }: { world: TeachingWorld }): ReactNode {
+export function LessonPicker({ world }: { world: TeachingCluster }): ReactNode {
   const { lessons, mayAct } = useSyncExternalStore(world.subscribe, world.state);
   if (!lessons || !mayAct) return null;
   return (

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import type { DeskState } from '../../../lesson/index.js';
-import type { TeachingWorld } from '../sources/shown-world.js';
+import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 const storageKey = 'leto-cluster voter';
 const nameBytes = 16;
@@ -10,7 +10,7 @@ let voter: string | null = null;
 
 /** Returns the function that votes, or null for a page that is not a viewer's. */
 export function useVoter(
-  world: TeachingWorld,
+  world: TeachingCluster,
   { audience, card }: DeskState,
 ): ((choice: number) => void) | null {
   // Each message of a new connection has another `audience`, until the server knows the voter.

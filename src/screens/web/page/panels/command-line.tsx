@@ -10,7 +10,7 @@ import {
 } from '../../../../core/control/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 
 interface Exchange {
   readonly number: number;
@@ -25,7 +25,7 @@ const exchangesShownMax = 3;
 
 interface CommandLineProps {
   readonly node: string;
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
   /** Carries out a verb line. */
   readonly actOn: (line: string) => void;
 }
@@ -106,7 +106,7 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
 }
 
 /** Tab completes a verb line. When there is nothing to add, it moves the focus as usual. */
-function afterTab(event: KeyboardEvent, line: string, world: ShownWorld): string {
+function afterTab(event: KeyboardEvent, line: string, world: ShownCluster): string {
   const { view } = world.state();
   const completed =
     view && !event.shiftKey ? completeWith(line, verbCompletions(line, view)) : line;

@@ -12,7 +12,7 @@ import {
   termColour,
 } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 import { useSize } from '../use-size.js';
 
 const columnsMax = 150;
@@ -23,7 +23,7 @@ const growth = { share: 0.004, msMax: 1000 };
 
 interface FigureViewProps {
   readonly view: ClusterView;
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
 }
 
 export function SpaceTimeView({ view, world: { timeText } }: FigureViewProps): ReactNode {

@@ -10,14 +10,14 @@ import {
   type Intent,
   isSupported,
 } from '../../../../core/control/index.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 import { RolesView, SpaceTimeView } from './figure-views.js';
 import { LogView } from './log-view.js';
 import { WaitingList } from './waiting-list.js';
 
 interface HistoryProps {
   readonly view: ClusterView;
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
   /** Called with the index of an entry whose biography is wanted. */
   readonly onOpen: (index: number) => void;
   readonly mayAct: boolean;

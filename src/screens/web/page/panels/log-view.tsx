@@ -10,7 +10,7 @@ import {
   type LogGrid,
 } from '../../../picture/index.js';
 import { useLogScroll } from '../input/use-log-scroll.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 import { useSize } from '../use-size.js';
 import { LogKey } from './log-key.js';
 import { logTableLayout, logWidths, nameWidthOf } from './log-table-layout.js';
@@ -18,7 +18,7 @@ import { LogTableRow } from './log-table-row.js';
 
 interface LogViewProps {
   readonly view: ClusterView;
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
   readonly onOpen: (index: number) => void;
 }
 
@@ -72,7 +72,7 @@ export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode 
 }
 
 /** Asks for the commands that the grid shows. A recording has only those that the page knew before. */
-function useLearning(world: ShownWorld, grid: LogGrid): void {
+function useLearning(world: ShownCluster, grid: LogGrid): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   // A live world has a new map for each cluster.
   const known = world.commands;

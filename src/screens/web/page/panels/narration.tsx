@@ -4,15 +4,15 @@ import { memo, type ReactNode } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
 import { type EventRun, eventRuns, runWords } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 
 const runsShownMax = 120;
 
 interface NarrationProps extends Pick<ClusterView, 'events'> {
-  readonly timeText: ShownWorld['timeText'];
+  readonly timeText: ShownCluster['timeText'];
   /** What is about to happen. Null unless time was stopped before a turning point. */
   readonly foretold: readonly string[] | null;
-  readonly onForetell: ShownWorld['foretell'];
+  readonly onForetell: ShownCluster['foretell'];
   /** Shows an earlier moment, which is given as a date in milliseconds. */
   readonly onGoBack: (dateMs: number) => void;
 }

@@ -14,14 +14,14 @@ import {
 } from '../../../../core/control/index.js';
 import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
 import { nodeButtons } from '../input/node-buttons.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 import { reconnectIntents } from '../stage/walls.js';
 import { CommandLine } from './command-line.js';
 
 interface NodePanelProps {
   readonly view: ClusterView;
   readonly node: NodeView;
-  readonly world: ShownWorld;
+  readonly world: ShownCluster;
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
   /** Does what the key of the action does. */

@@ -6,7 +6,7 @@ import { LessonAtPresent } from '../lesson/lesson-at-present.js';
 import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
 import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
-import type { SimulatedWorld } from '../sources/simulated-world.js';
+import type { SimulatedCluster } from '../sources/simulated-cluster.js';
 import { useRecording } from '../sources/use-recording.js';
 import { Playing } from '../time/playing.js';
 import { Timeline } from '../time/timeline.js';
@@ -14,7 +14,7 @@ import { CopyLink } from './copy-link.js';
 import { Problem } from './problem.js';
 
 interface SimulatedPageProps {
-  readonly world: SimulatedWorld;
+  readonly world: SimulatedCluster;
   /** Why the world is not the one that the address asks for. Null when it is. */
   readonly problem: string | null;
 }
@@ -35,7 +35,7 @@ export function SimulatedPage({ world, problem: firstProblem }: SimulatedPagePro
 }
 
 interface SimulationProps {
-  readonly world: SimulatedWorld;
+  readonly world: SimulatedCluster;
   readonly onProblem: (text: string) => void;
 }
 

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { challengesUrlName } from '../../lessons-id.js';
-import type { TeachingWorld } from '../sources/shown-world.js';
+import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 interface WelcomeProps {
-  readonly world: TeachingWorld;
+  readonly world: TeachingCluster;
   readonly onKillLeader: () => void;
 }
 

@@ -2,7 +2,7 @@
 
 import { thrownMessage } from '../../../../core/base/index.js';
 import { toLessonLink } from './lesson-link.js';
-import type { SimulatedWorld } from './simulated-world.js';
+import type { SimulatedCluster } from './simulated-cluster.js';
 import { linkToShare } from './world-link.js';
 
 /**
@@ -15,7 +15,7 @@ const pauseMs = { min: 400, perCharacter: 0.25, max: 10_000 };
  * Returns the fragment that leads to what a world shows.
  * @throws {LetoError} as `linkToShare` does
  */
-export async function fragmentOf(world: SimulatedWorld): Promise<string> {
+export async function fragmentOf(world: SimulatedCluster): Promise<string> {
   const { bookmark, branch } = world;
   return bookmark ? toLessonLink(bookmark) : linkToShare(branch.world.recipe, shownMsOf(world));
 }
@@ -24,7 +24,10 @@ export async function fragmentOf(world: SimulatedWorld): Promise<string> {
  * Returns the way to stop. The address stays as it is until the visitor has done something, so a new world stays
  * new, and a damaged link can still be mended. `onProblem` is called once when the address falls behind.
  */
-export function keepAddress(world: SimulatedWorld, onProblem: (text: string) => void): () => void {
+export function keepAddress(
+  world: SimulatedCluster,
+  onProblem: (text: string) => void,
+): () => void {
   const untouched = deedsOf(world);
   let written: string | null = null;
   let { hash } = location;
@@ -69,17 +72,17 @@ export function keepAddress(world: SimulatedWorld, onProblem: (text: string) => 
 }
 
 /** Returns a text that changes with whatever the visitor does. */
-function deedsOf(world: SimulatedWorld): string {
+function deedsOf(world: SimulatedCluster): string {
   const { bookmark, branch, branches, isPast, sought } = world;
   if (bookmark) return toLessonLink(bookmark);
   const moment = isPast || sought ? shownMsOf(world) : 'end';
   return `${branches.indexOf(branch)} ${branch.world.recipe.acts.length} ${moment}`;
 }
 
-function shownMsOf(world: SimulatedWorld): number {
+function shownMsOf(world: SimulatedCluster): number {
   return world.sought?.untilMs ?? world.nowMs();
 }
 
-function lastEventOf({ branch }: SimulatedWorld): number {
+function lastEventOf({ branch }: SimulatedCluster): number {
   return branch.world.view.events.at(-1)?.order ?? 0;
 }

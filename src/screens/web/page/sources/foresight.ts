@@ -3,7 +3,7 @@
  * cluster cannot do this: what its nodes will do is not decided.
  */
 
-import { foretellEvent } from '../../../../core/control/index.js';
+import { predictEvent } from '../../../../core/control/index.js';
 import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.js';
 import { SlicedReplay } from './sliced-replay.js';
 
@@ -117,7 +117,7 @@ function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
     world.advance(lookStepMs / world.view.speed);
     for (const change of world.takeChanges()) {
       if (change.type !== 'event') continue;
-      const [atMs, text] = [Date.parse(change.event.at), foretellEvent(change.event)];
+      const [atMs, text] = [Date.parse(change.event.at), predictEvent(change.event)];
       if (text !== null && atMs >= fromMs) met.push({ atMs, text });
     }
   }

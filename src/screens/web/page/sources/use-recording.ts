@@ -3,17 +3,17 @@
 import { useCallback, useState } from 'react';
 import { useDroppedFile } from '../input/use-dropped-file.js';
 import { droppedText } from './dropped-text.js';
-import { RecordedWorld } from './recorded-world.js';
+import { RecordedCluster } from './recorded-cluster.js';
 
 interface OpenRecording {
   /** Null while the page shows something else. */
-  readonly recorded: RecordedWorld | null;
+  readonly recorded: RecordedCluster | null;
   /** Why the last one could not be opened. Null when it could, and once that is read. */
   readonly problem: string | null;
   /** Returns null when it cannot be opened. It stays the same function. */
   readonly open: (
-    ...recording: ConstructorParameters<typeof RecordedWorld>
-  ) => RecordedWorld | null;
+    ...recording: ConstructorParameters<typeof RecordedCluster>
+  ) => RecordedCluster | null;
   readonly leave: () => void;
   readonly showProblem: (text: string) => void;
   readonly closeProblem: () => void;
@@ -21,11 +21,11 @@ interface OpenRecording {
 
 /** `firstProblem` is one that the page begins with. */
 export function useRecording(firstProblem: string | null = null): OpenRecording {
-  const [recorded, setRecorded] = useState<RecordedWorld | null>(null);
+  const [recorded, setRecorded] = useState<RecordedCluster | null>(null);
   const [problem, setProblem] = useState(firstProblem);
   const open = useCallback<OpenRecording['open']>((...recording) => {
     try {
-      const opened = new RecordedWorld(...recording);
+      const opened = new RecordedCluster(...recording);
       setRecorded(opened);
       setProblem(null);
       return opened;

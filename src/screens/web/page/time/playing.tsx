@@ -2,11 +2,11 @@
 
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
-import type { RecordedWorld } from '../sources/recorded-world.js';
+import type { RecordedCluster } from '../sources/recorded-cluster.js';
 import { PlaybackTimeline } from './timelines.js';
 
 interface PlayingProps {
-  readonly world: RecordedWorld;
+  readonly world: RecordedCluster;
   readonly leaveText: string;
   readonly onLeave: () => void;
 }

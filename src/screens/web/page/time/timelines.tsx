@@ -6,13 +6,13 @@ import { actionOf, keyTip, speedText } from '../../../../core/control/index.js';
 import { controlReplay } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
-import type { LiveWorld } from '../sources/live-world.js';
-import type { RecordedWorld } from '../sources/recorded-world.js';
-import type { PlaybackState } from '../sources/shown-world.js';
+import type { LiveCluster } from '../sources/live-cluster.js';
+import type { RecordedCluster } from '../sources/recorded-cluster.js';
+import type { PlaybackState } from '../sources/shown-cluster.js';
 import { Timeline } from './timeline.js';
 
 interface LiveTimelineProps {
-  readonly world: LiveWorld;
+  readonly world: LiveCluster;
   readonly events: readonly ClusterEvent[];
   /** Called with a recording of what happened so far, and the time to go to. */
   readonly onGoBack: (recording: string, t: number) => void;
@@ -36,7 +36,7 @@ export function LiveTimeline({ world, events, onGoBack }: LiveTimelineProps): Re
 }
 
 interface PlaybackTimelineProps {
-  readonly world: RecordedWorld;
+  readonly world: RecordedCluster;
   readonly playback: PlaybackState;
   readonly leaveText: string;
   readonly onLeave: () => void;

@@ -1,8 +1,8 @@
 /** The options of the verbs `export` and `import`. What they do is loaded on demand, from move-data.ts. */
 
 import type { Command } from 'commander';
+import type { CopyFlags } from './export-access.js';
 import { addAccessOptions } from './node-access.js';
-import type { TransferFlags } from './transfer-access.js';
 import { globalOptionsOf } from './verb.js';
 
 export function defineExport(verb: Command): void {
@@ -27,7 +27,7 @@ function defineTransfer(verb: Command, direction: 'export' | 'import'): void {
     .option('--redis-tls-cert <file>', 'certificate of this client, if that server wants one')
     .option('--redis-tls-key <file>', 'its private key')
     .option('--join <host:port>', 'a member of a cluster of `leto` processes, instead of --name');
-  addAccessOptions(verb).action(async (place: string, flags: TransferFlags, command: Command) => {
+  addAccessOptions(verb).action(async (place: string, flags: CopyFlags, command: Command) => {
     const { moveData } = await import('./move-data.js');
     await moveData(direction, place, flags, globalOptionsOf(command));
   });

@@ -1,6 +1,6 @@
 /**
  * The steps of an entry's biography: what the nodes' traces say, in the order of time and as sentences.
- * Why it had to be so is in biography-reasons.ts.
+ * Why it had to be so is in history-reasons.ts.
  */
 
 import { joinNames } from '../../base/index.js';

@@ -13,7 +13,7 @@ interface AppliedEntry extends LogEntryView {
   readonly node: string;
 }
 
-export class Witness {
+export class GuaranteeChecker {
   /** True once a disk has lied: votes and applied entries may vanish then. */
   #hasLied = false;
   /** The highest term by life of a node: a term that was not synced is lost with the life. */

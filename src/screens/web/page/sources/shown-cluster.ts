@@ -1,7 +1,7 @@
 /** What the page shows and acts on: a running cluster, or something that behaves like one. */
 
 import type { ClusterHandle, ClusterView } from '../../../../core/control/index.js';
-import type { DeskState, LessonWish } from '../../../lesson/index.js';
+import type { DeskRequest, DeskState } from '../../../lesson/index.js';
 import type { LineReply } from '../../../picture/index.js';
 
 export interface ShownState {
@@ -36,12 +36,12 @@ export interface PlaybackState {
 }
 
 /** A world in which lessons are given. */
-export interface TeachingWorld extends Pick<ShownWorld, 'state' | 'subscribe'> {
-  teach(wish: LessonWish): void;
+export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe'> {
+  teach(wish: DeskRequest): void;
 }
 
 /** Adds to a cluster the state that React renders, which includes its view. */
-export interface ShownWorld extends Pick<ClusterHandle, 'nowMs' | 'dispatch' | 'ask'> {
+export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' | 'ask'> {
   /** Returns the same object until something has changed. */
   readonly state: () => ShownState;
   /** Returns a function that unsubscribes. */

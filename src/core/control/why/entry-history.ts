@@ -1,12 +1,12 @@
 /**
  * The biography of an entry: all that the nodes know of the entries that have stood at one index, joined
- * into what a user wants to know. The sentences are in biography-steps.ts and biography-reasons.ts.
+ * into what a user wants to know. The sentences are in history-steps.ts and history-reasons.ts.
  */
 
 import type { NodeId } from '../../raft/index.js';
-import { type Fate, reasonFor } from './biography-reasons.js';
-import { type Replacement, type StoryStep, stepsOf } from './biography-steps.js';
 import { type EntryTrace, leaderCommitOf } from './entry-trace.js';
+import { type Fate, reasonFor } from './history-reasons.js';
+import { type Replacement, type StoryStep, stepsOf } from './history-steps.js';
 import type { NodeAccount } from './node-account.js';
 
 /** What `why` answers. Times are ISO times. */
@@ -46,7 +46,7 @@ type Facts = Omit<EntryBiography, 'title' | 'steps' | 'because'>;
 /**
  * Joins what the nodes know of an index. `toDate` turns a time on the clock of events into an ISO time.
  */
-export function biographyOf(
+export function entryHistoryOf(
   index: number,
   accounts: readonly NodeAccount[],
   toDate: (atMs: number) => string,

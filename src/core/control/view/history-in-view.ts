@@ -4,7 +4,7 @@
  */
 
 import { isWithin } from '../../base/index.js';
-import { type Biography, biographyOf } from '../why/biography.js';
+import { type Biography, entryHistoryOf } from '../why/entry-history.js';
 import type { LogEntry } from '../why/entry-trace.js';
 import { nodeAccountOf } from '../why/node-account.js';
 import type { ClusterView, NodeView } from './view.js';
@@ -17,13 +17,13 @@ const emptyExcerpt = {
   latest: null,
 };
 
-export function biographyInView(view: ClusterView, index: number): Biography {
+export function entryHistoryInView(view: ClusterView, index: number): Biography {
   const told = view.dropped.find((biography) => biography.index === index);
   if (told) return told;
   const accounts = view.nodes.map((node) =>
     nodeAccountOf(node, index, emptyExcerpt, reportedEntry(node, index)),
   );
-  const biography = biographyOf(index, accounts, String);
+  const biography = entryHistoryOf(index, accounts, String);
   const isAhead = accounts.every(({ lastIndex }) => lastIndex < index);
   return isAhead ? biography : { ...biography, note: noteOn(view, index) };
 }

@@ -5,7 +5,7 @@ import type { Biography, ClusterHandle } from '../../../core/control/index.js';
 
 const askEveryMs = 1000;
 
-export class StoryTeller {
+export class HistoryReader {
   readonly #ask: ClusterHandle['ask'];
   readonly #onTold: (biography: Biography) => void;
   #index: number | null = null;
@@ -25,13 +25,13 @@ export class StoryTeller {
   }
 
   async #askAbout(index: number): Promise<void> {
-    const biography = await this.#biographyOf(index);
+    const biography = await this.#entryHistoryOf(index);
     if (index !== this.#index) return;
     this.#onTold(biography);
     this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs).unref();
   }
 
-  async #biographyOf(index: number): Promise<Biography> {
+  async #entryHistoryOf(index: number): Promise<Biography> {
     try {
       return await this.#ask({ type: 'why', index, node: null });
     } catch (error) {

@@ -5,10 +5,10 @@ import type { Biography, EntryBiography } from '../../../../core/control/index.j
 import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useFittedText } from '../lesson/use-fitted-text.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 
-interface BiographyPanelProps {
-  readonly world: ShownWorld;
+interface EntryHistoryPanelProps {
+  readonly world: ShownCluster;
   readonly index: number;
   readonly onClose: () => void;
 }
@@ -16,8 +16,8 @@ interface BiographyPanelProps {
 /** What happens to an entry may go on while its biography is read. */
 const askEveryMs = 1000;
 
-export function BiographyPanel({ world, index, onClose }: BiographyPanelProps): ReactNode {
-  const biography = useBiography(world, index);
+export function EntryHistoryPanel({ world, index, onClose }: EntryHistoryPanelProps): ReactNode {
+  const biography = useEntryHistory(world, index);
   const box = useFittedText(1, JSON.stringify(biography));
   return (
     <section className="biography" aria-label={`Entry ${index}`}>
@@ -39,7 +39,7 @@ export function BiographyPanel({ world, index, onClose }: BiographyPanelProps): 
 
 interface LifeProps {
   readonly entry: EntryBiography;
-  readonly timeText: ShownWorld['timeText'];
+  readonly timeText: ShownCluster['timeText'];
 }
 
 function Life({ entry, timeText }: LifeProps): ReactNode {
@@ -59,7 +59,7 @@ function Life({ entry, timeText }: LifeProps): ReactNode {
   );
 }
 
-function useBiography(world: ShownWorld, index: number): Biography | null {
+function useEntryHistory(world: ShownCluster, index: number): Biography | null {
   const [biography, setBiography] = useState<Biography | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;

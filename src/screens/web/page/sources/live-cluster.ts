@@ -3,8 +3,8 @@
 import { fromErrorData, LetoError } from '../../../../core/base/index.js';
 import {
   type AnswerTo,
-  biographyInView,
   type ClusterView,
+  entryHistoryInView,
   foldTelemetry,
   type Intent,
   isEndOfCluster,
@@ -12,7 +12,7 @@ import {
   type Telemetry,
   verbLineOf,
 } from '../../../../core/control/index.js';
-import type { LessonWish } from '../../../lesson/index.js';
+import type { DeskRequest } from '../../../lesson/index.js';
 import { type LineReply, timeOfDay } from '../../../picture/index.js';
 import {
   badTokenCode,
@@ -22,7 +22,7 @@ import {
   pageProtocolVersion,
   type ServerMessage,
 } from '../../protocol.js';
-import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.js';
 import { hideToken } from './tab-token.js';
 import { Tape } from './tape.js';
 
@@ -46,7 +46,7 @@ interface Pending {
 /** A request before it has its number. */
 type Numberless<T> = T extends unknown ? Omit<T, 'number'> : never;
 
-export class LiveWorld implements ShownWorld, TeachingWorld {
+export class LiveCluster implements ShownCluster, TeachingCluster {
   commands = new Map<string, string>();
   readonly #token: string;
   readonly #listeners = new Set<() => void>();
@@ -105,7 +105,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     const { view } = this.#state;
     if (this.#lostAt && view && question.type === 'why') {
-      return biographyInView(view, question.index) as AnswerTo<Q>;
+      return entryHistoryInView(view, question.index) as AnswerTo<Q>;
     }
     return this.#request({ type: 'ask', question });
   }
@@ -115,7 +115,7 @@ export class LiveWorld implements ShownWorld, TeachingWorld {
   }
 
   /** What fails is a lost connection, which the page shows anyway. */
-  teach(wish: LessonWish): void {
+  teach(wish: DeskRequest): void {
     this.#request({ type: 'lesson', wish }).catch(() => {});
   }
 

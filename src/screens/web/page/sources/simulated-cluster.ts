@@ -12,12 +12,17 @@ import {
   readClientLine,
 } from '../../../../core/control/index.js';
 import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.js';
-import { type Deed, type Lesson, LessonDesk, type LessonWish } from '../../../lesson/index.js';
+import {
+  type DeskRequest,
+  type Lesson,
+  LessonDesk,
+  type StudentAction,
+} from '../../../lesson/index.js';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.js';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import { Foresight } from './foresight.js';
 import type { LessonBookmark } from './lesson-link.js';
-import type { ShownState, ShownWorld, TeachingWorld } from './shown-world.js';
+import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.js';
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
@@ -32,7 +37,7 @@ const firstSpeed = 0.1;
 /** How often a lesson looks at the world while something happens, and while a student reads. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
 /** The number of deeds that wait for the lesson to look at them. */
-const deedsMax = 1000;
+const studentActionsMax = 1000;
 
 /** One course of events. The first begins with the world, and each other at a moment of another one. */
 interface Branch {
@@ -40,7 +45,7 @@ interface Branch {
   readonly fromMs: number;
 }
 
-export class SimulatedWorld implements ShownWorld, TeachingWorld {
+export class SimulatedCluster implements ShownCluster, TeachingCluster {
   readonly commands = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
   #branches: readonly Branch[];
@@ -54,7 +59,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
   #jumps = 0;
   readonly #foresight = new Foresight();
   readonly #desk: LessonDesk | null;
-  #deeds: Deed[] = [];
+  #deeds: StudentAction[] = [];
   /** The act with which a new world begins. Null for the world of a link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
@@ -133,7 +138,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     this.#changed();
   };
 
-  teach(wish: LessonWish): void {
+  teach(wish: DeskRequest): void {
     this.#desk?.take(wish);
   }
 
@@ -180,7 +185,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     // What cannot be done begins no branch.
     const nodes = this.#shown.act(intent);
     this.goOn();
-    this.#addDeed(commandLineOf(intent, this.#shown.view.cluster), null);
+    this.#addStudentAction(commandLineOf(intent, this.#shown.view.cluster), null);
     this.#changed();
     return nodes;
   }
@@ -195,11 +200,11 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     const { node: to, text, commands } = readClientLine(line, node, world.view);
     const arrived = requestAll(world, to, commands);
     this.goOn();
-    this.#addDeed(text, null);
+    this.#addStudentAction(text, null);
     for (;;) {
       const replies = arrived();
       if (replies) {
-        this.#addDeed(text, lastReplyText(replies));
+        this.#addStudentAction(text, lastReplyText(replies));
         return lineReplyOf(replies);
       }
       if (!this.#branches.some((branch) => branch.world === world)) {
@@ -217,7 +222,7 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
         const { busy, quiet } = lookIntervalMs;
         return new Promise((resolve) => setTimeout(resolve, isExpected ? busy : quiet));
       },
-      takeDeeds: () => this.#takeDeeds(),
+      takeStudentActions: () => this.#takeStudentActions(),
     });
     const desk = new LessonDesk({ lessons, cluster, pace: null });
     desk.subscribe(() => this.#changed());
@@ -231,11 +236,12 @@ export class SimulatedWorld implements ShownWorld, TeachingWorld {
     this.show(branch);
   }
 
-  #addDeed(command: string, reply: string | null): void {
-    if (this.isTaught && this.#deeds.length < deedsMax) this.#deeds.push({ command, reply });
+  #addStudentAction(command: string, reply: string | null): void {
+    if (this.isTaught && this.#deeds.length < studentActionsMax)
+      this.#deeds.push({ command, reply });
   }
 
-  #takeDeeds(): readonly Deed[] {
+  #takeStudentActions(): readonly StudentAction[] {
     const deeds = this.#deeds;
     this.#deeds = [];
     return deeds;

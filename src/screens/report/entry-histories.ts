@@ -8,7 +8,7 @@ import { preciseText } from './times.js';
 const toldMax = 100;
 
 /** Returns nothing for a run in which no entry was dropped. `startedAt` is an ISO time. */
-export function biographiesHtml(dropped: readonly Biography[], startedAt: string): Markup {
+export function entryHistoriesHtml(dropped: readonly Biography[], startedAt: string): Markup {
   if (dropped.length === 0) return markup``;
   const stories = dropped.slice(0, toldMax).flatMap(({ entries }) => entries);
   const more = dropped.length - toldMax;

@@ -4,24 +4,24 @@ import { LetoError } from '../../core/base/index.js';
 import {
   bytesOfWords,
   type CommandWords,
+  type CopySource,
+  type CopyStep,
+  type CopyTarget,
+  copyError,
   isCommandStep,
   type Omission,
   pieceBytesMax,
   quotedName,
-  type TransferSource,
-  type TransferStep,
-  type TransferTarget,
-  transferError,
 } from './steps.js';
 
-interface TransferProgress {
+interface CopyProgress {
   readonly step: 'checking' | 'copying';
   /** In keys. */
   readonly done: number;
   readonly total: number;
 }
 
-export interface TransferResult {
+export interface CopyResult {
   readonly keys: number;
   /** How many of the keys had expired when the transfer ended. */
   readonly expired: number;
@@ -31,31 +31,31 @@ export interface TransferResult {
   readonly warnings: readonly string[];
 }
 
-interface TransferOptions {
+interface CopyOptions {
   /** True to leave out what cannot be moved, with a warning. Otherwise it ends the transfer. */
   readonly skipsUnsupported: boolean;
-  readonly onProgress: (progress: TransferProgress) => void;
+  readonly onProgress: (progress: CopyProgress) => void;
 }
 
 /** A node stops reading from a connection that has more unanswered. */
 const pipelineCommandsMax = 1024;
 
-export class DataTransfer {
-  readonly #source: TransferSource;
-  readonly #target: TransferTarget;
-  readonly #options: TransferOptions;
+export class DataCopy {
+  readonly #source: CopySource;
+  readonly #target: CopyTarget;
+  readonly #options: CopyOptions;
   /** For each kind of omission, the first one and their number. */
   readonly #omissions = new Map<string, Omission & { count: number }>();
   #counts = { keys: 0, databases: 0, libraries: 0 };
 
-  constructor(source: TransferSource, target: TransferTarget, options: TransferOptions) {
+  constructor(source: CopySource, target: CopyTarget, options: CopyOptions) {
     this.#source = source;
     this.#target = target;
     this.#options = options;
   }
 
   /** @throws {LetoError} whose message ends with what the target holds now */
-  async run(): Promise<TransferResult> {
+  async run(): Promise<CopyResult> {
     try {
       return await this.#run();
     } catch (error) {
@@ -65,7 +65,7 @@ export class DataTransfer {
     }
   }
 
-  async #run(): Promise<TransferResult> {
+  async #run(): Promise<CopyResult> {
     const [source, target] = [this.#source, this.#target];
     const total = await source.countKeys();
     if (target.rehearse) {
@@ -85,7 +85,7 @@ export class DataTransfer {
   }
 
   /** Reads the whole source. The last pipeline may be empty. */
-  async *#pipelines(step: TransferProgress['step'], total: number): AsyncGenerator<CommandWords[]> {
+  async *#pipelines(step: CopyProgress['step'], total: number): AsyncGenerator<CommandWords[]> {
     this.#omissions.clear();
     this.#counts = { keys: 0, databases: 0, libraries: 0 };
     let [commands, bytes]: [CommandWords[], number] = [[], 0];
@@ -105,7 +105,7 @@ export class DataTransfer {
   }
 
   /** Counts a step, and returns the command that the target gets for it. */
-  #accept(given: TransferStep): CommandWords | null {
+  #accept(given: CopyStep): CommandWords | null {
     const step = isCommandStep(given) ? this.#target.adapt(given) : given;
     if (step === null) return null;
     if (!isCommandStep(step)) {
@@ -128,7 +128,7 @@ export class DataTransfer {
 
   #checkOmissions(): void {
     if (this.#omissions.size === 0 || this.#options.skipsUnsupported) return;
-    throw transferError(
+    throw copyError(
       `can't move ${this.#omissionTexts().join(', nor ')}; add --skip-unsupported to move the rest`,
     );
   }

@@ -4,7 +4,7 @@ import { type NodeId, nodeId } from '../../../core/control/index.js';
 import type { VoteTally } from '../../../core/raft/index.js';
 import type { LabNodeState, LabTurn } from '../cluster/state.js';
 
-export class NodeWitness {
+export class NodeTraffic {
   readonly #ids: readonly NodeId[];
   /** The replies that have arrived in this life, in the term `#term`. */
   readonly #votes = new Map<string, boolean>();

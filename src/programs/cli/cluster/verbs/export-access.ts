@@ -10,7 +10,7 @@ import { readPassword } from '../../shell/secret-files.js';
 import { readPem } from '../../shell/tls-files.js';
 import { type AccessFlags, findNodeAccess, readAccess } from './node-access.js';
 
-export interface TransferFlags extends AccessFlags {
+export interface CopyFlags extends AccessFlags {
   readonly force?: boolean;
   readonly skipUnsupported?: boolean;
   readonly join?: string;
@@ -21,7 +21,7 @@ export interface TransferFlags extends AccessFlags {
 }
 
 /** @throws {LetoError} as `findNodeAccess` does */
-export async function clusterAccess(name: string, flags: TransferFlags): Promise<ServerAccess> {
+export async function clusterAccess(name: string, flags: CopyFlags): Promise<ServerAccess> {
   const advice = {
     password: "--password-file is the cluster's password, and --redis-password-file the URL's",
     tls: 'if the cluster uses TLS, --tls-cert, --tls-key and --tls-ca',
@@ -35,7 +35,7 @@ export async function clusterAccess(name: string, flags: TransferFlags): Promise
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION */
-export function urlAccess(url: RedisUrl, flags: TransferFlags): ServerAccess {
+export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
   const file = flags.redisPasswordFile;
   const password = file === undefined ? null : readPassword(file, '--redis-password-file');
   for (const warning of password?.warnings ?? []) printError(warning);
@@ -57,7 +57,7 @@ export function urlAccess(url: RedisUrl, flags: TransferFlags): ServerAccess {
 }
 
 /** Unlike that of a node, the certificate of a Redis must name its host. */
-function tlsOf({ host, usesTls }: RedisUrl, flags: TransferFlags): ConnectionOptions | null {
+function tlsOf({ host, usesTls }: RedisUrl, flags: CopyFlags): ConnectionOptions | null {
   const files = { ca: flags.redisTlsCa, cert: flags.redisTlsCert, key: flags.redisTlsKey };
   const given = Object.entries(files).flatMap(([name, file]) =>
     file === undefined ? [] : [[name, readPem(file, `--redis-tls-${name}`).text] as const],

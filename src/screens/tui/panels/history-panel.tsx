@@ -14,10 +14,10 @@ export const storyPanel: Panel = {
   title: 'entry history',
   priority: 3,
   heights: () => [6, Number.POSITIVE_INFINITY],
-  Show: StoryPanel,
+  Show: HistoryPanel,
 };
 
-function StoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
+function HistoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={storyLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 

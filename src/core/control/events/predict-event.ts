@@ -24,7 +24,7 @@ const turns: Readonly<
 };
 
 /** Returns null for an event that changes nothing of how things go on. */
-export function foretellEvent({ event, node, text }: ClusterEvent): string | null {
+export function predictEvent({ event, node, text }: ClusterEvent): string | null {
   const [told, foretold] = turns[event] ?? [];
   const start = `${node} ${told} `;
   if (!text.startsWith(start)) return null;

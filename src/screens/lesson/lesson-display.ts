@@ -9,8 +9,8 @@ import { keyOf } from '../../core/control/index.js';
 import { type LessonCard, lessonCard } from './lesson-card.js';
 import type { LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
-import { type Course, LessonJournal } from './lesson-journal.js';
 import type { LessonPace } from './lesson-pace.js';
+import { type Course, LessonTranscript } from './lesson-transcript.js';
 import { scoreOf } from './predictions.js';
 
 interface BoardOptions {
@@ -23,9 +23,9 @@ interface BoardOptions {
   readonly onEvent?: ((event: TimedLessonEvent) => void) | undefined;
 }
 
-export class LessonBoard implements LessonUi {
+export class LessonDisplay implements LessonUi {
   readonly pausesAfterSteps = true;
-  readonly journal: LessonJournal;
+  readonly journal: LessonTranscript;
   readonly #options: BoardOptions;
   readonly #listeners = new Set<() => void>();
   #request: LessonRequest | null = null;
@@ -34,7 +34,7 @@ export class LessonBoard implements LessonUi {
 
   constructor(options: BoardOptions) {
     this.#options = options;
-    this.journal = new LessonJournal(options.course);
+    this.journal = new LessonTranscript(options.course);
   }
 
   get events(): readonly TimedLessonEvent[] {

@@ -10,9 +10,9 @@ import {
   unsupportedText,
   verbLineOf,
 } from '../../../../core/control/index.js';
-import type { ShownWorld } from '../sources/shown-world.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
 
-interface DeedNote {
+interface ActionNote {
   /** The command line that does the same, or what went wrong. */
   readonly text: string;
   readonly isFailure: boolean;
@@ -25,12 +25,12 @@ export interface Deeds {
   /** Shows why a key does nothing. */
   readonly refuse: (why: string) => void;
   /** Null until something was done. */
-  readonly note: DeedNote | null;
+  readonly note: ActionNote | null;
 }
 
-export function useDeeds(world: ShownWorld): Deeds {
-  const [latest, setLatest] = useState<{ note: DeedNote; course: string } | null>(null);
-  const setNote = (note: DeedNote) => setLatest({ note, course: world.state().course });
+export function useActions(world: ShownCluster): Deeds {
+  const [latest, setLatest] = useState<{ note: ActionNote; course: string } | null>(null);
+  const setNote = (note: ActionNote) => setLatest({ note, course: world.state().course });
   const note = latest?.course === world.state().course ? latest.note : null;
   const refuse = (why: string) => setNote({ text: why, isFailure: true });
   const fail = (error: unknown) => refuse(toErrorData(error).message);

@@ -11,7 +11,7 @@ import { Predictions, type PredictionsByStep, scoreOf } from './predictions.js';
 /** The lessons that can be taken, in their order. */
 export type Course = readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
 
-export class LessonJournal {
+export class LessonTranscript {
   readonly events: TimedLessonEvent[] = [];
   readonly predictions = new Predictions();
   readonly votes = new ClassVotes();

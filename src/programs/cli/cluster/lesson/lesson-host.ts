@@ -15,7 +15,7 @@ import {
   type Telemetry,
 } from '../../../../core/control/index.js';
 import { ControlServer, type LocalCluster } from '../../../../engines/cluster/index.js';
-import type { Deed, LessonSettings } from '../../../../screens/lesson/index.js';
+import type { LessonSettings, StudentAction } from '../../../../screens/lesson/index.js';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../../screens/picture/index.js';
 import type { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { startLocalCluster } from '../start-local-cluster.js';
@@ -24,7 +24,7 @@ import { repliesToLine } from '../verbs/send-command-to-node.js';
 /** The ports that a student can rely on, as those of `up`. */
 const fixedPort = 5379;
 /** The number of deeds that wait for the lesson to look at them. */
-const deedsMax = 1000;
+const studentActionsMax = 1000;
 
 interface StageOptions {
   readonly name: string;
@@ -36,12 +36,12 @@ interface StageOptions {
   readonly isWatched: boolean;
 }
 
-export class LessonStage implements ClusterHandle {
+export class LessonHost implements ClusterHandle {
   readonly #options: StageOptions;
   readonly #shutdown: ProcessShutdown;
   readonly #renewalListeners = new Set<() => void>();
   readonly #ownIntents = new WeakSet<Intent>();
-  #deeds: Deed[] = [];
+  #deeds: StudentAction[] = [];
   #control: ControlServer | null = null;
   #renewal: Promise<void> = Promise.resolve();
   #cluster: LocalCluster | null = null;
@@ -83,7 +83,7 @@ export class LessonStage implements ClusterHandle {
     if (this.#options.isWatched) cluster.watch(() => {});
     cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
-    this.#control.onSent((deed) => this.#addDeed(deed));
+    this.#control.onSent((deed) => this.#addStudentAction(deed));
     await this.#control.serve(cluster);
     // In stopped time, the lesson plays the first election itself.
     if (settings.speed === 0) return;
@@ -113,11 +113,11 @@ export class LessonStage implements ClusterHandle {
     return this.cluster.dispatch(own);
   }
 
-  #addDeed(deed: Deed): void {
-    if (this.#deeds.length < deedsMax) this.#deeds.push(deed);
+  #addStudentAction(deed: StudentAction): void {
+    if (this.#deeds.length < studentActionsMax) this.#deeds.push(deed);
   }
 
-  takeDeeds(): readonly Deed[] {
+  takeStudentActions(): readonly StudentAction[] {
     const deeds = this.#deeds;
     this.#deeds = [];
     return deeds;
@@ -142,7 +142,7 @@ export class LessonStage implements ClusterHandle {
     const { cluster } = this;
     const add = (reply: string | null) => {
       // What an earlier cluster still answers says nothing about the step that began again.
-      if (cluster === this.#cluster) this.#addDeed({ command: line.text, reply });
+      if (cluster === this.#cluster) this.#addStudentAction({ command: line.text, reply });
     };
     add(null);
     const replies = await repliesToLine(cluster, line, {});
@@ -171,6 +171,6 @@ export class LessonStage implements ClusterHandle {
 
   #record(intent: Intent, given: Intent): void {
     if (this.#ownIntents.has(given)) return;
-    this.#addDeed({ command: commandLineOf(intent, this.#options.name), reply: null });
+    this.#addStudentAction({ command: commandLineOf(intent, this.#options.name), reply: null });
   }
 }

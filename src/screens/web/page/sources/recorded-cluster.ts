@@ -1,9 +1,9 @@
 import type { AnswerTo, Question } from '../../../../core/control/index.js';
 import { linesOfText, Player, Recording } from '../../../../engines/recording/index.js';
 import { timeOfDay } from '../../../picture/index.js';
-import type { ShownState, ShownWorld } from './shown-world.js';
+import type { ShownCluster, ShownState } from './shown-cluster.js';
 
-export class RecordedWorld implements ShownWorld {
+export class RecordedCluster implements ShownCluster {
   readonly player: Player;
   readonly commands: Map<string, string>;
   readonly #durationMs: number;

@@ -1,11 +1,11 @@
 /**
  * Answers `why`: gathers what the ledgers and the logs of all nodes know of an entry. Its story is made
- * in core/control/why/biography.ts.
+ * in core/control/why/entry-history.ts.
  */
 
 import {
   type Biography,
-  biographyOf,
+  entryHistoryOf,
   type LogEntryView,
   type NodeId,
   nodeAccountOf,
@@ -18,7 +18,7 @@ import type { Board } from './board.js';
 /** How many of the entries that a node drops at once are told without being asked for. */
 const toldAtOnceMax = 10;
 
-export class Biographies {
+export class EntryHistories {
   readonly #board: Board;
   readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
 
@@ -43,7 +43,7 @@ export class Biographies {
         ? [nodeAccountOf(nodeView, index, ledger.read(index), entries[at] ?? null)]
         : [];
     });
-    return biographyOf(index, accounts, (atMs) => this.#board.dateOf(atMs));
+    return entryHistoryOf(index, accounts, (atMs) => this.#board.dateOf(atMs));
   }
 
   /**
