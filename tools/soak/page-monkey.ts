@@ -9,7 +9,7 @@ import { LocalCluster } from '../../src/engines/cluster/index.js';
 import { withClient } from '../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../src/screens/web/index.js';
 import { turn } from '../../test/helpers/load.js';
-import { Endings, endWithTest } from '../../test/helpers/rebackends.js';
+import { Endings, endWithTest } from '../../test/helpers/resources.js';
 import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
 /** What the browser knows of an element, whose types the tests do not have. */

@@ -24,7 +24,7 @@ export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './even
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
 export { predictEvent } from './events/predict-event.js';
-export { checkDiskIntent, type DiskIntent } from './intents/disk-intent.js';
+export { checkDiskIntent } from './intents/disk-intent.js';
 export {
   defaultClusterName,
   type HeldIntent,
@@ -33,7 +33,6 @@ export {
   type MemberIntent,
   type NodeIntent,
   type TimeIntent,
-  unknownIntent,
 } from './intents/intents.js';
 export { checkTimeIntent } from './intents/time-intent.js';
 export {

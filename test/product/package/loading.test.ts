@@ -22,7 +22,7 @@ test('--help loads no package for threads, sockets or screens, and React would b
     process.argv = ['node', 'leto-cluster', '--help'];
     import('./bin/leto-cluster.js');
     process.once('beforeExit', () => require('react'))`);
-  assert.deepEqual(packagesOf(files), ['commander', 'react']);
+  assert.deepEqual(packagesOf(files), ['commander', 'fastest-levenshtein', 'react']);
   assert.ok(files.includes('react/cjs/react.production.js'));
 });
 

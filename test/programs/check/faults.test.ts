@@ -145,10 +145,9 @@ test('a fault that the cluster refuses is not counted', async () => {
   const refused = new Set<number>();
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);
-    if (intent.type !== 'pause' || cluster.intents.length % 2 === 0) return;
+    if (intent.type !== 'pause' || cluster.intents.length % 2 === 0) return [];
     refused.add(cluster.intents.length);
     throw new LetoError('LETO_NODE_STATE', 'it has died');
-    return [];
   };
   const counts = await runFaults(cluster, ['pause'], 10);
   const pauses = cluster.intents.filter(({ type }) => type === 'pause').length;
@@ -161,7 +160,6 @@ test('a fault that times out is counted, since it may still take effect', async 
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);
     throw new LetoError('LETO_TIMED_OUT', 'no leader could do it');
-    return [];
   };
   const counts = await runFaults(cluster, ['member'], 5);
   assert.equal(cluster.intents.length, 2 * (counts.member ?? 0));
