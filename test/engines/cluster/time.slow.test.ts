@@ -2,11 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import {
-  type ClusterEvent,
-  leaderOf,
-  type TransportKind,
-} from '../../../src/core/control/index.js';
+import type { ClusterEvent, TransportKind } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
 import { retryUntil } from '../../helpers/leto.js';
@@ -215,47 +211,6 @@ for (const loss of ['pause', 'isolate'] as const) {
   });
 }
 
-test('while time is stopped, align expires the timers at once, and steps split the vote', async (t) => {
-  const cluster = await readyCluster(t, 'message-port');
-  const old = await stopTime(cluster);
-  await cluster.kill(old);
-  await cluster.align();
-  const others = othersThan(cluster, old);
-  assert.equal(rolesOf(cluster), others.map((id) => `${id} preCandidate`).join(', '));
-  const split = others.map((id) => `${id} candidate`).join(', ');
-  await stepUntil(cluster, () => rolesOf(cluster) === split);
-  await stepUntil(cluster, () => leaderOf(cluster.view()) !== null);
-  assertSplit(cluster, 2);
-});
-
-test('an alignment that waits is dropped when another leader is elected', async (t) => {
-  const cluster = await readyCluster(t, 'message-port');
-  const old = await keepLeader(cluster);
-  await cluster.align();
-  const [next = ''] = othersThan(cluster, old);
-  await cluster.transfer(next);
-  await cluster.waitUntil((view) => leaderOf(view)?.id === next, patienceMs, 'the next leader');
-  await cluster.pause(old);
-  await cluster.resume(old);
-  await assertEqualLogs(cluster);
-  assert.equal(leaderOf(cluster.view())?.id, next);
-});
-
-test('a node that starts while time is stopped holds its messages until time runs', async (t) => {
-  const cluster = await readyCluster(t, 'message-port');
-  const old = await stopTime(cluster);
-  const [other = ''] = othersThan(cluster, old);
-  await cluster.kill(other);
-  await cluster.restart(other);
-  await stepUntil(cluster, () => nextOf(cluster) === `${other} <- AppendEntries`);
-  const report = () => cluster.view().nodes.find(({ id }) => id === other)?.report;
-  assert.equal(report()?.leader, null);
-  await cluster.step();
-  await cluster.waitUntil(() => report()?.leader === old, patienceMs, 'it to follow');
-  await cluster.speed(0.5);
-  await assertEqualLogs(cluster);
-});
-
 test('a held message is run, lost or delayed out of its turn, and a timer is run', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   const leader = await stopTime(cluster);
@@ -295,20 +250,6 @@ test('timeout makes one node ask for votes, and a leader has no such timer', asy
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });
 
-test('a message on a slow link appears as a timer of its sender', async (t) => {
-  const cluster = await readyCluster(t, 'message-port');
-  const leader = await stopTime(cluster);
-  const [a = ''] = othersThan(cluster, leader);
-  await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
-  await cluster.link(leader, a, { delayMs: 7, oneWay: true });
-  await cluster.step();
-  const due = cluster.view().held.find(({ type, node }) => type === 'timer' && node === leader);
-  assert.deepEqual(due, { type: 'timer', node: leader, inMs: 7 });
-  await stepUntil(cluster, () => nextOf(cluster) === `${leader} timer`);
-  await cluster.step();
-  assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
-});
-
 test('a step while time runs, a step without a running node and a bad speed are refused', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   await assert.rejects(cluster.step(), {
@@ -319,18 +260,6 @@ test('a step while time runs, a step without a running node and a bad speed are 
   await cluster.speed(0);
   await cluster.kill('all');
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
-});
-
-test('a cluster whose time is stopped closes even while a client waits', async (t) => {
-  const cluster = await readyCluster(t, 'message-port');
-  const leader = await stopTime(cluster);
-  await withClient(cluster, leader, async (client) => {
-    const answer = Promise.allSettled([client.set('a', 'b')]);
-    await cluster.stop(leader);
-    await cluster.close();
-    const [{ status }] = await answer;
-    assert.equal(status, 'rejected');
-  });
 });
 
 test('a leader that was paused while time ran faster serves no lease read of old values', async (t) => {

@@ -1,63 +1,16 @@
-/**
- * What a user does, and what a watcher is told, is the same for a cluster of threads and for a world in
- * simulated time: both run this script.
- */
+/** A simulated world reports the same events and changes as a cluster of threads, when both run this script. */
 
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import {
   type ClusterEvent,
-  type ClusterView,
   type Intent,
   isReady,
   leaderOf,
   type Telemetry,
 } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
 
-/** A cluster of either kind. */
-interface Subject {
-  act(intent: Intent): Promise<readonly string[]>;
-  view(): ClusterView;
-  until(holds: () => boolean, what: string): Promise<void>;
-  /** All changes so far. */
-  readonly changes: Telemetry[];
-}
-
-const patienceMs = 60_000;
-
-async function startThreads(t: TestContext): Promise<Subject> {
-  const cluster = await endWithTest(t, LocalCluster.start(await clusterPorts()));
-  const changes: Telemetry[] = [];
-  cluster.watch((change) => changes.push(change));
-  return {
-    changes,
-    act: (intent) => cluster.dispatch(intent),
-    view: () => cluster.view(),
-    until: (holds, what) => cluster.waitUntil(holds, patienceMs, what),
-  };
-}
-
-async function startWorld(): Promise<Subject> {
-  const world = createWorld();
-  const changes: Telemetry[] = [];
-  return {
-    changes,
-    act: async (intent) => world.act(intent),
-    view: () => world.view,
-    until: async (holds, what) => {
-      for (let ms = 0; ms < patienceMs; ms += 10) {
-        changes.push(...world.takeChanges());
-        if (holds()) return;
-        world.advance(10);
-      }
-      assert.fail(`in vain: ${what}`);
-    },
-  };
-}
+import { engines, type Subject } from './engines.js';
 
 /** An intent, the events that it must bring, and whether the cluster is ready again after them. */
 interface Step {
@@ -122,7 +75,7 @@ async function run(subject: Subject): Promise<number[]> {
   for (const { intent, events, isReadyAfter } of script) {
     await subject.until(() => leaderOf(subject.view()) !== null, 'a leader');
     const lastOrder = subject.view().events.at(-1)?.order ?? 0;
-    met.push((await subject.act(intent)).length);
+    met.push((await subject.dispatch(intent)).length);
     const kindsSince = () => {
       const since = subject.view().events.filter(({ order }) => order > lastOrder);
       return since.map(({ event }) => event);
@@ -148,7 +101,7 @@ function shapesOf(changes: readonly Telemetry[]): Map<string, string> {
 }
 
 test('the same intents give the same changes in threads and in a world', async (t) => {
-  const [threads, world] = [await startThreads(t), await startWorld()];
+  const [threads, world] = [await engines.threads(t), await engines.world()];
   assert.deepEqual(await run(world), await run(threads));
   const [ofThreads, ofWorld] = [shapesOf(threads.changes), shapesOf(world.changes)];
   for (const [kind, fields] of ofWorld) {

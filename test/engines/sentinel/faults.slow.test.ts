@@ -108,3 +108,9 @@ test('clients follow a kill, a pause and a transfer, and the data survives a kil
   assert.deepEqual(pairs, [{ key: 'step', value: 'last' }]);
   assert.ok(cluster.view().events.some((event) => /has promoted n\d to master/.test(event.text)));
 });
+
+test('changes of one node that overlap are carried out in order', { skip }, async (t) => {
+  const cluster = await start(t);
+  await Promise.all([cluster.kill('n3'), cluster.restart('n3'), cluster.pause('n3')]);
+  assert.equal(cluster.status().nodes[2]?.state, 'paused');
+});

@@ -1,0 +1,91 @@
+/** Starts a cluster of three nodes on each engine that takes intents, behind one interface for the contract tests. */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import {
+  type ClusterHandle,
+  planCluster,
+  type Telemetry,
+} from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { attachToMembers } from '../../../src/engines/remote/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { LiveLab } from '../../../src/lab/grader/live/live-lab.js';
+import { LetoNodes, until } from '../../helpers/leto.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { steadyTimeouts } from '../../helpers/timing.js';
+
+export interface Subject extends Pick<ClusterHandle, 'view' | 'dispatch'> {
+  /** Lets time pass until the condition holds. */
+  until(holds: () => boolean, what: string): Promise<void>;
+  /** All changes of the view so far. */
+  readonly changes: Telemetry[];
+}
+
+const simulatedMsMax = 60_000;
+
+function inRealTime(cluster: ClusterHandle): Subject {
+  const changes: Telemetry[] = [];
+  cluster.watch((change) => changes.push(change));
+  return {
+    changes,
+    dispatch: (intent) => cluster.dispatch(intent),
+    view: () => cluster.view(),
+    until: (holds, what) => until(holds).catch(() => assert.fail(`timed out: ${what}`)),
+  };
+}
+
+export const engines = {
+  async threads(t: TestContext) {
+    const options = { ...steadyTimeouts, ...(await clusterPorts()) };
+    return inRealTime(await endWithTest(t, LocalCluster.start(options)));
+  },
+
+  async sentinel(t: TestContext) {
+    const options = { ...steadyTimeouts, engine: 'sentinel', port: 0 } as const;
+    return inRealTime(await endWithTest(t, LocalCluster.start(options)));
+  },
+
+  async remote(t: TestContext) {
+    const { nodes } = await LetoNodes.three(t);
+    const address = { host: '127.0.0.1', port: nodes.respPort(1) };
+    const { engine } = await attachToMembers(address, {
+      password: null,
+      passwordAlias: null,
+      tls: null,
+    });
+    return inRealTime(endWithTest(t, LocalCluster.on(engine)));
+  },
+
+  async lab(t: TestContext) {
+    const folder = temporaryFolder(t);
+    await Program.create(t).run('lab', 'init', folder, '--solution');
+    const plan = planCluster(await clusterPorts());
+    const lab = new LiveLab([process.execPath, join(folder, 'raft.mjs')], plan, folder);
+    atEnd(t, () => lab.close());
+    assert.equal(await lab.start(), null);
+    void lab.keepRunning();
+    return inRealTime(lab);
+  },
+
+  async world(): Promise<Subject> {
+    const world = createWorld();
+    const changes: Telemetry[] = [];
+    return {
+      changes,
+      dispatch: async (intent) => world.act(intent),
+      view: () => world.view,
+      until: async (holds, what) => {
+        for (let ms = 0; ms < simulatedMsMax; ms += 10) {
+          changes.push(...world.takeChanges());
+          if (holds()) return;
+          world.advance(10);
+        }
+        assert.fail(`timed out: ${what}`);
+      },
+    };
+  },
+};
