@@ -1,53 +1,56 @@
+/** Compares src/README.md with the folders that exist, and with the rules of layers.mjs. */
+
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { root } from './source-files.js';
 
-interface Row {
-  readonly imports: readonly string[];
-  readonly packages: readonly string[];
-}
+type Lists = Record<string, string[]>;
 
-const none = /^(nothing|none)$/;
-
-function words(cell: string): string[] {
-  return none.test(cell) ? [] : cell.split(', ');
-}
-
+const rules: { groups: Record<string, Lists>; homes: Lists; subfolders: Lists } = await import(
+  pathToFileURL(join(root, 'test/product/style/layers.mjs')).href
+);
 const text = readFileSync(join(root, 'src/README.md'), 'utf8');
-/** The table of folders in src/README.md. */
-const rows = [...text.matchAll(/^\| `(\w+)` \| ([^|]+) \| ([^|]+) \| ([^|]+) \|$/gm)];
+const rows = [...text.matchAll(/^\| `(\w+\/\w+)` \| ([^|]+) \|([^|]+)\|$/gm)];
 
-function mapOfHouse(): Record<string, Row> {
-  return Object.fromEntries(
-    rows.map(([, folder = '', , imports = '', packages = '']) => [
-      folder,
-      { imports: words(imports.trim()), packages: words(packages.trim()) },
-    ]),
-  );
+function foldersIn(...path: string[]): string[] {
+  return readdirSync(join(root, ...path), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort();
 }
 
-test('the table of folders says what the layer tool enforces', async () => {
-  const { layers, homes } = (await import(
-    pathToFileURL(join(root, 'test/product/style/layers.mjs')).href
-  )) as {
-    readonly layers: Record<string, string[]>;
-    readonly homes: Record<string, string[]>;
-  };
-  const enforced = Object.entries(layers).map(([folder, imports]) => {
-    const packages = Object.keys(homes).filter((name) => homes[name]?.includes(folder));
-    return [folder, { imports, packages }];
-  });
-  assert.deepEqual(mapOfHouse(), Object.fromEntries(enforced));
+test('the layer rules and the diagram have every group and folder', () => {
+  assert.deepEqual(Object.keys(rules.groups).sort(), foldersIn('src'));
+  for (const [group, folders] of Object.entries(rules.groups)) {
+    assert.deepEqual(Object.keys(folders).sort(), foldersIn('src', group));
+    assert.match(text, new RegExp(`^${group} .*  ${Object.keys(folders).join(' ')}$`, 'm'));
+  }
 });
 
-test('the table of folders names the subfolders of each', () => {
+test('the table has every folder, with the packages that it may use', () => {
+  const enforced = Object.entries(rules.groups).flatMap(([group, folders]) =>
+    Object.keys(folders).map((folder) => {
+      const packages = Object.keys(rules.homes).filter((name) =>
+        rules.homes[name]?.includes(folder),
+      );
+      return [`${group}/${folder}`, packages.join(', ')];
+    }),
+  );
+  assert.deepEqual(
+    rows.map(([, folder, , packages = '']) => [folder, packages.trim()]),
+    enforced,
+  );
+});
+
+test('the table names the subfolders of each folder, in import order where one is enforced', () => {
   for (const [, folder = '', contents = ''] of rows) {
-    const subfolders = readdirSync(join(root, 'src', folder), { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map(({ name }) => `${name}/`);
-    assert.deepEqual([...(contents.match(/[\w-]+\//g) ?? [])].sort(), subfolders.sort(), folder);
+    const named = [...(contents.match(/[\w-]+(?=\/)/g) ?? [])];
+    const existing = foldersIn('src', folder);
+    assert.deepEqual(named.toSorted(), existing, folder);
+    const order = rules.subfolders[basename(folder)]?.filter((name) => existing.includes(name));
+    if (order) assert.deepEqual(named, order, folder);
   }
 });
