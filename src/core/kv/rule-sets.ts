@@ -1,11 +1,10 @@
 /**
- * The numbered rules by which entries are applied. A log must replay to the same state in every later version, so
- * a released rule set never changes. That covers all that decides the effect of a write: the limits here, what a
- * command is estimated to cost (the `cost` of its spec), and what Lua counts as a step.
+ * Rule sets: numbered versions of the limits and costs under which entries are applied. A log must replay to the same
+ * state in every later release, so a released rule set never changes. That covers everything that affects the result of
+ * a write: the limits here, the `cost` in each command's spec, and how Lua steps are counted.
  *
- * To change any of it, append a rule set and let the code read the difference from `store.owner.rules`.
- * test/product/releases/rule-sets.test.ts fails when an old one has changed. When a cluster moves on to a new one is decided
- * in core/replica/rule-set-agreement.ts.
+ * To change any of these, append a rule set and branch on `store.owner.rules`. test/product/releases/rule-sets.test.ts
+ * fails if an old rule set changes. core/replica/rule-set-agreement.ts decides when a cluster switches to a new one.
  */
 
 import { defaultLimits, type ScriptLimits } from '../lua/index.js';
@@ -17,11 +16,11 @@ export interface RuleSet {
   readonly number: number;
   /** How many elements one command or transaction may look at. A visit takes about a microsecond. */
   readonly visitsMax: number;
-  /** What one run of a script or function may use. */
+  /** The resource limits for one run of a script or function. */
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
-  /** True when bytes count too, and not only arguments and elements: see size-estimates.ts, found-work.ts and growth.ts. */
+  /** Whether limits also count bytes, not only elements: see size-estimates.ts, found-work.ts and growth.ts. */
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;
@@ -36,7 +35,7 @@ export interface RuleSet {
   readonly redisVersion: RedisVersion;
 }
 
-/** The rules of a log or snapshot that names no others. */
+/** The default, for a log or snapshot that specifies no rule set. */
 export const firstRuleSet: RuleSet = {
   number: 1,
   visitsMax: 2 ** 22,
@@ -62,7 +61,7 @@ const secondRuleSet: RuleSet = {
 
 const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
 
-/** All that this version supports, in the order of their numbers. */
+/** All rule sets that this version supports, in ascending order. */
 export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet, thirdRuleSet];
 
 /**

@@ -1,4 +1,4 @@
-/** Reads the arguments that many commands have in common. Each function refuses what is invalid. */
+/** Parsers for arguments that many commands share. On invalid input, each aborts the command with an error reply. */
 
 import type { ByteString, Reply } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
@@ -11,27 +11,24 @@ export function integerOf(text: ByteString | undefined, error = notAnInteger): b
   return parseInt64(text ?? '') ?? refuseCommand(error);
 }
 
-/**
- * Returns a position or a count. Those beyond the safe integers are rounded, which makes no difference,
- * since nothing is that long.
- */
+/** Parses a position or a count. Rounding beyond 2^53 is harmless, because no value is that long. */
 export function numberOf(text: ByteString | undefined, error = notAnInteger): number {
   return Number(integerOf(text, error));
 }
 
-/** Returns a number that is not negative. `error` is also that for a text that is no integer. */
+/** Parses a non-negative integer. Both negative numbers and non-integers are refused with `error`. */
 export function countOf(text: ByteString | undefined, error = notPositive): number {
   const value = numberOf(text, error);
   return value < 0 ? refuseCommand(error) : value;
 }
 
 /**
- * What reads an option: it takes the words that follow with `next`, or all of them with `rest`. False
- * forbids the option.
+ * Parses one option. It consumes the following arguments one at a time with `next`, or all of them with `rest`. `false`
+ * makes the option a syntax error.
  */
 type OptionReader = false | ((next: () => ByteString, rest: () => ByteString[]) => void);
 
-/** Reads options, of which each is a word in any case that may be followed by its values. */
+/** Parses a list of options. Each is a case-insensitive keyword, which may be followed by values. */
 export function readOptions(
   words: readonly ByteString[],
   readers: Readonly<Record<string, OptionReader>>,
@@ -54,10 +51,7 @@ export function readOptions(
   }
 }
 
-/**
- * Makes the check of a command from the function that reads its arguments, so that invalid ones are
- * refused before they are logged.
- */
+/** Turns an argument parser into a command's `check`, so that invalid arguments never reach the Raft log. */
 export function checkBy(read: (args: readonly ByteString[]) => unknown) {
   return (args: readonly ByteString[]): Reply | null => {
     read(args);

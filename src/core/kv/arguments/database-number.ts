@@ -1,4 +1,4 @@
-/** Reads the numbers of databases that SELECT, MOVE and their like are given. */
+/** Parses the database number in commands such as SELECT and MOVE. */
 
 import type { ByteString, Reply } from '../../base/index.js';
 import { refuseCommand, replyOfRefusal } from '../replies/refusal.js';
@@ -9,12 +9,12 @@ export const databaseCount = 16;
 
 const int32Max = 2 ** 31 - 1;
 
-/** Returns the number of a database that exists. */
+/** Parses a database number, and refuses the command if it is out of range. */
 export function databaseOf(text: ByteString | undefined): number {
   return existing(int32Of(text));
 }
 
-/** Returns a number, which need not be that of a database. `error` replaces Redis's usual ones. */
+/** Parses a signed 32-bit integer. `error` overrides Redis's default error messages. */
 export function int32Of(text: ByteString | undefined, error?: string): number {
   const number = numberOf(text, error);
   if (Math.abs(number) <= int32Max + (number < 0 ? 1 : 0)) return number;
@@ -28,7 +28,7 @@ export function existing(database: number): number {
   return exists ? database : refuseCommand('ERR DB index is out of range');
 }
 
-/** Returns the number of a database, or the error reply when there is none of that name. */
+/** Like `databaseOf`, but returns the error reply instead of throwing it. */
 export function findDatabase(text: ByteString): number | Reply {
   try {
     return databaseOf(text);

@@ -1,4 +1,4 @@
-/** Reads the arguments of LMPOP and ZMPOP, which take what they find in the first key that has something. */
+/** Parses the arguments of LMPOP and ZMPOP, which pop from the first non-empty key. */
 
 import type { ByteString } from '../../base/index.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
@@ -6,7 +6,7 @@ import { numberOf, readOptions } from './arguments.js';
 
 interface MultiPop<End extends string> {
   readonly keys: readonly ByteString[];
-  /** The end of the collection from which parts are taken. */
+  /** The end of the collection to pop from. */
   readonly end: End;
   readonly count: number;
 }

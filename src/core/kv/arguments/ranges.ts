@@ -8,10 +8,10 @@ import { numberOf } from './arguments.js';
 
 export type RangeKind = 'rank' | 'score' | 'member';
 
-/** Returns the ranks of a range: the first, and the one after the last. It is empty unless from < to. */
+/** Resolves a range to the ranks [from, to) in a sorted set. The range is empty unless from < to. */
 export type Range = (set: SortedSet) => { readonly from: number; readonly to: number };
 
-/** Reads a range from its lower to its upper end. */
+/** Parses a range from its lower and upper bounds. */
 export function rangeOf(kind: RangeKind, min = '', max = ''): Range {
   if (kind === 'rank') return ranksOf(min, max);
   const borderOf = kind === 'score' ? scoreBorderOf : memberBorderOf;
@@ -29,13 +29,13 @@ function ranksOf(first: ByteString, last: ByteString): Range {
 }
 
 /**
- * Returns which members come before an end of a range. The end itself does when it is the upper one and
- * belongs to the range, or when it is the lower one and does not.
+ * Parses a score bound into a predicate that is true for the members below it. Members exactly at the bound count as
+ * below an inclusive upper bound or an exclusive lower bound.
  */
 function scoreBorderOf(text: ByteString, isUpper: boolean): (entry: Scored) => boolean {
   const isExclusive = text.startsWith('(');
   const digits = isExclusive ? text.slice(1) : text;
-  // As in Redis, no text at all is 0.
+  // As in Redis, an empty string parses as 0.
   const score = digits === '' ? 0 : toDouble(digits);
   if (score === null) return refuseCommand('ERR min or max is not a float');
   return isExclusive === isUpper ? ({ value }) => value < score : ({ value }) => value <= score;

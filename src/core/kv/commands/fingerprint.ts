@@ -1,6 +1,6 @@
 /**
- * Fingerprints of keys, by which a transaction notices that a watched key has changed. They are
- * computed when they are needed, so that keys which nobody watches cost nothing.
+ * Key fingerprints, which EXEC compares to detect that a watched key has changed. They are computed on demand, so
+ * unwatched keys cost nothing.
  */
 
 import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.js';
@@ -10,7 +10,7 @@ import type { CommandSpec } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import { textLengthOf } from '../values/chunked-string.js';
 
-/** The size that watched values may have together, so that comparing them takes no long turn. */
+/** The maximum total size of watched strings, so that hashing them does not block the event loop for long. */
 export const watchedBytesMax = 1024 * 1024;
 
 const hashedTexts = ofKeys(
@@ -27,10 +27,10 @@ export interface WatchedKey {
   readonly fingerprint: ByteString;
 }
 
-/** Stands in a fingerprint before the number of its database, unless that is 0. */
+/** Precedes the database number at the end of a fingerprint. Both are omitted for database 0. */
 const databaseMark = '@';
 
-/** Returns true when a key has changed since, in its value or its deadline. */
+/** Returns whether the value or the expiry time of any watched key has changed since WATCH. */
 export function hasChanged({ owner }: Store, watched: readonly WatchedKey[]): boolean {
   let bytes = 0;
   for (const { key, fingerprint } of watched) {
@@ -66,20 +66,17 @@ function bytesOf(store: Store, key: ByteString): number {
   return typeof value === 'string' ? value.length : 0;
 }
 
-/** Returns an empty text for an absent key of database 0. */
+/** Returns a key's fingerprint. For a missing key in database 0, this is the empty string. */
 function fingerprintOf(store: Store, key: ByteString): ByteString {
   const value = store.value(key);
   const database = store.number === 0 ? '' : `${databaseMark}${store.number}`;
   if (value === undefined) return database;
-  // A collection knows when it was changed, and may be too large to be read.
+  // A collection may be too large to hash, so use its version, which records when it last changed.
   const text = typeof value === 'string' ? `${hashOf(value)}-${value.length}` : value.version;
   return `${text}-${store.deadlineMs(key) ?? ''}${database}`;
 }
 
-/**
- * Returns two sums of 32 bits, each by its own odd factor, so that two values of the same length have
- * the same text by accident only once in about 2^64 pairs.
- */
+/** Joins two different 32-bit hashes, so that values of equal length collide only about once in 2^64 pairs. */
 function hashOf(bytes: ByteString): string {
   let [first, second] = [1, 1];
   for (let at = 0; at < bytes.length; at += 1) {

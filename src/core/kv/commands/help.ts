@@ -1,4 +1,4 @@
-/** HELP of the commands that have subcommands and go through the state machine. */
+/** Builds the reply to the HELP subcommand of a state machine command. */
 
 import { arrayReply, type Reply } from '../../base/index.js';
 

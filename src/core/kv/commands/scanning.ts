@@ -8,14 +8,14 @@ import { globMatcher } from '../store/glob.js';
 import type { Store } from '../store/store.js';
 
 const countDefault = 10;
-/** One call returns about so many parts at most, so that it takes no long turn. */
+/** The cap on COUNT, so that one call does not block the event loop for long. */
 const countMax = 100_000;
 const cursorPattern = /^[0-9]{1,15}$/;
 
 interface ScanOptions {
   readonly cursor: number;
   readonly count: number;
-  /** Null for all types. Only SCAN knows the option. */
+  /** The TYPE filter, which only SCAN supports. Null matches all types. */
   readonly type: string | null;
   readonly matches: (name: ByteString) => boolean;
 }

@@ -1,11 +1,11 @@
 /**
- * The subcommands of a command such as OBJECT: which there are, how many arguments they take, and Redis's errors for
- * all else. They are refused before the command runs, since a transaction must not take one that can never run.
+ * Validates the subcommand name and argument count of commands such as OBJECT, with Redis's error messages. The check
+ * is separate from execution, because MULTI must not queue a command that can never run.
  */
 
 import { type ByteString, errorReply, type Reply } from '../../base/index.js';
 
-/** What a subcommand may be given after its name. */
+/** How many arguments a subcommand accepts after its name. */
 export interface SubcommandShape {
   readonly argCount: number | { readonly min: number; readonly max: number };
 }
@@ -13,7 +13,7 @@ export interface SubcommandShape {
 const shownCharsMax = 128;
 const help: SubcommandShape = { argCount: 0 };
 
-/** Returns the check of a command's first arguments: null when there is such a subcommand, and HELP is one. */
+/** Builds a command's `checkSubcommand`, which returns an error reply, or null if valid. HELP is always accepted. */
 export function subcommandCheck(
   command: string,
   subcommands: Readonly<Record<string, SubcommandShape>>,

@@ -98,7 +98,7 @@ const lone = byName([
   ...behalfCommands((name) => findIn(scripts, name)),
 ]);
 const table = byName([...lone.values(), ...transactionSpecs((name) => findIn(lone, name))]);
-/** Clients write a name all in lower case or all in upper case. */
+/** Holds each name in lower and upper case, the spellings that clients use, so most lookups skip `toLowerCase`. */
 const bySpelling = new Map(table);
 for (const [name, spec] of table) bySpelling.set(name.toUpperCase(), spec);
 
@@ -110,7 +110,7 @@ export function findCommand(name: string): CommandSpec | undefined {
   return bySpelling.get(name) ?? table.get(name.toLowerCase());
 }
 
-/** Joins the commands of a transaction to one. */
+/** Packs the commands of a transaction into a single command. */
 export function joinCommands(transaction: Transaction): Command {
   const spec = assertPresent(findCommand(transactionName(transaction)), 'no transaction command');
   const [first] = transaction.commands;
@@ -121,7 +121,7 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
   return new Map(specs.map((spec) => [spec.name, spec]));
 }
 
-/** Makes replies of the errors that a command throws. */
+/** Wraps a spec so that thrown refusals become error replies, and each run emits its keyspace events. */
 function withRefusals(spec: CommandSpec): CommandSpec {
   const { check, checkSubcommand } = spec;
   const run = guarded(

@@ -1,7 +1,6 @@
 /**
- * Transactions: commands that run one after the other, as one command of the log, so that nothing
- * comes between them and either all or none of them happen. WATCH, MULTI and EXEC, which gather them,
- * are in src/node/server.
+ * Transactions. The queued commands are packed into one logged command, so that they run without interleaving, and
+ * either all or none of them run. WATCH, MULTI and EXEC, which queue them, are in src/node/server.
  */
 
 import {
@@ -33,7 +32,7 @@ export interface Transaction {
   readonly commands: readonly Command[];
 }
 
-/** The most words of one transaction, names included, so that applying it takes no long turn. */
+/** The maximum number of command names and arguments in a transaction, so that applying it never blocks for long. */
 export const transactionWordsMax = 64 * 1024;
 
 const malformed = errorReply(
@@ -45,8 +44,9 @@ const tooLong = errorReply(
 );
 
 /**
- * How large the replies of a transaction may be together, which is all that a client can be sent. Later ones are not kept,
- * since each may be another version of a large value. No client sees that, so it holds under all rule sets.
+ * The maximum total size of a transaction's replies, which is the most that can be sent to a client. Later replies are
+ * dropped, because each may pin another version of a large value. Clients cannot observe this, so the limit applies
+ * under all rule sets.
  */
 const replyBytesMax = 2 * valueBytesMax;
 const replyDropped = errorReply(
@@ -61,11 +61,11 @@ export function transactionName({ commands }: Transaction): string {
   return commands.every(({ spec }) => spec.kind === 'read') ? reads : writes;
 }
 
-/** This word and the number of a database come before commands on another one. They have no reply. */
+/** In an encoded transaction, `select <n>` switches the database for the following commands. It has no reply. */
 const selection = 'select';
 
 /**
- * Encodes a transaction as the arguments of a command, which runs on the database of the first one.
+ * Encodes a transaction as one argument list, which starts on the database of its first command.
  *
  * @example
  * // WATCH k, SET a 1, GET a
@@ -87,8 +87,8 @@ export function transactionArgs({ watched, commands }: Transaction): ByteString[
 }
 
 /**
- * Returns the words of each command of a transaction, as far as `args` hold them; null when `name` is
- * another command's.
+ * Splits an encoded transaction into the name and arguments of each command. `args` may be truncated. Returns null if
+ * `name` is not a transaction command.
  */
 export function transactionWords(name: string, args: readonly ByteString[]): ByteString[][] | null {
   if (name !== writes && name !== reads) return null;
@@ -100,8 +100,8 @@ export function transactionWords(name: string, args: readonly ByteString[]): Byt
 }
 
 /**
- * Returns the commands that run a transaction. `find` knows the commands that one may hold; a
- * transaction is not among them.
+ * Builds the two internal commands that run a transaction. `find` looks up the commands allowed inside one, which
+ * excludes nested transactions.
  */
 export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
   const common = { group: 'transactions', arity: -4, keys: null } as const;
@@ -116,7 +116,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
         const decoded = decodeAny(args, rules);
         return 'commands' in decoded && decoded.commands.some((each) => mayGrowMemory(each));
       },
-      // To look for dates in it would take longer than to log one.
+      // Always log the wall-clock time, which is cheaper than checking whether any queued command needs it.
       needsDate: () => true,
       summary: 'Runs commands as one, as EXEC does for the commands since MULTI.',
       internalTo: 'EXEC',
@@ -167,8 +167,8 @@ function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: numbe
 }
 
 /**
- * Returns the transaction, or the error reply when its commands are none of these kinds. `selected` is the
- * database on which it begins.
+ * Decodes a transaction that starts on the database `selected`. Returns an error reply if it is malformed, too long, or
+ * contains a command whose kind is not in `kinds`.
  */
 function decode(
   args: readonly ByteString[],
@@ -205,7 +205,7 @@ function decode(
   return watched.length + commands.length > 0 ? { watched, commands } : malformed;
 }
 
-/** Returns NaN, which no length reaches, when a text is not a count. */
+/** Parses a count. Returns NaN for invalid input, so that every comparison with the result is false. */
 function countOf(text = ''): number {
   return /^(0|[1-9][0-9]{0,4})$/.test(text) ? Number(text) : Number.NaN;
 }

@@ -1,6 +1,6 @@
 /**
- * What the commands that may wait have in common, such as BLPOP. The state machine never waits: it replies
- * with null, and says what would change that. The server asks again then, in the order of the clients.
+ * Helpers for blocking commands such as BLPOP. The state machine never blocks: it returns a null reply that lists the
+ * keys to wait for. When one of them changes, the server retries the blocked commands in arrival order.
  */
 
 import {
@@ -16,7 +16,7 @@ import type { Command } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import type { CollectionType } from '../values/collection.js';
 
-/** Reads a timeout in seconds, and returns it in whole ms; 0 means for ever. */
+/** Parses a timeout in seconds, and returns it in whole ms; 0 means forever. */
 export function timeoutOf(text = ''): number {
   const seconds = parseDouble(text);
   if (seconds === null || !Number.isFinite(seconds))
@@ -24,23 +24,23 @@ export function timeoutOf(text = ''): number {
   return seconds < 0 ? refuseCommand('ERR timeout is negative') : Math.ceil(seconds * 1000);
 }
 
-/** Returns whether a command may wait. */
+/** Returns whether a command may block, as BLPOP does. */
 export function mayWait({ spec, args }: Command): boolean {
   return (spec.timeout?.(args) ?? null) !== null;
 }
 
-/** Returns the arguments with which a command waits only for what is left of its time after `waitedMs`. */
+/** Returns a blocking command's arguments, with its timeout reduced by `waitedMs`. */
 export function argsAfterWait({ spec, args }: Command, waitedMs: number): readonly ByteString[] {
   const place = spec.timeout?.(args);
   if (!place) return args;
   const timeoutMs = Math.ceil(Number(args[place.at]) * place.unitMs);
-  // What is malformed stays so.
+  // Leave an infinite (0) or malformed timeout unchanged.
   if (!(timeoutMs > 0)) return args;
   const leftMs = Math.max(1, Math.ceil(timeoutMs - waitedMs));
   return args.with(place.at, String(leftMs / place.unitMs));
 }
 
-/** Returns a null reply, which changes once one of the keys holds something new of this type. */
+/** Returns a null reply that asks the server to block the client until one of the keys has new data of this type. */
 export function waitReply(
   store: Store,
   type: CollectionType,

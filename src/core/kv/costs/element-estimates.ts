@@ -1,6 +1,6 @@
 /**
  * Estimates for `cost.elements` that several commands share. An estimate may be too high, but not far too low, because
- * heartbeats wait for a long command (visits.ts). Those for streams are in commands/streams/foreseen-entries.ts.
+ * a long command delays heartbeats (visits.ts). For streams see commands/streams/foreseen-entries.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -13,12 +13,12 @@ import { SortedSet } from '../values/sorted-set.js';
 
 type Args = readonly ByteString[];
 
-/** How many bytes of a string are looked at in the time of one part of a collection. */
+/** Reading this many bytes of a string costs as much as visiting one element of a collection. */
 export const bytesPerVisit = 64;
-/** A smaller collection is counted whole, since it takes longer to find out more. */
+/** A collection up to this size is charged in full, because a finer estimate is not worth its time. */
 const wholeSizeMax = 1024;
 
-/** Returns the number of parts that all keys among the arguments hold. */
+/** Treats every argument as a key, and returns the total number of elements in their values. */
 export function wholeKeys(store: Store, args: Args): number {
   let visits = 0;
   for (const key of args) visits += sizeOf(store.value(key));
@@ -31,7 +31,7 @@ export function sizeOf(value: Value | undefined): number {
   return value.type === 'string' ? value.size / bytesPerVisit : value.size;
 }
 
-/** Foresees a command on one collection. `foresee` is asked when it is large. */
+/** Builds a cost estimate for a single-key command: the collection's size, refined by `foresee` if it is large. */
 function ofOne(foresee: (value: Value, args: Args) => number): Estimate {
   return (store, args) => {
     const value = store.value(args[0] ?? '');
@@ -41,33 +41,33 @@ function ofOne(foresee: (value: Value, args: Args) => number): Estimate {
   };
 }
 
-/** Pops and draws have their count behind the key; it is 1 where there is none. */
+/** Estimates commands such as LPOP and SPOP by the count that follows the key, which defaults to 1. */
 export const countAfterKey = ofOne((_, [, count = 1]) => Number(count));
 
-/** A negative count draws the same members again and again. */
+/** Estimates commands such as SRANDMEMBER. A negative count allows repeats, so the size does not bound it. */
 export const drawnCount: Estimate = (store, args) => {
   const count = Number(args[1] ?? 1);
   return count < 0 && store.has(args[0] ?? '') ? -count : countAfterKey(store, args);
 };
 
-/** LMPOP and its relatives end with their count, if they have one. */
+/** Estimates LMPOP, ZMPOP and their blocking forms by their trailing COUNT option, which defaults to 1. */
 export const poppedCount: Estimate = (store, args) =>
   args.at(-2)?.toLowerCase() === 'count'
     ? Math.min(wholeKeys(store, args), Number(args.at(-1)))
     : 1;
 
-/** Returns what follows an option, or undefined. */
+/** Returns the argument `distance` places after the option `word`, or undefined if the option is absent. */
 function afterWord(args: Args, word: string, distance = 1): ByteString | undefined {
   const at = args.findIndex((arg, index) => index > 0 && arg.toLowerCase() === word);
   return at < 0 ? undefined : args[at + distance];
 }
 
-/** A command that looks at as many parts as an option says, or at `usual`. */
+/** Builds a cost estimate for a command whose work is bounded by the option `name`, which defaults to `usual`. */
 export function upToOption(name: string, usual: number): Estimate {
   return ofOne((_, args) => Number(afterWord(args, name) ?? usual) || Number.POSITIVE_INFINITY);
 }
 
-/** Returns how many parts are within ranks, of which negative ones count from the end. */
+/** Returns the number of elements in an inclusive index range. Negative indexes count from the end. */
 function countRanked(size: number, first = '', last = ''): number {
   const rankOf = (text: ByteString) => (Number(text) < 0 ? size + Number(text) : Number(text));
   return Math.max(0, Math.min(size - 1, rankOf(last)) - Math.max(0, rankOf(first)) + 1);
@@ -77,13 +77,13 @@ export const inRankRange = ofOne((value, [, first, last]) =>
   countRanked(sizeOf(value), first, last),
 );
 
-/** LTRIM removes what is not within its ranks. */
+/** Estimates LTRIM, which removes the elements outside an index range. */
 export const outsideRankRange = ofOne((value, [, first, last]) => {
   const size = sizeOf(value);
   return size - countRanked(size, first, last);
 });
 
-/** Members of a sorted set by score or by name, from either end. */
+/** Builds an estimate of the members in a score or lexicographical range, whose bounds may be in either order. */
 function ranged(kind: RangeKind): Estimate {
   return ofOne((set, args) => {
     const [, first, last] = args;
@@ -103,14 +103,14 @@ export const inRangeOf: Readonly<Record<RangeKind, Estimate>> = {
   member: ranged('member'),
 };
 
-/** ZRANGE says by an option what its range is of. */
+/** Estimates ZRANGE, whose range is by rank unless BYSCORE or BYLEX is given. */
 export const inChosenRange: Estimate = (store, args) => {
   const words = args.slice(3).map((word) => word.toLowerCase());
   if (words.includes('byscore')) return inRangeOf.score(store, args);
   return words.includes('bylex') ? inRangeOf.member(store, args) : inRankRange(store, args);
 };
 
-/** A SCAN takes at least the keys of one map (see keyspace.ts). */
+/** Estimates SCAN, which reads whole shards of the store and so may exceed COUNT by one shard. */
 export const scannedKeys: Estimate = (store, args) => {
   const count = Number(args[args.findIndex((arg) => arg.toLowerCase() === 'count') + 1]) || 0;
   return Math.min(store.size, count + store.size / shardCount);

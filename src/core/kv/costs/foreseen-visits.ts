@@ -1,4 +1,4 @@
-/** Adds up what the `cost` of a command estimates, before the command runs. */
+/** Totals the estimates in a command's `cost` before it runs. The unit is the visit, about a microsecond. */
 
 import type { ByteString } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
@@ -11,29 +11,29 @@ import { fieldsPerVisit, scannedBytes } from './size-estimates.js';
 
 type Args = readonly ByteString[];
 
-/** How many bytes of two strings are compared for equality in the time of a visit. */
+/** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;
-/** No heap holds a reply with more fields, so rule set 1 has never applied a command that returns them. */
+/** A reply with more fields would exhaust the heap, so refusing it cannot change the replay of a rule set 1 log. */
 const repliedFieldsMax = 2 ** 27;
 
-/** Returns how many visits a command will take, besides one for each argument. */
+/** Estimates a command's cost in visits (about a microsecond each), excluding the base cost of one per argument. */
 export function foreseenVisits(spec: CommandSpec, store: Store, args: Args): number {
   const cost = costOf(spec);
   return foreseenElements(cost, store, args) + sizeVisits(cost, store, args);
 }
 
-/** Returns how many parts of the store a command will look at, whatever their size. */
+/** Estimates how many elements a command will touch, regardless of their size. */
 export function foreseenElements({ elements }: CommandCost, store: Store, args: Args): number {
   if (!elements) return 0;
   let visits = 0;
   const refusal = refusalIn(() => {
     visits = elements(store, args);
   });
-  // The command itself refuses such arguments, and what should be a number and is none.
+  // Invalid arguments, which throw or yield NaN, cost nothing, because the command itself will reject them.
   return refusal ? 0 : Math.max(0, visits) || 0;
 }
 
-/** Returns the visits that bytes add: a whole number, close to 0 for short arguments and small values, or Infinity. */
+/** Returns the part of a command's cost that depends on byte sizes: an integer (near 0 for small data) or Infinity. */
 export function sizeVisits(
   { sizes, fields, namesakes }: CommandCost,
   store: Store,
@@ -56,8 +56,8 @@ export function sizeVisits(
 }
 
 /**
- * Foresees a transaction by the words of its commands, which begins on the database of `store`. For its scripts see
- * scripts/trial.ts.
+ * Estimates the cost of a transaction from the names and arguments of its commands, starting on the database of
+ * `store`. Scripts are handled separately, in commands/scripts/trial.ts.
  */
 export function foreseenInTransaction(
   store: Store,

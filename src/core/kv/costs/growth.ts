@@ -1,7 +1,7 @@
 /**
- * Keeps short commands from filling the memory. A leader refuses writes once its memory is full, and counts the entries
- * that are not applied yet by their size. But a COPY or a script may store millions of times that, and a pipeline brings
- * thousands of them before the first is applied. So their entries carry the limit, and each node checks it again.
+ * Keeps short commands from exhausting memory. A leader refuses writes once memory is full, and estimates unapplied
+ * entries by their encoded size. But COPY or a script may store millions of times that, and a pipeline can submit
+ * thousands before the first is applied. So such entries carry the memory limit, and each node rechecks it on apply.
  */
 
 import { errorReply } from '../../base/index.js';
@@ -17,17 +17,17 @@ export function mayMultiply(spec: CommandSpec): boolean {
 }
 
 /**
- * Returns whether a command is a script. As in Redis it runs when the memory is full, since it may release a lock or
- * delete jobs. Only its first write must not be one that needs memory: see scripts/script-library.ts.
+ * Returns whether a write runs a script. As in Redis, scripts run even when memory is full, because they may release a
+ * lock or delete jobs. Only a first write that needs memory is refused (commands/scripts/script-library.ts).
  */
 export function isScript({ spec, args }: Command): boolean {
   return spec.kind === 'write' && (spec.runsScript?.(args) ?? false);
 }
 
-/** How far beyond the limit scripts and deliveries still run. */
+/** Scripts, XREADGROUP and XCLAIM still run until memory use exceeds the limit by this much. */
 export const excessBytesMax = 256 * 1024 * 1024;
 
-/** Returns whether a command is refused when the memory is `excessBytes` beyond its limit. `parts` are the commands that it runs. */
+/** Returns whether to refuse a command at `excessBytes` over the memory limit. `parts` lists the commands it runs. */
 export function isOutOfMemory(
   command: Command,
   rules: RuleSet,

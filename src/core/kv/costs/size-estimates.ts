@@ -1,6 +1,6 @@
 /**
- * Estimates for `cost.sizes` and `cost.namesakes`: what a command costs beyond the number of its arguments and elements,
- * such as their bytes or the consumers of a stream.
+ * Cost estimates for work that argument and element counts miss, such as long values or a stream's consumers. They are
+ * used as `cost.sizes` and `cost.namesakes`, and are measured in visits of about a microsecond each.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -13,21 +13,21 @@ import { Stream } from '../values/stream.js';
 
 type Args = readonly ByteString[];
 
-/** How many bytes are handled in the time of a visit: read one by one, copied, or joined without a copy. */
+/** The bytes per visit (about a microsecond) when scanning, copying, and concatenating without a copy. */
 export const scannedBytes = 256;
 const copiedBytes = 1024;
 const joinedBytes = 4096;
-/** Searches in a tree compare a member with many others. */
+/** The bytes per visit (about a microsecond) for a tree search, which compares a member with many others. */
 const comparedBytes = 32;
-/** An element of this size, with its overhead, is covered by its own visit. */
+/** Elements up to this size, including overhead, cost nothing beyond the per-element charge. */
 const shortElementBytes = 256;
-/** A stream with so many groups and consumers is still copied or described in no time. */
+/** A stream's first 16 groups and consumers are free, because copying or listing that few takes negligible time. */
 const fewMembersMax = 16;
-/** About the memory of one with a short name. One with a long name counts as several. */
+/** The approximate memory of a stream group or consumer with a short name. A long name counts as several. */
 const memberBytes = 320;
-/** To decode or to encode the registers of one HyperLogLog. */
+/** The cost of decoding or encoding the registers of one HyperLogLog. */
 const registersVisits = 64;
-/** How many fields of a stream entry are returned in the time of a visit. */
+/** Returning this many fields of a stream entry costs one visit (about a microsecond). */
 export const fieldsPerVisit = 4;
 
 function sum<T>(items: readonly T[], count: (item: T) => number): number {
@@ -71,17 +71,20 @@ function members(value: Value): number {
   return value instanceof Stream ? Math.max(0, value.memberBytes / memberBytes - fewMembersMax) : 0;
 }
 
-/** A collection is forked when it gets another key or deadline. Only its trees are shared. */
+/** The cost of copying a collection for a new key or TTL. Trees are shared, so only other structures count. */
 function forked(value: Value): number {
   const isCompact = value instanceof Hash && value.encoding === 'listpack';
   return isCompact ? value.size / 32 : members(value);
 }
 
-/** A copy shares its bytes, but later commands and snapshots do not. Any single key can still be copied. */
+/**
+ * Charges COPY by size, because later commands and snapshots handle the shared bytes twice. The cap ensures that any
+ * single key can still be copied.
+ */
 export const copiedKey: Estimate = (store, args) =>
   Math.min(ofKey(0, bytesIn)(store, args) / copiedBytes, store.owner.rules.visitsMax / 2);
 
-/** A write of bits cuts a long string into chunks, adds chunks up to its offset, and rewrites a chunk for each field. */
+/** The cost of SETBIT or BITFIELD: chunking a long string, padding to the offset, and rewriting a chunk per field. */
 export const bitsWritten: Estimate = (store, args) => {
   const value = store.value(args[0] ?? '');
   const offsets = args.filter((_, at) => at === 1 || /^[iu]\d\d?$/.test(args[at - 1] ?? ''));
@@ -91,29 +94,29 @@ export const bitsWritten: Estimate = (store, args) => {
   return cut + (end - textLengthOf(value)) / copiedBytes + 4 * offsets.length;
 };
 
-/** An offset after `#` counts fields, of at most 8 bytes. One that is no number, or too high, is refused. */
+/** Converts a bit offset to bytes, assuming 8-byte fields for `#n`. Returns 0 for an offset that will be refused. */
 function byteOfOffset(text: ByteString): number {
   if (!/^#?\d{1,9}$/.test(text)) return 0;
   return Math.min(2 ** 26, text.startsWith('#') ? 8 * Number(text.slice(1)) : Number(text) / 8);
 }
 
-/** BITOP pads each source to the length of the longest. */
+/** The cost of BITOP, which pads each source to the length of the longest. */
 export const bitsCombined: Estimate = (store, [, , ...keys]) =>
   (keys.length * keys.reduce((max, key) => Math.max(max, textLengthOf(store.value(key))), 0)) /
   scannedBytes;
 
-/** Decimal numbers are computed with all of their digits, also those that an exponent stands for. */
+/** The cost of an INCRBYFLOAT operand, which grows with its digits, including those implied by its exponent. */
 function digits(text: Value | undefined): number {
   if (typeof text !== 'string' || text.length > 2 * joinedBytes) return 0;
   return (text.length + Number(/e[+-]?(\d{1,4})\d?$/i.exec(text)?.[1] ?? 0)) / 12;
 }
 
-/** A difference looks for each member of the first set in all others. */
+/** The cost of SDIFF or ZDIFF, which looks up each member of the set at `args[at]` in all the other sets. */
 export function subtractedFrom(at: number): Estimate {
   return ofKey(at, (first, args) => (elementsIn(first) * Math.max(0, args.length - 8)) / 16);
 }
 
-/** The last of a repeated option holds, while element-estimates.ts reads the first. */
+/** Charges for all elements if an option is repeated: the command uses the last value, but estimates read the first. */
 export function repeatedOptions(at: number): Estimate {
   return ofKey(at, (value, args) => {
     const options = args.filter((arg) => /^(count|limit|maxlen)$/i.test(arg));
@@ -123,7 +126,7 @@ export function repeatedOptions(at: number): Estimate {
   });
 }
 
-/** A search for keys reads whole searchedMaps: the only one, or as many as it takes to find one key. */
+/** SCAN and RANDOMKEY read whole maps: a small store's only map, or as many shards as it takes to find a key. */
 export const searchedMaps: Estimate = ({ size, isSpread }) =>
   isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
 
@@ -141,7 +144,7 @@ export const longElementsOfKeys = ofKeys(longElements);
 export const comparedArguments = ofArguments(comparedBytes);
 export const hashedArguments = ofArguments(scannedBytes / 2);
 
-/** A place is parsed and encoded, which takes several times as long as other arguments do. */
+/** The surcharge for GEO coordinates, which take several times longer to process than other arguments. */
 export const encodedPlaces: Estimate = (_, { length }) => Math.max(0, length - 16);
 
 export const addedDigits: Estimate = (store, [key = '', delta]) =>
@@ -154,11 +157,11 @@ export const addedFieldDigits: Estimate = (store, [key = '', name = '', delta]) 
 
 export const oneCounter: Estimate = () => registersVisits;
 
-/** The registers of the result and of each HyperLogLog are both decoded and encoded. */
+/** The cost of PFCOUNT or PFMERGE: one decode and one encode for each input and for the result. */
 export const mergedCounters: Estimate = (store, args) =>
   2 * registersVisits * (1 + ofKeys(() => 1)(store, args));
 
-/** A long argument is compared with each element of a list. */
+/** The cost of comparing a long argument with every element of a list. */
 export const comparedElements = ofKey(0, (list, args) => {
   const longest = args.reduce((max, { length }) => Math.max(max, length), 0);
   return longest < scannedBytes
@@ -166,7 +169,7 @@ export const comparedElements = ofKey(0, (list, args) => {
     : Math.min(bytesIn(list), elementsIn(list) * longest) / joinedBytes;
 });
 
-/** The groups and consumers of the stream whose key is at a position. */
+/** Builds a cost estimate from the number of groups and consumers of the stream at `args[at]`. */
 export function membersOfKey(at: number): Estimate {
   return ofKey(at, members);
 }
@@ -176,5 +179,5 @@ export const membersOfFirstStream: Estimate = (store, args) =>
 
 export const describedMembers = ofKey(1, (value) => 2 * members(value));
 
-/** Only the short form of XPENDING sums up the consumers. */
+/** The cost of listing a stream's consumers, which only the summary form of XPENDING does. */
 export const summedMembers = ofKey(0, (value, args) => (args.length === 2 ? members(value) : 0));

@@ -1,7 +1,7 @@
 /**
- * Limits how many parts of the store a command looks at. Every node runs a write, and runs it again after a restart,
- * so none may take long: neither one that names a large key again and again, nor a long transaction. What a script may
- * do is counted finer, in scripts/command-steps.ts.
+ * Limits the work of a command or transaction, measured in visits: one element touched, about a microsecond. Every node
+ * runs each write, and replays it after a restart, so no write may take long, even if it names a large key many times
+ * or is a long transaction. Scripts are metered more finely, in commands/scripts/command-steps.ts.
  */
 
 import { type ByteString, errorReply, type Reply } from '../../base/index.js';
@@ -11,12 +11,12 @@ import type { Store } from '../store/store.js';
 import { foreseenVisits } from './foreseen-visits.js';
 import { mayMultiply } from './growth.js';
 
-/** What a command returns costs memory as well. */
+/** The cost of each item in a reply, which is charged because replies take memory too. */
 const visitsPerItem = 4;
-/** How many steps of a script take as long as a visit that does more than to read. */
+/** Converts visits to Lua steps, for work that does more with an element than read it. */
 export const stepsPerSlowVisit = 64;
 
-/** Runs a command, and adds to `spentSteps` how long it takes when that is long for its arguments. */
+/** Runs a command and adds its estimated cost to `spentSteps`, or refuses it if the estimate exceeds the limit. */
 export function runCounted(
   spec: CommandSpec,
   store: Store,
@@ -30,7 +30,7 @@ export function runCounted(
   return spec.run(store, args, nowMs);
 }
 
-/** Returns the number of parts of a reply. */
+/** Counts the items in a reply, including nested ones. */
 function itemsIn(reply: Reply): number {
   if (reply.type === 'map')
     return reply.pairs.reduce((sum, [, value]) => sum + 1 + itemsIn(value), 0);
@@ -38,7 +38,7 @@ function itemsIn(reply: Reply): number {
   return reply.items.reduce((sum, item) => sum + itemsIn(item), 1);
 }
 
-/** A plain write that looks at no more than this still runs at the end of a transaction that was too long. */
+/** A non-script write up to this cost still runs after its transaction has exceeded the cost limit. */
 const fewVisitsMax = 1024;
 
 function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
@@ -49,10 +49,10 @@ function tooLong(visitsMax: number): string {
   return `ERR the transaction is too long: it looks at more than ${visitsMax} elements`;
 }
 
-/** Counts what the commands of a transaction look at. */
+/** Tracks the cumulative cost of a transaction's commands, and enforces the limit on it. */
 export class TransactionVisits {
   #visits = 0;
-  /** Those of the quick writes that came beyond the limit. */
+  /** The total cost of the cheap writes that came after the transaction exceeded its limit. */
   #lateVisits = 0;
   readonly #usedBytesMax: number;
 
@@ -62,7 +62,7 @@ export class TransactionVisits {
       : Number.POSITIVE_INFINITY;
   }
 
-  /** Returns the error with which all of a transaction is refused, or null. */
+  /** Returns an error if the estimated cost of the whole transaction exceeds the limit, and null otherwise. */
   static refusalOf(commands: readonly Command[], store: Store): Reply | null {
     let visits = 0;
     for (const { spec, args, database = 0 } of commands)
@@ -74,8 +74,8 @@ export class TransactionVisits {
   }
 
   /**
-   * Runs a command of a transaction. When those before it have made or returned far more than could be foreseen, only
-   * quick writes run.
+   * Runs one command of a transaction. If earlier commands cost far more than estimated and used up the budget, only
+   * cheap writes still run.
    */
   run(command: Command, store: Store, run: () => Reply): Reply {
     const { spec, args } = command;
@@ -83,7 +83,7 @@ export class TransactionVisits {
     this.#visits += args.length + visits;
     const { visitsMax, countsSizes, grownBytesMax } = store.owner.rules;
     if (this.#visits > visitsMax) {
-      // Thousands of quick writes add up too.
+      // Cheap writes get a separate budget, because thousands of them add up too.
       this.#lateVisits += isQuick(spec, visits) ? visits : 0;
       const isLate = countsSizes && visits > 0 && this.#lateVisits > visitsMax;
       if (isLate || !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));

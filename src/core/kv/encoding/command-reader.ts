@@ -1,4 +1,4 @@
-/** What the decoder of a command (codec.ts) needs of its bytes, which lie in one or many pieces. */
+/** The interface through which codec.ts reads an encoded command, whether it is in one string or several. */
 
 import type { ByteString } from '../../base/index.js';
 
@@ -8,6 +8,6 @@ export interface CommandReader {
   takeNumber(): number;
   /** Reads a length and then that many bytes. */
   takeBytes(): ByteString;
-  /** Must be called at the end. */
+  /** Asserts that no bytes remain. Must be called after the last field is read. */
   checkEnd(): void;
 }

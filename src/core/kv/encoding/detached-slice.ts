@@ -2,14 +2,14 @@
 
 import type { ByteString } from '../../base/index.js';
 
-/** V8 copies a slice with fewer chars. A longer one is a view, which keeps the whole string alive. */
+/** V8 copies slices shorter than this. A longer slice is a view, which keeps the whole string alive. */
 const viewCharsMin = 13;
-/** A view may keep this share of its own length in vain: then it is cheaper than a copy. */
+/** A view is preferred to a copy if the extra bytes that it keeps alive are at most this fraction of its length. */
 const wasteShareMax = 1 / 8;
 
 /**
- * Returns a slice of `whole`: a view when it is nearly all of it, and otherwise a copy. A copy is
- * flat, so V8 also compares it faster, which matters for keys.
+ * Returns a slice of `whole`: a view if it covers nearly the whole string, and otherwise a copy. A copy is flat, so V8
+ * also compares it faster, which matters for keys.
  */
 export function detachedSlice(whole: ByteString, from: number, to: number): ByteString {
   const length = to - from;
@@ -20,6 +20,6 @@ export function detachedSlice(whole: ByteString, from: number, to: number): Byte
 /** Returns a copy of a slice, for a string that may itself be a view of a much longer one. */
 export function copiedSlice(whole: ByteString, from: number, to: number): ByteString {
   if (to - from < viewCharsMin) return whole.slice(from, to);
-  // `join` writes its result to a new string, which no other operation does without a buffer.
+  // `join` is the only way to force V8 to copy a string without going through a buffer.
   return [whole[from], whole.slice(from + 1, to)].join('');
 }

@@ -1,10 +1,10 @@
-/** The numbers and bytes of log entries and snapshots. For decoding bytes see entry-reader.ts. */
+/** Helpers for the LEB128 numbers and length-prefixed strings in log entries and snapshots. */
 
 import { assert, type ByteString, decodeNumber, encodeNumber } from '../../base/index.js';
 
 /**
- * Decodes a number from its first byte on. `rest.takeByte` returns the next byte. NaN stands for the end.
- * @throws {LetoError} LETO_ASSERTION when the number has no end or is too large
+ * Decodes a LEB128 number, given its first byte. `rest.takeByte` supplies further bytes, or NaN at the end of input.
+ * @throws {LetoError} LETO_ASSERTION when the number is truncated or too large
  */
 export function readNumber(first: number, rest: { takeByte(): number }): number {
   const value = decodeNumber(first, () => rest.takeByte());
@@ -17,7 +17,7 @@ export function encodeBytes(bytes: ByteString): ByteString {
   return encodeNumber(bytes.length) + bytes;
 }
 
-/** Returns whether `encodeNumber` and a reader preserve the number. */
+/** Returns whether a number survives a round trip through `encodeNumber` and a reader. */
 export function isEncodable(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }

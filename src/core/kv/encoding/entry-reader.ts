@@ -24,7 +24,7 @@ export class EntryReader implements CommandReader {
 
   takeNumber(): number {
     const byte = this.takeByte();
-    // Most numbers are small.
+    // Fast path: most numbers fit in one byte.
     return byte < 0x80 ? byte : readNumber(byte, this);
   }
 
@@ -34,7 +34,7 @@ export class EntryReader implements CommandReader {
     return byte;
   }
 
-  /** Returns a copy, since an entry may be a view of the whole message that brought it. */
+  /** Returns a copy, because a slice could keep alive the whole network message that carried the entry. */
   takeBytes(): ByteString {
     const length = this.takeNumber();
     const end = this.#at + length;

@@ -1,10 +1,10 @@
-/** The error of a node that meets what only a newer version of this program can have written. */
+/** The error for log or snapshot data that only a newer version of this program can have written. */
 
 import { LetoError } from '../../base/index.js';
 
 /**
- * A node cannot skip what it does not understand, because its state would then differ from that of the
- * others. It stops, and goes on from there with the newer program. `what` begins the sentence.
+ * Builds the error that stops a node until it is upgraded. A node cannot skip data that it does not understand, because
+ * its state would diverge from its peers. `what` is the start of the message.
  */
 export function newerVersion(what: string): LetoError {
   return new LetoError(

@@ -1,7 +1,4 @@
-/**
- * Reads numbers and bytes from a large command that lies in several pieces. A command in one piece
- * is read by entry-reader.ts, which is faster.
- */
+/** Reads numbers and bytes from a large command split over several strings. For one, entry-reader.ts is faster. */
 
 import { assert, assertPresent, type ByteString } from '../../base/index.js';
 import type { CommandReader } from './command-reader.js';
@@ -9,12 +6,12 @@ import { detachedSlice } from './detached-slice.js';
 import { readNumber } from './entry-fields.js';
 
 /**
- * Does not join the pieces: V8 copies a string that is put together by `+` only when its chars are
- * read. So a value of 64 MiB takes no copy in the turn in which it is applied.
+ * Concatenates pieces with `+`, which V8 flattens only when the result is first read. So applying a command does not
+ * copy even a 64 MiB value.
  * @throws {LetoError} LETO_ASSERTION from any call, when the command is malformed
  */
 export class PiecesReader implements CommandReader {
-  /** None of them is empty. */
+  /** The encoded command. No piece is empty. */
   readonly #pieces: readonly ByteString[];
   /** The piece with the next byte, and the position of that byte in it. */
   #piece = 0;

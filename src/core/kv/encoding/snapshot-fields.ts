@@ -1,6 +1,4 @@
-/**
- * Splits the slices of a snapshot into its fields. Their meaning is state-machine-restorer.ts's.
- */
+/** Splits the byte stream of a snapshot into fields, which state-machine-restorer.ts interprets. */
 
 import {
   type ByteString,
@@ -11,7 +9,7 @@ import {
 } from '../../base/index.js';
 import { detachedSlice } from './detached-slice.js';
 
-/** A field may be longer than any value: earlier versions kept errors in sessions that quote two arguments. */
+/** A field can exceed the value limit, because older versions saved error replies that quote two whole arguments. */
 const fieldBytesMax = 4 * valueBytesMax;
 
 /**
@@ -32,7 +30,7 @@ export class SnapshotFields {
   /** The pieces of a string that continues in the next slice. */
   #pieces: ByteString[] = [];
   #missingBytes = 0;
-  /** The bytes of a length that has not ended yet. */
+  /** The bytes read so far of an incomplete LEB128 length prefix. */
   readonly #lengthBytes: number[] = [];
 
   get isBetweenFields(): boolean {

@@ -1,17 +1,17 @@
 /**
- * The arithmetic of the digest by which nodes compare their states. It is a sum of 32 bits with a term for
- * each key and element, so it follows each change at once, and does not depend on the order of changes.
+ * The hash functions for the digest that nodes compare to detect diverging states. The digest is a 32-bit sum with one
+ * term per key and element, so it is updated incrementally and does not depend on the order of changes.
  *
- * Nodes of different versions compare it, so only a new rule set may change what is computed here.
+ * Nodes of different versions compare digests, so only a new rule set may change what is computed here.
  * Reasons: docs/internals/design.md#state-digests
  */
 
 import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
 
 const wordBytes = 4;
-/** A longer string counts by its length and a word at each end, because each write pays for it on every node. */
+/** For longer strings, only the length and 4 bytes at each end are hashed, because this runs on every write. */
 const wholeBytesMax = 16;
-/** A longer string counts by its length alone. To read any byte of it, V8 would copy it after each APPEND. */
+/** For longer strings, only the length is hashed. Reading any byte would make V8 flatten them after each APPEND. */
 const readBytesMax = 16 * 1024;
 
 export function digestOf(text: ByteString): number {
@@ -30,7 +30,7 @@ const pieceBytes = 4096;
 const copy = newByteArray(pieceBytes + wordBytes);
 const words = new DataView(copy.buffer, copy.byteOffset, copy.length);
 
-/** Returns a digest of every byte. They are read from a copy, which is several times faster for many. */
+/** Hashes every byte of a string. Copying it to a buffer first is several times faster for long strings. */
 export function digestOfAll(text: ByteString): number {
   let digest = text.length;
   for (let from = 0; from < text.length; from += pieceBytes) {
@@ -52,7 +52,7 @@ function add(digest: number, word: number): number {
   return (Math.imul(digest, 0x9e3779b1) + word) | 0;
 }
 
-/** Spreads the bits, so that digests do not cancel each other in a sum. Different numbers stay different. */
+/** Mixes the bits, so that digests do not cancel out in a sum. Distinct inputs give distinct outputs. */
 function finish(digest: number): number {
   const product = Math.imul(digest ^ (digest >>> 16) ^ 0x7f4a7c15, 0x85ebca6b);
   return product ^ (product >>> 13);
@@ -70,14 +70,14 @@ export function digestOfBigInt(number: bigint): number {
   return combine(digestOfNumber(Number(number)), Number(BigInt.asIntN(32, number)));
 }
 
-/** Returns a digest of two, which another value of either one always changes. */
+/** Combines two digests. Changing either one always changes the result. */
 export function combine(first: number, second: number): number {
   return finish(add(first, second));
 }
 
 /**
- * Returns the term of a key whose value has a digest. It is linear, so a change of the value needs only the difference.
- * The factor is odd, so no difference vanishes.
+ * Returns a key's contribution to the store's digest. It is linear in `valueDigest`, so an update needs only the
+ * difference. The factor is odd, so a non-zero difference never becomes zero.
  */
 export function keyTerm(keyDigest: number, valueDigest: number): number {
   return Math.imul(keyDigest | 1, valueDigest);

@@ -16,15 +16,13 @@ import { type SessionSerial, sessionIdBytesMax } from './sessions.js';
 
 /** The metadata that a leader adds to a command when it appends the command's entry. */
 export interface CommandMetadata {
-  /**
-   * The leader's log time, in whole milliseconds. It continues from the latest in the leader's log.
-   */
+  /** The entry's timestamp in whole ms, on a clock that each leader continues from the last entry in its log. */
   readonly logTimeMs: number;
-  /** Null when the command has no session, and then runs each time that it is in the log. */
+  /** Null when the command has no session. It is then not deduplicated, and runs once per copy in the log. */
   readonly session: SessionSerial | null;
-  /** The leader's date at `logTimeMs`, in ms since 1970. Only commands that need it have one. */
+  /** The leader's Unix time in ms at `logTimeMs`. Present only for commands that need the wall clock. */
   readonly dateMs?: number;
-  /** The rule set that starts with this command, unless it or a later one has started: see rule-sets.ts. */
+  /** The rule set (rule-sets.ts) to switch to before this command. Ignored unless newer than the current one. */
   readonly ruleSet?: number;
   /** The leader's memory limit, for a command that may store far more than its entry holds: see growth.ts. */
   readonly usedBytesMax?: number;
@@ -37,21 +35,21 @@ export interface CommandMetadata {
  */
 const formatVersion = '\u0001';
 
-/** The version of a command on another database than 0, whose number comes before the log time. */
+/** The version byte of a command on a database other than 0. The database number precedes the log time. */
 const databaseVersion = '\u0004';
 
-/** The version of a command with a date. The number of its database and the date come before the log time. */
+/** The version byte of a command with a wall-clock time. The database number and that time precede the log time. */
 const dateVersion = '\u0005';
 
 /**
- * The version of a command that starts a rule set, so it is not written while rule-sets.ts has only one. The number of
- * the rule set is followed by the command in one of the versions above.
+ * The version byte of a command that switches to a new rule set (rule-sets.ts). It is followed by the rule set's
+ * number, and then by the command in one of the formats above.
  */
 const ruleSetVersion = '\u0006';
 
 /**
- * The version of a command with a memory limit, which is written only under a later rule set than the first. The limit is
- * followed by the command in one of the versions above.
+ * The version byte of a command that carries a memory limit, written from rule set 2 on. It is followed by the limit,
+ * and then by the command in one of the formats above.
  */
 const memoryVersion = '\u0007';
 
@@ -70,15 +68,15 @@ export function encodeCommand(command: Command, metadata: CommandMetadata): Byte
     pieces[1 + 2 * at] = encodeNumber(arg.length);
     pieces[2 + 2 * at] = arg;
   });
-  // Unlike `+`, this leaves the garbage collector a single string.
+  // Unlike `+`, `join` produces one flat string, which is less work for the garbage collector.
   return pieces.join('');
 }
 
-/** Arguments up to this size are joined to pieces, since a piece for each of them takes longer. */
+/** Arguments up to this size are concatenated, which is faster than emitting a separate piece for each. */
 const joinedBytesMax = 1024;
 
 /**
- * Encodes a command in pieces, which need not be joined in memory when it is large.
+ * Encodes a command as a list of strings, so that a large command is never copied into a single one.
  * @throws {LetoError} LETO_ASSERTION when the metadata cannot be encoded
  */
 export function encodeInPieces(command: Command, metadata: CommandMetadata): ByteString[] {
@@ -97,7 +95,7 @@ export function encodeInPieces(command: Command, metadata: CommandMetadata): Byt
   return pieces;
 }
 
-/** A cache, since many consecutive entries begin alike. */
+/** Caches the last encoded header, because consecutive entries often have the same one. */
 let latestHeader: (Header & { readonly spec: CommandSpec; readonly bytes: ByteString }) | null =
   null;
 
@@ -123,7 +121,7 @@ function prefixOf(version: string, number: number | undefined): ByteString {
   return number === undefined ? '' : version + encodeNumber(number);
 }
 
-/** Returns the version byte with the numbers that only this version has. */
+/** Encodes the version byte, followed by the database number and wall-clock time if that version has them. */
 function encodeVersion(database: number, dateMs: number | undefined): ByteString {
   if (dateMs !== undefined) return dateVersion + encodeNumber(database) + encodeNumber(dateMs);
   return database === 0 ? formatVersion : databaseVersion + encodeNumber(database);
@@ -137,7 +135,7 @@ export function encodeTime(logTimeMs: number): ByteString {
   return timeVersion + encodeNumber(logTimeMs);
 }
 
-/** Returns the log time in ms of an entry that holds nothing else. Null when it holds a command. */
+/** Returns the timestamp in ms of an entry that only advances the clock, or null for any other entry. */
 export function decodeTime(data: ByteString): number | null {
   if (data[0] !== timeVersion) return null;
   const reader = new EntryReader(data, timeVersion.length);
@@ -146,7 +144,7 @@ export function decodeTime(data: ByteString): number | null {
   return logTimeMs;
 }
 
-/** Returns the log time in ms of any entry. Null for one of a newer version, which is reported when it is applied. */
+/** Returns any entry's timestamp in ms. Null for an unknown newer format, which fails later, when it is applied. */
 export function decodeLogTime(data: ByteString): number | null {
   const version = data.charCodeAt(0);
   if (version > latestVersion) return null;
@@ -178,13 +176,13 @@ export function decodeCommand(data: ByteString): Command & CommandMetadata {
   return readCommand(data.charCodeAt(0), new EntryReader(data, formatVersion.length));
 }
 
-/** What an entry says before the name of its command. */
+/** The fields of an entry that precede the command name. */
 interface Header extends CommandMetadata {
   readonly database: number;
   readonly argCount: number;
 }
 
-/** A command with only its first arguments, and the number of all of them. */
+/** A partly decoded command: `args` holds only the first arguments, and `argCount` is the full count. */
 export type CommandStart = Command & Header;
 
 /**
@@ -197,7 +195,7 @@ export function decodeMetadata(data: ByteString, { spec, args }: Command): Comma
   return header;
 }
 
-/** Decodes the first arguments of a command, at most `argCountMax`; the others take no time. */
+/** Decodes a command's header and its first `argCountMax` arguments, without reading the rest. */
 export function decodeStart(data: ByteString, argCountMax: number): CommandStart {
   return readStart(data.charCodeAt(0), new EntryReader(data, formatVersion.length), argCountMax);
 }
@@ -224,7 +222,7 @@ function readStart(version: number, reader: CommandReader, argCountMax: number):
   return hasPrefix ? { ...start, ...header } : start;
 }
 
-/** A cache, since many consecutive entries have the same command, and a name is compared faster than hashed. */
+/** Caches the last command lookup. Consecutive entries often repeat a name, and comparing is faster than hashing. */
 let latestSpec: CommandSpec | undefined;
 
 function specOf(name: ByteString): CommandSpec {
@@ -269,7 +267,7 @@ function withCommand(
   return { spec, args, database, logTimeMs, session, argCount, dateMs };
 }
 
-/** Most commands have one or two arguments. An array that is made with them takes a fifth of the memory. */
+/** Uses array literals for the usual one or two arguments: they take 20 % of the memory of an array built by `push`. */
 function takeArgs(reader: CommandReader, count: number): ByteString[] {
   if (count === 1) return [reader.takeBytes()];
   if (count === 2) return [reader.takeBytes(), reader.takeBytes()];

@@ -1,6 +1,6 @@
 /**
- * Splits a large command into several log entries and gathers them again, so that no entry takes a
- * node long to encode, write, send or receive. What a command contains is the matter of codec.ts.
+ * Splits a large command into several log entries and reassembles it, so that no entry takes long to encode, write,
+ * send or receive. The encoding of the command itself is in codec.ts.
  */
 
 import { assert, type ByteString, encodeNumber } from '../../base/index.js';
@@ -11,7 +11,7 @@ import { EntryReader } from '../encoding/entry-reader.js';
 interface CommandPart {
   /** The leader's log time, in whole milliseconds. */
   readonly logTimeMs: number;
-  /** The position among the parts, from 0 on. */
+  /** The zero-based index of this part. */
   readonly number: number;
   readonly count: number;
   readonly bytes: ByteString;
@@ -20,7 +20,7 @@ interface CommandPart {
 /** A part is encoded as this version byte, the log time, its number, the count, and its bytes. */
 const partVersion = '\u0003';
 
-/** `join` copies the bytes. As a view, a part in the log would keep the whole value in memory. */
+/** Encodes a part. `join` copies its bytes, because a slice held by the log would keep the whole value alive. */
 export function encodePart({ logTimeMs, number, count, bytes }: CommandPart): ByteString {
   return [partVersion, ...[logTimeMs, number, count].map(encodeNumber), bytes].join('');
 }
@@ -77,21 +77,21 @@ export class CommandSplitter {
 }
 
 /**
- * Gathers the parts of a command as they are applied. Other entries may come between them.
+ * Reassembles a command from its parts as they are applied. Other entries may come between them.
  *
- * A leader appends the parts of one command after the other. It may drop a command that it has
- * begun, and may lose its term between two parts. So part 0 begins a new command, and a new term
- * ends the one that is unfinished: in both cases its last part is in no log, so it never runs.
+ * A leader appends the parts of one command at a time, but may abandon a command or lose leadership midway. So an
+ * unfinished command is discarded when another part 0 arrives or a new term begins. In both cases its last part will
+ * never be applied, so it never runs.
  */
 export class CommandParts {
   #parts: ByteString[];
 
-  /** `unfinished` is what a snapshot holds of a command. */
+  /** `unfinished` holds the parts of an incomplete command, as restored from a snapshot. */
   constructor(unfinished: readonly ByteString[] = []) {
     this.#parts = [...unfinished];
   }
 
-  /** The parts so far of the command that is not complete yet. */
+  /** The parts applied so far of the current, incomplete command. */
   get unfinished(): readonly ByteString[] {
     return this.#parts;
   }
@@ -104,7 +104,7 @@ export class CommandParts {
   take({ number, count, bytes }: CommandPart): readonly ByteString[] | null {
     if (number === 0) this.clear();
     assert(number === this.#parts.length, 'a part of a command is missing', number, count);
-    // A value keeps its parts, which must not keep the messages that brought them.
+    // Copy the bytes: the stored value will reference them, and must not keep the network message alive.
     this.#parts.push(copiedSlice(bytes, 0, bytes.length));
     if (number < count - 1) return null;
     const parts = this.#parts;

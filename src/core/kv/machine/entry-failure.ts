@@ -1,18 +1,15 @@
 /**
- * The error of a node that cannot apply an entry. No entry should fail, so this is a bug. But the entry is in the log
- * of every node and fails again at each start, so the error tells the operator how to save the data.
+ * Builds the error for a log entry that throws when applied, which is always a bug. The entry is in every node's log
+ * and fails again on each restart, so the message explains how the operator can save the data.
  */
 
 import { LetoError } from '../../base/index.js';
 import { findCommand } from '../commands/table.js';
 
-/**
- * Returns the error to throw for what applying an entry has thrown. `commandName` is null when the entry holds no
- * command that can be read.
- */
+/** Wraps an error thrown while applying an entry. `commandName` is null if the entry has no readable command. */
 export function entryFailure(index: number, commandName: string | null, error: unknown): LetoError {
   const code = error instanceof LetoError ? error.code : 'LETO_UNEXPECTED';
-  // A newer version can apply the entry, and the error says so.
+  // Not a bug: a newer version wrote the entry, and this error already asks for an upgrade.
   if (code === 'LETO_DATA_FOREIGN') return error as LetoError;
   const command =
     commandName === null
@@ -26,7 +23,7 @@ export function entryFailure(index: number, commandName: string | null, error: u
   );
 }
 
-/** Says what was thrown and where. The host's messages and the details of an assertion may quote users' values. */
+/** Summarizes an error. Omits runtime error messages and assertion details, because they may quote user data. */
 function causeOf(error: unknown): string {
   if (error instanceof LetoError) return error.message.replace(/ \(.*/s, '');
   if (!(error instanceof Error)) return 'an unknown error';

@@ -1,6 +1,6 @@
 /**
- * How a snapshot holds most keys of a large store: in groups, which are faster to write and to read than single keys.
- * A group is a series of keys and values, each after its length in LEB128. Its keys never expire.
+ * Key groups, the snapshot encoding for most keys of a large store. A group is faster to write and read than single
+ * keys. It is a series of keys and values, each prefixed with its LEB128 length. Grouped keys have no expiry.
  */
 
 import { type ByteString, encodeNumber, sliceOf } from '../../base/index.js';
@@ -8,10 +8,10 @@ import { EntryReader } from '../encoding/entry-reader.js';
 import type { FrozenKeys } from '../store/packed-keys.js';
 import { recordBytesAt } from '../store/packed-records.js';
 
-/** A group of keys that are not packed, or a piece of the others, ends with the key that brings it to this size. */
+/** The target size of a group of ordinary keys, or of one piece of a packed group. The last key may exceed it. */
 const groupBytesTarget = 32 * 1024;
 
-/** A group in pieces, the first of which is its length. */
+/** An encoded group as a list of strings. The first is the length prefix. */
 type GroupItem = readonly ByteString[];
 
 export function* groupsOfKeys(
@@ -29,7 +29,7 @@ export function* groupsOfKeys(
   }
 }
 
-/** Returns all packed keys of a map as one group. Records that lie in a row share a piece. */
+/** Encodes a shard's packed keys (store/packed-keys.ts) as one group. Adjacent records are sliced out together. */
 export function groupOfPacked(frozen: FrozenKeys): GroupItem {
   const { bytes } = frozen;
   const positions = frozen.positions();

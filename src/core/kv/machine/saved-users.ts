@@ -1,6 +1,6 @@
 /**
- * The users in a snapshot since version 10: each field of a user is a field of the snapshot, so nothing is parsed or
- * checked again. The earlier form is in user-lines.ts.
+ * The encoding of ACL users from snapshot version 10 on. Each property is a separate snapshot field, so rules are not
+ * parsed or validated again on restore. The older encoding is in store/user-lines.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -15,12 +15,12 @@ import { Users } from '../store/users.js';
 import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.js';
 
 /**
- * Writes the number of births, the secret and the number of users. Each user follows with its name, its birth, 1 or 0
- * for on and for nopass, its passwords, the number of its further selectors, and then its own selector and these. A
- * selector is three lists: commands, keys and channels. A list is the number of its texts, and each of them.
+ * Writes the number of users ever created, the secret and the user count. Then, per user: name, creation number, the
+ * flags `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector, and the extra ones. A
+ * selector is three lists: commands, keys and channels. A list is a count followed by its strings.
  */
 export function userItems(users: Users): Iterable<SnapshotItem> {
-  // A user never changes, so these can be written while the log goes on.
+  // User objects are immutable, so they can be serialized lazily while later entries are applied.
   return itemsOf(users.births, users.secret, users.all());
 }
 

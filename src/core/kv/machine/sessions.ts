@@ -46,7 +46,7 @@ export interface Session extends SessionSerial {
 export class Sessions {
   /** Ordered by last use. That is also the order of `lastUsedMs`, since log time never falls. */
   readonly #sessions = new Map<ByteString, Session>();
-  /** The number of sessions that are kept. It decides replies, so all nodes need the same. */
+  /** The maximum number of sessions. It affects replies, so it must be the same on all nodes. */
   readonly countMax: number;
 
   constructor(countMax = sessionsMax) {
@@ -89,7 +89,7 @@ export class Sessions {
     const known = this.#sessions.get(id);
     if (known === undefined || serial > known.serial) {
       const reply = run();
-      // A command that waits has changed nothing, and is to run when it is sent again.
+      // A blocked command such as BLPOP has changed nothing. Do not record it, so that its retry runs.
       if (reply.type === 'null' && reply.wait) return reply;
       this.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs: logTimeMs });
       return reply;
@@ -112,12 +112,12 @@ export class Sessions {
   }
 }
 
-/** Returns what a session keeps of a reply. An error may quote a whole value, of which no client is sent so much. */
+/** Returns the reply to cache in a session. Truncates a long status or error, and replaces other oversized replies. */
 export function replyToKeep(reply: Reply): Reply {
   if ('text' in reply && reply.text.length > keptReplyBytesMax)
     return { type: reply.type, text: copiedSlice(reply.text, 0, keptReplyBytesMax) };
   if (!['bulk', 'array', 'map'].includes(reply.type)) return reply;
-  // To encode it might take more than a string can hold, such as for ten large values that EXEC returns.
+  // Check the size before encoding, which could exceed V8's string limit, as for an EXEC of ten large values.
   if (contentBytes(reply, keptReplyBytesMax) > keptReplyBytesMax) return replyNotKept;
   const keptBytes = encodeSessionReply(reply).length - replyTypeBytes;
   return keptBytes > keptReplyBytesMax ? replyNotKept : reply;

@@ -5,10 +5,10 @@ import type { Keyspace } from '../store/keyspace.js';
 import { describeUser, type User } from '../store/user.js';
 import type { Sessions } from './sessions.js';
 
-/** A user never changes, but is replaced. */
+/** Caches each user's digest, which is safe because User objects are immutable. */
 const userDigests = new WeakMap<User, number>();
 
-/** Returns an unsigned number of 32 bits. It reads no key, so it takes no long time. */
+/** Returns an unsigned 32-bit digest of the whole state. It uses each database's running sum, and reads no keys. */
 export function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
   const { logTimeMs, rules, ownership, scripts, users, usedBytes } = keyspace;
   const numbers = [

@@ -49,7 +49,7 @@ export class StateMachineRestorer {
   readonly #restoration: Restoration<StateMachine>;
   #machine: StateMachine | null = null;
 
-  /** `sessionCountMax` and `keysInOneMapMax` are those of the state that was saved; `ruleSets` are those that the new machine supports. */
+  /** The two limits must match those of the saved state machine. `ruleSets` lists what the new one supports. */
   constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets, keysInOneMapMax?: number) {
     this.#restoration = restoreMachine(sessionCountMax, ruleSets, keysInOneMapMax);
     this.#restoration.next();
@@ -238,7 +238,7 @@ function restoreGroup(store: Store, group: ByteString, hasCounts: boolean): void
   checkSnapshot(store.size === sizeBefore + count, 'a key is repeated');
 }
 
-/** Groups are read like commands of the log, whose errors are assertions there. */
+/** Runs `read`, and reports its assertion failures as snapshot damage. Key groups reuse the log's asserting reader. */
 function checkGroup<T>(read: () => T): T {
   try {
     return read();

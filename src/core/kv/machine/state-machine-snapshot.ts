@@ -1,6 +1,6 @@
 /**
- * Writes a snapshot of the state machine slice by slice while entries are applied. Its storage and
- * transfer are Raft's (chapter 5); state-machine-restorer.ts reads it.
+ * Serializes the state machine incrementally, while entries are still being applied. Raft stores and sends the snapshot
+ * (chapter 5), and state-machine-restorer.ts reads it.
  */
 
 import { assert, assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
@@ -23,68 +23,62 @@ import {
 } from './store-snapshot-items.js';
 
 /**
- * The version of the format that has no parts of a command. A snapshot is a series of byte strings,
- * each after its length in LEB128; numbers are written in decimal digits. The strings are: the
- * version, the log time, the number of sessions; for each session, the least recently used first,
- * its id, serial, last use and reply; then the keys as `keyItems` writes them.
+ * The base snapshot format. A snapshot is a series of byte strings, each prefixed with its LEB128 length; numbers are
+ * written in decimal. The strings are: the version, the log time and the session count; each session's id, serial, last
+ * use and reply, least recently used first; then the keys as `keyItems` writes them.
  */
 export const snapshotFormatVersion = 1;
 
 /**
- * The version of the format that has them: after the log time come the number of parts and the
- * parts. A snapshot without parts is still written in the first version.
+ * Adds an incomplete multi-entry command (command-parts.ts): the log time is followed by the number of parts and the
+ * parts. A snapshot without any is still written as version 1.
  */
 const snapshotFormatVersionWithParts = 2;
 
 /**
- * The version for a store with many maps. It is like the second one, but the keys are written map by map,
- * with the number of groups before the groups of each map. It is only read.
+ * Like version 2, but for a sharded store: keys are written shard by shard, and each shard's key groups are preceded by
+ * their count. This version is read but no longer written.
  */
 export const snapshotFormatVersionWithShards = 3;
 
 /**
- * The version for a store that has held collections, whose values have types. After the log time come the
- * number of changes of collections, and 1 if the keys are written map by map, or else 0; then as before.
+ * Adds value types, for a store that has held collections. The log time is followed by the collection change counter
+ * and a sharded flag: 1 if the keys are written shard by shard, otherwise 0.
  */
 export const snapshotFormatVersionWithTypes = 4;
 
 /**
- * The version for a store that has run scripts. It is like the fourth one, but after that flag come the
- * number of scripts that have run, the number of scripts that are kept, and their texts, the least
- * recently used first.
+ * Adds scripts to version 4. The sharded flag is followed by the number of script runs, the number of cached scripts,
+ * and their sources, least recently used first.
  */
 export const snapshotFormatVersionWithScripts = 5;
 
 /**
- * The version for keys in other databases than 0. It is like the fifth one, but at the end come the number
- * of those databases, and for each its number, 1 if its keys are written map by map, or else 0, and its
- * keys as before.
+ * Adds databases other than 0 to version 5. The snapshot ends with their count, and for each database its number, its
+ * sharded flag (1 or 0) and its keys.
  */
 export const snapshotFormatVersionWithDatabases = 6;
 
 /**
- * The version for libraries of functions. It is like the sixth one, but after the texts of scripts come the
- * number of libraries, and for each its name, its code, the number of its functions, and for each of these
- * its name, its description after 1, or 0 without one, the number of its flags, and the flags.
+ * Adds function libraries to version 6. The scripts are followed by the library count, and each library's name, code,
+ * function count and functions. A function is its name, a list of zero or one descriptions, and a list of flags. Each
+ * list is preceded by its length.
  */
 export const snapshotFormatVersionWithFunctions = 7;
 
-/**
- * The version for a state with users. It is like the seventh one, but after the libraries come the number of texts
- * that `Users.toTexts` makes, and these.
- */
+/** Adds ACL users to version 7. The libraries are followed by a count and the strings from `Users.toTexts`. */
 export const snapshotFormatVersionWithUsers = 8;
 
-/** The version for every state with a store of many maps. It is like the eighth one, with maps as in `shardItems`. */
+/** Like version 8, but shards are written as in `shardItems`. The minimum version written for a sharded store. */
 export const snapshotFormatVersionWithGroups = 9;
 
 /**
- * The version for a later rule set than the first, or for a user whom no line can hold. It is like the ninth one, with
- * the number of the rule set after the version, with users as in `userItems`, and with abbreviated collections.
+ * Like version 9, but the rule set number follows the version, users are written as in `userItems`, and collections may
+ * be abbreviated. Used from rule set 2 on, or when a user cannot be stored as an ACL LIST line.
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
-/** The largest number of pieces in a slice, so that no slice takes long however short they are. */
+/** The maximum number of strings joined into one slice, which bounds the time even when they are all tiny. */
 const slicePiecesMax = 32_768;
 
 interface SnapshotSlice {
@@ -98,12 +92,12 @@ export class StateMachineSnapshot {
   readonly #keyspace: Keyspace;
   /** The items that are left. Null when the snapshot is complete or was cancelled. */
   #items: Iterator<SnapshotItem, undefined> | null;
-  /** The current item, of which the bytes from `#at` on in piece `#piece` are still to be written. */
+  /** The item being written. The next byte is at offset `#at` of `#item[#piece]`. */
   #item: SnapshotItem = [];
   #piece = 0;
   #at = 0;
 
-  /** `parts` are those of an unfinished command. */
+  /** `parts` holds the entries applied so far of an incomplete multi-entry command. */
   constructor(keyspace: Keyspace, sessions: Sessions, parts: readonly ByteString[]) {
     this.#keyspace = keyspace;
     const [first, ...others] = keyspace.beginSnapshot();
@@ -155,7 +149,7 @@ export class StateMachineSnapshot {
   }
 }
 
-/** Returns the version of the format for what is to be written. */
+/** Returns the oldest writable format version that can represent this state. */
 function versionFor(
   { ownership: { changeCount }, scripts, users, rules }: Keyspace,
   hasParts: boolean,
@@ -189,7 +183,7 @@ function headerOf(
   const hasShards = [keys, ...others.map((other) => other.keys)].some(isSpread);
   const version = versionFor(keyspace, parts.length > 0, hasShards, others.length > 0);
   const since = (first: number, items: () => SnapshotItem[]) => (version >= first ? items() : []);
-  // Not by `push`, since there may be more items than a function can have arguments.
+  // An array literal, because `push(...items)` could exceed V8's limit on argument counts.
   const items: SnapshotItem[] = [
     [encodeDigits(version)],
     ...since(snapshotFormatVersionWithRuleSet, () => [[encodeDigits(rules.number)]]),

@@ -33,18 +33,18 @@ import { StateMachineSnapshot } from './state-machine-snapshot.js';
 export class StateMachine {
   readonly keyspace: Keyspace;
   readonly sessions: Sessions;
-  /** The parts so far of a large command. */
+  /** Reassembles a large command that is split over several log entries. */
   readonly parts: CommandParts;
   /** The rule sets that this machine supports. The current one is part of the state: `keyspace.rules`. */
   readonly ruleSets: readonly RuleSet[];
-  /** The name of the command that is being estimated or applied, for `entryFailure`. It is not part of the state. */
+  /** The name of the command being estimated or applied, for `entryFailure`. Not replicated. */
   commandName: string | null = null;
-  /** Lets reads within a millisecond draw other random numbers. It is no part of the state. */
+  /** Gives reads in the same millisecond different random seeds. Not replicated. */
   #readCount = 0;
-  /** The entry that was foreseen last, so that it is not decoded again when it is applied. */
+  /** The last entry that `foreseeEntry` decoded, cached so that applying it does not decode it again. */
   #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
     null;
-  /** The entry that `applyIfShort` has found to be long, and that is still to be applied. */
+  /** The entry that `applyIfShort` postponed as too slow, with its estimated duration. */
   #long: { readonly data: ByteString; readonly foreseenUs: number } | null = null;
 
   constructor(
@@ -64,7 +64,7 @@ export class StateMachine {
     return this.keyspace.database(0);
   }
 
-  /** The log time in whole ms, the only clock of the state machine: see Store. */
+  /** The latest timestamp applied from the log, in whole ms. This is the state machine's only clock: see Store. */
   get logTimeMs(): number {
     return this.keyspace.logTimeMs;
   }
@@ -82,9 +82,8 @@ export class StateMachine {
   }
 
   /**
-   * Applies an entry as `apply` does, unless it turns out to take more than `stepsMax`, which `foreseeEntry` could not
-   * know. Then it changes nothing and returns null. From then on `foreseeEntry` knows, and the next call applies the
-   * entry however long it takes.
+   * Like `apply`, but if the entry turns out to need more than `stepsMax` steps, changes nothing and returns null.
+   * After that, `foreseeEntry` reports the entry as slow, and the next call applies it however long it takes.
    * @example const reply = machine.applyIfShort(entry.data, null, 500_000);
    */
   applyIfShort(data: ByteString, known: Command | null, stepsMax: number): Reply | null {
@@ -129,7 +128,7 @@ export class StateMachine {
     const { keyspace, sessions } = this;
     const { rules, logTimeMs, scripts } = keyspace;
     const { runCount } = scripts;
-    // A single script is cached only when it has run.
+    // Only a transaction needs the script cache saved for rollback: a lone script is cached after it finishes.
     const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
     const expired: Session[] = [];
     if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
@@ -147,7 +146,7 @@ export class StateMachine {
     return null;
   }
 
-  /** Returns null when a script reaches a limit. Then all that `run` did to the keys is undone. */
+  /** Calls `run` with a budget of `stepsMax` Lua steps. If a script hits a limit, rolls back and returns null. */
   #onTrial(stepsMax: number, run: () => Reply): Reply | null {
     const { keyspace } = this;
     keyspace.trialEndSteps = keyspace.scripts.spentSteps + stepsMax;
@@ -202,7 +201,7 @@ export class StateMachine {
   }
 
   /**
-   * Runs a command on the store at its log time, whether a session has sent it before or not.
+   * Runs a command at the current log time, without session deduplication.
    * @example const reply = machine.run({ spec, args: ['lamp', 'on'] });
    */
   run({ spec, args, database = 0 }: Command): Reply {
@@ -219,8 +218,8 @@ export class StateMachine {
 
   /**
    * Runs a read on the current state. The caller decides whether that state is recent enough.
-   * @param nowMs The current log time, which is at or past that of the latest entry; TTL shows it.
-   * @param dateAheadMs How far the date is ahead of log time. Null when it is not known.
+   * @param nowMs The current log time, at or after that of the latest entry. TTL replies are relative to it.
+   * @param dateAheadMs Unix time minus log time, or null if unknown.
    * @throws {LetoError} LETO_ASSERTION when the command writes
    * @example const reply = machine.read({ spec, args: ['lamp'] });
    */
@@ -238,7 +237,7 @@ export class StateMachine {
     );
   }
 
-  /** What changes no state need not be the same on all nodes, so it has the latest limits even in an old log. */
+  /** Runs read-only work under the newest rule set. It changes no state, so nodes need not agree on its limits. */
   #byLatestRules<T>(look: () => T): T {
     const { keyspace } = this;
     const { rules } = keyspace;
@@ -266,8 +265,8 @@ export class StateMachine {
   }
 
   /**
-   * Estimates how many microseconds an expensive command will take. It returns 0 for other commands, and for
-   * scripts, unless they cannot be tried or `wasLong` on trial.
+   * Estimates a command's duration in microseconds, or returns 0 for a cheap one. A script counts as 0, unless it
+   * cannot get a trial run or has exceeded its trial budget (`wasLong`). It is then assumed to run to its limit.
    * @example const foreseenUs = machine.foresee({ spec, args: ['lamp'] });
    */
   foresee(command: Command, wasLong = false): number {
@@ -281,7 +280,7 @@ export class StateMachine {
     );
     const use = scriptUseOf(command, findCommand, commands);
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
-    // The command may be the one that starts the latest rule set.
+    // Use the newest rule set's step limit, because this very command may switch to that rule set.
     const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
     return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
   }
@@ -325,7 +324,7 @@ export class StateMachine {
   }
 
   /**
-   * Must be called when a new term begins: no part of an earlier term can follow any more.
+   * Must be called when a new term begins. Discards any incomplete multi-entry command, which can no longer finish.
    * @example if (entry.kind === 'noop') machine.termBegins();
    */
   termBegins(): void {
@@ -348,7 +347,7 @@ export class StateMachine {
   }
 }
 
-/** Returns a whole number that another time and, for a while, another count make a different one. */
+/** Derives an integer PRNG seed from the low 32 bits of a time and the low 14 bits of a counter. */
 function drawSeed(timeMs: number, count: number): number {
   return (timeMs % 2 ** 32) * 2 ** 20 + (count % 2 ** 14) * 2 ** 6;
 }

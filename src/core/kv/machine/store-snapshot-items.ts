@@ -1,7 +1,4 @@
-/**
- * Encodes the keys of a snapshot. What else a snapshot holds, and how it is cut into slices, is in
- * state-machine-snapshot.ts.
- */
+/** Encodes the keys of a snapshot. The rest of the format, and the slicing, are in state-machine-snapshot.ts. */
 
 import { assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
 import { encodeBytes } from '../encoding/entry-fields.js';
@@ -10,27 +7,27 @@ import type { Collection } from '../values/collection.js';
 import { groupOfPacked, groupsOfKeys } from './key-groups.js';
 
 /**
- * A part of the snapshot in pieces, such as a key with its value. They are joined once, in the slice,
- * because joining them here would copy them.
+ * One record of a snapshot, such as a key and its value, as a list of strings. They are joined only when the output
+ * slice is built, to avoid an extra copy.
  */
 export type SnapshotItem = readonly ByteString[];
 
-/** How the version of a snapshot writes values. */
+/** The value encoding features that a snapshot format version supports. */
 export interface ValueForm {
   readonly hasTypes: boolean;
   /** See `Collection.save`. */
   readonly mayAbbreviate: boolean;
 }
 
-/** A longer value is written on its own, so that no group is large. */
+/** A key and value larger than this together are written individually, to keep key groups small. */
 const groupedBytesMax = 4096;
 
-/** A longer part of a collection is not copied into a piece with others. */
+/** Collection elements up to this size are concatenated. Longer ones stay separate, to avoid a copy. */
 const joinedBytesMax = 1024;
-/** The parts that a stream yields at a time may be more than a string can hold. */
+/** Concatenation stops at this size, because one batch of stream entries could exceed V8's string limit. */
 const pieceBytesMax = 1024 * 1024;
 
-/** The keys of a small store: their number, and each key as in `keyItem`, in no particular order. */
+/** Encodes an unsharded store: the key count, then each key as in `keyItem`, in no particular order. */
 export function* keyItems(
   snapshot: StoreSnapshot,
   form: ValueForm,
@@ -41,9 +38,9 @@ export function* keyItems(
 }
 
 /**
- * The keys of a large store, map by map. For each map: its packed keys as one group (key-groups.ts); the number of
- * keys that have a deadline, a collection or a long value, and each of them as in `keyItem`; its other keys in groups,
- * and an empty group after the last.
+ * Encodes a sharded store. For each shard: its packed keys as one group (key-groups.ts); the number of keys that have a
+ * deadline, a collection or a long value, and each of them as in `keyItem`; then its remaining keys in groups,
+ * terminated by an empty group.
  */
 export function* shardItems(
   snapshot: StoreSnapshot,
@@ -66,8 +63,8 @@ function isGrouped(entry: KeyValue): entry is KeyValue & { readonly value: ByteS
 }
 
 /**
- * A key, its deadline (empty when it has none) and its value, each after its length. With types, that of
- * the value comes before it, and is empty for a string.
+ * Encodes a key, its deadline (empty if none) and its value, each with a length prefix. With `hasTypes`, the value is
+ * preceded by its type name, which is empty for a plain string.
  */
 function* keyItem(
   { key, deadlineMs, value }: KeyValue,
@@ -81,8 +78,8 @@ function* keyItem(
 }
 
 /**
- * The number of its latest change, its encoding, and what `save` yields: the number of byte strings, and
- * each after its length, until that number is 0.
+ * Encodes a collection: its version, its encoding, and the batches that `save` yields. Each batch is a count followed
+ * by length-prefixed strings. A count of 0 ends the collection.
  */
 function* collectionItems(collection: Collection, mayAbbreviate: boolean): Generator<SnapshotItem> {
   yield [encodeDigits(collection.version), encodeBytes(collection.encoding)];
@@ -93,7 +90,7 @@ function* collectionItems(collection: Collection, mayAbbreviate: boolean): Gener
   yield [encodeDigits(0)];
 }
 
-/** Joins short strings to one piece, since a piece for each of them takes longer. */
+/** Encodes one batch of fields. Short fields are concatenated, which is faster than a separate piece for each. */
 function fieldPieces(fields: readonly ByteString[]): ByteString[] {
   const pieces: ByteString[] = [];
   let joined = encodeDigits(fields.length);
@@ -117,7 +114,7 @@ export function textItem(text: ByteString): SnapshotItem {
   return [encodeNumber(text.length), text];
 }
 
-/** Writes the number of texts, and each of them. */
+/** Encodes a list as a count followed by length-prefixed strings. */
 export function listItems(texts: readonly ByteString[]): SnapshotItem[] {
   return [[encodeDigits(texts.length)], ...texts.map(textItem)];
 }

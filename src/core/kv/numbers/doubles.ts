@@ -2,9 +2,9 @@
 
 import type { ByteString } from '../../base/index.js';
 
-/** The digits that tell any two numbers apart. */
+/** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;
-/** Each digit can match in one place only, so that a long text takes no quadratic time. */
+/** Each digit can match in only one way, which avoids quadratic backtracking on long input. */
 const numberPattern =
   /^[+-]?(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
 const zeroPattern = /^[+-]?(0x)?[0.]*(e|$)/i;
@@ -31,7 +31,7 @@ export function toDouble(given: ByteString): number | null {
 
 /** Writes a number as C's `%.17g` does. */
 export function formatDouble(value: number): ByteString {
-  // Only a script can have it, as 0/0, to which processors give a sign.
+  // Only a script can produce NaN, as in 0/0, for which the CPU sets the sign bit, so Redis prints `-nan`.
   if (Number.isNaN(value)) return '-nan';
   if (Number.isInteger(value) && Math.abs(value) < 10 ** digitsMax)
     return Object.is(value, -0) ? '-0' : String(value);
@@ -53,7 +53,7 @@ function formatMagnitude(value: number): ByteString {
   return `${text}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
 
-/** JavaScript rounds what lies in the middle away from zero, and C to the even digit. */
+/** Formats 17 significant digits, rounding ties to even as C does. JavaScript rounds ties away from zero. */
 function roundedToEven(value: number): string {
   const next = value.toExponential(digitsMax);
   const [digits = '', power] = next.split('e');
@@ -62,7 +62,7 @@ function roundedToEven(value: number): string {
   return `${digits.slice(0, -1)}e${power}`;
 }
 
-/** Returns whether a number has at most one digit more than are written. */
+/** Returns whether the exact decimal expansion of `value` has at most `digitsMax + 1` significant digits. */
 function isExact(value: number): boolean {
   const digits = value.toExponential(99).split('e')[0] ?? '';
   return /^0*$/.test(digits.replace(/[-.]/g, '').slice(digitsMax + 1));

@@ -12,7 +12,7 @@ const integerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
  * such an integer.
  */
 export function parseInt64(bytes: ByteString): bigint | null {
-  // To match a long value, V8 might have to copy it first.
+  // Check the length first, because V8 might flatten (copy) a long string to match it against a regex.
   if (bytes.length > charsMax || !integerPattern.test(bytes)) return null;
   const value = BigInt(bytes);
   return isInt64(value) ? value : null;

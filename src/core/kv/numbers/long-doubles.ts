@@ -1,11 +1,11 @@
 /**
- * Floating point numbers with a mantissa of 64 bits, in which Redis counts by INCRBYFLOAT on the usual
- * processors. They make 0.1 + 0.2 equal 0.3, as nobody expects of a double.
+ * Emulates the x86 `long double`, with its 64-bit mantissa, which Redis uses for INCRBYFLOAT. With it, 0.1 + 0.2 prints
+ * as 0.3, unlike with a double.
  */
 
 import type { ByteString } from '../../base/index.js';
 
-/** The number mantissa × 2^exponent. */
+/** The number mantissa * 2^exponent. */
 interface LongDouble {
   readonly mantissa: bigint;
   readonly exponent: number;
@@ -13,12 +13,12 @@ interface LongDouble {
 
 const mantissaBits = 64;
 const numberPattern = /^([+-]?)([0-9]*)(?:\.([0-9]*))?(?:e([+-]?[0-9]{1,5}))?$/i;
-/** The largest power of ten, and the longest text that Redis takes. */
+/** The largest decimal exponent, and the longest input, that Redis accepts. */
 const powerOfTenMax = 4932;
 const charsMax = 5 * 1024 - 1;
 const decimalPlaces = 17;
 
-/** Either infinity, of which nobody needs the sign. */
+/** Represents both infinities, because no caller needs the sign. */
 const infinite: LongDouble = { mantissa: 0n, exponent: Number.POSITIVE_INFINITY };
 
 /** Returns null when the text is not a number in range. */
@@ -34,7 +34,7 @@ export function parseLongDouble(text: ByteString): LongDouble | null {
   if (Math.abs(powerOfTen + (whole + fraction).length) > powerOfTenMax) return null;
   if (powerOfTen >= 0) return rounded(digits * 10n ** BigInt(powerOfTen), 0);
   const divisor = 10n ** BigInt(-powerOfTen);
-  // Two bits more than are kept, and one for whatever follows, decide how to round.
+  // Compute two guard bits and a sticky bit beyond the mantissa, to round correctly.
   const shift = Math.max(0, mantissaBits + 2 + bitsOf(divisor) - bitsOf(digits));
   const scaled = digits << BigInt(shift);
   const rest = scaled % divisor;
@@ -42,7 +42,7 @@ export function parseLongDouble(text: ByteString): LongDouble | null {
   return rounded((scaled / divisor) * 2n + sticky, -shift - 1);
 }
 
-/** Returns the same number, which must be finite. */
+/** Converts a finite double to a LongDouble exactly. */
 export function longDoubleOf(value: number): LongDouble {
   let [mantissa, exponent] = [value, 0];
   for (; !Number.isInteger(mantissa); exponent -= 1) mantissa *= 2;
@@ -72,7 +72,7 @@ export function formatLongDouble({ mantissa, exponent }: LongDouble): ByteString
   return isNegative && text !== '0' ? `-${text}` : text;
 }
 
-/** Returns the number with no more bits than a mantissa has. */
+/** Rounds value * 2^exponent to a 64-bit mantissa. */
 function rounded(value: bigint, exponent: number): LongDouble {
   const surplus = bitsOf(value) - mantissaBits;
   if (surplus <= 0) return { mantissa: value, exponent };
@@ -80,7 +80,7 @@ function rounded(value: bigint, exponent: number): LongDouble {
   return { mantissa, exponent: exponent + surplus };
 }
 
-/** Divides a positive number by 2^bits, and rounds what lies in the middle to the even number. */
+/** Divides a positive number by 2^bits, rounding half to even. */
 function halfEven(value: bigint, bits: number): bigint {
   const quotient = value >> BigInt(bits);
   const twice = (value - (quotient << BigInt(bits))) << 1n;

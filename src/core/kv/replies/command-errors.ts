@@ -1,4 +1,4 @@
-/** The replies to words that are no command. */
+/** The error replies for an unknown command and for a wrong number of arguments. */
 
 import { type ByteString, errorReply, type Reply } from '../../base/index.js';
 
@@ -8,7 +8,7 @@ export function wrongArity(name: string): Reply {
   return errorReply(`ERR wrong number of arguments for '${name}' command`);
 }
 
-/** Returns Redis's own text, since clients look for it. */
+/** Uses Redis's exact wording, because clients match on it. */
 export function unknownCommand(name: ByteString, args: readonly ByteString[]): Reply {
   let shown = '';
   for (const arg of args) {
@@ -19,7 +19,7 @@ export function unknownCommand(name: ByteString, args: readonly ByteString[]): R
   return errorReply(`ERR unknown command '${printedName}', with args beginning with: ${shown}`);
 }
 
-/** Returns what Redis prints of a word, which ends at a zero byte as texts in C do. */
+/** Truncates an argument as Redis's C formatting does: at `charsMax` characters, or at the first NUL byte. */
 function beginning(word: ByteString, charsMax: number): ByteString {
   const [text = ''] = word.slice(0, charsMax).split('\0', 1);
   return text;

@@ -1,16 +1,16 @@
 /**
- * Errors that a command meets deep in what it calls, such as in an argument or in the type of a key. They
- * are thrown, and table.ts makes them replies. A command must not have changed anything by then.
+ * Lets deeply nested code abort a command with an error reply, such as for a bad argument or a wrong key type. It
+ * throws a Refusal, which commands/table.ts turns into the reply. The command must not have changed anything yet.
  */
 
 import { errorReply, type Reply } from '../../base/index.js';
 
-/** Not an Error, since nobody reads its stack, which takes longer than most commands. */
+/** Does not extend Error, because capturing an unused stack trace would take longer than most commands. */
 class Refusal {
   constructor(readonly reply: Reply) {}
 }
 
-/** @param text Begins with Redis's error word, as in `ERR syntax error`. */
+/** Aborts the command with an error reply. `text` starts with Redis's error code, as in `ERR syntax error`. */
 export function refuseCommand(text: string): never {
   throw new Refusal(errorReply(text));
 }
@@ -18,10 +18,10 @@ export function refuseCommand(text: string): never {
 /** The longest string that Redis stores by default. */
 export const redisValueBytesMax = 512 * 1024 * 1024;
 
-/** The errors of limits that Redis does not have. */
+/** Marks the error replies caused by limits that real Redis does not have. */
 const limitReplies = new WeakSet<Reply>();
 
-/** Returns the error for a command that Redis would run. It ends a script, which could not expect it. */
+/** Builds the error for a limit that Redis lacks. It aborts a calling script, which would not expect the error. */
 export function limitReply(text: string): Reply {
   const reply = errorReply(text);
   limitReplies.add(reply);
@@ -40,7 +40,7 @@ export function refuseSyntax(): never {
   return refuseCommand('ERR syntax error');
 }
 
-/** Returns the reply with which `run` refuses, or null when it does not. */
+/** Calls `run`. Returns the error reply if it throws a Refusal, and null if it succeeds. */
 export function refusalIn(run: () => unknown): Reply | null {
   try {
     run();

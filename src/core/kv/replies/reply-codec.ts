@@ -1,4 +1,4 @@
-/** The form of a session's reply in a snapshot. The form that clients see is made in src/node/resp. */
+/** Encodes the cached replies of client sessions for snapshots. The wire encoding is in src/node/resp. */
 
 import {
   arrayReply,
@@ -14,18 +14,18 @@ import {
 } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
 
-/** The size of the first part of an encoded reply, which names its type. */
+/** The size of the type tag that starts an encoded reply. */
 export const replyTypeBytes = 1;
 
-/** The first bytes of arrays, by what RESP3 makes of them. */
+/** The type tag for each RESP3 variant of an array reply. */
 const arrayTypes = { plain: '*', set: '~', pairs: '=', map: '%', push: '>' } as const;
 
 /** The first byte of a reply that is a map in RESP3 and one flat list in RESP2. */
 const mapType = '|';
 
 /**
- * Encodes the reply to a write: the first byte of its type in RESP3, then its content. The items of an
- * array follow their lengths, as in `*2::7`, and so do the keys and values of a map.
+ * Encodes the reply to a write as a RESP3-like type tag followed by the content. Array items, map keys and map values
+ * are each prefixed with `<length>:`, so the array [7] is `*2::7`.
  */
 export function encodeSessionReply(reply: Reply): ByteString {
   switch (reply.type) {
@@ -56,7 +56,7 @@ export function decodeSessionReply(bytes: ByteString): Reply | null {
       return { type: 'simple', text: content };
     case '-':
       return { type: 'error', text: content };
-    // Estimates and counters of streams can exceed 64 bits.
+    // Integers are not limited to 64 bits here, because HyperLogLog estimates and stream counters can exceed that.
     case ':':
       return `${Number(content)}` === content ? integerReply(Number(content)) : null;
     case '(':
@@ -112,7 +112,7 @@ function arrayOf(content: ByteString, resp3?: Resp3Array): Reply | null {
   return arrayReply(items, resp3);
 }
 
-/** Returns the size of the texts in a reply, or any number beyond `bytesMax` when they are longer. */
+/** Returns the total size of the strings in a reply. Stops counting once the total exceeds `bytesMax`. */
 export function contentBytes(reply: Reply, bytesMax: number): number {
   if (reply.type === 'bulk') return reply.bytes.length;
   if ('text' in reply) return reply.text.length;

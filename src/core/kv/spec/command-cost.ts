@@ -8,10 +8,10 @@ import type { Store } from '../store/store.js';
 
 type Args = readonly ByteString[];
 
-/** Estimates a number of visits before a command runs. A visit takes about a microsecond. */
+/** Estimates a command's cost before it runs, in visits. A visit touches one element, in about a microsecond. */
 export type Estimate = (store: Store, args: Args) => number;
 
-/** Counts the fields of wide stream entries that a command returns: Infinity when there are more than `countMax`. */
+/** Counts the fields that a command returns from many-field stream entries. Returns Infinity above `countMax`. */
 export type FieldCount = (store: Store, args: Args, countMax: number) => number;
 
 export interface CommandCost {
@@ -23,41 +23,41 @@ export interface CommandCost {
   /** Work that grows with bytes, not with elements (size-estimates.ts). Rule set 1 does not count it. */
   readonly sizes?: readonly Estimate[];
   readonly fields?: FieldCount;
-  /** The names, other than keys, with which a very long argument may be compared. */
+  /** How many group and consumer names a very long argument may be compared with, in addition to keys. */
   readonly namesakes?: Estimate;
   /** True when the command can store far more than its arguments hold (growth.ts). */
   readonly multiplies?: boolean;
-  /** True when it makes stream entries pending. It then needs memory, but still runs shortly beyond the limit. */
+  /** True when the command makes stream entries pending. That needs memory, but may run slightly over the limit. */
   readonly delivers?: boolean;
-  /** How a call from a script differs from the default: a step per element of its keys, plus a fixed charge for a change. */
+  /** Adjusts the cost in scripts. The default is one Lua step per element of the keys, plus a fixed charge. */
   readonly inScripts?: readonly ScriptTrait[];
   /** Replaces `usualSteps`, the steps for the call, its arguments and the contents of its keys. */
   readonly scriptSteps?: (store: Store, args: Args, usualSteps: number) => number;
 }
 
-/** commands/scripts/command-steps.ts has the price of each. */
+/** Traits that decide how many Lua steps a script pays for a command: see commands/scripts/command-steps.ts. */
 export type ScriptTrait =
-  /** Finds its place in a collection, and touches no more than it returns. */
+  /** The command seeks directly into a collection, and touches only the elements that it returns. */
   | 'quick'
-  /** Touches only the chunks of a long bitmap that it names, as a Bloom filter does. */
+  /** The command touches only the addressed chunks of a long bitmap, as in a Bloom filter lookup. */
   | 'chunked'
   /** Searches or builds a collection, which takes far longer than reading it. */
   | 'thorough'
   /** Only looks up or deletes keys. */
   | 'lookUp'
-  /** Walks the two trees of a sorted set, or forks a collection. */
+  /** The command walks the two trees of a sorted set, or makes a copy-on-write copy of a collection. */
   | 'tree'
   /** Searches a tree for each of its arguments. */
   | 'searching'
-  /** Its time follows from `elements`, not from its keys or its reply. */
+  /** The command's time depends on its `elements` estimate, not on the size of its keys or its reply. */
   | 'estimated'
-  /** Like `estimated` for a large count, because a reply of millions is built before the script sees it. */
+  /** Picks random members. A large count is charged up front, like `estimated`, before the reply is built. */
   | 'drawing'
-  /** Takes tens of microseconds even on small keys: it computes places or decimals, or builds collections. */
+  /** Takes tens of microseconds even on small keys: GEO or float arithmetic, or building a collection. */
   | 'slow'
   /** Lists a whole collection. */
   | 'listing'
-  /** Lists a compact collection whole, whatever its COUNT. */
+  /** A SCAN-style command, which returns a whole listpack or intset regardless of COUNT. */
   | 'scanning'
   /** Formats coordinates when it is given WITHCOORD. */
   | 'coordinates';

@@ -1,6 +1,6 @@
 /**
- * The shape of a command of the state machine. Commands that only concern a connection or the
- * cluster (AUTH, JOIN, RAFT) are not among them; they are in src/node/server/commands.
+ * The types that describe a state machine command. Commands that only concern a connection or the cluster (AUTH, JOIN,
+ * RAFT) are in src/node/server/commands instead.
  */
 
 import type { ByteString, Reply } from '../../base/index.js';
@@ -49,7 +49,7 @@ export type KeyFlags =
 
 /** What the manual says about a command that Redis lacks, in Markdown. */
 export interface Usage {
-  /** What follows the name. */
+  /** The syntax of the arguments, such as `key [key ...]`. */
   readonly args: string;
   readonly reply: string;
   readonly details?: string;
@@ -74,7 +74,7 @@ export interface AccessFacts {
    */
   readonly adminSubcommands?: readonly string[];
   /**
-   * Finds the keys where their positions cannot describe them.
+   * Extracts the keys from the arguments, for commands where fixed positions cannot describe them.
    * @internal
    */
   readonly findKeys?: (args: readonly ByteString[]) => readonly ByteString[];
@@ -103,8 +103,8 @@ export interface AccessFacts {
    */
   readonly channels?: 'first' | 'all' | 'patterns';
   /**
-   * Marks a command that only nodes send, and names the client command that it serves. It is not listed, and neither
-   * scripts nor restricted users can run it, because it could get around any rule.
+   * Marks an internal command that only nodes send, and names the client command that it implements. It is not listed,
+   * and neither scripts nor restricted users can run it, because it could bypass ACL rules.
    * @internal
    */
   readonly internalTo?: string;
@@ -126,7 +126,7 @@ export interface CommandSpec extends AccessFacts {
   /** The number of arguments as Redis counts it: including the name; negative means "at least". */
   readonly arity: number;
   /**
-   * The arity in Redis 7.0 if it differs. Scripts and transactions keep it under the rule sets of that version.
+   * The arity in Redis 7.0, if different. Scripts and transactions use it under rule sets that emulate 7.0.
    * @internal
    */
   readonly arityBefore72?: number;
@@ -137,13 +137,13 @@ export interface CommandSpec extends AccessFacts {
    * when that depends on the arguments. It gets `rules` when an entry is applied.
    */
   readonly growsMemory: boolean | ((args: readonly ByteString[], rules?: RuleSet) => boolean);
-  /** The group of Redis's documentation that lists it, or would. */
+  /** The command's group in the Redis documentation, or the closest group if Redis lacks the command. */
   readonly group: CommandGroup;
-  /** The version of Redis that had it first. Redis lacks the commands without one. */
+  /** The Redis version that introduced the command. Absent if Redis lacks the command. */
   readonly since?: string;
   readonly summary: string;
   /**
-   * Needed for a client command that Redis lacks.
+   * The text for the manual. Required for a client command that Redis lacks.
    * @internal
    */
   readonly usage?: Usage;
@@ -171,7 +171,7 @@ export interface CommandSpec extends AccessFacts {
     scripts: Pick<ScriptCache, 'get' | 'libraries'>,
   ) => boolean;
   /**
-   * True when store/undo.ts cannot take back its effect, so that a transaction with it cannot run on trial.
+   * True when store/undo.ts cannot roll the command back, so a transaction that contains it gets no trial run.
    * @internal
    */
   readonly cannotBeUndone?: boolean;
@@ -183,11 +183,11 @@ export interface CommandSpec extends AccessFacts {
   /** What HELP shows, a line each, for a command with subcommands. */
   readonly help?: readonly string[];
   /**
-   * Returns where the arguments say how long the command may wait; its client's next commands must wait as well.
-   * Null when it does not wait.
+   * For a blocking command, returns the position of its timeout argument; the client's later commands wait behind it.
+   * Returns null if the command does not block with these arguments.
    */
   readonly timeout?: (args: readonly ByteString[]) => TimeoutPlace | null;
-  /** Returns whether the command needs the date, which its entry then holds: log time has none. */
+  /** Returns whether the command needs the wall-clock time, which the leader then records in its log entry. */
   readonly needsDate?: (args: readonly ByteString[]) => boolean;
   /** Returns an error reply for an unknown subcommand, or a wrong number of its arguments: see subcommands.ts. */
   readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
@@ -196,13 +196,13 @@ export interface CommandSpec extends AccessFacts {
    * command is refused before it is logged. Null when they may be valid.
    */
   readonly check?: (args: readonly ByteString[]) => Reply | null;
-  /** `nowMs` is the log time: that of the entry, or for a read by now. */
+  /** Runs the command. `nowMs` is on the log's clock: the entry's time for a write, the current time for a read. */
   readonly run: (store: Store, args: readonly ByteString[], nowMs: number) => Reply;
 }
 
-/** The place of a timeout among the arguments, where 0 means for ever. */
+/** The position and unit of a blocking command's timeout argument. A timeout of 0 means forever. */
 export interface TimeoutPlace {
-  /** The first argument is 0. */
+  /** The zero-based index among the arguments. */
   readonly at: number;
   readonly unitMs: 1 | 1000;
 }
@@ -214,7 +214,7 @@ export interface KeyPositions {
   readonly first: number;
   readonly last: number;
   readonly step: number;
-  /** The position of an argument that tells how many keys follow it. */
+  /** The position of the `numkeys` argument, which gives the number of keys that follow it. */
   readonly countAt?: number;
 }
 
@@ -233,11 +233,11 @@ export type CommandGroup =
   | 'geo'
   | 'scripting';
 
-/** The positions of commands that name one key, or only keys. */
+/** The key positions for commands whose first argument is the only key, or whose arguments are all keys. */
 export const oneKey: KeyPositions = { first: 1, last: 1, step: 1 };
 export const allKeys: KeyPositions = { first: 1, last: -1, step: 1 };
 
-/** The positions of a command that tells at `countAt` how many keys follow. */
+/** Returns the key positions for a command whose keys follow a `numkeys` argument at `countAt`. */
 export function keysAfterCount(countAt: number): KeyPositions {
   return { first: countAt + 1, last: countAt + 1, step: 1, countAt };
 }
@@ -254,7 +254,7 @@ export type FindCommand = (name: string) => CommandSpec | undefined;
 
 const undeclaredCost: CommandCost = { elements: null };
 
-/** The published type omits `cost`, so a spec that a user of the library has written has none. */
+/** Returns a spec's cost, or a default: the published type omits `cost`, so user-written specs lack it. */
 export function costOf({ cost = undeclaredCost }: CommandSpec): CommandCost {
   return cost;
 }

@@ -1,9 +1,9 @@
-/** Notes which of the keys change for which clients wait. What they wait for is in waiting.ts. */
+/** Tracks changes to the keys that clients are blocked on. See commands/waiting.ts for how commands block. */
 
 import type { ByteString } from '../../base/index.js';
 import type { Value } from './store-snapshot.js';
 
-/** Keys for which clients wait. They are not part of the state: each node has its own. */
+/** The keys that this node's clients are blocked on. Not replicated. */
 export class AwaitedKeys {
   readonly #counts = new Map<ByteString, number>();
   #changed = new Set<ByteString>();
@@ -18,20 +18,20 @@ export class AwaitedKeys {
     else this.#counts.delete(key);
   }
 
-  /** Must be called when a key holds another collection, or a changed one. */
+  /** Must be called when a collection is stored at a key, or modified. */
   changed(key: ByteString): void {
     if (this.#counts.size > 0 && this.#counts.has(key)) this.#changed.add(key);
   }
 
   /**
-   * Must be called when a key gives up what it held. A consumer group is gone with its stream, so those who
-   * wait for its entries must hear of it.
+   * Must be called when a key's value is deleted or overwritten. Removing a stream also removes its consumer groups, so
+   * clients blocked in XREADGROUP must be woken.
    */
   released(key: ByteString, value: Value): void {
     if (typeof value !== 'string' && value.type === 'stream') this.changed(key);
   }
 
-  /** Must be called when all keys may hold something else. */
+  /** Must be called when any key may have changed, as after FLUSHDB or SWAPDB. */
   allChanged(): void {
     for (const key of this.#counts.keys()) this.#changed.add(key);
   }
@@ -40,7 +40,7 @@ export class AwaitedKeys {
     return this.#changed.size;
   }
 
-  /** Forgets the changes since `changedCount` was `count`, because they were undone. */
+  /** Keeps only the first `count` recorded changes. Called when the later writes are rolled back. */
   forgetChangesAfter(count: number): void {
     if (this.#changed.size > count) this.#changed = new Set([...this.#changed].slice(0, count));
   }

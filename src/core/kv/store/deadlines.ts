@@ -11,9 +11,8 @@ export interface Deadline {
 }
 
 /**
- * A binary heap that knows the position of each deadline, so that one can be removed at once. Of
- * two keys with the same deadline the lower one expires first. Thus keys expire in the same order
- * at every node, also at one that was restored from a snapshot.
+ * A binary min-heap that tracks each deadline's position, so that removal needs no search. Ties are broken by key, so
+ * keys expire in the same order on every node, including one restored from a snapshot.
  */
 export class Deadlines {
   readonly #heap: Deadline[] = [];
@@ -46,7 +45,7 @@ export class Deadlines {
     this.#siftDown(last);
   }
 
-  /** Returns how many deadlines have passed, but at most `countMax`. The cost depends on that only. */
+  /** Counts the deadlines that have passed, up to `countMax`. Takes time proportional to the result. */
   countPassed(nowMs: number, countMax: number): number {
     const positions = [0];
     let count = 0;

@@ -1,12 +1,12 @@
 /**
- * Counts work that no estimate can foresee, such as the comparisons of a pattern or the weights that SORT looks up. It is
- * charged while the command runs, so a command may use it only before its first change.
+ * Meters work that cannot be estimated in advance, such as glob matching or SORT's weight lookups. Exceeding the limit
+ * aborts the command midway, so a command may charge work only before its first write.
  */
 
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { Store } from './store.js';
 
-/** How many steps of a script take as long as a quick visit, one that only reads. */
+/** Converts visits to Lua steps, for work that only reads each element. */
 export const stepsPerVisit = 16;
 
 export function tooManyVisits(visitsMax: number): string {
@@ -14,7 +14,7 @@ export function tooManyVisits(visitsMax: number): string {
 }
 
 export class FoundWork {
-  /** Infinity under a rule set that does not count such work. */
+  /** The cost limit of the command. Infinity under rule set 1, which does not meter this work. */
   readonly visitsMax: number;
   readonly #store: Store;
   #steps = 0;
@@ -26,8 +26,8 @@ export class FoundWork {
   }
 
   /**
-   * Charges visits to the running command, and refuses it when they become too many. Nodes keep their keys in different
-   * orders, so only whole steps are added, and a refused command is charged exactly the limit.
+   * Charges the running command, and aborts it above the limit. The total must not depend on key order, which differs
+   * between nodes, so each charge is rounded to whole steps, and an aborted command is charged exactly the limit.
    */
   spend(visits: number, error?: string): void {
     if (this.visitsMax === Number.POSITIVE_INFINITY) return;

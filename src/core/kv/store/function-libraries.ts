@@ -1,33 +1,29 @@
-/**
- * The libraries that FUNCTION LOAD added, with the functions that FCALL finds. They are part of the
- * replicated state; what they compile to is not.
- */
+/** The libraries added by FUNCTION LOAD, and their functions. Sources are replicated state; compiled code is not. */
 
 import type { ByteString } from '../../base/index.js';
 
 /** How many libraries there may be. */
 export const librariesMax = 1000;
-/** How many functions they may have together. */
+/** The maximum number of functions across all libraries. */
 export const functionsMax = 10_000;
-/** How large they may be together, with the names and descriptions of their functions. */
+/** The maximum total size of all libraries, including function names and descriptions. */
 export const libraryBytesMax = 16 * 1024 * 1024;
 
 export interface LibraryFunction {
   readonly name: ByteString;
-  /** Null without one. */
   readonly description: ByteString | null;
   readonly flags: readonly string[];
 }
 
 export interface FunctionLibrary {
   readonly name: ByteString;
-  /** The whole text, with its first line. */
+  /** The full source, including the shebang line. */
   readonly code: ByteString;
   readonly functions: readonly LibraryFunction[];
 }
 
 interface FoundFunction {
-  /** As the library spells it. */
+  /** The function's name in its original letter case. */
   readonly name: ByteString;
   readonly library: FunctionLibrary;
   readonly flags: readonly string[];
@@ -35,7 +31,7 @@ interface FoundFunction {
 
 export class FunctionLibraries {
   readonly #libraries = new Map<ByteString, FunctionLibrary>();
-  /** By the name of the function in lower case, which no two libraries share. */
+  /** Keyed by lower-case function name, which is unique across libraries. */
   readonly #functions = new Map<ByteString, FoundFunction>();
   #bytes = 0;
 

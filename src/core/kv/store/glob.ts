@@ -7,14 +7,14 @@ import type { ByteString } from '../../base/index.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { FoundWork } from './found-work.js';
 
-/** How often a pattern may compare each byte of a text, beside some comparisons for short texts. */
+/** The budget for matching one string is `comparisonsMin`, plus this many comparisons per byte. */
 const comparisonsPerByteMax = 16;
 const comparisonsMin = 100_000;
-/** To look through so many bytes of a set in brackets takes as long as another comparison. */
+/** Scanning this many bytes of a `[...]` character class counts as one comparison. */
 const setBytesPerComparison = 8;
-/** How many comparisons beyond `comparisonsPerByteMax` a command may take for all its texts. */
+/** The total comparisons by which one command may exceed `comparisonsPerByteMax`, across all strings it matches. */
 const excessMax = 2 ** 24;
-/** What a pattern takes for each byte when it is hardly ever retried. */
+/** The comparisons per byte that a pattern needs when it rarely backtracks. */
 const usualPerByte = 4;
 
 const comparisonsPerVisit = 64;
@@ -25,17 +25,17 @@ interface Budget {
 }
 
 /**
- * Returns whether a pattern matches the whole text. Only the last star is ever retried, so that no pattern
- * takes longer than its length times that of the text. For a pattern and a text of a million bytes that would
- * still take hours, so a pattern that needs so many comparisons counts as one that does not match.
+ * Returns whether a pattern matches the whole text. Only the last star backtracks, so the worst case is the product of
+ * the two lengths. At a million bytes each that would still take hours, so a pattern that exhausts its comparison
+ * budget is treated as not matching.
  */
 export function matchesGlob(pattern: ByteString, text: ByteString): boolean {
   return match(pattern, text, { comparisonsLeft: comparisonsFor(text) });
 }
 
 /**
- * Returns what tells whether a pattern matches each of many texts. A pattern that almost matches thousands of keys
- * would take seconds, so it refuses the command then. Whether it does so does not depend on the order of the texts.
+ * Returns a predicate that matches one pattern against many strings. Near misses on thousands of keys could take
+ * seconds, so it aborts the command when its budget runs out. Whether it aborts does not depend on the input order.
  */
 export function globMatcher(pattern: ByteString, work: FoundWork): (text: ByteString) => boolean {
   const budget = { comparisonsLeft: 0 };
@@ -54,8 +54,8 @@ export function globMatcher(pattern: ByteString, work: FoundWork): (text: ByteSt
 }
 
 /**
- * Returns what tells which of many patterns match a text. Patterns that are retried often share what one of them might
- * take; beyond it they count as not matching, while all others still match.
+ * Returns a predicate that matches many patterns against one string. Patterns that backtrack heavily share a single
+ * budget, and count as not matching once it runs out. Ordinary patterns are unaffected.
  */
 export function patternFinder(text: ByteString): (pattern: ByteString) => boolean {
   const usual = usualPerByte * (text.length + 1);
@@ -101,7 +101,7 @@ function match(pattern: ByteString, text: ByteString, budget: Budget): boolean {
   return at === pattern.length;
 }
 
-/** Returns where the pattern continues when its part at `at` matches the byte. Null when not. */
+/** Matches one byte against the pattern token at `at`. Returns the index of the next token, or null on a mismatch. */
 function matchOne(pattern: ByteString, at: number, byte: number, budget: Budget): number | null {
   if (at >= pattern.length) return null;
   const char = pattern[at];
@@ -111,7 +111,7 @@ function matchOne(pattern: ByteString, at: number, byte: number, budget: Budget)
   return pattern.charCodeAt(literalAt) === byte ? literalAt + 1 : null;
 }
 
-/** As in Redis, a set without its closing bracket reaches to the end of the pattern. */
+/** Matches a `[...]` class. As in Redis, an unclosed class extends to the end of the pattern. */
 function matchSet(pattern: ByteString, start: number, byte: number, budget: Budget): number | null {
   const isNegated = pattern[start] === '^';
   let at = isNegated ? start + 1 : start;

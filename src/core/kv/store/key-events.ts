@@ -1,6 +1,6 @@
 /**
- * Names what commands do to keys, as Redis does in its notifications. A store notes which keys a command has
- * changed, and the command tells what that is called. Nothing is noted unless somebody wants to know.
+ * Generates Redis keyspace notifications. The store records which keys a command changes, and the command's spec
+ * supplies the event name. Nothing is recorded while notifications are off.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -17,7 +17,7 @@ export interface KeyEvent {
   readonly name: string;
 }
 
-/** A key as a command found and left it. */
+/** The state of a key before and after a command. */
 interface Change {
   readonly database: number;
   readonly key: ByteString;
@@ -31,12 +31,12 @@ interface KeyFacts {
 }
 
 /**
- * The name of a command's event, or two names when it takes from its first key and gives to another. Null when it
- * changes a consumer group, which has an event only for a new consumer.
+ * The name of a command's keyspace event, or a [source, destination] pair for commands such as RENAME and LMOVE. Null
+ * for consumer group commands that emit an event only when they create a consumer.
  */
 export type EventName = string | readonly [taken: string, given: string] | null;
 
-/** What is needed here of a CommandSpec. */
+/** The subset of CommandSpec that this file needs. */
 interface RanCommand {
   readonly name: string;
   readonly group: string;
@@ -44,7 +44,7 @@ interface RanCommand {
   readonly event?: EventName | ((args: readonly ByteString[]) => EventName);
 }
 
-/** The kind of a command's event by its group; `g` for the others. */
+/** Maps a command group to its `notify-keyspace-events` letter. Other groups use `g` (generic). */
 const kinds: ReadonlyMap<string, KeyEventKind> = new Map([
   ['string', '$'],
   ['bitmap', '$'],
@@ -57,22 +57,22 @@ const kinds: ReadonlyMap<string, KeyEventKind> = new Map([
   ['stream', 't'],
 ]);
 
-/** What these do to a key that disappears is its removal, and has no other event. */
+/** Events that already mean that the key was removed, so no extra `del` event follows them. */
 const removals = new Set(['del', 'rename_from', 'move_from']);
 
-/** The memory of the events that one script may hold back. Subscribers could not take more, so later ones are lost. */
+/** The memory limit for events buffered during one script. Later ones are dropped: subscribers could not take them. */
 const heldBytesMax = 256 * 1024 * 1024;
 const eventBytes = 64;
 
 export class KeyEvents {
   readonly #deliver: (event: KeyEvent) => void;
-  /** The events of writes that may be undone. Null when there are no such writes. */
+  /** Buffers the events of writes that may still be rolled back. Null when events are delivered immediately. */
   #held: KeyEvent[] | null = null;
   #heldBytes = 0;
-  /** By database and key, in the order in which the keys changed. */
+  /** The running command's changes, keyed by database and key, in the order in which they happened. */
   readonly #changes = new Map<string, Change>();
 
-  /** The streams in which the command that runs has made a consumer. */
+  /** The streams in which the running command has created a consumer. */
   readonly #withNewConsumer: Pick<KeyEvent, 'database' | 'key'>[] = [];
 
   constructor(deliver: (event: KeyEvent) => void) {
@@ -115,13 +115,13 @@ export class KeyEvents {
         this.#emit({ ...stream, kind: 't', name: 'xgroup-createconsumer' });
       return;
     }
-    // These tell of a new consumer by events of their own.
+    // A command with its own event, such as XGROUP CREATECONSUMER, needs no separate event for a new consumer.
     this.#withNewConsumer.length = 0;
     if (typeof name === 'string') for (const change of changes) this.#tell(change, spec, name);
     else this.#tellPair(changes, spec, args, name);
   }
 
-  /** Must be called when a key has been removed since its time was over. */
+  /** Must be called after an expired key is removed. */
   expired(database: number, key: ByteString): void {
     this.#changes.clear();
     this.#emit({ database, key, kind: 'x', name: 'expired' });
@@ -145,7 +145,7 @@ export class KeyEvents {
     const isSource = ({ key, after }: Change) =>
       key === first && !(taken === 'move_from' && after().exists);
     const ordered = [...changes].sort((a, b) => Number(isSource(b)) - Number(isSource(a)));
-    // As in Redis, a list gets its element before the other one loses it.
+    // As in Redis, a list move emits the push event before the pop event.
     if (spec.group === 'list') ordered.reverse();
     for (const change of ordered) this.#tell(change, spec, isSource(change) ? taken : given);
   }
@@ -164,7 +164,7 @@ export class KeyEvents {
   }
 }
 
-/** Returns what has happened to a key, by the name of the command's event and the state of the key. */
+/** Returns the events to emit for a key, given the command's event name and the key's state before and after. */
 function eventsOf(
   before: KeyFacts,
   now: KeyFacts,

@@ -1,6 +1,6 @@
 /**
- * Where a store keeps its keys: in one map while they are few, then in the many of core/kv/hashing/shards.ts. Each of these packs
- * its short strings (packed-keys.ts). It knows nothing of types, deadlines and memory; store.ts does.
+ * The key storage of one database: a single Map while it is small, and then many shards (hashing/shards.ts). Each shard
+ * packs short strings into a byte array (packed-keys.ts). Types, expiry and memory accounting are left to store.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -13,8 +13,8 @@ import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
 type Shard = KeyMap<StoredValue>;
 
 /**
- * The many maps keep so many times the keys of the single one before they pack any. A string is read faster than it is
- * unpacked, and so few of them cost the garbage collector little.
+ * Shards start to pack keys into byte arrays only at this multiple of `keysInOneMapMax`. Plain strings are faster to
+ * read, and below that count they cost the garbage collector little.
  */
 const unpackedFactor = 16;
 
@@ -25,12 +25,12 @@ export class KeyMaps {
   /** The number of keys that are longer than `hashedCharsMax`. */
   longKeyCount = 0;
   readonly #keysInOneMapMax: number;
-  /** How many keys each of many maps holds before it packs further ones. */
+  /** How many keys a shard holds as plain strings before it packs further ones into a byte array. */
   readonly #unpackedKeysMax: number;
   #shards: readonly Shard[] = [new Map()];
-  /** The packed keys of each of many maps. A key is either here or in the map itself. */
+  /** The packed keys of each shard. A key is either here or in `#shards`, never in both. */
   #packed: readonly PackedKeys[] = [];
-  /** The snapshot that must hear of changes. */
+  /** The snapshot in progress, which must be given a key's old value before the key changes. */
   #snapshot: StoreSnapshot | null = null;
 
   constructor(keysInOneMapMax: number) {
@@ -58,14 +58,14 @@ export class KeyMaps {
     return before;
   }
 
-  /** Returns the wanted keys of one map; none when there is no such map any more. All packed keys are wanted. */
+  /** Returns a shard's packed keys, plus its other keys that pass `isWanted`. Empty if the shard no longer exists. */
   keysOf(number: number, isWanted: (stored: StoredValue) => boolean): ByteString[] {
     const keys = this.#packed[number]?.keys() ?? [];
     for (const [key, stored] of this.#shards[number] ?? []) if (isWanted(stored)) keys.push(key);
     return keys;
   }
 
-  /** Spreads the keys of the single map over many. */
+  /** Splits the single map into `shardCount` shards. */
   spread(): void {
     const all = this.#shard(0);
     this.#replaceShards(
@@ -84,7 +84,7 @@ export class KeyMaps {
     this.#replaceShards([all], []);
   }
 
-  /** Gives one of many maps its packed keys, as `PackedKeys.restore` does. */
+  /** Loads a shard's packed keys from a snapshot, and returns their count. */
   restorePacked(number: number, records: ByteString): number {
     return (this.#packed[number] as PackedKeys).restore(number, records);
   }
@@ -134,7 +134,7 @@ export class KeyMaps {
     return before;
   }
 
-  /** A snapshot in progress continues with the old maps, which do not change any more. */
+  /** Swaps in new maps. A snapshot in progress keeps reading the old ones, which no longer change. */
   #replaceShards(shards: readonly Shard[], packed: readonly PackedKeys[]): void {
     this.#shards = shards;
     this.#packed = packed;

@@ -1,6 +1,6 @@
 /**
- * One of the many maps of a large store (core/kv/hashing/shards.ts). It takes the hash that has chosen the map, where a `Map` would
- * hash each key again, and it reads fewer places in memory to find a key.
+ * The hash table for one shard of a large store (hashing/shards.ts). Unlike a `Map`, it reuses the hash that selected
+ * the shard, and it needs fewer memory accesses per lookup.
  * Reasons: docs/internals/design.md#large-key-spaces
  */
 
@@ -9,7 +9,7 @@ import { Dictionary } from '../values/dictionary.js';
 import { joinParts } from '../values/sequence.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
-/** What a store needs of a map. `hash` is `placeHash(key)`, which a plain `Map` ignores. */
+/** The interface shared by `Map` and KeyTable. `hash` is `placeHash(key)`, which a plain `Map` ignores. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {
   readonly size: number;
   get(key: ByteString, hash: number): V | undefined;
@@ -17,9 +17,9 @@ export interface KeyMap<V> extends Iterable<[ByteString, V]> {
   delete(key: ByteString, hash: number): void;
 }
 
-/** A slot is a hash, a key and a value in a row. The hash is undefined in a free slot, and null in a deleted one. */
+/** A slot is three consecutive cells: hash, key, value. The hash is undefined if free, and null if deleted. */
 const cellsPerSlot = 3;
-/** The table is also made anew when so small a share of its slots holds keys. */
+/** The table shrinks when its load factor drops below this. */
 const filledShareMin = 1 / 8;
 
 /** A hash table with quadratic probing. It returns its keys in no particular order. */
@@ -28,7 +28,7 @@ export class KeyTable<V> implements KeyMap<V> {
   #cells = freeCells(this.#slotCount);
   #filledCount = 0;
   #deletedCount = 0;
-  /** The keys that found no slot. A tree stays fast whatever keys a client chooses, and holds any number of them. */
+  /** Keys that found no slot within `probesMax` probes. A tree stays fast with any number of colliding keys. */
   #overflow: Dictionary<V> | null = null;
 
   get size(): number {
@@ -66,7 +66,7 @@ export class KeyTable<V> implements KeyMap<V> {
     if (this.#filledCount < this.#slotCount * filledShareMin) this.#rebuild();
   }
 
-  /** Returns the keys and values as they are now, whatever changes while they are read. */
+  /** Iterates over a copy of the entries, so the table may change during iteration. */
   [Symbol.iterator](): Iterator<[ByteString, V]> {
     const cells = this.#cells;
     const pairs = joinParts(this.#overflow?.parts() ?? []).map(
@@ -77,7 +77,7 @@ export class KeyTable<V> implements KeyMap<V> {
     return pairs.values();
   }
 
-  /** Returns the first cell of the slot that holds a key, or else of the free one for it, or else `noSlot`. */
+  /** Returns the cell index of the key's slot, or of a free slot for it, or `noSlot` at the probe limit. */
   #find(key: ByteString, hash: number): number {
     const cells = this.#cells;
     const mask = this.#slotCount - 1;

@@ -1,6 +1,6 @@
 /**
- * The numbered databases of the state machine, each a store of its own, and what they share: the time, the
- * random numbers and the scripts. Most clients use database 0 alone, so the others are made when needed.
+ * The state machine's numbered databases, each a Store, and what they share: the clock, random numbers and scripts.
+ * Most clients use only database 0, so databases are created on first use.
  */
 
 import { assert, assertPresent } from '../../base/index.js';
@@ -16,8 +16,8 @@ import { UndoLog } from './undo.js';
 import { Users } from './users.js';
 
 /**
- * A store with more keys than this spreads them over many maps. V8 copies a map when it grows, which
- * would hold the node for a tenth of a second at a million keys; many maps grow one by one.
+ * A store with more keys than this is sharded into many maps. V8 copies a Map when it grows, which would block the node
+ * for 100 ms at a million keys, whereas shards grow one at a time.
  */
 const keysInOneMapMax = 4096;
 
@@ -34,11 +34,11 @@ export class Keyspace implements DatabaseOwner {
   readonly users: Users;
   /** The highest log time that was applied, in whole ms. Only entries of the log advance it. */
   logTimeMs = 0;
-  /** The latest rule set that an applied entry has named. */
+  /** The current rule set: the newest one that an applied entry has switched to. */
   rules = firstRuleSet;
-  /** It holds for the command that runs, and is not part of the state. */
+  /** Unix time minus log time, valid only for the running command. Null if unknown. Not replicated. */
   dateAheadMs: number | null = null;
-  /** Null while keyspace notifications are off. It is not part of the state. */
+  /** Null while keyspace notifications are off. Not replicated. */
   events: KeyEvents | null = null;
   /** @internal */
   undo: UndoLog | null = null;
@@ -46,13 +46,13 @@ export class Keyspace implements DatabaseOwner {
   trialEndSteps: number | null = null;
   /** @internal */
   isFull = false;
-  /** Tests lower it, so that a few keys are spread and packed. All nodes need the same. */
+  /** The key count above which a database is sharded. Tests lower it. It must be the same on all nodes. */
   readonly keysInOneMapMax: number;
-  /** By number. */
+  /** The databases, indexed by number. Those not used yet are undefined. */
   readonly #stores: (Store | undefined)[] = [];
-  /** The same without gaps. */
+  /** The databases created so far: `#stores` without the gaps. */
   #used: readonly Store[] = [];
-  /** Those of which a snapshot in progress holds keys. Null when there is none. */
+  /** The databases included in the snapshot in progress. Null when there is no such snapshot. */
   #snapshotted: readonly Store[] | null = null;
 
   constructor(oneMapMax = keysInOneMapMax, scripts = new ScriptCache(), users = new Users()) {
@@ -91,7 +91,7 @@ export class Keyspace implements DatabaseOwner {
     return sum;
   }
 
-  /** The time at which the next key expires, as `Store.nextDeadlineMs` says it. */
+  /** The earliest `Store.nextDeadlineMs` of all databases, or null if no key has an expiry. */
   get nextDeadlineMs(): number | null {
     let next: number | null = null;
     for (const { nextDeadlineMs } of this.#used)
@@ -99,7 +99,7 @@ export class Keyspace implements DatabaseOwner {
     return next;
   }
 
-  /** How many keys this node has removed because they had expired. It is not part of the state. */
+  /** How many expired keys this node has removed. Not replicated. */
   get expiredCount(): number {
     return this.#used.reduce((sum, { expiredCount }) => sum + expiredCount, 0);
   }
@@ -109,7 +109,7 @@ export class Keyspace implements DatabaseOwner {
     for (const store of this.#used) store.removeExpired();
   }
 
-  /** Gives each of two databases the keys of the other. Clients that wait for keys stay where they are. */
+  /** Swaps two databases, for SWAPDB. Blocked clients keep waiting on the same database number. */
   swap(first: number, second: number): void {
     const [a, b] = [this.database(first), this.database(second)];
     if (a === b) return;
@@ -125,8 +125,8 @@ export class Keyspace implements DatabaseOwner {
   }
 
   /**
-   * Lets the writes until `endUndo` be undone, with their messages, events and wake-ups. That covers the keys of all
-   * databases, but not `swap`, users, functions and cached scripts, which no script can change.
+   * Starts recording writes, so that `endUndo` can roll them back with their messages, events and wake-ups. This covers
+   * the keys of all databases, but not `swap`, users, functions or cached scripts, which no script can change.
    * @internal
    */
   beginUndo(): void {
@@ -148,7 +148,7 @@ export class Keyspace implements DatabaseOwner {
     this.scripts.published.dropAfter(undo.messageCount);
   }
 
-  /** Fixes one moment of database 0, and of all others that differ from a new one. */
+  /** Starts a point-in-time snapshot of database 0, and of every other database that has keys or is sharded. */
   beginSnapshot(): readonly DatabaseSnapshot[] {
     assert(this.#snapshotted === null, 'another snapshot is in progress');
     this.ownership.beginSnapshot();

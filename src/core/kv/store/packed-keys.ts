@@ -1,7 +1,6 @@
 /**
- * The short keys of one map of a large store whose values are short strings that never expire. They are bytes outside
- * of V8's heap, so millions of them give its garbage collector no work. All other keys are in
- * key-table.ts.
+ * Compact storage for a shard's short keys with short string values and no expiry. They are packed into a byte array
+ * outside V8's heap, so even millions of them cost the garbage collector nothing. All other keys are in key-table.ts.
  * Reasons: docs/internals/design.md#large-key-spaces
  */
 
@@ -26,29 +25,29 @@ import {
 } from './packed-records.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
-/** A slot is the position of a record and the hash of its key, in a row. */
+/** A slot is two consecutive cells: the byte position of a record, and the hash of its key. */
 const cellsPerSlot = 2;
-/** These stand in place of a position. No record begins at 0, so that a new table has only free slots. */
+/** Sentinel positions for empty slots. No record starts at 0, so a zero-filled table has only free slots. */
 const free = 0;
 const deleted = -1;
 const firstPosition = 1;
 
-/** A table that is made anew gets so many times the bytes that its records take. */
+/** A rebuild allocates this multiple of the bytes that the records need. */
 const growth = 1.5;
 const bytesMin = 512;
-/** It is made anew when its records take less than this share of its bytes. */
+/** The table is compacted when live records fill less than this fraction of its byte array. */
 const filledShareMin = 1 / 4;
-/** It takes no more records beyond this, so that no turn takes long to copy them. */
+/** The maximum total size of a table's records, so that a rebuild never blocks the event loop for long. */
 const recordBytesMax = 8 * 1024 * 1024;
 
-/** The records at one moment. None of them changes until the table is thawed. */
+/** A point-in-time view of the records, for a snapshot. They do not change until `thaw` is called. */
 export interface FrozenKeys {
   readonly bytes: ByteArray;
-  /** Returns where the records are, the first one first. */
+  /** Returns the byte positions of the records, in ascending order. */
   positions(): number[];
 }
 
-/** A hash table with quadratic probing. New records go to the end of its bytes. `hash` is `placeHash(key)`. */
+/** A hash table with quadratic probing over records appended to a byte array. `hash` is `placeHash(key)`. */
 export class PackedKeys {
   #bytes = newByteArray(0);
   #cells = new Int32Array(0);
@@ -56,11 +55,11 @@ export class PackedKeys {
   #size = 0;
   #deletedCount = 0;
   #recordBytes = 0;
-  /** A table that was made anew may hold a key beyond `probesMax`, since it must take them all. */
+  /** The probe limit for lookups. It can exceed `probesMax`, because a rebuild must place every key. */
   #probesMax = probesMax;
-  /** The records before this position are frozen. */
+  /** Records before this position belong to a snapshot in progress, and must not be overwritten. */
   #frozenEnd = 0;
-  /** The positions of frozen records that no slot holds any more. */
+  /** The positions of records that were removed since `freeze`, and that the snapshot still needs. */
   #removed: number[] = [];
 
   get(key: ByteString, hash: number): ByteString | undefined {
@@ -68,7 +67,7 @@ export class PackedKeys {
     return at === noSlot ? undefined : valueAt(this.#bytes, this.#cells[at] as number);
   }
 
-  /** Replaces the value of a key where it is. Returns false when the key is absent or frozen, or the length differs. */
+  /** Overwrites a value in place. Returns false if the key is absent or frozen, or the value's length differs. */
   maybeOverwrite(key: ByteString, value: ByteString, hash: number): boolean {
     const at = this.#find(key, hash);
     if (at === noSlot) return false;
@@ -79,7 +78,7 @@ export class PackedKeys {
     return true;
   }
 
-  /** Adds a key that is absent. Returns false when there is no room for it, as for many keys with one hash. */
+  /** Adds a key, which must be absent. Returns false if the table is full or there are too many hash collisions. */
   maybeAdd(key: ByteString, value: ByteString, hash: number): boolean {
     const length = recordBytesFor(key, value);
     if (this.#recordBytes + length > recordBytesMax) return false;
@@ -93,9 +92,8 @@ export class PackedKeys {
   }
 
   /**
-   * Adds the records of a snapshot to the empty table of map `shard`, several times faster than `maybeAdd` would.
-   * Returns their number.
-   * @throws {LetoError} LETO_ASSERTION when one is malformed, repeated or of another map
+   * Bulk-loads snapshot records into an empty table, several times faster than `maybeAdd`. Returns their count.
+   * @throws {LetoError} LETO_ASSERTION when a record is malformed, duplicated or does not belong to `shard`
    */
   restore(shard: number, records: ByteString): number {
     assert(this.#end === firstPosition, 'records are restored to a table that is in use');
@@ -132,7 +130,7 @@ export class PackedKeys {
     return keysAt(this.#bytes, positionsIn(this.#cells, this.#end));
   }
 
-  /** Keeps the present records as they are, for a snapshot. It copies nothing: new values get new records. */
+  /** Freezes the current records for a snapshot, without copying. Later updates append new records instead. */
   freeze(): FrozenKeys {
     const [bytes, cells, end] = [this.#bytes, this.#cells, this.#end];
     const removed: number[] = [];
@@ -147,7 +145,7 @@ export class PackedKeys {
     this.#removed = [];
   }
 
-  /** Takes in the record that has been written at the end. */
+  /** Updates the counters for a record that was just appended. */
   #count(length: number): void {
     this.#end += length;
     this.#size += 1;
@@ -171,7 +169,7 @@ export class PackedKeys {
     return noSlot;
   }
 
-  /** Gives a record the first slot without one. Returns the number of probes, or `noSlot` after `limit` of them. */
+  /** Points the first free or deleted slot at a record. Returns the probe count, or `noSlot` after `limit` probes. */
   #fillSlot(position: number, hash: number, limit: number): number {
     const cells = this.#cells;
     const mask = cells.length / cellsPerSlot - 1;
@@ -215,7 +213,7 @@ export class PackedKeys {
   }
 }
 
-/** Returns the positions before `end` that slots hold. */
+/** Returns the positions of all live records that start before `end`. */
 function positionsIn(cells: Int32Array, end: number): number[] {
   const positions: number[] = [];
   for (let at = 0; at < cells.length; at += cellsPerSlot) {
@@ -225,7 +223,7 @@ function positionsIn(cells: Int32Array, end: number): number[] {
   return positions;
 }
 
-/** Sorts the positions of some records by a walk through all before `end`, which takes a fraction of the time of `sort`. */
+/** Sorts record positions by marking them in a bitmap and walking all records, which is much faster than `sort`. */
 function inOrder(bytes: ByteArray, end: number, positions: readonly number[]): number[] {
   const bits = new Int32Array((end >> 5) + 1);
   for (const at of positions) bits[at >> 5] = (bits[at >> 5] as number) | (1 << (at & 31));

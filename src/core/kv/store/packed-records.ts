@@ -1,6 +1,6 @@
 /**
- * A short key and its short value as bytes in a row: the length of the key, the key, the length of the value, the
- * value. packed-keys.ts finds such records. A snapshot holds them in the same form (key-groups.ts).
+ * The byte layout of a packed record: key length, key, value length, value. packed-keys.ts indexes these records, and
+ * snapshots store them in the same layout (machine/key-groups.ts).
  */
 
 import {
@@ -13,12 +13,12 @@ import {
 import { digestOf, keyTerm } from '../hashing/digest.js';
 
 /**
- * The longest key and the longest value of a record. Their lengths take one byte in LEB128. A reply holds a copy of
- * such a value, which the limits on clients count with the key (node/server/client/pending-command.ts).
+ * The maximum length of a packed key or value, so that its LEB128 length is one byte. Reading a packed value copies it,
+ * so client memory limits count that copy along with the key (node/server/client/pending-command.ts).
  */
 export const packedCharsMax = 127;
 
-/** The two lengths. */
+/** One length byte for the key, and one for the value. */
 export const recordOverheadBytes = 2;
 
 export function recordBytesFor(key: ByteString, value: ByteString): number {
@@ -71,12 +71,12 @@ export function writeValue(bytes: ByteArray, at: number, value: ByteString): voi
   writeText(bytes, valueLengthAt(bytes, at), value);
 }
 
-/** Returns the end of the copy. */
+/** Copies one record, and returns the position just after the copy in `to`. */
 export function copyRecord(from: ByteArray, fromAt: number, to: ByteArray, toAt: number): number {
   return copyBytes(from, fromAt, recordBytesAt(from, fromAt), to, toAt);
 }
 
-/** A loop is faster than `set` for so few bytes, since it needs no view of them. */
+/** For a few bytes, a loop is faster than `TypedArray.set`, which would need a subarray. */
 function copyBytes(
   from: ByteArray,
   fromAt: number,
@@ -89,8 +89,8 @@ function copyBytes(
 }
 
 /**
- * Returns the keys of records in a row, as views of them.
- * @throws {LetoError} LETO_ASSERTION when they are malformed
+ * Returns the keys of consecutive records, as slices of `records`.
+ * @throws {LetoError} LETO_ASSERTION when a record is malformed
  */
 export function keysOfRecords(records: ByteString): ByteString[] {
   const keys: ByteString[] = [];
@@ -105,7 +105,7 @@ export function keysOfRecords(records: ByteString): ByteString[] {
   return keys;
 }
 
-/** Returns what well-formed records in a row add to the digest of a store. */
+/** Returns the contribution of consecutive, well-formed records to the store's digest. */
 export function digestOfRecords(records: ByteString): number {
   let digest = 0;
   for (let at = 0; at < records.length; ) {

@@ -1,6 +1,6 @@
 /**
- * What scripts publish. All nodes run a script, so each gives its messages to its own subscribers, and none
- * is sent to another node. It is not part of the state. PUBLISH of a client does not go through the log.
+ * Queues the Pub/Sub messages that scripts publish. Every node runs the script and delivers to its own subscribers, so
+ * the queue is neither replicated nor forwarded. A client's direct PUBLISH does not go through the log.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -13,7 +13,7 @@ interface ScriptMessage {
 }
 
 export class Publications {
-  /** False when nothing consumes them, as while a node reads its log again. */
+  /** False when messages have no consumer and are discarded, as during log replay. */
   isHeard = false;
   #messages: ScriptMessage[] = [];
 
@@ -25,7 +25,7 @@ export class Publications {
     return this.#messages.length;
   }
 
-  /** Drops the messages since there were `count`, because their script was undone. */
+  /** Keeps only the first `count` messages. Called when a script is rolled back. */
   dropAfter(count: number): void {
     this.#messages.length = count;
   }

@@ -1,20 +1,17 @@
-/** Draws parts of collections at random, for SRANDMEMBER and its like. */
+/** Picks random elements of collections, for commands such as SRANDMEMBER and SPOP. */
 
 import { type ByteString, Prng } from '../../base/index.js';
 import { numberOf } from '../arguments/arguments.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 
-/** How many parts one command may draw when it may draw the same ones again. */
+/** The maximum number of elements that a command may pick with a negative count, which allows repeats. */
 const drawnMax = 1024 * 1024;
 
-/**
- * The random numbers of a store. All nodes draw the same ones when they apply an entry; a read may draw
- * others at each node.
- */
+/** The store's source of randomness. Writes get the same numbers on all nodes; reads may get different ones. */
 export class Draws {
   #seed = 0;
 
-  /** Must be called before each command, with a whole number. */
+  /** Sets the integer seed. Must be called before each command. */
   begin(seed: number): void {
     this.#seed = seed;
   }
@@ -25,13 +22,13 @@ export class Draws {
   }
 }
 
-/** Reads how many parts are to be drawn: a negative number allows repetitions. */
+/** Parses the number of random elements to pick. A negative count allows repeats. */
 export function drawCountOf(text: ByteString | undefined): number {
   const count = numberOf(text);
   return count < -drawnMax ? refuseAtLimit('ERR value is out of range') : count;
 }
 
-/** Returns positions below `size`: different ones, or as many as demanded when `count` is negative. */
+/** Picks random positions below `size`: up to `count` distinct ones, or `-count` with repeats if it is negative. */
 export function drawPositions(prng: Prng, size: number, count: number): number[] {
   if (count < 0) return Array.from({ length: -count }, () => prng.below(size));
   if (count >= size) return Array.from({ length: size }, (_, position) => position);

@@ -1,7 +1,4 @@
-/**
- * The scripts that EVALSHA finds. They are part of the replicated state, so that all nodes know the same
- * ones; what they compile to is not.
- */
+/** The script cache for EVALSHA. Sources are replicated state, so all nodes agree; compiled code is not. */
 
 import type { ByteString } from '../../base/index.js';
 import { FunctionLibraries } from './function-libraries.js';
@@ -11,25 +8,22 @@ import { Publications } from './publications.js';
 export const scriptsMax = 1000;
 export const scriptBytesMax = 16 * 1024 * 1024;
 
-/** The least recently used script is forgotten when there are too many. */
+/** An LRU cache of script sources, plus the other script state that all databases share. */
 export class ScriptCache {
   /** The libraries that FUNCTION LOAD added. */
   readonly libraries = new FunctionLibraries();
   /** The bodies by their SHA-1, ordered by last use. */
   readonly #bodies = new Map<string, ByteString>();
   #bytes = 0;
-  /**
-   * The steps that scripts and long commands have taken since the number was last taken: see
-   * `StateMachine.takeSteps`. It is not part of the state.
-   */
+  /** The steps spent by scripts and slow commands since the last `StateMachine.takeSteps`. Not replicated. */
   spentSteps = 0;
   /**
-   * How often a read-only script has tried to write, also inside `pcall`. It is not part of the state.
+   * How often a read-only script has tried to write, including inside `pcall`. Not replicated.
    * @internal
    */
   refusedWriteCount = 0;
   readonly published = new Publications();
-  /** The number of scripts that have run, by which each gets other random numbers. */
+  /** The number of script runs so far, which gives each run a different random seed. */
   runCount: number;
 
   constructor(runCount = 0) {
@@ -53,7 +47,7 @@ export class ScriptCache {
     return this.#bodies.get(sha);
   }
 
-  /** Returns whether a script is among the most recently used ones that have `bytesMax` together. */
+  /** Returns whether a script is among the most recently used ones whose total size fits in `bytesMax`. */
   isRecent(sha: string, bytesMax: number): boolean {
     let bytes = this.#bytes;
     for (const [older, body] of this.#bodies) {

@@ -1,21 +1,21 @@
-/** What the two kinds of hash tables of a large store have in common: key-table.ts and packed-keys.ts. */
+/** The sizing and probing rules shared by the hash tables in key-table.ts and packed-keys.ts. */
 
-/** A table is made anew when so large a share of its slots is not free. */
+/** A table is rebuilt when this fraction of its slots is filled or marked as deleted. */
 export const usedShareMax = 3 / 4;
-/** A search looks at so many slots at most, since clients can choose keys that all have one hash. */
+/** The maximum number of probes per lookup, because clients can craft keys that all have the same hash. */
 export const probesMax = 32;
 export const noSlot = -1;
 
 const slotsMin = 8;
 
-/** Returns the size of a table that so many keys fill at most by half: a power of two. */
+/** Returns the smallest power-of-two table size at which `keyCount` keys fill at most half the slots. */
 export function slotCountFor(keyCount: number): number {
   let count = slotsMin;
   while (count < 2 * keyCount) count *= 2;
   return count;
 }
 
-/** Returns where a search begins. Keys of one map share the high bits of their hashes, so those are mixed anew. */
+/** Returns the first slot to probe. The hash is remixed, because keys in one shard share their high bits. */
 export function firstSlotOf(hash: number, mask: number): number {
   return Math.imul(hash, 0x9e3779b1) >>> Math.clz32(mask);
 }

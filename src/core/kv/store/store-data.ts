@@ -1,4 +1,4 @@
-/** What one database holds, and the totals that are kept of it. Only store.ts and undo.ts use it. */
+/** The keys of one database, and their running totals. Only store.ts and undo.ts use it. */
 
 import { Deadlines } from './deadlines.js';
 import { KeyMaps } from './key-maps.js';
@@ -6,7 +6,7 @@ import { KeyMaps } from './key-maps.js';
 export interface StoreData {
   readonly maps: KeyMaps;
   readonly deadlines: Deadlines;
-  /** These three include expired keys until they are removed. */
+  /** `keyCount`, `usedBytes` and `digest` include expired keys until they are removed. */
   keyCount: number;
   usedBytes: number;
   digest: number;

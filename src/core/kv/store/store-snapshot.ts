@@ -6,10 +6,9 @@ import type { Deadline } from './deadlines.js';
 import type { KeyMap } from './key-table.js';
 import type { FrozenKeys, PackedKeys } from './packed-keys.js';
 
-/** A string, or a value that has parts. */
 export type Value = ByteString | Collection;
 
-/** What the store holds for a key: its value, with a deadline if there is one. It never changes. */
+/** A key's value with its optional deadline. The wrapper is replaced, never modified. */
 export type StoredValue = ByteString | StoredObject;
 
 export interface StoredObject {
@@ -17,7 +16,7 @@ export interface StoredObject {
   readonly deadline: Deadline | null;
 }
 
-/** The maps of the store by number, as `shardOf` gives it. */
+/** The store's maps, indexed by the shard number from `shardOf`. */
 type Shards = readonly KeyMap<StoredValue>[];
 
 /** A key as it was when the snapshot began. */
@@ -28,19 +27,19 @@ export interface KeyValue {
   readonly deadlineMs: number | null;
 }
 
-/** The keys of one map as they were. */
+/** The keys of one shard as they were when the snapshot began. */
 export interface ShardContent {
   readonly keys: readonly KeyValue[];
-  /** Its other keys, which must be read before the store changes again. Null for the single map of a small store. */
+  /** The shard's packed keys, which must be read before the store changes again. Null for an unsharded store. */
   readonly packed: FrozenKeys | null;
 }
 
-/** The old values of the keys of one map that have changed; null where a key did not exist. */
+/** The original values of a shard's keys that changed during the snapshot; null if a key did not exist. */
 type KeptValues = Map<ByteString, StoredValue | null>;
 
 /**
- * Returns each key as it was at the start, map by map, while the maps change. What is about to change
- * in a map that is still to come is kept until then.
+ * Returns the keys as they were when the snapshot began, shard by shard, while writes continue. Before a key changes in
+ * a shard that has not been read yet, its old value is saved.
  */
 export class StoreSnapshot {
   /** The number of keys at the start, including those that had expired but were not removed. */

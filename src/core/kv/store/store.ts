@@ -1,6 +1,6 @@
 /**
- * The keys and values of one database, in memory (5.1), with an estimate of the memory they take. The
- * commands on them are in the *-command(s).ts files, and what the databases share is in keyspace.ts.
+ * The keys and values of one database, in memory (5.1), with an estimate of the memory they take. The commands on them
+ * are in ../commands, and the state shared between databases is in keyspace.ts.
  */
 
 import { assertPresent, type ByteString } from '../../base/index.js';
@@ -22,17 +22,17 @@ import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js'
 import type { UndoLog } from './undo.js';
 import type { Users } from './users.js';
 
-/** The estimated memory of a key beyond its bytes and its value's: the map's slot, the objects. */
+/** The estimated memory overhead per key, for its map slot and object headers. */
 const keyOverheadBytes = 120;
 const deadlineBytes = 80;
 
-/** The most expired keys that are removed with one entry, which adds at most one key with a deadline. */
+/** How many expired keys are removed per applied entry, which typically adds at most one expiring key. */
 const removedPerEntryMax = 100;
 
-/** The most expired keys that are subtracted from the number of keys. */
+/** `size` subtracts at most this many keys that have expired but are not removed yet. */
 const expiredCountMax = 1000;
 
-/** What a database shares with the others, and how commands reach them: see keyspace.ts. */
+/** The state that all databases share, and access to the other databases. Keyspace implements it. */
 export interface DatabaseOwner {
   readonly ownership: Ownership;
   readonly draws: Draws;
@@ -41,20 +41,17 @@ export interface DatabaseOwner {
   readonly rules: RuleSet;
   /** The highest log time that was applied, in whole ms. */
   readonly logTimeMs: number;
-  /**
-   * How far the date, in ms since 1970, is ahead of log time. It came with the command that runs; null when
-   * that has none.
-   */
+  /** Unix time minus log time in ms, for the running command. Null if that carries no wall-clock time. */
   readonly dateAheadMs: number | null;
   /** The estimated memory of all databases, in bytes. */
   readonly usedBytes: number;
   /** Null while keyspace notifications are off. */
   readonly events: KeyEvents | null;
-  /** @internal Null unless the writes that run may have to be undone. */
+  /** @internal Null unless the current writes may have to be rolled back. */
   readonly undo: UndoLog | null;
-  /** @internal The `spentSteps` at which the running trial ends (scripts/trial.ts). Null outside of one. */
+  /** @internal The `spentSteps` at which a script's trial run is aborted (trial.ts). Null outside a trial run. */
   readonly trialEndSteps: number | null;
-  /** @internal True when the memory was full as the running entry began: see growth.ts. */
+  /** @internal True if memory was already full when the current entry began: see costs/growth.ts. */
   readonly isFull: boolean;
   /** @internal */
   beginUndo(): void;
@@ -75,15 +72,15 @@ export class Store {
   readonly ownership: Ownership;
   readonly draws: Draws;
   readonly scripts: ScriptCache;
-  /** The keys for which clients wait that have selected this database. */
+  /** The keys of this database that clients are blocked on. */
   awaited = new AwaitedKeys();
-  /** How many keys were removed because they had expired. It is not part of the state. */
+  /** How many expired keys were removed. Not replicated. */
   expiredCount = 0;
   /** @internal Only this class and undo.ts may use it. */
   content: StoreData;
   readonly #keysInOneMapMax: number;
 
-  /** `number` is that by which SELECT finds this database now. */
+  /** `number` is the database's index for SELECT. SWAPDB changes it. */
   constructor(
     readonly owner: DatabaseOwner,
     public number: number,
@@ -120,7 +117,7 @@ export class Store {
     return this.content.keyCount - this.#expiredCount;
   }
 
-  /** The number of those keys that have a deadline. */
+  /** The number of unexpired keys that have a deadline. */
   get expiringSize(): number {
     return this.content.deadlines.size - this.#expiredCount;
   }
@@ -139,24 +136,24 @@ export class Store {
     return this.content.digest;
   }
 
-  /** Returns the string of a key, and refuses any other type. */
+  /** Returns a key's string value. Aborts the command with WRONGTYPE for any other type. */
   get(key: ByteString): ByteString | undefined {
     const value = this.value(key);
     return value === undefined ? undefined : (textOf(value) ?? refuseType());
   }
 
-  /** Returns the value of a key, whatever its type. A collection must not be changed. */
+  /** Returns a key's value, of any type. The caller must not modify a returned collection. */
   value(key: ByteString): Value | undefined {
     const stored = this.#find(key);
     return stored === undefined ? undefined : valueIn(stored);
   }
 
-  /** Returns the collection of a key, which must not be changed, and refuses any other type. */
+  /** Returns a key's collection, for reading only. Aborts the command with WRONGTYPE for any other type. */
   read<C extends Collection>(key: ByteString, type: new () => C): C | undefined {
     return this.readAny(key, [type]);
   }
 
-  /** Returns what `read` does for one of several types. */
+  /** Like `read`, but accepts any of several types. */
   readAny<C extends Collection>(key: ByteString, types: readonly (new () => C)[]): C | undefined {
     const value = this.value(key);
     if (value === undefined) return undefined;
@@ -183,7 +180,7 @@ export class Store {
       this.content.usedBytes += collection.usedBytes - usedBytes;
       this.#addToDigest(key, collection.digest - digest);
     }
-    // Each change counts once, whether it was made in place or not, since all nodes must agree.
+    // Bump the change counter exactly once, here or in `put`. It must agree on all nodes, whether they forked or not.
     if (collection === before || collection.isEmpty) this.ownership.changed(collection);
     if (collection !== before || collection.isEmpty)
       this.put(key, collection, this.deadlineMs(key));
@@ -263,8 +260,8 @@ export class Store {
   }
 
   /**
-   * Returns the keys in no particular order. Keys may come and go meanwhile, and then may be missing.
-   * Fast writers cannot keep it from ending, because they add few keys to the map that it is at.
+   * Yields the keys in no particular order. Keys added or removed meanwhile may be missed. Iteration ends even under
+   * heavy writes, because each shard is read only once.
    */
   *keys(): IterableIterator<ByteString> {
     const { count } = this.content.maps;
@@ -272,10 +269,9 @@ export class Store {
   }
 
   /**
-   * Returns the keys of some maps from number `from` on, at least `keysMin` if there are that many, and the
-   * number of the map that follows; null after the last one. A key that stays in the store is returned by
-   * a series of calls until null, whatever else changes: a store spreads its keys over many maps only
-   * once, and the one map before that is returned whole.
+   * Returns the keys of whole shards, starting at shard `from`, until there are at least `keysMin`. `next` is the next
+   * shard, or null after the last. A full scan returns every key that exists throughout it, because a store is sharded
+   * only once, and an unsharded store is returned in a single call.
    */
   scan(
     from: number,
@@ -302,17 +298,17 @@ export class Store {
     return inOrder(tied)[0] ?? null;
   }
 
-  /** True when the keys are in many maps. It is part of the state, because SCAN and RANDOMKEY depend on it. */
+  /** True once the store is sharded into many maps. Replicated, because SCAN and RANDOMKEY depend on it. */
   get isSpread(): boolean {
     return this.content.maps.count > 1;
   }
 
-  /** Lets an empty store begin with many maps, as the one had that it is restored from. */
+  /** Shards an empty store, before the snapshot of a sharded store is restored into it. */
   spread(): void {
     this.content.maps.spread();
   }
 
-  /** Gives one of many maps the packed keys of a snapshot, before any other key. */
+  /** Loads a shard's packed keys from a snapshot. Must be called before any other key is added to that shard. */
   restorePacked(shard: number, records: ByteString): void {
     const count = this.content.maps.restorePacked(shard, records);
     this.content.keyCount += count;
@@ -320,7 +316,7 @@ export class Store {
     this.content.digest = (this.content.digest + digestOfRecords(records)) | 0;
   }
 
-  /** Only the owner calls this, because a snapshot holds all databases. */
+  /** Only Keyspace calls this, because a snapshot covers all databases. */
   beginSnapshot(): StoreSnapshot {
     return this.content.maps.beginSnapshot(this.content.keyCount);
   }
@@ -365,7 +361,7 @@ export class Store {
     return typeof value === 'string' ? value : { value, deadline: null };
   }
 
-  /** Gives up what a key held: its value and its deadline. */
+  /** Cleans up after a key's old value: updates memory use, drops its deadline, and wakes blocked stream readers. */
   #release(key: ByteString, stored: StoredValue): void {
     this.awaited.released(key, valueIn(stored));
     this.content.usedBytes -= bytesOf(valueIn(stored));

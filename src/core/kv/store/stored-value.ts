@@ -3,7 +3,7 @@
 import { digestOf, digestOfNumber } from '../hashing/digest.js';
 import type { StoredValue, Value } from './store-snapshot.js';
 
-/** The estimated memory of a collection without its parts. */
+/** The estimated memory of an empty collection. */
 const collectionBytes = 400;
 
 export function valueIn(stored: StoredValue): Value {
@@ -14,7 +14,7 @@ export function bytesOf(value: Value): number {
   return typeof value === 'string' ? value.length : collectionBytes + value.usedBytes;
 }
 
-/** Returns the digest of a value and its deadline; 0 when there is none. */
+/** Returns the digest of a value and its deadline, or 0 for a missing key. */
 export function digestOfStored(stored: StoredValue | undefined): number {
   if (typeof stored !== 'object') return stored === undefined ? 0 : digestOf(stored);
   const { value, deadline } = stored;
@@ -22,7 +22,7 @@ export function digestOfStored(stored: StoredValue | undefined): number {
   return (deadline === null ? own : own + digestOfNumber(deadline.atMs)) | 0;
 }
 
-/** Returns the deadline in ms of log time. Null when there is none, or no value. */
+/** Returns a key's deadline in ms of log time, or null if the key is missing or never expires. */
 export function deadlineIn(stored: StoredValue | undefined): number | null {
   return typeof stored === 'object' ? (stored.deadline?.atMs ?? null) : null;
 }

@@ -1,7 +1,7 @@
 /**
- * Keeps what writes replace, so that they can be undone: see `Keyspace.beginUndo`. It keeps each key once, as it was
- * before the first write. That is cheap, because a stored value never changes: while writes may be undone, a
- * collection is forked before its first change, as it is during a snapshot.
+ * The undo log behind `Keyspace.beginUndo`. It saves each key's value once, before the first write to it. Saving a
+ * reference is enough, because while the undo log is active, a collection is copied before its first change, as it is
+ * during a snapshot.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -9,7 +9,7 @@ import type { AwaitedKeys } from './awaited-keys.js';
 import type { StoreData } from './store-data.js';
 import type { StoredValue } from './store-snapshot.js';
 
-/** What is needed here of a Store. */
+/** The subset of Store that the undo log needs. */
 interface Database {
   content: StoreData;
   expiredCount: number;
@@ -19,13 +19,13 @@ interface Database {
 /** One database as it was before the first write. */
 class SavedDatabase {
   readonly #database: Database;
-  /** FLUSHDB gives the database a new content, and leaves this one as it is. */
+  /** The content before the first write. FLUSHDB swaps in a new object, and leaves this one intact. */
   readonly #content: StoreData;
   readonly #totals: StoreData;
   readonly #wasSpread: boolean;
   readonly #expiredCount: number;
   readonly #awaitedCount: number;
-  /** Null where a key did not exist. */
+  /** The original value of each written key, or null if the key did not exist. */
   readonly #keys = new Map<ByteString, StoredValue | null>();
 
   constructor(database: Database) {
@@ -37,13 +37,13 @@ class SavedDatabase {
     this.#awaitedCount = database.awaited.changedCount;
   }
 
-  /** Must be called when a key is set, with what it held. */
+  /** Must be called when a key is set, with its previous value. */
   replaced(key: ByteString, before: StoredValue | undefined): void {
     if (this.#database.content !== this.#content || this.#keys.has(key)) return;
     this.#keys.set(key, before ?? null);
   }
 
-  /** Must be called when a key is removed. One that came and went is forgotten, since no limit counts its memory. */
+  /** Must be called when a key is removed. Forgets a newly created key, because no limit counts this log's memory. */
   removed(key: ByteString, before: StoredValue): void {
     if (this.#database.content !== this.#content) return;
     const kept = this.#keys.get(key);
@@ -68,7 +68,7 @@ class SavedDatabase {
 export class UndoLog {
   readonly #databases = new Map<Database, SavedDatabase>();
 
-  /** `changeCount` and `messageCount` are those of all databases before the first write. */
+  /** Takes the collection change counter and the published message count to restore on rollback. */
   constructor(
     readonly changeCount: number,
     readonly messageCount: number,

@@ -1,9 +1,10 @@
 /**
- * The users in snapshots of versions 8 and 9: the number of births, the secret, and for each user its birth and its line of
- * ACL LIST. Nothing in a line is escaped, so it is written only where every version reads it back: see core/kv/machine/saved-users.ts.
+ * Reads the ACL users in snapshot versions 8 and 9: the number of users ever created, the secret, and each user's
+ * creation number and ACL LIST line. Lines are not escaped, so this format is written only if every release can read it
+ * back; otherwise machine/saved-users.ts is used.
  *
- * Earlier versions wrote it for any user. Such a line is read here by the fixed order of its words. Only a name and a rule
- * for a first argument, such as `+get|a b`, can hold a blank, and only these can leave a doubt.
+ * Older releases wrote such lines for any user, so the parser relies on the fixed order of the words. Only a user name
+ * or a first-argument rule, such as `+get|a b`, can contain a space and so be ambiguous.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -13,7 +14,7 @@ import { Users } from './users.js';
 
 type Words = readonly ByteString[];
 
-/** Returns whether earlier versions read a user's line as that user. They split it by this expression. */
+/** Returns whether older releases, which split with this regex, would parse a user's ACL LIST line correctly. */
 export function fitsLine(user: User): boolean {
   const words = wordsOfUser(user);
   const read = words.join(' ').match(/\([^)]*\)|\S+/g) ?? [];
@@ -47,14 +48,14 @@ function endOf(words: Words, from: number, pattern: RegExp): number {
   return at;
 }
 
-/** Reads what follows the name. Null when the words are no user, so that the name must be longer. */
+/** Parses the words after the user name. Returns null if they do not parse, so the name must have more words. */
 function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
   const isOpen = words[1] === 'nopass';
   const passwordsAt = isOpen ? 2 : 1;
   const ownAt = endOf(words, passwordsAt, /^#/);
   const selectors: Selector[] = [];
   let end = words.length;
-  // No word within a selector begins with a bracket.
+  // Parse selectors from the end. A word that starts with `(` opens one, because no word inside a selector does.
   for (let at = end - 1; at > ownAt; at -= 1) {
     if (!words[at]?.startsWith('(')) continue;
     const text = words.slice(at, end).join(' ');
@@ -72,12 +73,12 @@ function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
     isOn: words[0] === 'on',
     isOpen,
     passwords: words.slice(passwordsAt, ownAt).map((hash) => hash.slice(1)),
-    // Behind a rule with blanks, what looks like a selector may be a part of that rule.
+    // Drop selectors after a rule that contains spaces, because they may really be part of that rule.
     selectors: strayAt < 0 ? selectors.reverse() : [],
   };
 }
 
-/** The commands of the result are all words that are left. */
+/** Parses a selector's key and channel patterns, and treats all remaining words as its command rules. */
 function readSelector(words: Words): Selector | null {
   const keysEnd = endOf(words, 0, /^(%[RW])?~/);
   const isReset = words[keysEnd] === 'resetchannels';
@@ -96,7 +97,10 @@ function looksLikeRule(word: ByteString): boolean {
   return /^[+-]./.test(word) && word.slice(1) !== '@all';
 }
 
-/** Returns the position of the first word that cannot be a rule, or -1. A rule would have replaced those that it names. */
+/**
+ * Returns the index of the first word that cannot be a separate rule, or -1. That includes a word that repeats an
+ * earlier rule's command, because a real rule would have replaced the earlier one.
+ */
 function firstStray(commands: Words): number {
   const named = new Set<ByteString>();
   return commands.findIndex((word, at) => {
@@ -108,8 +112,8 @@ function firstStray(commands: Words): number {
 }
 
 /**
- * Joins the rule that has blanks. Where it ends is unknown, so of the words behind it only those count that forbid
- * something: the user may lose a right, but gains none.
+ * Rejoins an ACL rule that was split at its spaces. Its end is ambiguous, so only deny rules are kept after it: the
+ * user may lose a permission, but never gains one.
  */
 function certainRules(words: Words, strayAt: number): ByteString[] {
   const withArgument = words.findLastIndex((word, at) => at < strayAt && word.includes('|'));

@@ -1,16 +1,16 @@
 /**
- * A user and the rules that make one, in the words of Redis's ACL SETUSER. Passwords come as SHA-256, so
- * that none is ever in the log. What a user may do is judged in permissions.ts.
+ * ACL users, and the ACL SETUSER rules that modify them. Passwords arrive as SHA-256 hashes, so plaintext never reaches
+ * the log. Permissions are checked in commands/users/permissions.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
 import { refuseCommand } from '../replies/refusal.js';
 
-/** What commands, keys and channels somebody may use together. */
+/** An ACL selector: a set of commands, with the keys and channels that they may access. */
 export interface Selector {
-  /** Rules in their order, of which the last one that names a command decides. */
+  /** Command rules such as `+get` or `-@all`, in order. The last matching rule wins. */
   readonly commands: readonly string[];
-  /** Patterns as rules, such as `~k*` or `%R~k*`. */
+  /** Key patterns in ACL syntax, such as `~k*` or `%R~k*`. */
   readonly keys: readonly ByteString[];
   readonly channels: readonly ByteString[];
 }
@@ -18,13 +18,13 @@ export interface Selector {
 export interface User extends Selector {
   readonly name: ByteString;
   readonly isOn: boolean;
-  /** True when any password is right. */
+  /** True for `nopass`: any password is accepted. */
   readonly isOpen: boolean;
   /** SHA-256 in hexadecimal digits. */
   readonly passwords: readonly string[];
-  /** Further sets of permissions; one that allows a whole command is enough. */
+  /** Additional selectors. A command is allowed if any one selector permits it with all its keys and channels. */
   readonly selectors: readonly Selector[];
-  /** Differs from that of another user who had the name before. */
+  /** A creation number, which distinguishes this user from a deleted one of the same name. */
   readonly birth: number;
 }
 
@@ -37,12 +37,12 @@ export function newUser(name: ByteString, birth: number): User {
 export const everyKey = '~*';
 export const everyChannel = '&*';
 
-/** True when rules forbid nothing at all. */
+/** Returns whether a selector allows all commands, keys and channels. */
 export function mayDoAll({ commands, keys, channels }: Selector): boolean {
   return commands.at(-1) === '+@all' && keys[0] === everyKey && channels[0] === everyChannel;
 }
 
-/** Returns the numbers of a user's rules for commands, and for keys and channels, with those of its selectors. */
+/** Counts a user's command rules, and its key and channel patterns, across all selectors. */
 export function ruleCountsOf(user: User): { readonly commands: number; readonly patterns: number } {
   const counts = { commands: 0, patterns: 0 };
   for (const { commands, keys, channels } of [user, ...user.selectors]) {
@@ -101,7 +101,7 @@ export function withRule(user: User, rule: ByteString): User {
   return { ...user, selectors: [...user.selectors, selector] };
 }
 
-/** Returns how many words rules have, with those of selectors. */
+/** Counts ACL rules, including each rule inside a parenthesized selector. */
 export function countWords(rules: readonly ByteString[]): number {
   let count = rules.length;
   for (const rule of rules.filter((each) => each.startsWith('(')))
@@ -118,7 +118,7 @@ function withPassword(user: User, rule: ByteString): User {
   return { ...user, passwords: others };
 }
 
-/** `whole` is the rule that an error names. */
+/** Applies one rule to a selector. `whole` is the full ACL SETUSER argument, for error messages. */
 function selectorWith(selector: Selector, rule: ByteString, whole: ByteString): Selector {
   const word = rule.toLowerCase();
   const change = Object.hasOwn(selectorRules, word) && selectorRules[word];
@@ -172,7 +172,7 @@ export function describeUser(user: User): ByteString {
   return wordsOfUser(user).join(' ');
 }
 
-/** A selector is one word, with its brackets. */
+/** Returns the tokens of a user's ACL LIST line. Each parenthesized selector is a single token. */
 export function wordsOfUser(user: User): ByteString[] {
   const { name, isOn, isOpen, passwords, selectors } = user;
   return [

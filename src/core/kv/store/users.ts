@@ -1,17 +1,17 @@
 /**
- * The users of the cluster. They are part of the replicated state, so that all nodes authorize alike. Without
- * any change there are none, and clients are checked against the password of their node alone.
+ * The cluster's ACL users. They are replicated state, so all nodes authorize alike. Until the first ACL SETUSER there
+ * are none, and clients are checked only against their node's password.
  */
 
 import type { ByteString } from '../../base/index.js';
 import { refuseCommand } from '../replies/refusal.js';
 import { describeUser, newUser, type User, withRule } from './user.js';
 
-/** How many users there may be, and how long the rules of one. */
+/** The maximum number of users, and the maximum size of one user's ACL LIST line. */
 export const usersMax = 1000;
 export const userBytesMax = 64 * 1024;
 
-/** The user of a client that has named no other. */
+/** The user for clients that do not authenticate with a user name. */
 export const defaultUserName = 'default';
 
 /** The rules with which the default user begins, besides those for its password. */
@@ -21,7 +21,7 @@ export class Users {
   readonly #users = new Map<ByteString, User>();
   /** The secret by which nodes authenticate each other when they forward commands. Empty while there are no users. */
   secret: ByteString;
-  /** Rises with each change. It is not part of the state. */
+  /** Incremented whenever a user is set or deleted. Not replicated. */
   version = 0;
   /** The user on whose behalf the state machine runs a script now. Null for an unrestricted user. */
   actor: User | null = null;
@@ -51,8 +51,8 @@ export class Users {
   }
 
   /**
-   * Returns what a user becomes by more rules, without changing anything. `password` is the rule for the
-   * password of the default user, as long as it has never been changed.
+   * Returns the user that would result from applying `rules`, without storing it. `password` is the default user's
+   * initial password rule, used only if that user is not stored yet.
    */
   preview(name: ByteString, rules: readonly ByteString[], password: ByteString): User {
     const first = name === defaultUserName ? `${defaultRules} ${password}` : '';

@@ -1,6 +1,6 @@
 /**
- * A long string of which single bits or bytes are changed. A string of JavaScript would be copied with each
- * change; here only the chunk is. All other commands see the same string through `textOf`.
+ * A long string stored in chunks, for the bitmap commands. Changing a bit copies one chunk instead of the whole string.
+ * All other commands read it as an ordinary string through `textOf`.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -10,9 +10,9 @@ import { Collection } from './collection.js';
 import { Sequence } from './sequence.js';
 
 const chunkBytes = 4096;
-/** The estimated memory of a chunk beyond its bytes. */
+/** The estimated memory overhead per chunk. */
 const chunkOverheadBytes = 32;
-/** All chunks without a bit are this one, so that a high offset takes little memory. */
+/** All all-zero chunks share this string, so that setting a bit at a high offset takes little memory. */
 const zeros = '\0'.repeat(chunkBytes);
 
 export class ChunkedString extends Collection {
@@ -21,7 +21,7 @@ export class ChunkedString extends Collection {
   #chunks = new Sequence<ByteString>();
   /** The number of bytes. */
   #size = 0;
-  /** All chunks but the first, as `concatenate` makes them, until the next change. */
+  /** Caches the concatenation of all chunks but the first, until the next write. */
   #rest: ByteString | null = null;
 
   get size(): number {
@@ -29,15 +29,15 @@ export class ChunkedString extends Collection {
   }
 
   /**
-   * V8 copies the bytes when they are first read, into the string that is returned here. That one is not kept, because
-   * the memory of a string with few bits is counted as far less than its size.
+   * The whole string, as a rope that V8 flattens on first read. The result is not cached, because a sparse bitmap is
+   * accounted for as far less memory than the flat copy would take.
    */
   get text(): ByteString {
     this.#rest ??= concatenate(this.#chunks.slice(1));
     return (this.#chunks.at(0) ?? '') + this.#rest;
   }
 
-  /** Returns some bytes from a position on; fewer at the end. */
+  /** Returns `count` bytes starting at `position`, or fewer if the string ends first. */
   read(position: number, count: number): ByteString {
     const first = Math.floor(position / chunkBytes);
     const end = position + count;
@@ -50,14 +50,14 @@ export class ChunkedString extends Collection {
     );
   }
 
-  /** Writes bytes at a position, up to which the string grows by zeros. */
+  /** Writes bytes at a position, padding the string with zeros if it is too short. */
   write(position: number, bytes: ByteString): void {
     this.#grow(position + bytes.length);
     this.#rest = null;
     for (let written = 0; written < bytes.length; ) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
-      // A view would keep all of `bytes`, of which the chunks without a bit count as next to nothing.
+      // Copy, because a slice would keep all of `bytes` alive, even all-zero chunks that memory accounting ignores.
       const part = copiedSlice(bytes, written, Math.min(bytes.length, written + chunkBytes - at));
       const before = this.#chunks.at(number) ?? '';
       this.#replace(number, before, before.slice(0, at) + part + before.slice(at + part.length));
@@ -65,7 +65,7 @@ export class ChunkedString extends Collection {
     }
   }
 
-  /** A chunk without a bit is abbreviated as empty, or a short command could fill the disk with zeros. */
+  /** With `mayAbbreviate`, saves all-zero chunks as empty strings, so a short command cannot fill the disk. */
   *save(mayAbbreviate = false): Generator<readonly ByteString[], undefined> {
     for (const part of this.#chunks.parts())
       yield mayAbbreviate ? part.map((chunk) => (chunk === zeros ? '' : chunk)) : part;
@@ -107,7 +107,7 @@ export class ChunkedString extends Collection {
   }
 }
 
-/** Unlike `join`, this copies no byte. */
+/** Concatenates with `+`, which builds a rope and, unlike `join`, copies no bytes. */
 function concatenate(chunks: readonly ByteString[]): ByteString {
   return chunks.reduce((text, chunk) => text + chunk, '');
 }
@@ -120,17 +120,17 @@ function digestOfChunk(number: number, chunk: ByteString): number {
   return chunk === zeros ? 0 : combine(number, digestOfAll(chunk));
 }
 
-/** Returns the string that a value is. Undefined when it is none, or there is no value. */
+/** Returns the content of a plain or chunked string, or undefined for a missing value or another type. */
 export function textOf(value: ByteString | Collection | undefined): ByteString | undefined {
   if (value instanceof ChunkedString) return value.text;
   return typeof value === 'string' ? value : undefined;
 }
 
-/** Returns the length of the string that a value is, and 0 for any other. */
+/** Returns the length of a plain or chunked string, or 0 for anything else. */
 export function textLengthOf(value: ByteString | Collection | undefined): number {
   if (value instanceof ChunkedString) return value.size;
   return typeof value === 'string' ? value.length : 0;
 }
 
-/** A longer string is kept in chunks once one of its bits has changed. */
+/** A string longer than this is converted to a ChunkedString when a bitmap command writes to it. */
 export const wholeBytesMax = 16 * 1024;

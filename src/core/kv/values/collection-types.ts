@@ -17,7 +17,7 @@ const types: Readonly<Record<CollectionType, new () => Collection>> = {
   stream: Stream,
 };
 
-/** Returns a new collection. Null when there is no such type. */
+/** Creates an empty collection from the type name in a snapshot. Returns null for an unknown type. */
 export function newCollection(type: string): Collection | null {
   return Object.hasOwn(types, type) ? new types[type as CollectionType]() : null;
 }

@@ -1,46 +1,46 @@
-/** What hashes, lists, sets and their like have in common for the store that holds them. */
+/** The base class of hashes, lists, sets, sorted sets, streams and chunked strings. */
 
 import type { ByteString } from '../../base/index.js';
 
-/** The names that TYPE replies with. A string that is changed in parts is a collection too. */
+/** The names that TYPE returns. `string` is here because a ChunkedString is a Collection too. */
 export type CollectionType = 'string' | 'hash' | 'list' | 'set' | 'zset' | 'stream';
 
-/** A value that has parts. Only `Store.update` lets it be changed, because that keeps the store's books. */
+/** A value made of elements. Modify it only through `Store.update`, which tracks memory use and the digest. */
 export abstract class Collection {
   abstract readonly type: CollectionType;
   /** The name that OBJECT ENCODING replies with. Some replies have an order that depends on it. */
   abstract readonly encoding: string;
   abstract readonly size: number;
   /**
-   * The number of the store's latest change that concerned it, by which WATCH and snapshots know whether
-   * it has changed. 0 while it is in no store; only the store sets it.
+   * The store's change counter at this collection's last modification. WATCH and snapshots use it to detect changes. It
+   * is 0 until the collection is stored, and only the store sets it.
    */
   version = 0;
   #usedBytes = 0;
   #digest = 0;
   #changeCount = 0;
 
-  /** True when its key must disappear. */
+  /** True when the store should delete the key that holds this collection. */
   get isEmpty(): boolean {
     return this.size === 0;
   }
 
-  /** The estimated memory of its parts in bytes, which is the same on all nodes. */
+  /** The estimated memory of the elements in bytes, which is the same on all nodes. */
   get usedBytes(): number {
     return this.#usedBytes;
   }
 
-  /** The sum of the digests of its parts: see digest.ts. */
+  /** The sum of the elements' digests: see hashing/digest.ts. */
   get digest(): number {
     return this.#digest;
   }
 
-  /** Rises with each change. */
+  /** Incremented on every modification of this collection. */
   get changeCount(): number {
     return this.#changeCount;
   }
 
-  /** Returns a copy that is in no store. It is fast, whatever the size. */
+  /** Returns a copy-on-write copy that belongs to no store yet. This is fast at any size. */
   fork(): this {
     const copy = this.copy();
     copy.#usedBytes = this.#usedBytes;
@@ -49,21 +49,21 @@ export abstract class Collection {
   }
 
   /**
-   * Yields byte strings of which `load` makes the same collection, a few at a time. Snapshots hold them, so
-   * their form never changes. `mayAbbreviate` allows the shorter forms of snapshot version 10.
+   * Serializes the collection as batches of byte strings, which `load` reads back. Snapshots store them, so the format
+   * must never change. `mayAbbreviate` allows the shorter encodings of snapshot version 10.
    */
   abstract save(mayAbbreviate?: boolean): Generator<readonly ByteString[], undefined>;
 
-  /** Adds what `save` yielded at one time. Returns false when it is malformed. */
+  /** Adds one batch that `save` yielded. Returns false if the batch is malformed. */
   abstract load(fields: readonly ByteString[]): boolean;
 
-  /** Makes a new collection ready to load one that was no longer compact. */
+  /** Switches from the compact encoding (listpack or intset) to the large one, such as before loading a snapshot. */
   expand(): void {}
 
-  /** Returns a copy of the parts. Later changes to one must not affect the other. */
+  /** Copies the elements. Later changes to the original or the copy must not affect the other. */
   protected abstract copy(): this;
 
-  /** Must be called with each change, and with what it adds to the bytes and to the digest of the parts. */
+  /** Subclasses must call this on every modification, with the resulting change in memory use and in the digest. */
   protected changed(addedBytes: number, addedDigest: number): void {
     this.#usedBytes += addedBytes;
     this.#digest = (this.#digest + addedDigest) | 0;
@@ -71,10 +71,10 @@ export abstract class Collection {
   }
 }
 
-/** The estimated memory of a part beyond its bytes: its place in a node, and the header of its string. */
+/** The estimated memory overhead per element: its slot in a tree node, and its string header. */
 const partOverheadBytes = 32;
 
-/** Redis keeps a collection compact, and so in its own order, up to this length of its parts. */
+/** The longest element that Redis keeps in a listpack. The encoding affects the order of replies. */
 export const compactPartBytesMax = 64;
 
 export function bytesOfPart(part: ByteString): number {

@@ -1,6 +1,6 @@
 /**
- * A consumer group of a stream: what it has read, and which entries are pending, that is delivered to a
- * consumer and not acknowledged yet. Only the stream lets it be changed: see `Stream.changeGroup`.
+ * A stream's consumer group: its read position, and its pending entries (delivered but not yet acknowledged). Modify a
+ * group only through `Stream.changeGroup`.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -9,7 +9,7 @@ import { bytesOfPart } from './collection.js';
 import { Named } from './named.js';
 import { Sequence } from './sequence.js';
 
-/** A delivered entry. It never changes, since copies of the group share it. */
+/** A delivered but unacknowledged entry. It is immutable, because copies of the group share it. */
 export interface Pending {
   readonly id: bigint;
   readonly consumer: ByteString;
@@ -20,9 +20,9 @@ export interface Pending {
 
 interface Consumer {
   readonly name: ByteString;
-  /** When it was last heard, in ms of log time. */
+  /** When the consumer was last seen, in ms of log time. */
   readonly seenMs: number;
-  /** The IDs of its pending entries, in their order. */
+  /** The IDs of the consumer's pending entries, in ascending order. */
   readonly ids: Sequence<bigint>;
 }
 
@@ -36,12 +36,12 @@ function digestOfPending({ id, consumer, deliveries }: Pending): number {
 
 export class ConsumerGroup {
   lastId: bigint;
-  /** How many entries of the stream it has read. Null when that cannot be known. */
+  /** How many entries of the stream the group has read, or null if unknown. */
   entriesRead: bigint | null;
   #pending = new Sequence<Pending>();
   #pendingDigest = 0;
   #consumers = new Named<Consumer>();
-  /** The IDs of consumers that no copy shares. */
+  /** The consumers' pending ID lists that no copy of this group shares, and that can be modified in place. */
   readonly #ownedIds = new Set<Sequence<bigint>>();
   #consumersBytes = 0;
 
@@ -98,7 +98,7 @@ export class ConsumerGroup {
     return this.#consumers.size;
   }
 
-  /** Notes that a consumer was heard. Returns whether it is new. */
+  /** Updates a consumer's last-seen time, creating the consumer if needed. Returns whether it was created. */
   see(name: ByteString, nowMs: number): boolean {
     const known = this.#consumers.get(name);
     const ids = known?.ids ?? new Sequence<bigint>();
@@ -124,9 +124,9 @@ export class ConsumerGroup {
     return found?.id === id ? found : undefined;
   }
 
-  /** Makes an entry pending for a consumer that was seen, and for no other. */
+  /** Marks an entry as pending for an existing consumer, taking it away from any previous owner. */
   deliver(given: Pending): void {
-    // No copy of the name is counted for a pending entry.
+    // Reuse the consumer's stored name, because memory accounting assumes no copy of it per pending entry.
     const consumer = this.#consumers.get(given.consumer)?.name ?? given.consumer;
     const pending = { ...given, consumer };
     const position = this.#pending.countBefore((other) => other.id < pending.id);
@@ -154,7 +154,7 @@ export class ConsumerGroup {
     return true;
   }
 
-  /** Yields the pending entries from an ID on, or those of one consumer. They must not change meanwhile. */
+  /** Yields pending entries starting at `id`, optionally for one consumer. Do not modify the group meanwhile. */
   *pendingFrom(id: bigint, consumer?: Consumer): Generator<Pending, undefined> {
     const { ids } = consumer ?? {};
     if (ids) {
@@ -178,7 +178,7 @@ export class ConsumerGroup {
     ids?.remove(ids.countBefore((other) => other < id));
   }
 
-  /** Returns the IDs of a consumer, so that they can be changed. */
+  /** Returns a consumer's pending IDs for modification, copying the list first if it may be shared. */
   #ownIds(name: ByteString): Sequence<bigint> | undefined {
     const consumer = this.#consumers.get(name);
     if (!consumer || this.#ownedIds.has(consumer.ids)) return consumer?.ids;

@@ -1,6 +1,6 @@
 /**
- * Values by key, in the order of the keys' hashes. So the order depends on the keys alone, not on what
- * happened before, and a cursor can be a hash: what stays is returned, whatever comes and goes.
+ * A map ordered by key hash. Its order depends only on the keys, not on insertion history. A SCAN cursor is simply a
+ * hash, so a scan returns every key that exists throughout it, despite other inserts and deletes.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -8,16 +8,13 @@ import { keyHash } from '../hashing/shards.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 
-/**
- * When more keys than these are deleted at once, and more than this share of all, it is faster to put the
- * others together anew than to search for each.
- */
+/** Above both this count and this fraction of all keys, `deleteAll` rebuilds the tree, which is then faster. */
 const searchedKeysMax = 64;
 const searchedShareMax = 1 / 16;
 
-/** An entry never changes, since copies of the dictionary share it. */
+/** Entries are immutable, because copies of the dictionary share them. */
 export interface DictionaryEntry<V> {
-  /** A whole number below 2^31, which V8 keeps without an object of its own. */
+  /** An integer below 2^31, which V8 stores without a heap allocation. */
   readonly hash: number;
   readonly key: ByteString;
   readonly value: V;
@@ -30,7 +27,7 @@ export class Dictionary<V> {
     this.#entries = entries;
   }
 
-  /** Makes at once what `set` makes of the same entries, in any order. No key may come twice. */
+  /** Bulk-builds a dictionary from entries in any order. Keys must be unique. */
   static of<V>(entries: readonly DictionaryEntry<V>[]): Dictionary<V> {
     return new Dictionary(new Sequence(sortByNumber(entries, ({ hash }) => hash)));
   }
@@ -39,7 +36,7 @@ export class Dictionary<V> {
     return this.#entries.size;
   }
 
-  /** Returns a copy at once, however many entries there are. */
+  /** Returns a copy-on-write copy in constant time. */
   fork(): Dictionary<V> {
     return new Dictionary(this.#entries.fork());
   }
@@ -50,8 +47,8 @@ export class Dictionary<V> {
   }
 
   /**
-   * Returns a search for the keys of other entries, each of which must come after the one before, as in another
-   * dictionary. The search goes on from there, so that it takes less time than `get`.
+   * Returns a lookup function for the entries of another dictionary, which must be passed in dictionary order. Each
+   * lookup resumes where the last one ended, so it is faster than `get`.
    */
   finder(): (other: DictionaryEntry<unknown>) => DictionaryEntry<V> | undefined {
     let part: readonly DictionaryEntry<V>[] = [];
@@ -90,7 +87,7 @@ export class Dictionary<V> {
     this.#entries = new Sequence(this.#entries.slice().filter(({ key }) => !deleted.has(key)));
   }
 
-  /** Returns the entry at a position, by which one is drawn at random. */
+  /** Returns the entry at a position in hash order. Used to pick random entries. */
   at(position: number): DictionaryEntry<V> | undefined {
     return this.#entries.at(position);
   }
@@ -100,13 +97,13 @@ export class Dictionary<V> {
   }
 
   /**
-   * Returns at least `countMin` entries from a cursor on, if there are so many, and the next cursor; 0 is
-   * the first cursor, and also the one after the last entry.
+   * Returns at least `countMin` entries starting at `cursor`, if that many remain, and the next cursor. As in SCAN, the
+   * cursor 0 both starts and ends an iteration.
    */
   scan(cursor: number, countMin: number) {
     const start = this.#entries.countBefore(({ hash }) => hash < cursor);
     const last = this.#entries.at(start + countMin - 1);
-    // Entries with equal hashes share their cursor, so they come together.
+    // Entries with equal hashes share a cursor, so they must be returned in the same batch.
     const end = last ? this.#entries.countBefore(({ hash }) => hash <= last.hash) : this.size;
     return { entries: this.#entries.slice(start, end), next: this.#entries.at(end)?.hash ?? 0 };
   }
@@ -119,8 +116,8 @@ function hashOf(key: ByteString): number {
 type Entries<V> = readonly DictionaryEntry<V>[];
 
 /**
- * Returns the entries of several dictionaries in the order of one. `join` makes one value of those of a key, from
- * the first dictionary to the last.
+ * Merges the entries of several dictionaries into one list in hash order. `join` folds the values of a duplicate key,
+ * from the first dictionary to the last.
  */
 export function joinEntries<V>(
   dictionaries: readonly Entries<V>[],
@@ -162,7 +159,7 @@ function merge<V>(
   for (; at < first.length; at += 1) add(first[at] as DictionaryEntry<V>);
 }
 
-/** Returns an entry with another value, or the same one when that is its value. */
+/** Returns a copy of `entry` with the given value, or `entry` itself if the value is unchanged. */
 export function withValue<V>(entry: DictionaryEntry<V>, value: V): DictionaryEntry<V> {
   return Object.is(value, entry.value) ? entry : { hash: entry.hash, key: entry.key, value };
 }

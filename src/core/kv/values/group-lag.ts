@@ -1,9 +1,9 @@
-/** How far a consumer group is behind its stream, as far as that can be known after deletions. */
+/** Computes a consumer group's lag: the entries it has yet to read. Deletions can make the lag unknown. */
 
 import type { ConsumerGroup } from './consumer-group.js';
 import type { Stream } from './stream.js';
 
-/** Returns whether an entry from an ID on may have been deleted. */
+/** Returns whether any entry at or after `id` may have been deleted. */
 function mayLackEntriesFrom(stream: Stream, id: bigint): boolean {
   const { first, deletedIdMax } = stream;
   if (!first || deletedIdMax === 0n || first.id > deletedIdMax) return false;
@@ -27,7 +27,7 @@ export function lagOf(stream: Stream, { lastId, entriesRead }: ConsumerGroup): b
   return read === null ? null : stream.addedCount - read;
 }
 
-/** Notes that the group reads an entry that is newer than all others that it has read. */
+/** Advances the group's last delivered ID to the newer entry `id`, and updates its `entriesRead` counter. */
 export function advance(stream: Stream, group: ConsumerGroup, id: bigint): void {
   if (group.entriesRead !== null && !mayLackEntriesFrom(stream, id)) group.entriesRead += 1n;
   else if (stream.addedCount > 0n) group.entriesRead = countAddedUpTo(stream, id);

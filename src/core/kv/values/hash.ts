@@ -1,11 +1,11 @@
-/** A hash: the values of fields. The commands on it are in hash-commands.ts. */
+/** The Redis hash type. Its commands are in commands/hashes. */
 
 import type { ByteString } from '../../base/index.js';
 import { combine, digestOf } from '../hashing/digest.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
 import { Dictionary, type DictionaryEntry } from './dictionary.js';
 
-/** The most fields of a compact hash, as in Redis. */
+/** The maximum number of fields in the compact (listpack) encoding, as in Redis. */
 const compactFieldsMax = 512;
 
 export type Field = readonly [name: ByteString, value: ByteString];
@@ -13,22 +13,22 @@ export type Field = readonly [name: ByteString, value: ByteString];
 type Fields = Map<ByteString, ByteString> | Dictionary<ByteString>;
 
 /**
- * Copies of a compact hash share its map. The first one to change takes the map, and saves the fields for the others.
- * That is many times faster than to copy a map, and the others are seldom read again: each script forks the hashes
- * that it changes, in case it is undone.
+ * Copy-on-write state for copies of a compact hash that share one Map. The first copy to write keeps the Map, and saves
+ * the old fields as arrays for the others. This is much faster than cloning a Map, and the others are rarely read: most
+ * exist only so that a script can be rolled back.
  */
 interface Sharing {
   saved: { readonly names: ByteString[]; readonly values: ByteString[] } | null;
 }
 
 /**
- * A compact hash is in the order in which its fields were added, as users of Redis expect it. A larger one
- * is a dictionary, and stays one.
+ * A small (compact) hash is a Map, which keeps insertion order as Redis users expect. A larger one is converted to a
+ * Dictionary, and never converted back.
  */
 export class Hash extends Collection {
   readonly type = 'hash';
   #stored: Fields = new Map();
-  /** Null unless a copy may have the same map. */
+  /** Set while a copy of this hash may share its Map, and null otherwise. */
   #sharing: Sharing | null = null;
 
   get #fields(): Fields {
@@ -94,7 +94,7 @@ export class Hash extends Collection {
     return fields;
   }
 
-  /** Makes a dictionary of a compact hash. */
+  /** Converts a compact hash from a Map to a Dictionary. */
   override expand(): void {
     if (!(this.#fields instanceof Map)) return;
     const dictionary = new Dictionary<ByteString>();
@@ -103,7 +103,7 @@ export class Hash extends Collection {
     this.#sharing = null;
   }
 
-  /** Returns all fields in parts. */
+  /** Yields all fields in batches. */
   *parts(): Generator<readonly Field[], undefined> {
     if (this.#fields instanceof Map) yield [...this.#fields];
     else for (const part of this.#fields.parts()) yield part.map(fieldOf);
@@ -129,7 +129,7 @@ export class Hash extends Collection {
     return positions.map((position) => fieldOf(fields.at(position)));
   }
 
-  /** Returns fields from a cursor on, and the next cursor: see Dictionary. A compact hash comes whole. */
+  /** Returns one HSCAN batch and the next cursor (see Dictionary). A compact hash is returned in a single batch. */
   scan(cursor: number, countMin: number): { readonly fields: Field[]; readonly next: number } {
     if (this.#fields instanceof Map) return { fields: [...this.#fields], next: 0 };
     const { entries, next } = this.#fields.scan(cursor, countMin);

@@ -1,4 +1,4 @@
-/** A list of elements. The commands on it are in list-commands.ts. */
+/** The Redis list type. Its commands are in commands/lists. */
 
 import type { ByteString } from '../../base/index.js';
 import { digestOf } from '../hashing/digest.js';
@@ -17,7 +17,7 @@ export class List extends Collection {
     this.#elements = elements;
   }
 
-  /** Makes at once what `push` makes of the same elements. */
+  /** Bulk-builds a list, with the same result as pushing each element on the right. */
   static of(elements: readonly ByteString[]): List {
     const list = new List(new Sequence(elements));
     for (const element of elements) list.changed(bytesOfPart(element), digestOf(element));
@@ -77,13 +77,13 @@ export class List extends Collection {
     return removed;
   }
 
-  /** Removes elements from one end, and returns them from there on. */
+  /** Removes up to `countMax` elements from one end, and returns them in pop order. */
   pop(end: End, countMax: number): ByteString[] {
     const count = Math.min(countMax, this.size);
     return end === 'left' ? this.remove(0, count) : this.remove(this.size - count, count).reverse();
   }
 
-  /** Yields the positions of equal elements, seen from one end. */
+  /** Yields the positions of `element`, searching from `end` through at most `comparedMax` elements. */
   *find(element: ByteString, end: End, comparedMax = this.size): Generator<number, undefined> {
     let compared = 0;
     for (const part of end === 'left' ? this.parts() : this.#partsFromRight()) {

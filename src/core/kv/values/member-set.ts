@@ -1,4 +1,4 @@
-/** A set of members. The commands on it are in set-commands.ts and set-algebra.ts. */
+/** The Redis set type. Its commands are in commands/sets. */
 
 import type { ByteString } from '../../base/index.js';
 import { digestOf } from '../hashing/digest.js';
@@ -7,7 +7,7 @@ import { bytesOfPart, Collection } from './collection.js';
 import { Dictionary, type DictionaryEntry } from './dictionary.js';
 import { Sequence } from './sequence.js';
 
-/** The most members of a set of integers that comes in numerical order, as in Redis. */
+/** The maximum size of an intset, whose members are returned in numerical order, as in Redis. */
 const orderedIntegersMax = 512;
 
 export class MemberSet extends Collection {
@@ -15,14 +15,14 @@ export class MemberSet extends Collection {
   readonly #members: Dictionary<null>;
   #areIntegers: boolean;
 
-  /** `areIntegers` is false for a set that has held something else, since it stays a hashtable. */
+  /** `areIntegers` selects the intset encoding. Once a set has become a hashtable, it never converts back. */
   constructor(areIntegers = true, members = new Dictionary<null>()) {
     super();
     this.#areIntegers = areIntegers;
     this.#members = members;
   }
 
-  /** Makes at once what `add` makes of members of other sets, which must be in the order of `entries`. */
+  /** Bulk-builds a set from entries in hash order, as `entries()` yields them. */
   static of(entries: readonly DictionaryEntry<null>[]): MemberSet {
     const areIntegers =
       entries.length <= orderedIntegersMax && entries.every(({ key }) => parseInt64(key) !== null);
@@ -64,7 +64,7 @@ export class MemberSet extends Collection {
     return true;
   }
 
-  /** Deletes members that are all in the set. */
+  /** Deletes the given members, which must all be in the set. */
   deleteAll(members: readonly ByteString[]): void {
     this.#members.deleteAll(members);
     for (const member of members) this.changed(-bytesOfPart(member), -digestOf(member));
@@ -82,18 +82,18 @@ export class MemberSet extends Collection {
     return members.every((member) => this.add(member));
   }
 
-  /** Returns all members in parts, which a caller need not take all. */
+  /** Yields the members in batches, so that a caller can stop early. */
   *parts(): Generator<readonly ByteString[], undefined> {
     if (this.#areIntegers) yield this.#inNumericalOrder();
     else for (const part of this.#members.parts()) yield part.map(({ key }) => key);
   }
 
-  /** Returns the members in parts for `MemberSet.of`. Their order is the same in all sets. */
+  /** Yields the entries in batches, in hash order, which is the same in all sets and is what `of` expects. */
   entries(): Generator<readonly DictionaryEntry<null>[], undefined> {
     return this.#members.parts();
   }
 
-  /** Returns a search for the entries of another set: see Dictionary. */
+  /** Returns a fast lookup function for the entries of another set: see `Dictionary.finder`. */
   finder() {
     return this.#members.finder();
   }
@@ -102,7 +102,7 @@ export class MemberSet extends Collection {
     return positions.map((position) => this.#members.at(position)?.key ?? '');
   }
 
-  /** Returns members from a cursor on, and the next cursor: see Dictionary. Integers come whole. */
+  /** Returns one SSCAN batch and the next cursor (see Dictionary). An intset is returned in a single batch. */
   scan(cursor: number, countMin: number) {
     if (this.#areIntegers) return { members: this.#inNumericalOrder(), next: 0 };
     const { entries, next } = this.#members.scan(cursor, countMin);

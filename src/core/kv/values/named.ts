@@ -1,4 +1,4 @@
-/** The groups of a stream, or the consumers of a group, in the order of their names. */
+/** A map sorted by name, which holds the groups of a stream or the consumers of a group. */
 
 import type { ByteString } from '../../base/index.js';
 import { Sequence } from './sequence.js';
@@ -8,7 +8,7 @@ interface Entry<T> {
   readonly value: T;
 }
 
-/** Unlike a `Map` it is copied at once. Each script copies the streams that it changes, in case it is undone. */
+/** Unlike a `Map`, this copies in constant time. Scripts copy every stream that they modify, to allow rollback. */
 export class Named<T> {
   readonly #entries: Sequence<Entry<T>>;
 
@@ -24,7 +24,7 @@ export class Named<T> {
     return this.#entries.slice();
   }
 
-  /** The copy shares the values. */
+  /** Returns a shallow copy in constant time. */
   fork(): Named<T> {
     return new Named(this.#entries.fork());
   }

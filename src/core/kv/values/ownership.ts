@@ -1,16 +1,16 @@
 /**
- * Which collections a store may change in place. One that a snapshot in progress, an undo or another key
- * still needs as it was is forked first.
+ * Copy-on-write bookkeeping, which decides whether a collection may be modified in place. A collection must be copied
+ * first if a snapshot in progress, the undo log or another key still needs its old contents.
  */
 
 import type { Collection } from './collection.js';
 
 export class Ownership {
-  /** The number of changes of all collections. It is part of the state, because WATCH compares it. */
+  /** Counts the changes to all collections. It is replicated state, because WATCH compares versions taken from it. */
   changeCount = 0;
-  /** That number when the snapshot in progress began; 0 when there is none. */
+  /** The `changeCount` when the snapshot in progress began; 0 when there is none. */
   #snapshotCount = 0;
-  /** That number before the writes that may be undone; 0 when there are none. */
+  /** The `changeCount` when the active undo log began; 0 when there is none. */
   undoCount = 0;
 
   beginSnapshot(): void {
@@ -31,7 +31,7 @@ export class Ownership {
     collection.version = this.changeCount;
   }
 
-  /** Returns a collection for one key alone: the given one if it is new, or else a copy. */
+  /** Returns a collection that no other key shares: the argument if it was never stored, and otherwise a copy. */
   own(collection: Collection): Collection {
     const owned = collection.version === 0 ? collection : collection.fork();
     this.changed(owned);

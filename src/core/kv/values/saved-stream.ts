@@ -1,4 +1,4 @@
-/** The form of a stream in snapshots: parts of byte strings, of which the first names the kind. */
+/** The snapshot encoding of a stream: a series of parts, each a list of byte strings that starts with a type tag. */
 
 import type { ByteString } from '../../base/index.js';
 import { ConsumerGroup } from './consumer-group.js';
@@ -6,11 +6,11 @@ import { formatId, parseId } from './stream-id.js';
 
 export interface StreamEntry {
   readonly id: bigint;
-  /** Names and values in turn. */
+  /** Alternating field names and values. */
   readonly fields: readonly ByteString[];
 }
 
-/** What the parts need of a stream; stream.ts has the rest. */
+/** The subset of Stream (stream.ts) that saving and loading need. */
 interface SavedStream {
   readonly size: number;
   readonly lastId: bigint;
@@ -26,12 +26,12 @@ interface SavedStream {
 
 type Parts = Generator<readonly ByteString[], undefined>;
 
-/** How many pending entries one part holds. */
+/** How many pending entries are saved per batch. */
 const pendingPerPart = 64;
 
 /**
- * Yields the entries (`e`: for each the ID, the number of fields, and the fields), what is known of the past
- * (`s`), and for each group its state (`g`), its consumers (`c`) and its pending entries (`p`).
+ * Yields a stream's entries (`e`: the ID, field count and fields of each), its XSETID metadata (`s`), and for each
+ * group its state (`g`), consumers (`c`) and pending entries (`p`).
  */
 export function* savedParts(stream: SavedStream, entries: Iterable<readonly StreamEntry[]>): Parts {
   for (const part of entries)
@@ -57,7 +57,7 @@ function* savedGroup(name: ByteString, group: ConsumerGroup): Parts {
   if (part.length > 0) yield ['p', name, ...part];
 }
 
-/** Reads the fields of a part, and notes when one of them makes no sense. */
+/** Reads the fields of one saved part, and clears `isValid` if a field is missing or malformed. */
 class PartFields {
   isValid = true;
   #at = 0;
@@ -90,7 +90,7 @@ class PartFields {
   }
 }
 
-/** Adds a part to a stream. Returns false when it makes no sense. */
+/** Loads one part from `savedParts` into a stream. Returns false if the part is malformed. */
 export function loadPart(stream: SavedStream, part: readonly ByteString[]): boolean {
   const fields = new PartFields(part);
   const isSensible = loaders[fields.text()]?.(stream, fields) ?? false;

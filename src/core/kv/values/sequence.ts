@@ -1,18 +1,18 @@
 /**
- * A list of items that finds, inserts and removes anywhere in logarithmic time, and that is copied at
- * once however long it is. Lists, sorted sets, streams and the tables of sets and hashes are made of it.
+ * A list with logarithmic lookup, insertion and removal at any position, and constant-time copy-on-write copies. Lists,
+ * sorted sets, streams, sets and large hashes are built on it.
  *
- * It is a B+ tree whose nodes know their number of items (an order-statistic tree), not a skip list: a
- * node of many items takes less memory, and copies can share it.
+ * It is a B+ tree whose nodes store their item counts (an order-statistic tree), not a skip list: wide nodes take less
+ * memory, and copies can share them.
  * Reasons: docs/internals/design.md#collections
  */
 
-/** The most items of a leaf, or children of an inner node. */
+/** The maximum number of items in a leaf, or of children in an inner node. */
 const nodeItemsMax = 64;
-/** A node with fewer is joined with a neighbour when both fit into one node. */
+/** A tree node with fewer items than this is merged with a neighbour, if both fit in one node. */
 const nodeItemsMin = 16;
 
-/** What a sequence owns, it may change. Nodes of another owner are shared, and copied first. */
+/** A copy-on-write token. A sequence modifies tree nodes with its own token in place, and copies others first. */
 type Owner = object;
 
 interface Leaf<T> {
@@ -37,7 +37,7 @@ export class Sequence<T> {
   #owner: Owner = {};
   #root: Node<T>;
 
-  /** Takes the time of a copy of the items, far less than to insert them one by one. */
+  /** Builds the tree in linear time, much faster than inserting the items one by one. */
   constructor(items: readonly T[] = []) {
     this.#root = treeOf(this.#owner, items);
   }
@@ -46,7 +46,7 @@ export class Sequence<T> {
     return this.#root.size;
   }
 
-  /** Returns a copy. Both share what neither of them changes. */
+  /** Returns a copy in constant time. The two sequences share each tree node until one of them modifies it. */
   fork(): Sequence<T> {
     this.#owner = {};
     const copy = new Sequence<T>();
@@ -68,10 +68,7 @@ export class Sequence<T> {
     return node.items[rest];
   }
 
-  /**
-   * Returns the number of items for which `isBefore` is true. The items must be in an order in which
-   * those come first.
-   */
+  /** Counts the items for which `isBefore` is true, by binary search. They must all precede the other items. */
   countBefore(isBefore: (item: T) => boolean): number {
     let node = this.#root;
     let count = 0;
@@ -91,7 +88,7 @@ export class Sequence<T> {
     return items[firstNotBefore(items, isBefore)];
   }
 
-  /** Returns a short list of neighbours that holds what `find` returns; an empty one when that is nothing. */
+  /** Returns the items of the leaf in which `find` looks for its result. May be empty if there is no result. */
   partFrom(isBefore: (item: T) => boolean): readonly T[] {
     let node = this.#root;
     while (node.children !== null) {
@@ -108,7 +105,7 @@ export class Sequence<T> {
     return joinParts(this.parts(from, to));
   }
 
-  /** Returns what `slice` returns in parts, so that a caller may stop. Each part is a short list. */
+  /** Like `slice`, but yields the items one leaf at a time, so that a caller can stop early. */
   *parts(from = 0, to = this.size): Generator<readonly T[], undefined> {
     yield* partsOf(this.#root, from, to);
   }
@@ -135,7 +132,7 @@ export class Sequence<T> {
     for (const changed of path.reverse()) changed.last = lastOf(changed);
   }
 
-  /** Removes some items from a position on. */
+  /** Removes `count` items starting at `position`. */
   remove(position: number, count = 1): void {
     if (count <= 0) return;
     this.#root = this.#own(this.#root);
@@ -163,7 +160,7 @@ export class Sequence<T> {
       node.items.splice(position, 0, item);
       return this.#added(node, position);
     }
-    // At a border the item goes to the left node, whose end is then appended to.
+    // At the boundary between two children, append to the left one.
     const { number, start } = childAt(node.children, position - 1);
     const child = this.#ownChild(node.children, number);
     const right = this.#insertInto(child, position - start, item);
@@ -176,7 +173,7 @@ export class Sequence<T> {
     const length = (node.children ?? node.items).length;
     let right: Node<T> | null = null;
     if (length > nodeItemsMax) {
-      // What is filled from one end leaves full nodes behind.
+      // After an insert at either end, split off just one item, so that repeated pushes leave full nodes behind.
       const isAtEnd = position >= length - 1;
       const from = isAtEnd ? length - 1 : position === 0 ? 1 : length >> 1;
       right =
@@ -218,7 +215,7 @@ export class Sequence<T> {
     this.#joinAround(children, first.number);
   }
 
-  /** Joins a node with its neighbours as far as they fit into one. */
+  /** Merges the child at `number` with its neighbours, where one is underfull and both fit in one node. */
   #joinAround(children: Node<T>[], number: number): void {
     for (let at = Math.min(number + 1, children.length - 1); at > 0 && at >= number; at -= 1) {
       const [left, right] = [children[at - 1] as Node<T>, children[at] as Node<T>];
@@ -257,7 +254,7 @@ function treeOf<T>(owner: Owner, items: readonly T[]): Node<T> {
   return nodes[0] ?? leafOf(owner, []);
 }
 
-/** Cuts a list into parts that each fill a node, but for the last one. */
+/** Splits a list into groups of `nodeItemsMax` items. The last group may be smaller. */
 function groupsOf<T>(all: readonly T[]): T[][] {
   const groups: T[][] = [];
   for (let at = 0; at < all.length; at += nodeItemsMax)

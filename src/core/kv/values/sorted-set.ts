@@ -1,4 +1,4 @@
-/** A sorted set: members with scores, in the order of both. The commands on it are beside this file. */
+/** The Redis sorted set type, ordered by score and then by member. Its commands are in commands/sorted-sets. */
 
 import type { ByteString } from '../../base/index.js';
 import { combine, digestOfNumber } from '../hashing/digest.js';
@@ -8,7 +8,7 @@ import { Dictionary, type DictionaryEntry, withValue } from './dictionary.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 
-/** The most members of a compact sorted set, as in Redis. */
+/** The maximum number of members in the compact (listpack) encoding, as in Redis. */
 const compactMembersMax = 128;
 const scoreBytes = 24;
 
@@ -26,11 +26,11 @@ function digestOfScored({ hash, value }: Scored): number {
 export class SortedSet extends Collection {
   readonly type = 'zset';
   #byMember = new Dictionary<number>();
-  /** The entries of `#byMember`, by their scores, and by their members where scores are equal. */
+  /** The same entries as `#byMember`, sorted by score and then by member. */
   #byScore = new Sequence<Scored>();
   #isCompact = true;
 
-  /** Makes at once a set of the members of others, none of which may come twice. */
+  /** Bulk-builds a sorted set from the entries of other sets. Members must be unique. */
   static of(found: readonly Scored[]): SortedSet {
     const set = new SortedSet();
     set.#isCompact =
@@ -92,7 +92,7 @@ export class SortedSet extends Collection {
     return removed;
   }
 
-  /** Ends the compact form, which some replies show. */
+  /** Switches the encoding from listpack to skiplist, which affects replies such as OBJECT ENCODING and ZSCAN. */
   override expand(): void {
     this.#isCompact = false;
   }
@@ -102,7 +102,7 @@ export class SortedSet extends Collection {
     return entry && this.#positionOf(entry);
   }
 
-  /** Returns how many members come before a border: those for which `isBefore` is true. */
+  /** Counts the leading members, in score order, for which `isBefore` is true. */
   countBefore(isBefore: (entry: Scored) => boolean): number {
     return this.#byScore.countBefore(isBefore);
   }
@@ -120,7 +120,7 @@ export class SortedSet extends Collection {
   load(fields: readonly ByteString[]): boolean {
     for (let at = 0; at + 1 < fields.length; at += 2) {
       const [member = '', digits = ''] = [fields[at], fields[at + 1]];
-      // Earlier versions stored NaN as the distance of a place on the opposite side of the earth.
+      // Older versions could store NaN as the GEO distance between antipodal points. Load it as infinity.
       const score = digits === '-nan' ? Number.POSITIVE_INFINITY : parseDouble(digits);
       if (score === null || this.scoreOf(member) !== undefined) return false;
       this.set(member, score);
@@ -132,12 +132,12 @@ export class SortedSet extends Collection {
     return this.#byScore.parts();
   }
 
-  /** Returns the members in parts in the order that they have in all sets, whatever their scores. */
+  /** Yields the members in batches, in hash order, which is the same in all sets regardless of scores. */
   entries(): Generator<readonly Scored[], undefined> {
     return this.#byMember.parts();
   }
 
-  /** Returns a search for the entries of another set: see Dictionary. */
+  /** Returns a fast lookup function for the entries of another set: see `Dictionary.finder`. */
   finder() {
     return this.#byMember.finder();
   }
@@ -146,13 +146,13 @@ export class SortedSet extends Collection {
     return ranks.map((rank) => this.#byScore.at(rank) as Scored);
   }
 
-  /** Returns members from a cursor on, and the next cursor: see Dictionary. A compact set comes whole. */
+  /** Returns one ZSCAN batch and the next cursor (see Dictionary). A compact set is returned in a single batch. */
   scan(cursor: number, countMin: number) {
     if (this.#isCompact) return { entries: this.slice(), next: 0 };
     return this.#byMember.scan(cursor, countMin);
   }
 
-  /** Redis keeps no -0 in a compact set. */
+  /** Normalizes -0 to 0 in the compact (listpack) encoding, as Redis does. */
   #keptScore(score: number): number {
     return this.#isCompact ? score + 0 : score;
   }

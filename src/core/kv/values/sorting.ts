@@ -1,4 +1,4 @@
-/** Sorts long lists that are ordered by a number, such as a hash or a score, and by a key where that is equal. */
+/** A fast sort for long lists by a number, such as a hash or a score, with ties broken by key. */
 
 import type { ByteString } from '../../base/index.js';
 
@@ -6,19 +6,19 @@ interface Keyed {
   readonly key: ByteString;
 }
 
-/** Fewer items are sorted sooner by comparing them alone. */
+/** Below this many items, a plain comparison sort is faster than radix sorting first. */
 const preorderedItemsMin = 4096;
 const samplesMax = 1024;
 const tiedShareMax = 1 / 16;
 
 const digitValues = 2 ** 16;
 const digitsPerNumber = 4;
-/** As many bytes of a key as a number holds exactly. */
+/** How many bytes of a key fit exactly in a double. */
 const bytesPerNumber = 6;
 
 /**
- * Returns the items in order. To compare hundreds of thousands of items takes long unless they are nearly in
- * order, so they are brought there first.
+ * Sorts items by number, and then by key. A comparison sort of hundreds of thousands of items is slow unless they are
+ * nearly sorted, so long lists are radix sorted first.
  */
 export function sortByNumber<T extends Keyed>(
   items: readonly T[],
@@ -36,7 +36,7 @@ export function sortByNumber<T extends Keyed>(
 
 type Positions = Uint32Array<ArrayBuffer>;
 
-/** Orders items without comparing them, but for keys that differ only late. */
+/** Radix sorts the items into nearly final order. Ties are broken by at most a few bytes of the key. */
 function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => number): T[] {
   let positions: Positions = new Uint32Array(items.length).map((_, at) => at);
   if (hasManyTies(items, numberOf))
@@ -47,7 +47,7 @@ function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => n
   return ordered;
 }
 
-/** Returns whether so many numbers are equal that the keys are worth a look. */
+/** Samples the items, and returns whether equal numbers are common enough to radix sort by key as well. */
 function hasManyTies<T>(items: readonly T[], numberOf: (item: T) => number): boolean {
   const samples: number[] = [];
   const step = Math.ceil(items.length / samplesMax);
@@ -55,7 +55,7 @@ function hasManyTies<T>(items: readonly T[], numberOf: (item: T) => number): boo
   return new Set(samples).size < samples.length * (1 - tiedShareMax);
 }
 
-/** Returns what makes a number of a key: its first bytes after those that most keys have in common. */
+/** Returns a function that maps a key to a sortable number: its first bytes after the prefix that most keys share. */
 function numberOfKeys(items: readonly Keyed[]): (item: Keyed) => number {
   const first = items[0]?.key ?? '';
   const step = Math.ceil(items.length / samplesMax);
@@ -74,22 +74,22 @@ function numberOfKeys(items: readonly Keyed[]): (item: Keyed) => number {
   };
 }
 
-/** Returns the digits of all numbers, such that greater numbers have greater digits. */
+/** Encodes each item's number as four 16-bit radix digits, whose unsigned order matches the numeric order. */
 function digitsOf<T>(items: readonly T[], numberOf: (item: T) => number): Uint16Array {
   const numbers = new Float64Array(items.length);
-  // The sum makes 0 of -0, which no comparison tells apart.
+  // Adding 0 turns -0 into 0, so that the two sort as equal.
   for (let at = 0; at < items.length; at += 1) numbers[at] = numberOf(items[at] as T) + 0;
   const words = new Uint32Array(numbers.buffer);
   for (let at = 1; at < words.length; at += 2) {
     const high = words[at] as number;
-    // The bits of numbers below 0 rise as those fall.
+    // To make doubles sort as unsigned integers, invert negative ones and set the sign bit of the others.
     if (high >= 2 ** 31) words[at - 1] = ~(words[at - 1] as number);
     words[at] = high >= 2 ** 31 ? ~high : high + 2 ** 31;
   }
   return new Uint16Array(numbers.buffer);
 }
 
-/** Orders positions by their numbers, digit by digit from the lowest on (a radix sort). */
+/** Sorts positions by their digits, least significant digit first (LSD radix sort). */
 function orderedBy(digits: Uint16Array, positions: Positions): Positions {
   let ordered = positions;
   for (let digit = 0; digit < digitsPerNumber; digit += 1)
@@ -97,7 +97,7 @@ function orderedBy(digits: Uint16Array, positions: Positions): Positions {
   return ordered;
 }
 
-/** Returns the positions in the order of one digit; those with equal ones keep their order. */
+/** One radix pass: a stable counting sort of the positions by one digit. */
 function orderedByDigit(positions: Positions, digits: Uint16Array, digit: number): Positions {
   const starts = new Uint32Array(digitValues + 1);
   for (let at = digit; at < digits.length; at += digitsPerNumber)

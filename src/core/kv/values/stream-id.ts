@@ -1,6 +1,6 @@
 /**
- * The IDs of stream entries, such as `1526919030474-55`: milliseconds and a serial number, of 64 bits each.
- * Here an ID is one number, so that it compares as it should.
+ * Stream entry IDs, such as `1526919030474-55`: milliseconds and a sequence number, 64 bits each. An ID is stored as
+ * one 128-bit bigint, so that the ordinary comparison operators work.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -29,7 +29,7 @@ function parsePart(text: string): bigint | null {
   return value === null || value > partMax ? null : value;
 }
 
-/** Returns null when the text is no ID. One without a serial number gets the given one. */
+/** Parses a stream ID, or returns null if it is invalid. An omitted sequence number defaults to `missingSerial`. */
 export function parseId(text: ByteString, missingSerial = 0n): bigint | null {
   const dash = text.indexOf('-');
   const ms = parsePart(dash < 0 ? text : text.slice(0, dash));
@@ -50,14 +50,14 @@ export function readIdOrEnd(text = '', missingSerial = 0n): bigint {
   return text === '+' ? idMax : readId(text, missingSerial);
 }
 
-/** Reads the lower end of a range, which `(` excludes. */
+/** Parses the start of an ID range. A `(` prefix makes it exclusive. */
 export function readRangeStart(text = ''): bigint {
   if (!text.startsWith('(') || text.length === 1) return readIdOrEnd(text);
   const id = readId(text.slice(1)) + 1n;
   return id > idMax ? refuseCommand('ERR invalid start ID for the interval') : id;
 }
 
-/** Reads the upper end of a range, which `(` excludes. */
+/** Parses the end of an ID range. A `(` prefix makes it exclusive. */
 export function readRangeEnd(text = ''): bigint {
   if (!text.startsWith('(') || text.length === 1) return readIdOrEnd(text, partMax);
   const id = readId(text.slice(1), partMax) - 1n;

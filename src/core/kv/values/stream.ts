@@ -15,7 +15,7 @@ function bytesOf({ fields }: StreamEntry): number {
   return fields.reduce((sum, field) => sum + bytesOfPart(field), entryBytes);
 }
 
-/** The visit of an entry covers so many of its names and values. */
+/** The per-entry cost covers this many field names and values. Wider entries are charged extra for the rest. */
 const narrowFieldsMax = 16;
 
 export function wideFieldsOf({ fields }: StreamEntry): number {
@@ -31,7 +31,7 @@ export class Stream extends Collection {
   readonly encoding = 'stream';
   #entries = new Sequence<StreamEntry>();
   #groups = new Named<ConsumerGroup>();
-  /** The groups that no copy shares. Null while a copy may have the same `#groups`. */
+  /** The groups that may be modified in place. Null while a copy of the stream may share `#groups` itself. */
   #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
   #deletedIdMax = 0n;
@@ -43,7 +43,7 @@ export class Stream extends Collection {
     return this.#entries.size;
   }
 
-  /** As in Redis, a stream stays when its last entry goes. */
+  /** Always false: as in Redis, a stream's key remains after its last entry is deleted. */
   override get isEmpty(): boolean {
     return false;
   }
@@ -52,12 +52,12 @@ export class Stream extends Collection {
     return (super.digest + digestOfBigInt(this.#lastId)) | 0;
   }
 
-  /** The highest ID that it has had. */
+  /** The last ID added to the stream, even if that entry has been deleted. */
   get lastId(): bigint {
     return this.#lastId;
   }
 
-  /** The highest ID that was deleted by itself; 0 when there is none. */
+  /** The highest ID deleted by XDEL, as opposed to trimming; 0 when there is none. */
   get deletedIdMax(): bigint {
     return this.#deletedIdMax;
   }
@@ -72,7 +72,7 @@ export class Stream extends Collection {
     return this.#wideFields;
   }
 
-  /** The estimated memory of its groups and their consumers, without what is pending. */
+  /** The estimated memory of the groups and their consumers, excluding pending entries. */
   get memberBytes(): number {
     return this.#memberBytes;
   }
@@ -85,7 +85,7 @@ export class Stream extends Collection {
     return this.#entries.at(this.size - 1);
   }
 
-  /** The names of the groups in their order. */
+  /** The names of the consumer groups, sorted. */
   get groupNames(): readonly ByteString[] {
     return this.#groups.entries().map(({ name }) => name);
   }
@@ -103,7 +103,7 @@ export class Stream extends Collection {
     this.changed(bytesOf(entry), digestOfEntry(entry));
   }
 
-  /** Changes what it knows of its past, as XSETID does. */
+  /** Overwrites the stream's ID metadata and its count of added entries, as XSETID does. */
   reset(lastId: bigint, deletedIdMax: bigint, addedCount: bigint): void {
     this.#lastId = lastId;
     this.#deletedIdMax = deletedIdMax;
@@ -192,7 +192,7 @@ export class Stream extends Collection {
     return copy as this;
   }
 
-  /** Must be called before `#groups` changes. */
+  /** Copies `#groups` if it may be shared, and returns `#ownedGroups`. Must be called before `#groups` changes. */
   #ownGroups(): Set<ConsumerGroup> {
     if (this.#ownedGroups === null) this.#groups = this.#groups.fork();
     this.#ownedGroups ??= new Set();

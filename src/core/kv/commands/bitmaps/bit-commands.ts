@@ -1,4 +1,4 @@
-/** SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. The bits of a byte count from the highest on. */
+/** SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is the most significant bit of the first byte. */
 
 import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.js';
 import { checkBy, numberOf } from '../../arguments/arguments.js';
@@ -20,7 +20,7 @@ const common = { group: 'bitmap', keys: oneKey } as const;
 const write = { ...common, kind: 'write', growsMemory: true } as const;
 const read = { ...common, kind: 'read', growsMemory: false } as const;
 
-/** How many bytes BITOP joins at a time, as many as a function may have arguments. */
+/** How many bytes BITOP passes to one String.fromCharCode call, to stay within the limit on argument counts. */
 const joinedBytesMax = 8192;
 
 const bitsSet: readonly number[] = Array.from({ length: 256 }, (_, byte) => {
@@ -73,7 +73,7 @@ function unitOf(word: ByteString = 'byte'): Unit {
   return unit === 'byte' || unit === 'bit' ? unit : refuseSyntax();
 }
 
-/** Reads a range of bytes or bits, of which negative ends count from the end. */
+/** Converts an inclusive range of bytes or bits to a BitRange. Negative indexes count from the end. */
 function rangeOf(size: number, start: number, end: number, unit: Unit): BitRange {
   const [length, bitsEach] = unit === 'bit' ? [8 * size, 1] : [size, 8];
   const positionOf = (at: number) => Math.min(length, Math.max(0, at < 0 ? length + at : at));
@@ -98,7 +98,7 @@ function countBits(text: ByteString, { from, to }: BitRange): number {
   return count;
 }
 
-/** Returns a byte without its bits outside the range. */
+/** Returns the byte at `at`, with the bits outside the range cleared. */
 function maskedByte(text: ByteString, at: number, { from, to }: BitRange): number {
   const byte = text.charCodeAt(at);
   const start = Math.max(0, from - 8 * at);
@@ -112,11 +112,11 @@ function runBitPos(store: Store, [key = '', bit, start, end, unit, ...rest]: Arg
   const text = store.get(key);
   if (text === undefined) return integerReply(wanted === 1 ? -1 : 0);
   if (rest.length > 0) refuseSyntax();
-  // Redis looks at the unit before the end, so of two wrong words it names the unit.
+  // Redis parses the unit before the end index, so if both are invalid, the error is about the unit.
   const [first, countedIn] = [numberOf(start ?? '0'), unitOf(unit)];
   const range = rangeOf(text.length, first, numberOf(end ?? '-1'), countedIn);
   const found = findBit(text, wanted, range);
-  // Behind a string without a given end there are zeros.
+  // Without an explicit end, the string is treated as padded with zeros on the right.
   const isOpen = wanted === 0 && end === undefined && range.from < range.to;
   return integerReply(found ?? (isOpen ? range.to : -1));
 }
@@ -150,7 +150,7 @@ function runBitOp(store: Store, args: Args): Reply {
   const operation = readOperation(args);
   const [, to = '', ...keys] = args;
   const sources = keys.map((key) => store.get(key) ?? '');
-  // NOT combines its only string with nothing, and so uses the same loop.
+  // NOT gets an empty second operand, so that it can share the loop of the binary operations.
   if (operation === operations.not) sources.push('');
   const size = sources.reduce((max, { length }) => Math.max(max, length), 0);
   if (size === 0) store.delete(to);
@@ -165,7 +165,7 @@ function combine(
 ): ByteString {
   const byteOf = (text: ByteString, at: number) => (at < text.length ? text.charCodeAt(at) : 0);
   const parts: ByteString[] = [];
-  // One list serves all parts, since it takes longer to fill a new one.
+  // Reuse one array for all parts, which is faster than filling a new one each time.
   const bytes: number[] = [];
   for (let start = 0; start < size; start += joinedBytesMax) {
     bytes.length = Math.min(joinedBytesMax, size - start);

@@ -64,7 +64,7 @@ function overflowOf(text: ByteString): Overflow {
   return refuseCommand('ERR Invalid OVERFLOW type specified');
 }
 
-/** Reads a type like `u8` or `i16`, and an offset in bits, or with `#` in fields. */
+/** Parses a type such as `u8` or `i16`, and an offset in bits. An offset of `#n` means n times the width. */
 function fieldOf(type = '', offset = ''): Field {
   const [, sign, digits] = /^([iu])([1-9][0-9]?)$/.exec(type) ?? [];
   const width = Number(digits);
@@ -76,7 +76,7 @@ function fieldOf(type = '', offset = ''): Field {
   return { isSigned: sign === 'i', width, offset: position };
 }
 
-/** Returns the bytes that hold a field, as one number, and how far the field is from their end. */
+/** Returns the bytes that contain a field as one number (`bits`), and the field's `shift` within that number. */
 function around(store: Store, key: ByteString, { width, offset }: Field) {
   const position = offset >> 3;
   const size = ((offset + width - 1) >> 3) - position + 1;
@@ -102,7 +102,7 @@ function writeField(store: Store, key: ByteString, field: Field, value: bigint):
   writeBytes(store, key, position, String.fromCharCode(...bytes));
 }
 
-/** Returns the value as the field can hold it. Null when it does not fit and must not be changed. */
+/** Applies the OVERFLOW mode to a value. Returns null if the value overflows the field in FAIL mode. */
 function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): bigint | null {
   const range = 1n << BigInt(width);
   const [min, max] = isSigned ? [-range / 2n, range / 2n - 1n] : [0n, range - 1n];
@@ -115,7 +115,7 @@ function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): big
 function runStep(store: Store, key: ByteString, { kind, field, operand, overflow }: Step): Reply {
   const before = readField(store, key, field);
   if (kind === 'get') return integerReply(before);
-  // As in Redis, a negative value for an unsigned field counts as one of 64 bits.
+  // As in Redis, a negative value for an unsigned field is reinterpreted as an unsigned 64-bit integer.
   const given = field.isSigned ? operand : BigInt.asUintN(64, operand);
   const after = fit(kind === 'set' ? given : before + operand, field, overflow);
   if (after === null) return nullReply;

@@ -1,4 +1,4 @@
-/** Reads and writes single bytes of strings, which the commands on bits need. */
+/** Reads and writes byte ranges of string values, for the bitmap commands. */
 
 import type { ByteString } from '../../../base/index.js';
 import type { Store } from '../../store/store.js';
@@ -19,7 +19,7 @@ export function readBitmapBytes(
   return bytes.padEnd(count, '\0');
 }
 
-/** Writes bytes into a key's string, which grows by zeros as far as necessary. */
+/** Writes bytes into a key's string, padding the string with zeros if it is too short. */
 export function writeBytes(
   store: Store,
   key: ByteString,

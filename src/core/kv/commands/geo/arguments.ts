@@ -1,4 +1,4 @@
-/** Reads places, lengths and units, and writes them in replies. */
+/** Parses and formats the coordinates, distances and units of the GEO commands. */
 
 import {
   arrayReply,
@@ -25,19 +25,19 @@ export function readPlace(longitudeText = '', latitudeText = ''): Place {
   return { longitude, latitude };
 }
 
-/** Returns the metres of a unit. */
+/** Parses a unit of distance, and returns its length in metres. */
 export function readUnit(text = ''): number {
   const unit = text.toLowerCase();
   const meters = Object.hasOwn(metersPerUnit, unit) ? metersPerUnit[unit] : undefined;
   return meters ?? refuseCommand('ERR unsupported unit provided. please use M, KM, FT, MI');
 }
 
-/** Reads a number in some unit, and refuses one that is none or negative. */
+/** Parses a radius, width or height. `what` names it in the error for a non-numeric argument. */
 export function readLength(text: ByteString, what: string): number {
   return parseDouble(text) ?? refuseCommand(`ERR need numeric ${what}`);
 }
 
-/** Writes a distance with four decimals, and rounds what lies in the middle to the even one. */
+/** Formats a distance with four decimals, rounding half to even. */
 export function distanceReply(distance: number): Reply {
   const scaled = distance * 10_000;
   const floor = Math.floor(scaled);

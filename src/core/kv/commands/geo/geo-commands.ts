@@ -24,7 +24,7 @@ type Args = readonly ByteString[];
 const common = { group: 'geo', keys: oneKey } as const;
 const read = { ...common, kind: 'read', growsMemory: false } as const;
 
-/** Returns the arguments of the ZADD that does the same. */
+/** Translates the arguments of GEOADD into those of the equivalent ZADD. */
 function asAddition([key = '', ...words]: Args): ByteString[] {
   const isOption = (word: ByteString) => ['nx', 'xx', 'ch'].includes(word.toLowerCase());
   const optionCount = words.findIndex((word) => !isOption(word));
@@ -48,7 +48,7 @@ function runGeoDist(store: Store, [key = '', one = '', other = '', unit, ...rest
   return distanceReply(distanceM(placeOf(a), placeOf(b)) / meters);
 }
 
-/** Returns a command that replies for each member. */
+/** Builds a command that returns one item per requested member: `show(score)`, or `missing` if it is absent. */
 function eachMember(
   name: string,
   summary: string,

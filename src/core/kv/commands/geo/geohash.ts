@@ -1,6 +1,6 @@
 /**
- * Places on earth as numbers of 52 bits, in which the bits of latitude and longitude take turns. So places
- * that are close together mostly have close numbers, and a sorted set can hold them as scores.
+ * Geohashes: 52-bit numbers that interleave the bits of latitude and longitude. Nearby places mostly have close
+ * numbers, and a sorted set can hold them as scores.
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -18,7 +18,7 @@ export interface Cell {
   readonly column: number;
 }
 
-/** The bits for each coordinate. */
+/** The number of bits per coordinate. */
 export const stepMax = 26;
 export const longitudeMax = 180;
 /** The poles themselves cannot be encoded. */
@@ -26,7 +26,7 @@ export const latitudeMax = 85.05112878;
 
 const alphabet = '0123456789bcdefghjkmnpqrstuvwxyz';
 
-/** Returns the cell that holds a place, in a grid that reaches up to a latitude. */
+/** Returns the cell that contains a place, in a grid that spans the latitudes -latitudeEnd to latitudeEnd. */
 export function cellOf(
   { longitude, latitude }: Place,
   step: number,
@@ -37,7 +37,7 @@ export function cellOf(
   return { step, row: indexOf(latitude, latitudeEnd), column: indexOf(longitude, longitudeMax) };
 }
 
-/** Returns the range of the scores that a cell holds, without its end. */
+/** Returns the range of scores [from, to) that lie in a cell. */
 export function scoresIn({ step, row, column }: Cell): readonly [from: number, to: number] {
   let bits = 0;
   for (let bit = step; bit >= 0; bit -= 1)
@@ -57,10 +57,10 @@ export function bordersOf({ step, row, column }: Cell) {
   };
 }
 
-/** What a score without any place counts as, such as infinity. ZADD may store it. */
+/** The geohash used for a score that is out of range, such as infinity. ZADD can store such scores. */
 const noPlace = 2 ** 63;
 
-/** Returns the middle of the smallest cell that a score names. */
+/** Decodes a score to the coordinates of the center of its cell. */
 export function placeOf(score: number): Place {
   const bits = score >= 0 && score < 2 ** 64 ? Math.floor(score) : noPlace;
   let [row, column] = [0, 0];
@@ -77,12 +77,12 @@ export function placeOf(score: number): Place {
   };
 }
 
-/** Returns the text by which others name a place, of 11 characters. */
+/** Returns the standard 11-character geohash string of a place. */
 export function geohashText(place: Place): ByteString {
   const [bits] = scoresIn(cellOf(place, stepMax, 90));
   let text = '';
   for (let shift = 2 * stepMax - 5; shift > 0; shift -= 5)
     text += alphabet[Math.floor(bits / 2 ** shift) % 32] ?? '';
-  // The last character has too few bits, and is always the first of the alphabet.
+  // 52 bits are too few to fill the 11th character, so it is always '0'.
   return `${text}0`;
 }

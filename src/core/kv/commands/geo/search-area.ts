@@ -30,7 +30,7 @@ export function distanceM(a: Place, b: Place): number {
   if (v === 0) return earthRadiusM * Math.abs(latitudeB - latitudeA);
   const u = sine((latitudeB - latitudeA) / 2);
   const square = u * u + cosine(latitudeA) * cosine(latitudeB) * v * v;
-  // Near the opposite point rounding can exceed 1, of which the arcsine is no number.
+  // For nearly antipodal points, rounding can push the root above 1, where the arcsine is NaN.
   return 2 * earthRadiusM * arcsine(Math.min(1, Math.sqrt(square)));
 }
 
@@ -48,7 +48,7 @@ function distanceWithin({ center, shape }: Area, place: Place): number | null {
   return distance > shape.radiusM ? null : distance;
 }
 
-/** Returns the borders of a box in degrees that holds the area. */
+/** Returns the bounding box of the area, in degrees. */
 function boundsOf({ center: { longitude, latitude }, shape }: Area) {
   const [halfWidthM, halfHeightM] =
     shape.type === 'circle'
@@ -66,7 +66,7 @@ function boundsOf({ center: { longitude, latitude }, shape }: Area) {
   };
 }
 
-/** Returns how fine the grid may be, so that nine cells cover the area. */
+/** Estimates the finest grid step at which 3 x 3 cells cover the area. */
 function stepFor({ center: { latitude }, shape }: Area): number {
   let radiusM =
     shape.type === 'circle'
@@ -81,7 +81,7 @@ function stepFor({ center: { latitude }, shape }: Area): number {
   return Math.min(stepMax, Math.max(1, step - 2 - nearPole));
 }
 
-/** Where the cells are from the middle one, in the order in which they are searched. */
+/** The [row, column] offsets of the middle cell and its eight neighbours, in search order. */
 const directions = [
   [0, 0],
   [1, 0],
@@ -101,7 +101,7 @@ function neighbour(cell: Cell, up: number, right: number): Cell {
   return { step, row: move(row, up), column: move(column, right) };
 }
 
-/** Returns the cells that cover the area, without those beside the middle one that it does not touch. */
+/** Returns the cells that cover the area: the middle cell, and each neighbour that the area may overlap. */
 function cellsOf(area: Area): Cell[] {
   const bounds = boundsOf(area);
   const step = stepFor(area);
@@ -127,7 +127,7 @@ function cellsOf(area: Area): Cell[] {
 function* ranksNear(set: SortedSet, area: Area): Generator<readonly [from: number, to: number]> {
   let before: Cell | null = null;
   for (const [number, cell] of cellsOf(area).entries()) {
-    // Around a large area neighbours may be the same cell.
+    // For a very large area the grid wraps around, so two neighbours may be the same cell.
     const isSame = before && before.row === cell.row && before.column === cell.column;
     if (isSame) continue;
     if (number > 0) before = cell;
@@ -143,7 +143,7 @@ export function countNear(set: SortedSet, area: Area): number {
   return count;
 }
 
-/** Returns the members in the area, cell by cell; at most `countMax`, if they need not be the closest. */
+/** Returns the members in the area, cell by cell. Stops after `countMax` matches, which need not be the closest. */
 export function findIn(set: SortedSet, area: Area, countMax = Number.POSITIVE_INFINITY): Found[] {
   const found: Found[] = [];
   for (const [from, to] of ranksNear(set, area)) {

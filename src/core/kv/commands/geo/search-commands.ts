@@ -21,19 +21,19 @@ import { type Area, countNear, type Found, findIn } from './search-area.js';
 
 type Args = readonly ByteString[];
 
-/** How a command names its area and its options. */
+/** The syntax of one of the search commands. */
 interface Form {
   readonly name: string;
-  /** What precedes the options: nothing, a place with a radius, or a member with one. */
+  /** How the center is given: by an option, or before the options as coordinates or a member, plus a radius. */
   readonly center: 'option' | 'place' | 'member';
-  /** Where the result may go. */
+  /** Whether the result is stored in a key: never, only with a STORE option, or always. */
   readonly stores: 'never' | 'option' | 'always';
 }
 
 interface Search {
   center: Place | 'missing' | null;
   shape: Area['shape'] | null;
-  /** The metres of the unit in which distances are shown. */
+  /** The length in metres of the unit used for distances in the reply. */
   unitM: number;
   order: 'asc' | 'desc' | null;
   /** The most members to return; 0 for all. */
@@ -192,7 +192,7 @@ function select(set: SortedSet | undefined, search: Search): Found[] {
   return count > 0 ? found.slice(0, count) : found;
 }
 
-/** Scores may be fractions or too large, since ZADD can store any. */
+/** Formats a score for WITHHASH. ZADD can store any score, so it may be fractional or exceed 64 bits. */
 function hashReply(score: number): Reply {
   return integerReply(Math.abs(score) < 2 ** 63 ? BigInt(Math.trunc(score)) : int64Min);
 }
@@ -213,10 +213,10 @@ function prepare(store: Store, args: Args, form: Form) {
   return { set, search: readSearch(words, form, set) };
 }
 
-/** To compare a member with an area, and to show its place, takes so many times longer than to read it. */
+/** The cost of testing a member against the area and formatting its position, relative to just reading it. */
 const visitsPerMember = 4;
 
-/** Foresees how much a search looks at (see spec/command-cost.ts). What it refuses is refused here too. */
+/** Estimates the cost of a search (see spec/command-cost.ts). Throws the same parse errors as the search itself. */
 function foreseeSearch(store: Store, args: Args, form: Form): number {
   const { set, search } = prepare(store, args, form);
   const { center, shape } = search;
@@ -242,7 +242,7 @@ function runSearch(store: Store, args: Args, form: Form): Reply {
   return integerReply(result.size);
 }
 
-/** A search as its command describes it. */
+/** A search command's syntax, plus the metadata for its CommandSpec. */
 interface SearchForm extends Form {
   readonly arity: number;
   readonly since: string;
@@ -300,10 +300,10 @@ const forms: readonly SearchForm[] = [
   },
 ];
 
-/** The visits that it takes to find the cells around a place. */
+/** The fixed cost of finding the cells around a place, in visits (about a microsecond each). */
 const cellsVisits = 12;
 
-/** Where a search names its destination, and what it does to it. */
+/** Returns the CommandSpec fields that describe the destination key of a search that can store its result. */
 function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
   if (stores === 'never') return {};
   if (stores === 'always') return { access: ['OW update', 'RO access'] };

@@ -1,11 +1,11 @@
 /**
- * Sine, cosine and arcsine, made of sums, products and square roots alone. Those of JavaScript may differ in
- * their last bit between versions, and then nodes would store different distances. The polynomials are
- * those of fdlibm.
+ * Deterministic sine, cosine and arcsine, built only from basic arithmetic and square roots. The functions of Math may
+ * differ in the last bit between runtime versions, and nodes would then store different distances. The polynomials come
+ * from fdlibm.
  */
 
 const twoOverPi = 0.6366197723675814;
-/** π/2 in two parts, of which the first has so few bits that its multiples are exact. */
+/** pi/2, split into two parts. The high part has few enough bits that its small multiples are exact. */
 const halfPiHigh = 1.5707963267341256;
 const halfPiLow = 6.077100506506192e-11;
 
@@ -25,12 +25,12 @@ const arcsineDenominator = [
   1, -2.403394911734414, 2.0209457602335057, -0.6882839716054533, 0.07703815055590194,
 ] as const;
 
-/** Returns the polynomial with these coefficients, the constant one first. */
+/** Evaluates a polynomial at `x`. The constant coefficient comes first. */
 function polynomial(x: number, coefficients: readonly number[]): number {
   return coefficients.reduceRight((sum, coefficient) => sum * x + coefficient, 0);
 }
 
-/** Returns the sine of an angle that is `quarters` quarter turns and a rest below an eighth turn. */
+/** Returns sin(angle + quartersAhead * pi/2), after reducing the angle to the range -pi/4 to pi/4. */
 function sineOf(angle: number, quartersAhead: number): number {
   const quarters = Math.round(angle * twoOverPi);
   const rest = angle - quarters * halfPiHigh - quarters * halfPiLow;

@@ -12,7 +12,7 @@ class Word {
   high = 0;
   low = 0;
 
-  /** Takes the bytes from `at` on, the lowest first. Those behind the end count as 0. */
+  /** Loads 8 little-endian bytes from `at`. Bytes past the end of the string read as 0. */
   read(bytes: ByteString, at: number): this {
     this.low = halfAt(bytes, at);
     this.high = halfAt(bytes, at + wordBytes / 2);
@@ -36,7 +36,7 @@ class Word {
     return this;
   }
 
-  /** Mixes in itself, shifted right by 47 bits. */
+  /** Computes `word ^= word >> 47`. */
   fold(): this {
     this.low ^= this.high >>> 15;
     return this;
@@ -50,7 +50,7 @@ function halfAt(bytes: ByteString, at: number): number {
   return half;
 }
 
-/** Returns both halves without a sign. */
+/** Returns the hash as two unsigned 32-bit halves. */
 export function murmurHash64(bytes: ByteString): readonly [high: number, low: number] {
   const [hash, word] = [new Word(), new Word()];
   hash.low = bytes.length;

@@ -1,6 +1,6 @@
 /**
- * The registers of a HyperLogLog, which estimate how many different elements were added, and their form in a
- * string, which is that of Redis: dense with 6 bits each, or sparse with runs of equal registers.
+ * HyperLogLog registers, which estimate the number of distinct elements. They are stored in a string in Redis's format:
+ * dense (6 bits per register) or sparse (run-length encoded).
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -14,12 +14,12 @@ const patternBits = 64 - registerBits;
 const magic = 'HYLL';
 const headerBytes = 16;
 const denseBytes = headerBytes + (registerCount * 6) / 8;
-/** The header says that no cached count follows. */
+/** The header's cached cardinality field, with the flag set that marks the cache as invalid. */
 const noCachedCount = '\0\0\0\0\0\0\0\u0080';
 const denseHeader = `${magic}\u0000\0\0\0${noCachedCount}`;
 const sparseHeader = `${magic}\u0001\0\0\0${noCachedCount}`;
 
-/** A longer sparse form becomes dense, and so does one with a higher register. */
+/** The sparse encoding is converted to dense when its size or a register exceeds these limits. */
 const sparseBytesMax = 3000;
 const sparseRegisterMax = 32;
 
@@ -67,7 +67,7 @@ function decodeSparse(text: ByteString): Uint8Array | null {
   return register === registerCount ? registers : null;
 }
 
-/** Returns the string of some registers, dense if it must be. */
+/** Encodes the registers as sparse if they fit and `mustBeDense` is false, and as dense otherwise. */
 export function encodeRegisters(registers: Uint8Array, mustBeDense: boolean): ByteString {
   return (mustBeDense ? null : encodeSparse(registers)) ?? encodeDense(registers);
 }
@@ -141,7 +141,7 @@ function tau(share: number): number {
   return sum / 3;
 }
 
-/** Returns the register that an element raises, and to which value at least. */
+/** Hashes an element to a register index, and to the minimum value that this register must then hold. */
 export function registerPlaceOf(element: ByteString): {
   readonly register: number;
   readonly value: number;

@@ -26,7 +26,7 @@ function runMove(store: Store, [key = '', number]: Args): Reply {
 
 interface CopyOptions {
   replaces: boolean;
-  /** Null for the database of the key. */
+  /** The destination database. Null means the database of the source key. */
   database: number | null;
 }
 

@@ -24,12 +24,12 @@ import { typeOf } from './type-of.js';
 const read = { kind: 'read', group: 'generic', growsMemory: false } as const;
 const removal = { kind: 'write', group: 'server', growsMemory: false } as const;
 
-/** KEYS compares all keys in one turn, so that a larger store must be read by SCAN. */
+/** The largest database that KEYS accepts, because it blocks the event loop. Larger ones must use SCAN. */
 export const keysComparedMax = 100_000;
 
 const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`;
 
-/** How many bytes of a key are compared with others in the time of a visit. */
+/** Sorting keys is charged one visit (the unit of command cost) per this many bytes. */
 const sortedBytesPerVisit = 128;
 
 function inOrder(store: Store, keys: ByteString[]): ByteString[] {

@@ -1,7 +1,7 @@
 /**
- * The commands that set, remove and show the deadlines of keys. Their time is log time, which only
- * entries of the log advance (store.ts). Dates are converted by what an entry says of the date (lifetime.ts).
- * The options of SET are in set-command.ts.
+ * The commands that set, remove and return key expiry times. Deadlines are stored in log time, the clock that only log
+ * entries advance (store.ts). Unix timestamps are converted using the leader's wall clock, which the entry records
+ * (lifetime.ts). The expiry options of SET are in set-command.ts.
  */
 
 import { type ByteString, integerReply, type Reply } from '../../../base/index.js';
@@ -12,7 +12,7 @@ import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.js';
 
-/** These writes are allowed while memory is full, since a key that expires frees memory. */
+/** These writes are allowed while memory is full, because expiring a key frees memory. */
 const write = { kind: 'write', group: 'generic', growsMemory: false, keys: oneKey } as const;
 const read = { kind: 'read', group: 'generic', growsMemory: false, keys: oneKey } as const;
 
@@ -21,7 +21,7 @@ const noDeadline = -1;
 
 interface ExpireCommand extends Pick<CommandSpec, 'name' | 'since' | 'summary'> {
   readonly unitMs: number;
-  /** True when the argument is a date, and not a lifetime. */
+  /** True when the argument is a Unix timestamp instead of a TTL. */
   readonly isDate: boolean;
 }
 
@@ -66,7 +66,7 @@ function checkConditions(args: readonly ByteString[]): void {
   if (gt && lt) refuseCommand('ERR GT and LT options at the same time are not compatible');
 }
 
-/** A key without a deadline lives longer than any other. */
+/** Checks the NX, XX, GT and LT conditions. For GT and LT, a key without expiry has an infinite TTL. */
 function isAllowed(store: Store, args: readonly ByteString[], deadlineMs: number): boolean {
   const present = store.deadlineMs(args[0] ?? '');
   return conditionsOf(args).every((word) => {
@@ -91,8 +91,8 @@ function runPersist(store: Store, key: ByteString): Reply {
 }
 
 /**
- * Replies with the remaining lifetime, rounded to the unit as in Redis. A key that is due is there
- * until an entry removes it, on all nodes alike.
+ * Returns the TTL, rounded to the unit as in Redis. A key that is past its deadline has a TTL of 0 until a log entry
+ * expires it, so that it disappears at the same index on all nodes.
  */
 function timeToLive(store: Store, key: ByteString, unitMs: number, nowMs: number): Reply {
   if (!store.has(key)) return integerReply(missingKey);
@@ -101,7 +101,7 @@ function timeToLive(store: Store, key: ByteString, unitMs: number, nowMs: number
   return integerReply(Math.round(Math.max(0, deadlineMs - nowMs) / unitMs));
 }
 
-/** Replies with the date at which a key expires, rounded to the unit as in Redis. */
+/** Returns the Unix time at which a key expires, rounded to the unit as in Redis. */
 function expiryDate(store: Store, key: ByteString, unitMs: number): Reply {
   if (!store.has(key)) return integerReply(missingKey);
   const deadlineMs = store.deadlineMs(key);

@@ -1,7 +1,6 @@
 /**
- * The commands on keys of any type: to name, remove and find them. Those about deadlines are in
- * expiry-commands.ts. Replies do not depend on the order in which a store holds its keys, since that may
- * differ between nodes.
+ * The commands that delete, rename and inspect keys of any type. Expiry is in expiry-commands.ts. Replies never depend
+ * on the store's internal key order, which may differ between nodes.
  */
 
 import {

@@ -1,13 +1,11 @@
-/** Reads the lifetimes and the dates that EXPIRE, EXPIREAT, SET, GETEX and their relatives are given. */
+/** Parses the TTLs and Unix timestamps of EXPIRE, EXPIREAT, SET, GETEX and related commands. */
 
 import type { ByteString } from '../../../base/index.js';
 import { integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 
-/**
- * The longest lifetime, 140,000 years. It keeps a deadline (log time + lifetime) a safe integer.
- */
+/** The maximum TTL, 140,000 years. It keeps a deadline (current time + TTL) within the safe integers. */
 const lifetimeMsMax = 2 ** 52;
 
 /** Returns a lifetime in whole ms, which may be zero or negative. `command` is named in the error. */
@@ -29,17 +27,14 @@ export function positiveLifetimeOf(
   return lifetimeMs > 0 ? lifetimeMs : refuseLifetime(command);
 }
 
-/**
- * Returns a date in ms since 1970. As in Redis it may be any that 64 bits hold; one beyond the longest lifetime
- * counts as that.
- */
+/** Parses a Unix timestamp to ms. Like Redis, accepts any 64-bit value, but clamps it to `lifetimeMsMax`. */
 export function epochMsOf(digits: ByteString | undefined, unitMs: number, command: string): number {
   const exactMs = integerOf(digits) * BigInt(unitMs);
   if (BigInt.asIntN(64, exactMs) !== exactMs) refuseLifetime(command);
   return Math.max(-lifetimeMsMax, Math.min(Number(exactMs), lifetimeMsMax));
 }
 
-/** The options of SET and GETEX that set a deadline: by a lifetime, or by a date. */
+/** The options of SET and GETEX that set an expiry, as a TTL or as a Unix timestamp (`isDate`). */
 const expiryOptions = {
   ex: { unitMs: 1000, isDate: false },
   px: { unitMs: 1, isDate: false },
@@ -53,21 +48,21 @@ export function isExpiryOption(word: string): word is ExpiryOption {
   return Object.hasOwn(expiryOptions, word);
 }
 
-/** Returns whether one of the options, which begin at `from`, is a date. Each SET asks this. */
+/** Returns whether EXAT or PXAT appears at or after index `from`. This runs for every SET. */
 export function haveDate(args: readonly ByteString[], from: number): boolean {
   for (let at = from; at < args.length; at += 1)
     if (/^(ex|px)at$/i.test(args[at] as ByteString)) return true;
   return false;
 }
 
-/** Returns what follows an option, in ms: a lifetime, or the time since 1970. */
+/** Parses the value of an expiry option to ms: a TTL for EX and PX, a Unix time for EXAT and PXAT. */
 export function timeAfter(option: ExpiryOption, digits: ByteString, command: string): number {
   const { unitMs, isDate } = expiryOptions[option];
   const timeMs = (isDate ? epochMsOf : lifetimeOf)(digits, unitMs, command);
   return timeMs > 0 ? timeMs : refuseLifetime(command);
 }
 
-/** Returns the deadline that an option sets, in log time. It may have passed. */
+/** Converts an expiry option to a deadline on the log's clock. The deadline may be in the past. */
 export function deadlineAfter(
   option: ExpiryOption,
   digits: ByteString,
@@ -78,7 +73,7 @@ export function deadlineAfter(
   return timeMs + (expiryOptions[option].isDate ? -dateAheadOf(store) : store.logTimeMs);
 }
 
-/** Returns how far the date is ahead of log time, in ms. */
+/** Returns the offset in ms to add to the log's clock to get Unix time. */
 export function dateAheadOf({ owner: { dateAheadMs } }: Store): number {
   return dateAheadMs ?? refuseCommand('ERR the time of this cluster has no date; use a lifetime');
 }

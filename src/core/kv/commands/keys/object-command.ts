@@ -1,4 +1,4 @@
-/** OBJECT, which shows how a value is stored, and what MEMORY needs of a key. */
+/** OBJECT, which shows how a value is stored, and the internal command behind MEMORY USAGE. */
 
 import { bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
 import { parseInt64 } from '../../numbers/integers.js';
@@ -9,10 +9,10 @@ import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 
-/** Redis keeps a string up to this length in one piece with its header. */
+/** Redis uses the `embstr` encoding for strings up to this length. */
 const embeddedBytesMax = 44;
 
-/** Redis keeps one object for each integer below this, and says so by the count of an int32's end. */
+/** Redis shares one object per integer below this, and reports its refcount as INT32_MAX. */
 const sharedIntegers = 10_000n;
 const sharedRefcount = 2_147_483_647;
 

@@ -1,4 +1,4 @@
-/** SORT and SORT_RO, which sort the parts of a list, a set or a sorted set, and may show other keys. */
+/** SORT and SORT_RO, which sort the elements of a list, set or sorted set. */
 
 import {
   arrayReply,
@@ -29,21 +29,21 @@ interface SortOptions {
   isDescending: boolean;
   isAlphabetic: boolean;
   offset: number;
-  /** Negative for all. */
+  /** The count from LIMIT. Negative means no limit. */
   count: number;
-  /** The pattern of the keys that hold the weights. Null to sort by the parts themselves. */
+  /** The BY pattern, which names the keys that hold the weights. Null sorts by the elements themselves. */
   by: ByteString | null;
   readonly shown: ByteString[];
   storedIn: ByteString | null;
 }
 
-/** One run of the command. */
+/** The context of one execution of SORT. */
 interface Sorting {
   readonly store: Store;
   readonly work: FoundWork;
 }
 
-/** How many bytes take as long as a visit: of a key that is made and looked up, and of a weight or part that is sorted. */
+/** Bytes per visit (the unit of command cost) for BY and GET key lookups, and for the values being sorted. */
 const lookedUpBytesPerVisit = 256;
 const weighedBytesPerVisit = 64;
 
@@ -97,9 +97,9 @@ function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedS
 }
 
 /**
- * Returns how many values the GET patterns of a SORT will look up: one for each pattern and each part within LIMIT.
- * It is 0 for invalid options, and for a key of another type. SORT has no limit of its own: visits.ts and the steps of
- * a script limit this number.
+ * Returns how many values the GET patterns of a SORT will look up: one per pattern and element within LIMIT. Returns 0
+ * for invalid options or a key of the wrong type. SORT itself does not cap this number; the general cost limit
+ * (costs/visits.ts) and the script step limit do.
  * @example countShownValues(store, ['ids', 'limit', '0', '10', 'get', '#', 'get', 'name_*']); // at most 20
  */
 function countShownValues(store: Store, args: Args): number {
@@ -113,7 +113,7 @@ function countShownValues(store: Store, args: Args): number {
   return values;
 }
 
-/** Returns the parts of a value, in its own order. */
+/** Returns the elements of the collection at `key`, in the collection's natural order. */
 function partsOf(store: Store, key: ByteString): ByteString[] {
   const value = collectionAt(store, key);
   if (!value) return [];
@@ -122,8 +122,8 @@ function partsOf(store: Store, key: ByteString): ByteString[] {
 }
 
 /**
- * Returns the string that a pattern names for a part: `weight_*` is a key, `object_*->name` a field, and
- * `#` the part itself.
+ * Resolves a BY or GET pattern for one element: `weight_*` reads a key, `object_*->name` reads a hash field, and `#` is
+ * the element itself.
  */
 function lookUp(
   { store, work }: Sorting,
@@ -153,7 +153,7 @@ function weigh(sorting: Sorting, part: ByteString, { by, isAlphabetic }: SortOpt
   };
 }
 
-/** Those without a weight come first, and equal numbers are in the order of the parts. */
+/** Elements without a weight sort first. Equal numeric weights are ordered by the elements themselves. */
 function compare(a: Weighted, b: Weighted, isByPattern: boolean): number {
   if (a.weight !== b.weight) {
     if (a.weight === undefined || b.weight === undefined) return a.weight === undefined ? -1 : 1;
@@ -169,7 +169,7 @@ function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteStri
   const isConstant = given.by !== null && !given.by.includes('*');
   const isSet = store.value(key) instanceof MemberSet;
   if (isConstant && !isSet) return given.isDescending ? parts.reverse() : parts;
-  // A set that is not to be sorted is sorted nevertheless, as Redis does before it stores the result.
+  // A BY without `*` disables sorting, but a set is still sorted alphabetically, as Redis does for STORE.
   const options = isConstant ? { ...given, by: null, isAlphabetic: true } : given;
   const sign = given.isDescending ? -1 : 1;
   return parts
@@ -178,7 +178,7 @@ function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteStri
     .map(({ part }) => part);
 }
 
-/** GET patterns can name one large value millions of times. The list would share it, but no snapshot could. */
+/** Limits the size of a STORE result. GET can repeat a large value, and a snapshot would write every repeat. */
 function checkStored({ owner }: Store, values: readonly (ByteString | undefined)[]): void {
   const { countsSizes, grownBytesMax } = owner.rules;
   const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
@@ -250,7 +250,7 @@ export const sortCommands: readonly CommandSpec[] = [
   },
 ];
 
-/** BY and GET read the keys that they find by the elements. */
+/** Returns whether a BY or GET pattern contains `*`, and so reads keys that the command does not name. */
 function readsOtherKeys(args: readonly ByteString[]): boolean {
   return args.some(
     (arg, at) =>
@@ -258,7 +258,7 @@ function readsOtherKeys(args: readonly ByteString[]): boolean {
   );
 }
 
-/** SORT looks at its collection, and at a value for each element and GET pattern. */
+/** Estimates the cost of SORT: the collection's size, plus one lookup per element and GET pattern. */
 function sortedValues(store: Store, args: Args): number {
   return wholeKeys(store, args) + countShownValues(store, args);
 }

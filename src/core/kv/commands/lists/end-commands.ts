@@ -1,4 +1,4 @@
-/** The commands that add elements at an end of a list, take them from there, or move them. */
+/** The commands that push, pop and move elements at the ends of a list. */
 
 import {
   arrayReply,
@@ -154,7 +154,7 @@ export const listEndCommands: readonly CommandSpec[] = [
   },
 ];
 
-/** Returns the letter by which commands and events name an end. */
+/** Returns the prefix for a list end in command and event names: `l` for left, `r` for right. */
 export function letterOf(end = ''): string {
   return end.toLowerCase() === 'left' ? 'l' : 'r';
 }

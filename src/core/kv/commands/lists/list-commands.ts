@@ -1,4 +1,4 @@
-/** The commands that read or change the inside of a list. Those on its ends are in end-commands.ts. */
+/** The list commands that work by index or by value. Pushes and pops are in end-commands.ts. */
 
 import {
   arrayReply,
@@ -28,7 +28,7 @@ const common = { group: 'list', keys: oneKey } as const;
 const write = { ...common, kind: 'write', growsMemory: true } as const;
 const read = { ...common, kind: 'read', growsMemory: false } as const;
 
-/** Returns the positions of a range, of which negative ends count from the right. */
+/** Converts an inclusive index range to [from, to). Negative indexes count from the end. */
 function positionsOf(
   size: number,
   first: number,
@@ -94,7 +94,7 @@ function runLrem(store: Store, [key = '', count, element = '']: Args): Reply {
         found.push(position);
         if (found.length === countMax) break;
       }
-      // From the right on, so that the others keep their positions.
+      // Remove from right to left, so that the remaining positions stay valid.
       if (wanted >= 0) found.reverse();
       for (const position of found) list.remove(position, 1);
       return found.length;

@@ -1,6 +1,6 @@
 /**
- * Estimates how long a command takes that a script calls, from its `cost`, so that no script holds a node for long.
- * A change here needs a new rule set (../../rule-sets.ts).
+ * Converts the `cost` of a command called from a script into Lua steps, so that the step limit also bounds the time
+ * spent in commands. This affects log replay, so any change needs a new rule set (../../rule-sets.ts).
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -15,16 +15,16 @@ import { keysOf } from '../users/key-access.js';
 
 type Args = readonly ByteString[];
 
-/** What any command takes, each of its arguments, and each key that it looks at, in steps. */
+/** Costs in Lua steps: per call, per argument, per key scanned, and per key ranked by RANDOMKEY. */
 const callSteps = 40;
 const argumentSteps = 6;
 const visitSteps = 2;
 const rankingSteps = 20;
 
-/** How many items a SCAN returns when it is not told. */
+/** The default COUNT of SCAN. */
 const scannedDefault = 10;
 
-/** A store has its keys in one map, or beyond this number in many, of which a scan visits whole ones. */
+/** Above this many keys, a store is sharded into `mapCount` maps. A scan always reads whole maps. */
 const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
@@ -32,7 +32,7 @@ const slowArgumentSteps = 48;
 const fewDrawnMax = 16;
 const listedSteps = 8;
 const fewListedMax = 32;
-/** How many bytes of a key are compared with one rule of a user in the time of a step. */
+/** Matching a key against one ACL pattern costs one Lua step per this many bytes. */
 const judgedBytesPerStep = 8;
 
 const changeSteps = 80;
@@ -43,7 +43,7 @@ function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
   return inScripts?.includes(trait) ?? false;
 }
 
-/** Returns the steps of a command before it runs. What it finds only then is counted by store/found-work.ts. */
+/** Returns the Lua steps charged before a command runs. store/found-work.ts charges for work found later. */
 export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
   const usualSteps = keySteps(store, cost, args);
   const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;
@@ -61,8 +61,8 @@ export function commandSteps(store: Store, cost: CommandCost, args: Args): numbe
 }
 
 /**
- * A command that only looks up or deletes keys is several times faster than one that changes a value or walks its
- * trees. Counted alike, a script of the slow ones would outlast the time for which the other nodes wait.
+ * Returns the surcharge for a command that changes a value or walks a tree, which is several times slower than a key
+ * lookup or delete. Without it, a script of such commands could run until the other nodes time out.
  */
 function treeSteps(cost: CommandCost, args: Args): number {
   if (has(cost, 'lookUp')) return 0;
@@ -70,7 +70,7 @@ function treeSteps(cost: CommandCost, args: Args): number {
   return has(cost, 'searching') ? steps + searchSteps * (args.length - 1) : steps;
 }
 
-/** Listing a collection takes longer than its reply is charged. */
+/** Returns the surcharge for listing a whole collection, which the per-item charge for replies does not cover. */
 function listingSteps(store: Store, cost: CommandCost, [key = '']: Args): number {
   const value = has(cost, 'listing') || has(cost, 'scanning') ? store.value(key) : undefined;
   if (typeof value !== 'object') return 0;
@@ -82,20 +82,20 @@ function bytesIn(args: Args): number {
   return args.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** Returns the steps to judge a command of a restricted user, whose every pattern may be compared with each key. */
+/** Returns the Lua steps for a command's ACL check, which may match each key against each of the user's patterns. */
 export function judgingSteps(
   { owner: { users, rules } }: Store,
   spec: CommandSpec | undefined,
   args: Args,
 ): number {
   if (!users.actor || !rules.countsSizes) return 0;
-  // Of the commands without a spec, only PUBLISH names something that rules know: its channel.
+  // Among the commands without a spec, only PUBLISH has an argument that ACL checks: its channel.
   const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
   const { commands, patterns } = ruleCountsOf(users.actor);
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / judgedBytesPerStep));
 }
 
-/** Counts the call, its arguments, and what the keys among them hold. */
+/** Returns the base cost in Lua steps: the call, its arguments, and the values of arguments that name keys. */
 function keySteps(store: Store, cost: CommandCost, args: Args): number {
   const isQuick = has(cost, 'quick');
   const partSteps = has(cost, 'thorough') ? stepsPerVisit : 1;
@@ -117,7 +117,7 @@ function keysInMap({ size }: Store): number {
   return size <= keysInOneMapMax ? size : Math.ceil(size / mapCount);
 }
 
-/** A pattern is compared with keys that may be as long as all that is stored. */
+/** Returns the worst-case cost of glob matching, which assumes that key names make up all stored bytes. */
 function patternSteps(store: Store, pattern = ''): number {
   return Math.ceil((pattern.length * store.usedBytes) / 256);
 }
@@ -130,7 +130,7 @@ export function randomKeySteps(store: Store): number {
   return callSteps + rankingSteps * keysInMap(store);
 }
 
-/** Each node keeps a published message until its subscribers have it. */
+/** Charges PUBLISH by message size, because each node buffers a message until its subscribers receive it. */
 export function messageSteps(_store: Store, args: Args): number {
   return callSteps + Math.floor(bytesIn(args) / 16);
 }

@@ -1,6 +1,6 @@
 /**
- * What the texts of scripts and libraries compile to, kept for their next run. It is no part of the state: a node
- * compiles a text again that it has forgotten.
+ * A cache of compiled scripts and function libraries, keyed by source text. It is not replicated: after an eviction, a
+ * node simply recompiles.
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -8,18 +8,18 @@ import { compileSteps, type Prototype } from '../../../lua/index.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 
-/** How many texts are kept compiled: as many as there can be scripts and libraries. */
+/** The maximum number of cache entries: the limit on scripts plus the limit on libraries. */
 export const compiledTextsMax = 2000;
-/** How large these texts may be together. Compiled they take up to 64 times as much memory. */
+/** The maximum total size of cached source text. Compiled code takes up to 64 times as much memory. */
 export const compiledTextBytesMax = 2 * 1024 * 1024;
 
 /**
- * The latest scripts up to this size count as compiled, and so do all libraries while they are not larger together.
- * What a node really keeps must not decide any steps, so this goes by the state.
+ * Compilation is not charged for the most recently used scripts up to this total size, nor for libraries if they all
+ * fit in it. Charges must be equal on all nodes, so they cannot depend on what a node has actually cached.
  */
 export const warmBytesMax = compiledTextBytesMax / 2;
 
-/** Counts the compiling of a text for the turn and the transaction, but not against the script's own limit. */
+/** Adds the cost of compiling to `spentSteps`. It does not count against the script's own step limit. */
 export function chargeCompiling({ scripts, owner }: Store, text: ByteString): void {
   if (owner.rules.scriptLimits.isStrict && text !== '') scripts.spentSteps += compileSteps(text);
 }
@@ -27,11 +27,11 @@ export function chargeCompiling({ scripts, owner }: Store, text: ByteString): vo
 export interface Script {
   readonly sha: string;
   readonly program: Prototype;
-  /** True when the script itself says that it does not write. */
+  /** True when the script declares the `no-writes` flag. */
   readonly isReadOnly: boolean;
 }
 
-/** What a text becomes, by what it is used as. */
+/** The result of compiling each kind of source text. */
 interface Compiled {
   readonly script: Script;
   readonly library: Prototype;
@@ -39,12 +39,12 @@ interface Compiled {
 
 interface KnownText {
   readonly kind: keyof Compiled;
-  /** A program is bound to the engine that compiled it, and each version has its own. */
+  /** Compiled code is bound to the Lua engine that compiled it, and there is one engine per Redis version. */
   readonly version: RedisVersion;
   readonly compiled: Compiled[keyof Compiled];
 }
 
-/** The least recently used text is forgotten when there are too many. */
+/** An LRU cache from source text to compiled code. */
 export class CompiledTexts {
   /** Ordered by last use. */
   readonly #texts = new Map<ByteString, KnownText>();
@@ -58,7 +58,7 @@ export class CompiledTexts {
     return this.#bytes;
   }
 
-  /** Returns what `compile` makes of a text, or made of it earlier. What it throws is not kept. */
+  /** Returns the cached result for `text`, or calls `compile` and caches its result. Errors are not cached. */
   use<Kind extends keyof Compiled>(
     kind: Kind,
     version: RedisVersion,

@@ -1,7 +1,4 @@
-/**
- * FUNCTION, FCALL and FCALL_RO. Libraries are part of the state, and a call is an entry of the log, like a script
- * that EVAL runs.
- */
+/** FUNCTION, FCALL and FCALL_RO. Libraries are replicated state, and FCALL goes through the log like EVAL. */
 
 import {
   arrayReply,
@@ -32,7 +29,7 @@ type Args = readonly ByteString[];
 /** The subcommands of FUNCTION that change no library. */
 const readingSubcommands = new Set(['list', 'stats', 'dump', 'help', 'kill']);
 
-/** Returns the commands; `runner` returns the engine of a store's state machine. */
+/** Builds the function commands. `runner` looks up the FunctionRunner of the state machine that owns a store. */
 export function functionCommands(runner: (store: Store) => FunctionRunner): readonly CommandSpec[] {
   const call = { group: 'scripting', arity: -3, keys: keysAfterCount(2), since: '7.0.0' } as const;
   return [
@@ -97,7 +94,7 @@ function runCall(
   const neverWrites = flags.includes('no-writes');
   if (isReadOnly && !neverWrites)
     return refuseCommand('ERR Can not execute a script with write flag using *_ro command.');
-  // A read must not change the state, so it counts for nothing.
+  // `runCount` is replicated state, so a read-only call must not increment it.
   if (!isReadOnly) store.scripts.runCount += 1;
   const seed = isReadOnly ? nowMs : store.scripts.runCount;
   const call = { keys: words.slice(0, count), args: words.slice(count), seed };
@@ -191,7 +188,7 @@ function simple(text: string): Reply {
   return { type: 'simple', text };
 }
 
-/** No function runs while a command is answered, since each is an entry of its own. */
+/** FUNCTION STATS. `running_script` is always null, because a function finishes before the next command runs. */
 function showStats({ scripts: { libraries } }: Store): Reply {
   const counts = mapReply([
     [bulkReply('libraries_count'), integerReply(libraries.size)],

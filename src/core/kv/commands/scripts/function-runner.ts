@@ -1,6 +1,6 @@
 /**
- * Runs functions of libraries. A library runs anew before each call of one of its functions, so that what its
- * variables hold never depends on which calls a node has seen.
+ * Runs Redis functions. A library's top-level code is re-executed before every call, so that its variables never depend
+ * on which earlier calls this node has run.
  */
 
 import type { ByteString, Reply } from '../../../base/index.js';
@@ -45,10 +45,10 @@ interface Registered extends LibraryFunction {
 export class FunctionRunner {
   readonly #redis: RedisEngine;
   readonly #texts: CompiledTexts;
-  /** The functions that the running library has registered, by name. Null while one of them runs. */
+  /** Collects the functions that a library registers, by name. Null unless its top-level code is running. */
   #registered: Map<ByteString, Registered> | null = null;
 
-  /** `find` returns the commands that a function may call. */
+  /** `find` looks up a command that a function may call. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     texts: CompiledTexts,
@@ -60,7 +60,7 @@ export class FunctionRunner {
     );
   }
 
-  /** Returns what a library holds, and refuses one that is not valid. */
+  /** Runs a library's top-level code, and returns its name and functions. Refuses an invalid library. */
   load({ scripts, owner }: Store, code: ByteString): FunctionLibrary {
     const { name } = readLibraryHeader(code);
     const program = this.#compile(code);
@@ -133,7 +133,7 @@ export class FunctionRunner {
       if (!all) return fail('redis.register_function can only be called on FUNCTION LOAD command');
       engine.interpreter.meter.surcharge(registerSteps + flagCount(args[0]));
       const made = readRegistration(args, fail);
-      // The host may compare a very long name with all others.
+      // Charge extra for a very long name, because the Map lookup may compare it with every registered name.
       engine.interpreter.meter.surcharge(
         (made.name.length >> 4) * (made.name.length > shortNameBytesMax ? 1 + all.size : 1),
       );
@@ -152,7 +152,7 @@ export class FunctionRunner {
 const registerSteps = 10;
 const shortNameBytesMax = 1024;
 
-/** Returns at least as many as `readFlags` looks at. */
+/** Returns an upper bound on the number of flags that `readFlags` will read. */
 function flagCount(named: LuaValue): number {
   const flags = isTable(named) ? named.get('flags') : undefined;
   return isTable(flags) ? flags.bytes >> 3 : 0;

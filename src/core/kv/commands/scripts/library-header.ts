@@ -6,7 +6,7 @@ import { shebangBytesMax } from './script-header.js';
 
 const namePattern = /^[A-Za-z0-9_]+$/;
 
-/** Names of libraries and functions have the same rules, and the same error. */
+/** Library names and function names follow the same rules, and share this error message. */
 export const invalidName =
   'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long';
 
@@ -16,7 +16,7 @@ export function isLibraryName(name: ByteString): boolean {
 
 interface LibraryHeader {
   readonly name: ByteString;
-  /** What follows the first line, with its line end, so that messages count lines as the user does. */
+  /** The code after the shebang. It keeps the shebang's newline, so that line numbers in errors are right. */
   readonly text: ByteString;
 }
 

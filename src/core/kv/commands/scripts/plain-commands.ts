@@ -1,4 +1,4 @@
-/** Commands that a connection answers without the state machine, as scripts see them. */
+/** Script versions of PING, ECHO, SELECT, TIME and (S)PUBLISH, which clients run outside the state machine. */
 
 import {
   arrayReply,
@@ -25,10 +25,10 @@ export function refuseWrite({ scripts }: Store): Reply {
   return readOnlyReply;
 }
 
-/** The estimated memory of a message beyond its bytes. */
+/** The estimated memory overhead per published message. */
 const messageBytes = 64;
 
-/** What such a command may read and change of a script's run. */
+/** The state of the running script that the commands in this file may read or change. */
 interface PlainScope {
   readonly nowMs: number;
   readonly isReadOnly: boolean;
@@ -85,8 +85,8 @@ export const plainCommands: ReadonlyMap<string, PlainCommand> = new Map(
 );
 
 /**
- * Returns the cost of a call that fails because scripts have no such command. The released rule sets price it by the
- * spelling of its name, in lower case. These patterns concern no real command, and never need another.
+ * Returns the cost of a script's call to an unknown command. Released versions derive it from the lower-case name, and
+ * log replay must match them. The patterns never apply to real commands, so new commands need no entry here.
  */
 export function costOfUnknown(name: string): CommandCost {
   const inScripts: ScriptTrait[] = [];
@@ -99,8 +99,8 @@ export function costOfUnknown(name: string): CommandCost {
 }
 
 /**
- * Nodes have other subscribers, and a script must do the same at all of them. So it is told that nobody
- * has heard the message.
+ * PUBLISH from a script always reports 0 receivers, because each node has different subscribers and a script must get
+ * the same result on all nodes.
  */
 function publishCommand(isSharded: boolean): Run {
   return ([channel = '', text = ''], scope) => {
@@ -122,7 +122,7 @@ function ping([text, ...others]: readonly ByteString[]): Reply {
   return text === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(text);
 }
 
-/** Selects a database for the rest of the script. Its client stays where it is. */
+/** Selects a database for the rest of the script. The calling client's selected database does not change. */
 function select([text = '']: readonly ByteString[], scope: PlainScope): Reply {
   const number = findDatabase(text);
   if (typeof number !== 'number') return number;
@@ -130,7 +130,10 @@ function select([text = '']: readonly ByteString[], scope: PlainScope): Reply {
   return okReply;
 }
 
-/** The time stands still while a script runs, as in Redis. It is log time when the script came without a date. */
+/**
+ * Formats the reply to TIME. As in Redis, time is frozen during a script. If the script's entry carries no wall-clock
+ * time, `dateMs` is the log's own clock.
+ */
 function timeReply(dateMs: number): Reply {
   const [seconds, milliseconds] = [Math.floor(dateMs / 1000), dateMs % 1000];
   return arrayReply([bulkReply(`${seconds}`), bulkReply(`${milliseconds * 1000}`)]);

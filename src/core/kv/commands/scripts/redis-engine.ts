@@ -1,4 +1,4 @@
-/** Lua with the library `redis`: runs programs on a store, and makes replies of their results and errors. */
+/** A Lua engine with the `redis` library. Runs programs on a store, and converts results and errors to replies. */
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import {
@@ -18,20 +18,20 @@ import { trialEnded } from './trial.js';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 
-/** What an undo may take however few the writes were: the last of them may have spread a store over many maps. */
+/** The flat cost of a rollback in Lua steps. Even one write may have sharded the store, which is slow to undo. */
 const undoSteps = 200_000;
 
 export class RedisEngine {
   readonly engine: Engine;
   #scope: ScriptScope | null = null;
 
-  /** `find` returns the commands that a program may call, and `extend` adds functions to `redis`. */
+  /** `find` looks up a command that a program may call, and `extend` adds functions to the `redis` table. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     readonly version: RedisVersion,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {
-    // A library of functions runs without a scope, since it may only register functions.
+    // There is no scope while a library's top-level code runs: it may register functions, but not call commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine((engine) => {
       const redis = redisLibrary(engine, scope, find, version);
@@ -46,7 +46,7 @@ export class RedisEngine {
     );
   }
 
-  /** Calls `load` as if nothing had begun: what it runs must not touch the store. */
+  /** Calls `load` with the current scope cleared, so that the Lua code it runs cannot access the store. */
   withoutScope<T>(load: () => T): T {
     const scope = this.#scope;
     this.#scope = null;
@@ -58,15 +58,15 @@ export class RedisEngine {
   }
 
   /**
-   * Calls `start`, which runs a program, and returns its result as a reply. `name` stands in errors. When the
-   * program fails, what it has written stays, as in Redis. Redis never ends a program that has written, so when a
-   * limit does, that is undone.
-   * @throws trialEnded
+   * Calls `start`, which runs a program, and returns its result as a reply. `name` identifies the program in errors.
+   * After a Lua error, earlier writes remain, as in Redis. When a limit aborts the program, they are rolled back (from
+   * rule set 2 on), because Redis never kills a program that has written.
+   * @throws trialEnded when a limit is reached during a trial run (trial.ts)
    */
   run(name: string, scope: RunScope, start: (limits: ScriptLimits) => LuaValue[]): Reply {
     const { owner } = scope.store;
     const isTrial = owner.trialEndSteps !== null;
-    // A trial undoes its whole entry.
+    // A trial run (trial.ts) rolls back the whole log entry itself, so it needs no undo log here.
     const mayUndo = owner.rules.undoesEndedScripts && !isTrial;
     if (mayUndo) owner.beginUndo();
     let isEnded = false;
@@ -121,17 +121,17 @@ function limitsOf({ owner: { rules, trialEndSteps }, scripts }: Store): ScriptLi
   return { ...limits, steps: Math.min(limits.steps, stepsLeft) };
 }
 
-/** Returns the text of an error that no part of the program has caught. */
+/** Formats an uncaught Lua error, with the script name and source line if the location is known. */
 function errorText(error: LuaError, name: string, engine: Engine): ByteString {
   const { place } = error;
   const where = place && ` script: ${name}, on ${place.chunk.source}:${place.line}.`;
   return onOneLine(messageOf(error, engine) + (where ?? ''));
 }
 
-/** A strict run's error is cut here, since it is put on one line when no steps are counted any longer. */
+/** In strict mode, error messages are truncated to this size, because formatting them is not metered. */
 const messageBytesMax = 64 * 1024;
 
-/** Returns the text of an error with the word that names it. */
+/** Returns the message of a Lua error, including its Redis error prefix, such as ERR. */
 export function messageOf({ value }: LuaError, { interpreter }: Engine): ByteString {
   const message = isTable(value) ? messageIn(value) : `ERR ${shown(value)}`;
   return interpreter.meter.isStrict ? message.slice(0, messageBytesMax) : message;

@@ -1,4 +1,4 @@
-/** SCRIPT, which manages the scripts that EVALSHA finds. */
+/** The SCRIPT command, which manages the script cache that EVALSHA uses. */
 
 import {
   arrayReply,

@@ -1,6 +1,6 @@
 /**
- * EVAL and its kin. A script is an entry of the log like any other write: each node runs it when it applies
- * the entry, and all get the same result. Whether a script is known is decided there as well.
+ * EVAL, EVALSHA and their read-only variants. A script goes through the log like any other write: each node runs it
+ * when it applies the entry, and all get the same result. NOSCRIPT is also decided at apply time.
  */
 
 import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../../../base/index.js';
@@ -28,7 +28,7 @@ const write = {
 } as const;
 const read = { ...common, kind: 'read', growsMemory: false, since: '7.0.0' } as const;
 
-/** Returns the commands; `runner` returns the engine of a store's state machine. */
+/** Builds the script commands. `runner` looks up the ScriptRunner of the state machine that owns a store. */
 export function scriptCommands(runner: (store: Store) => ScriptRunner): readonly CommandSpec[] {
   return [...writeCommands(runner), ...readCommands(runner), scriptCommand(runner)];
 }
@@ -113,7 +113,7 @@ function checkHash(args: readonly ByteString[]): Reply | null {
   return args[0]?.length === shaDigits ? checkKeyCount(args) : noScript;
 }
 
-/** Caches the script last, so that a trial which ends leaves the cache as it was. */
+/** Runs a script and only then caches it, so that an aborted trial run (trial.ts) leaves the cache unchanged. */
 function runAndCache(
   runner: ScriptRunner,
   script: Script,
@@ -127,7 +127,7 @@ function runAndCache(
   return reply;
 }
 
-/** `args` are the number of keys, the keys, and what else the script gets. */
+/** Runs a compiled script. The argument list is `numkeys`, then KEYS, then ARGV. */
 function run(
   runner: ScriptRunner,
   script: Script,
@@ -137,7 +137,7 @@ function run(
   isReadOnly: boolean,
 ): Reply {
   const keyCount = Number(digits);
-  // A read must not change the state, so it counts for nothing.
+  // `runCount` is replicated state, so a read-only script must not increment it.
   if (!isReadOnly) store.scripts.runCount += 1;
   const seed = isReadOnly ? nowMs : store.scripts.runCount;
   const call = { keys: words.slice(0, keyCount), args: words.slice(keyCount), seed };

@@ -1,6 +1,6 @@
 /**
- * Gives each state machine its own Lua engines and compiled texts. The table of commands is shared by all nodes of a
- * thread, as in a simulated world, and what one node has run must not reach another through it.
+ * Gives each state machine its own Lua engines and compilation cache. Nodes that run in one thread, as in the
+ * simulator, share the command table, and Lua state must not leak between them through it.
  */
 
 import type { RedisVersion } from '../../rule-sets.js';
@@ -13,7 +13,7 @@ import { ScriptRunner } from './script-runner.js';
 
 interface Engines {
   readonly texts: CompiledTexts;
-  /** By the version that their library `redis` names. During an upgrade, reads and writes see different ones. */
+  /** One runner per emulated Redis version. During an upgrade, reads and writes use different versions. */
   readonly scripts: Partial<Record<RedisVersion, ScriptRunner>>;
   readonly functions: Partial<Record<RedisVersion, FunctionRunner>>;
 }
@@ -21,10 +21,10 @@ interface Engines {
 /** An engine is made at its first use, because most state machines never run a script. */
 export class ScriptEngines {
   readonly #find: (name: string) => CommandSpec | undefined;
-  /** By the script cache, of which each state machine has one. */
+  /** Keyed by ScriptCache, because each state machine has exactly one. */
   readonly #engines = new WeakMap<ScriptCache, Engines>();
 
-  /** `find` returns the commands that scripts and functions may call. */
+  /** `find` looks up a command that scripts and functions may call. */
   constructor(find: (name: string) => CommandSpec | undefined) {
     this.#find = find;
   }

@@ -2,7 +2,7 @@
 
 import { type ByteString, errorReply, type Reply, splitWords } from '../../../base/index.js';
 
-/** What a script or a function may say of itself. */
+/** The flags that a script or a function may declare. */
 export const scriptFlags = [
   'no-writes',
   'allow-oom',
@@ -11,11 +11,11 @@ export const scriptFlags = [
   'allow-cross-slot-keys',
 ];
 
-/** The longest first line of a script or library. Splitting it takes 32 times as much memory. */
+/** The maximum length of a shebang line. Splitting one into words takes 32 times its size in memory. */
 export const shebangBytesMax = 4 * 1024 * 1024;
 
 interface ScriptHeader {
-  /** What follows the first line, or everything when there is no such line. */
+  /** The code after the shebang line, or the whole script if there is no shebang. */
   readonly text: ByteString;
   readonly isReadOnly: boolean;
 }
@@ -35,13 +35,13 @@ export function readHeader(body: ByteString): ScriptHeader | Reply {
     if (!option.startsWith('flags=')) {
       return errorReply(`ERR Unknown lua shebang option: ${option}`);
     }
-    // There may be more flags than a function can have arguments.
+    // Do not spread `flags` into a call: there may be more of them than V8 allows arguments.
     const flags = option.slice('flags='.length).split(',');
     const unknown = flags.find((flag) => !scriptFlags.includes(flag));
     if (unknown !== undefined)
       return errorReply(`ERR Unexpected flag in script shebang: ${unknown}`);
     isReadOnly ||= flags.includes('no-writes');
   }
-  // The line end stays, so that messages count lines as the user does.
+  // Keep the shebang's newline, so that line numbers in errors match the user's source.
   return { text: body.slice(end), isReadOnly };
 }

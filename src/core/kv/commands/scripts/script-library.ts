@@ -1,4 +1,4 @@
-/** The library `redis` of scripts: what they call, and how their errors look. */
+/** The `redis` table that scripts see: redis.call, redis.pcall, the reply helpers and the constants. */
 
 import { type ByteString, errorReply, type Reply, valueBytesMax } from '../../../base/index.js';
 import {
@@ -26,21 +26,21 @@ import { commandSteps, judgingSteps } from './command-steps.js';
 import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
-/** What a run of a script acts on. */
+/** The context of one script execution. */
 export interface ScriptScope {
   /** The selected database. */
   store: Store;
   readonly nowMs: number;
   /** True when writes are refused. */
   readonly isReadOnly: boolean;
-  /** The memory of the store at which the script ends. */
+  /** The script is aborted when the store's memory use exceeds this. */
   readonly usedBytesMax: number;
   protocol: ScriptProtocol;
   publishedBytes: number;
   hasWritten: boolean;
 }
 
-/** The commands that Redis refuses in scripts, apart from those on data, whose specs say `isRefusedInScripts`. */
+/** Non-data commands that Redis forbids in scripts. Data commands set `isRefusedInScripts` in their specs. */
 const refusedNames = new Set(
   (
     'acl asking auth bgrewriteaof bgsave client cluster config debug discard eval eval_ro evalsha ' +
@@ -54,10 +54,10 @@ const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
 
-/** No command has a longer name, but looking for one takes time. */
+/** No command has a longer name. Looking up a longer one still takes time, so it is charged by length. */
 const nameBytesMax = 32;
 
-/** What SHA-1 takes for its last block, in steps. */
+/** The fixed cost of redis.sha1hex in Lua steps, which covers the final SHA-1 block. */
 const hashSteps = 100;
 
 const constants = {
@@ -77,7 +77,7 @@ function versionConstants(version: RedisVersion) {
   return { REDIS_VERSION: version, REDIS_VERSION_NUM: number };
 }
 
-/** `scope` returns that of the current run, and `find` the commands that a script may call. */
+/** Builds the `redis` table. `scope` returns the running script's context, and `find` looks up a command. */
 export function redisLibrary(
   engine: Engine,
   scope: () => ScriptScope,
@@ -101,7 +101,7 @@ export function redisLibrary(
     if (owner.users.actor) interpreter.meter.spendSteps(judgingSteps(scope().store, spec, rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), spec);
-    // What the command was charged while it ran counts as steps of the script.
+    // Move the steps that the command was charged while it ran to the script's meter, so they count to its limit.
     const foundSteps = scripts.spentSteps - spentSteps;
     scripts.spentSteps = spentSteps;
     interpreter.meter.spendSteps(foundSteps);
@@ -141,7 +141,7 @@ export function redisLibrary(
         raise('Invalid debug level.');
       return [];
     },
-    // The log holds the script itself, so these have nothing to choose.
+    // No-ops: the log always replicates the script itself, and there is no debugger.
     replicate_commands: () => [true],
     set_repl: () => [],
     breakpoint: () => [false],
@@ -169,7 +169,7 @@ function reply(
   return field(engine, 'err', convert(text));
 }
 
-/** An error begins with a word that names it, after a minus sign that may be missing. */
+/** Normalizes the argument of redis.error_reply to `CODE message`, dropping an optional leading `-`. */
 function errorText(text: ByteString): ByteString {
   const plain = text.startsWith('-') ? text.slice(1) : text;
   const at = plain.indexOf(' ');
@@ -184,7 +184,7 @@ function isLineEnd(char: string | undefined): boolean {
   return char === '\r' || char === '\n';
 }
 
-/** Returns the words of a command, or the text of an error. */
+/** Converts the arguments of redis.call to strings. Returns an error message if they are invalid. */
 function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString[] | string {
   if (args.length === 0) return 'Please specify at least one argument for this redis lib call';
   const words: ByteString[] = [];
@@ -197,11 +197,11 @@ function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString
   return words;
 }
 
-/** How many words one command may have, and how many bytes in all: as many as a script may store. */
+/** Limits on one redis.call: its argument count, and its total bytes (as much as a script may store). */
 const wordsMax = 1024 * 1024;
 const wordBytesMax = 2 * valueBytesMax;
 
-/** Many references to one string cost a script nothing, but a command reads each. */
+/** Aborts the script if a call is too large. Repeating a string is free in Lua, but the command reads every copy. */
 function checkSize(words: readonly ByteString[]): void {
   const bytes = words.reduce((sum, word) => sum + word.length, 0);
   if (words.length <= wordsMax && bytes <= wordBytesMax) return;
@@ -218,7 +218,7 @@ function runCommand(
 ): Reply {
   const { store, nowMs, usedBytesMax } = scope;
   if (spec?.isRefusedInScripts) return refused;
-  // Scripts know only the commands that Redis has.
+  // Scripts can call only commands that exist in Redis, which are those with a `since` version.
   if (spec?.since === undefined) return runPlainCommand(name.toLowerCase(), args, scope);
   if (store.owner.rules.unknownToScripts.includes(spec.name)) return unknown;
   if (!hasRightArity(arityUnder(store.owner.rules, spec), args.length)) return wrongArity;
@@ -239,7 +239,7 @@ function runCommand(
   );
 }
 
-/** As in Redis, full memory does not stop a script that has begun to write. */
+/** Returns an error if the script may not run this write. As in Redis, only its first write can fail with OOM. */
 function writeRefusal(
   { store, isReadOnly, hasWritten }: ScriptScope,
   spec: CommandSpec,
@@ -251,7 +251,7 @@ function writeRefusal(
   return isRefused ? outOfMemoryReply : null;
 }
 
-/** The options of XREAD end at the word STREAMS, behind which any name may follow. */
+/** Looks for BLOCK only before STREAMS, because later arguments are key names and IDs. */
 function hasBlockOption(args: readonly ByteString[]): boolean {
   const words = args.map((arg) => (arg.length > 'streams'.length ? '' : arg.toLowerCase()));
   const at = words.indexOf('block');

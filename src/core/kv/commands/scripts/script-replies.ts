@@ -22,21 +22,21 @@ import {
 } from '../../../lua/index.js';
 import { formatDouble, toDouble } from '../../numbers/doubles.js';
 
-/** Which types a script sees: RESP2 has no maps, and its null is false. */
+/** The RESP version set by redis.setresp. Under RESP2, maps reach Lua as flat arrays and null as `false`. */
 export type ScriptProtocol = 2 | 3;
 
-/** How deep the tables may be that a script returns. */
+/** The maximum nesting depth of the tables that a script returns. */
 const replyDepthMax = 200;
 
-/** The estimated memory of a reply, beyond the bytes that it shares with the value. */
+/** The estimated memory overhead per reply item. String contents are shared with Lua, and not counted. */
 const replyBytes = 64;
 
-/** How long it takes to make one part of a reply, in steps. */
+/** The cost in Lua steps of building one reply item. */
 const itemSteps = 10;
 
 /**
- * How large the strings of a reply may be together, which is all that a client can be sent. A run that is not strict
- * is limited only where the host's memory would end.
+ * The maximum total size of the strings in a script's reply, which is the most that can be sent to a client. Non-strict
+ * mode (rule set 1) uses the lenient limit, which only keeps the process from running out of memory.
  */
 const textBytesMax = 2 * valueBytesMax;
 const lenientTextBytesMax = 1024 * 1024 * 1024;
@@ -89,7 +89,7 @@ function arrayToLua(
   return field(engine, resp3, table);
 }
 
-/** A pair becomes several objects before it is in a table. */
+/** The cost in Lua steps of converting one map entry, which allocates several objects. */
 const pairSteps = 8;
 
 function mapToLua(
@@ -115,13 +115,13 @@ export function field(engine: Engine, name: ByteString, value: LuaValue): LuaTab
   return table;
 }
 
-/** Makes the reply that the value of a script stands for. What it copies counts for the script's limits. */
+/** Converts a script's return value to a reply. The conversion counts against the script's limits. */
 export class ReplyMaker {
   readonly #engine: Engine;
   readonly #protocol: ScriptProtocol;
   #textBytes = 0;
 
-  /** Each reply needs a maker of its own. */
+  /** Use a new instance for each reply, because it accumulates the reply's size. */
   constructor(engine: Engine, protocol: ScriptProtocol) {
     this.#engine = engine;
     this.#protocol = protocol;
@@ -174,7 +174,7 @@ export class ReplyMaker {
     return onOneLine(this.#counted(text));
   }
 
-  /** Many references to one string become bytes when the reply is sent, or stored with its session. */
+  /** Counts a string against the reply size limit. Repeats count too: each is copied when sent or saved. */
   #counted(text: ByteString): ByteString {
     const bytesMax = this.#engine.interpreter.meter.isStrict ? textBytesMax : lenientTextBytesMax;
     this.#textBytes += text.length;
@@ -201,7 +201,7 @@ export class ReplyMaker {
   }
 }
 
-/** A status or an error takes one line, so Redis makes spaces of its line ends. */
+/** Replaces CR and LF with spaces, as Redis does, because status and error replies must be a single line. */
 export function onOneLine(text: ByteString): ByteString {
   if (!/[\r\n]/.test(text)) return text;
   return textOfCodes(text.length, (at) => {
@@ -210,7 +210,7 @@ export function onOneLine(text: ByteString): ByteString {
   });
 }
 
-/** How long it takes to write a number that is no small integer, in steps. */
+/** The cost in Lua steps of formatting a number that is not a safe integer. */
 const doubleSteps = 100;
 
 /** Returns a number as Redis writes it in commands and replies. */
@@ -223,7 +223,7 @@ export function isTable(value: LuaValue): value is LuaTable {
   return typeof value === 'object' && 'isReadonly' in value;
 }
 
-/** Drops the fraction. A number that no 64-bit integer can hold becomes the lowest one, as in C. */
+/** Truncates to an integer. A value outside the 64-bit range becomes INT64_MIN, as with the C cast in Redis. */
 function toReplyInteger(value: number): number | bigint {
   const integer = Math.trunc(value);
   if (Number.isSafeInteger(integer)) return integer + 0;

@@ -1,4 +1,4 @@
-/** Runs scripts on the state machine. Which scripts it knows by their hash is in script-cache.ts. */
+/** Compiles and runs EVAL scripts. The map from SHA-1 to source is in store/script-cache.ts. */
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
@@ -27,7 +27,7 @@ export class ScriptRunner {
   readonly #redis: RedisEngine;
   readonly #texts: CompiledTexts;
 
-  /** `find` returns the commands that a script may call. */
+  /** `find` looks up a command that a script may call. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     texts: CompiledTexts,
@@ -41,7 +41,7 @@ export class ScriptRunner {
   load(store: Store, body: ByteString): Script | Reply {
     const script = this.#compile(body);
     const isWarm = !('type' in script) && store.scripts.isRecent(script.sha, warmBytesMax);
-    // The header is read each time.
+    // The shebang is parsed on every call, so even a cached script is charged for it.
     const header = body.startsWith('#!') ? body.slice(0, body.indexOf('\n')) : '';
     chargeCompiling(store, isWarm ? header : body);
     return script;

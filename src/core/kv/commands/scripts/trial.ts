@@ -1,8 +1,8 @@
 /**
- * A node tells the others before it is busy for long, but cannot foresee how long a script takes. So it
- * first runs a script on trial, with few steps, which is enough for nearly all. When they run out, it undoes the
- * entry, tells the others, and applies it again with the full limit. A trial changes no reply and no state.
- * Reasons: docs/internals/design.md#long-turns
+ * Trial runs of scripts. A node warns its peers before it blocks for long, but it cannot predict a script's run time.
+ * So it first runs the script with a small step budget, which is enough for nearly all scripts. If the budget runs out,
+ * it rolls back, warns its peers, and reapplies the entry with the full limit. Replies and state are the same either
+ * way. Reasons: docs/internals/design.md#long-turns
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -11,16 +11,16 @@ import type { RuleSet } from '../../rule-sets.js';
 import type { Command, FindCommand } from '../../spec/command.js';
 import { transactionWords } from '../transaction.js';
 
-/** Thrown through the command when a script reaches any limit on trial. */
+/** Thrown up to the state machine when a script hits any limit during a trial run. */
 export const trialEnded = Symbol('a script reached a limit on trial');
 
-/** A transaction with more scripts is announced without a trial, since that would often be wasted. */
+/** A transaction with more scripts than this is assumed to be slow, because a trial run would often be wasted. */
 const triedScriptsMax = 10;
 
-/** `unlimited` is Lua that cannot be tried, and so must be taken for as long as the limit allows. */
+/** Whether a command runs no Lua, Lua that gets a trial run, or Lua that must be assumed to run to its limit. */
 type ScriptUse = 'none' | 'tried' | 'unlimited';
 
-/** `commands` are those of a transaction, for a caller that has them already. */
+/** Classifies a command's use of Lua. Pass `commands` if you have already split the transaction into commands. */
 export function scriptUseOf(
   { spec, args }: Command,
   find: FindCommand,
@@ -45,7 +45,7 @@ function classify(commands: readonly (readonly ByteString[])[], find: FindComman
   return isLasting || scriptCount > triedScriptsMax ? 'unlimited' : 'tried';
 }
 
-/** Returns about how many microseconds a script takes that runs to its limit. */
+/** Estimates the microseconds that a script takes to exhaust its step limit. */
 export function longestScriptUs({ scriptLimits }: RuleSet): number {
   return scriptLimits.steps / stepsPerSlowVisit;
 }

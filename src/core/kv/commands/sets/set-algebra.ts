@@ -21,7 +21,7 @@ type Args = readonly ByteString[];
 type Sets = readonly (MemberSet | undefined)[];
 type Members = DictionaryEntry<null>[];
 
-/** Returns the members that all sets have, of which the smallest one is searched; at most `countMax`. */
+/** Returns up to `countMax` members that are in every set. Iterates over the smallest set. */
 function intersection(sets: Sets, countMax = Number.POSITIVE_INFINITY): Members {
   const sizeOf = (set: MemberSet | undefined) => set?.size ?? 0;
   const [smallest, ...others] = sets.toSorted((a, b) => sizeOf(a) - sizeOf(b));
@@ -54,7 +54,7 @@ function combine(store: Store, keys: Args, operation: (sets: Sets) => Members): 
   return MemberSet.of(operation(keys.map((key) => store.read(key, MemberSet))));
 }
 
-/** Returns the command that replies with a combination, and the one that stores it. */
+/** Builds the two commands for a set operation, such as SINTER and SINTERSTORE. */
 function commandsFor(
   name: string,
   what: string,

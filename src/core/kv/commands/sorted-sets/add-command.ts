@@ -53,7 +53,7 @@ function checkOptions(options: ReadonlySet<Option>, pairCount: number): void {
     refuseCommand('ERR INCR option supports a single increment-element pair');
 }
 
-/** Returns the score that a member gets. Null when the options forbid to change it. */
+/** Returns a member's new score, or null when NX, XX, GT or LT prevents the update. */
 function newScore(
   options: ReadonlySet<Option>,
   before: number | undefined,
@@ -112,7 +112,7 @@ export const addCommands: readonly CommandSpec[] = [
   },
 ];
 
-/** A member may be called `incr` too, but stands behind a score. */
+/** Looks for INCR only among the options before the first score, because a member may also be named `incr`. */
 function hasIncrement([, ...args]: readonly ByteString[]): boolean {
   const scoreAt = args.findIndex((word) => !/^(nx|xx|gt|lt|ch|incr)$/i.test(word));
   return args.slice(0, scoreAt).some((word) => word.toLowerCase() === 'incr');

@@ -21,7 +21,7 @@ export type ScoreEnd = 'min' | 'max';
 
 const write = { kind: 'write', group: 'sorted-set', growsMemory: false } as const;
 
-/** Removes members from one end, and returns them from there on. */
+/** Removes up to `countMax` members from one end, and returns them in pop order. */
 export function pop(store: Store, key: ByteString, end: ScoreEnd, countMax: number): Scored[] {
   return store.update(key, SortedSet, (set) => {
     const count = Math.min(countMax, set.size);

@@ -1,4 +1,4 @@
-/** The commands on ranges of sorted sets. How a range is given is in core/kv/arguments/ranges.ts. */
+/** The commands on ranges of sorted sets. Range syntax is parsed in core/kv/arguments/ranges.ts. */
 
 import { type ByteString, integerReply } from '../../../base/index.js';
 import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
@@ -17,11 +17,11 @@ type Args = readonly ByteString[];
 const common = { group: 'sorted-set', keys: oneKey, growsMemory: false } as const;
 const read = { ...common, kind: 'read' } as const;
 
-/** What ZRANGE takes as options is fixed in its older relatives. */
+/** The ZRANGE options that a variant such as ZREVRANGEBYSCORE implies by its name. */
 interface Form {
   readonly kind?: RangeKind;
   readonly isReverse?: boolean;
-  /** True when the range is stored, and so needs no WITHSCORES. */
+  /** True for ZRANGESTORE, which does not accept WITHSCORES. */
   readonly isStored?: boolean;
 }
 
@@ -67,7 +67,7 @@ function readSelection([, start, end, ...words]: Args, form: Form): Selection {
   };
 }
 
-/** As in Redis, only one kind may be named. */
+/** As in Redis, BYSCORE and BYLEX are mutually exclusive and cannot be repeated. */
 function setKind(given: { kind?: RangeKind }, kind: RangeKind): void {
   if (given.kind !== undefined) refuseSyntax();
   given.kind = kind;
@@ -105,7 +105,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
   const cost: CommandCost = {
     elements: form.kind ? inRangeOf[form.kind] : inChosenRange,
     sizes: form.kind === 'rank' ? [] : [repeatedOptions(0)],
-    // The released rule sets charge scripts the whole set for ZREVRANGEBYLEX.
+    // ZREVRANGEBYLEX is not `quick`: released versions charge scripts for the whole set, and replay must match.
     inScripts: form.kind === 'member' && form.isReverse ? ['tree'] : ['quick', 'tree'],
   };
   return {

@@ -8,7 +8,7 @@ export function scoreReply(score: number | undefined): Reply {
   return score === undefined ? nullReply : doubleReply(formatDouble(score));
 }
 
-/** Returns a flat list of members; with their scores it is one of pairs in RESP3. */
+/** Returns an array of members, optionally with scores: interleaved in RESP2, and as pairs in RESP3. */
 export function scoredReply(entries: readonly Scored[], hasScores: boolean): Reply {
   return hasScores
     ? arrayReply(entries.flatMap(pairOf), 'pairs')

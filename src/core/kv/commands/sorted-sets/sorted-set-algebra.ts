@@ -1,4 +1,4 @@
-/** The commands that combine several sorted sets, or sets, whose members all have the score 1. */
+/** ZUNION, ZINTER, ZDIFF and their variants. Plain sets are valid inputs, with a score of 1 for each member. */
 
 import { type ByteString, integerReply } from '../../../base/index.js';
 import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
@@ -18,7 +18,7 @@ type Args = readonly ByteString[];
 type Operation = 'union' | 'inter' | 'diff';
 type Aggregate = (a: number, b: number) => number;
 
-/** What a command is: its operation, and what it does with the result. */
+/** Describes one command: its set operation, and whether it stores or counts the result. */
 interface Form {
   readonly name: string;
   readonly operation: Operation;
@@ -34,14 +34,14 @@ interface Combination {
   readonly countMax: number;
 }
 
-/** An operand, of which each score counts `weight` times. */
+/** An input set, whose scores are multiplied by `weight`. */
 interface Source {
   readonly set: MemberSet | SortedSet;
   readonly weight: number;
 }
 
 const aggregates: ReadonlyMap<string, Aggregate> = new Map([
-  // As in Redis, the sum of both infinities is 0.
+  // As in Redis, +inf plus -inf is 0 instead of NaN.
   ['sum', (a, b) => (Number.isNaN(a + b) ? 0 : a + b)],
   ['min', (a, b) => (b < a ? b : a)],
   ['max', (a, b) => (b > a ? b : a)],
@@ -97,7 +97,7 @@ function sourcesOf(store: Store, { keys, weights }: Combination): (Source | null
   });
 }
 
-/** Returns the members in parts, with the scores that count, and in an order that is the same in all sources. */
+/** Yields a source's members in batches, with weighted scores. All sources yield in the same hash order. */
 function* partsOf(source: Source | null | undefined): Generator<readonly Scored[], undefined> {
   if (!source) return;
   const { set, weight } = source;
@@ -109,13 +109,13 @@ function* partsOf(source: Source | null | undefined): Generator<readonly Scored[
       yield part.map(({ hash, key }) => ({ hash, key, value: weight }));
 }
 
-/** As in Redis, nothing of infinity is 0. */
+/** As in Redis, zero times infinity is 0 instead of NaN. */
 function weighted(score: number, weight: number): number {
   const product = score * weight;
   return Number.isNaN(product) ? 0 : product;
 }
 
-/** Returns a search for the scores that the members of another source have in this one. */
+/** Returns a function that looks up a member's weighted score in `source`. */
 function scoreFinder(source: Source | null): (other: Scored) => number | undefined {
   if (!source) return () => undefined;
   const { set, weight } = source;
@@ -169,7 +169,7 @@ function subtract([first, ...others]: readonly (Source | null)[]): Scored[] {
 function combine(store: Store, operation: Operation, combination: Combination): Scored[] {
   const sources = sourcesOf(store, combination);
   if (operation === 'diff') return subtract(sources);
-  // The order decides how floating point numbers are summed up.
+  // Smallest set first. The order is observable, because floating point addition is not associative.
   sources.sort((a, b) => (a?.set.size ?? 0) - (b?.set.size ?? 0));
   return (operation === 'union' ? unite : intersect)(sources, combination);
 }

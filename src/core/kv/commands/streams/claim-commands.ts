@@ -1,4 +1,4 @@
-/** XCLAIM and XAUTOCLAIM, by which a consumer takes over what is pending for others. */
+/** XCLAIM and XAUTOCLAIM, which let a consumer take over the pending entries of other consumers. */
 
 import { arrayReply, type ByteString, type Reply } from '../../../base/index.js';
 import { numberOf, readOptions } from '../../arguments/arguments.js';
@@ -18,17 +18,17 @@ import { changeGroup, checkNewName } from './group-commands.js';
 type Args = readonly ByteString[];
 
 const autoClaimedMax = 100_000;
-/** Redis refuses a higher COUNT, since it could not multiply it. */
+/** Redis rejects a larger COUNT, because multiplying it would overflow. */
 const acceptedMax = 2 ** 59;
-/** Keeps the number of deliveries exact, however often it rises from there. */
+/** The cap on RETRYCOUNT, so that the delivery count stays a safe integer as it keeps increasing. */
 const deliveriesMax = 2 ** 52;
 
-/** What becomes of an entry that is claimed. */
+/** The options that XCLAIM or XAUTOCLAIM applies to each claimed entry. */
 interface Claim {
   readonly consumer: ByteString;
   readonly idleMsMin: number;
   readonly deliveredMs: number;
-  /** The number of deliveries from then on. Null to count one more, unless only IDs are returned. */
+  /** The new delivery count, from RETRYCOUNT. If null, the count is incremented, except with JUSTID. */
   readonly deliveries: number | null;
   readonly returnsIds: boolean;
 }
@@ -59,7 +59,7 @@ function claim(
   return returnsIds ? idReply(entry.id) : entryReply(entry);
 }
 
-/** `aheadMs` is how far the date is ahead of log time. */
+/** Parses the arguments of XCLAIM. `aheadMs` is Unix time minus the log's clock, used to convert TIME. */
 function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, aheadMs: number) {
   const idleMsMin = Math.max(0, numberOf(idle, 'ERR Invalid min-idle-time argument for XCLAIM'));
   const end = words.findIndex((word) => parseId(word) === null);
@@ -94,7 +94,7 @@ function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, ahe
   return { ...given, ids, claim: { consumer, idleMsMin, deliveredMs, deliveries, returnsIds } };
 }
 
-/** Reads options as usual, but with an error of its own for those that are unknown. */
+/** Like `readOptions`, but reports an unknown option with XCLAIM's specific error message. */
 function readClaimOptions(words: Args, readers: Parameters<typeof readOptions>[1]): void {
   for (let at = 0; at < words.length; ) {
     const word = words[at] ?? '';

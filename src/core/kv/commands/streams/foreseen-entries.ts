@@ -1,6 +1,6 @@
 /**
- * Foresees how many entries the commands on streams will look at, remove or return. What they refuse is refused here too.
- * For other types see costs/element-estimates.ts.
+ * Estimates how many entries a stream command will scan, remove or return. Invalid arguments throw the same errors as
+ * in the command. For other data types see costs/element-estimates.ts.
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -14,11 +14,11 @@ import { surplusIn, TrimmingReader } from './trimming.js';
 
 type Args = readonly ByteString[];
 
-/** XAUTOCLAIM looks at so many times more entries than it may return. */
+/** XAUTOCLAIM scans up to COUNT times this many pending entries. */
 export const attemptsPerEntry = 10;
 export const autoClaimedDefault = 100;
 
-/** The options of XADD end at the ID of the entry. */
+/** Returns how many entries XADD or XTRIM will trim. Parsing stops at the first non-option, XADD's entry ID. */
 function trimmed(stream: Stream, [, ...words]: Args): number {
   const reader = new TrimmingReader();
   for (let at = 0, taken = 1; taken > 0; at += taken) {
@@ -33,7 +33,7 @@ function inRange(stream: Stream, start: ByteString | undefined, end: ByteString 
   return stream.countBefore(readRangeEnd(end) + 1n) - stream.countBefore(readRangeStart(start));
 }
 
-/** Returns the number after COUNT among options, or `usual`. */
+/** Returns the value of the COUNT option, or `usual` if there is none. */
 function countIn(options: Args, usual = Number.POSITIVE_INFINITY): number {
   const at = options.findIndex((word) => word.toLowerCase() === 'count');
   return at < 0 ? usual : Number(options[at + 1]);
@@ -43,7 +43,7 @@ function pendingIn(stream: Stream, group = ''): number {
   return stream.group(group)?.pendingCount ?? 0;
 }
 
-/** XREAD and XREADGROUP return entries of each stream, as often as it is named. */
+/** Estimates how many entries XREAD or XREADGROUP returns. A stream that is listed twice counts twice. */
 function readable(store: Store, args: Args, isGroup: boolean): number {
   const { countMax, group, sources } = readReading(args, isGroup);
   return sources.reduce((sum, { key, from }) => {
@@ -57,7 +57,7 @@ function readable(store: Store, args: Args, isGroup: boolean): number {
   }, 0);
 }
 
-/** XINFO STREAM FULL shows the entries, and what is pending in each group and for each consumer. */
+/** Estimates how many entries XINFO STREAM FULL returns, including the pending lists of groups and consumers. */
 function described(stream: Stream, [, , full, , count = '10']: Args): number {
   if (full === undefined) return 0;
   const countMax = Number(count) || Number.POSITIVE_INFINITY;
@@ -69,7 +69,7 @@ function described(stream: Stream, [, , full, , count = '10']: Args): number {
   );
 }
 
-/** A command on the stream whose key is at a position among the arguments. */
+/** Builds a cost estimate for a command whose stream key is `args[at]`. A missing key costs 0. */
 function onStream(at: number, foresee: (stream: Stream, args: Args) => number) {
   return (store: Store, args: Args) => {
     const stream = store.read(args[at] ?? '', Stream);
@@ -97,7 +97,7 @@ export const autoClaimedEntries = onStream(0, (stream, [, group, , , , ...option
 );
 
 export const pendingEntries = onStream(0, (stream, [, group, start, , count]) => {
-  // Those that have not been idle for long enough are looked at too.
+  // With IDLE, the count does not bound the work, because entries that are filtered out are scanned too.
   const hasIdle = start?.toLowerCase() === 'idle';
   return Math.min(
     pendingIn(stream, group),

@@ -1,6 +1,7 @@
 /**
- * Foresees how many fields of wide entries a command will return. An entry may have tens of thousands, and a command may
- * name it as often. foreseen-entries.ts counts the entries themselves.
+ * Estimates how many fields a stream command will return from wide entries, which have more than 8 field-value pairs.
+ * An entry may have tens of thousands of fields, and a command may request it tens of thousands of times.
+ * foreseen-entries.ts counts the entries themselves.
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -15,11 +16,11 @@ import { attemptsPerEntry, autoClaimedDefault } from './foreseen-entries.js';
 import { type Reading, readReading } from './reading.js';
 
 type Args = readonly ByteString[];
-/** Entries that a command may return, or a number of fields where it cannot be known which. */
+/** The entries that a command may return, or an estimated field count if the entries cannot be predicted. */
 type Returned = readonly (StreamEntry | undefined)[] | number;
 type Find = (store: Store, args: Args) => Iterable<Returned>;
 
-/** Most streams have no wide entry, and need not be searched. */
+/** Returns the stream only if it has an entry with many fields. Most have none, and need no search. */
 function wideStream(store: Store, key: ByteString): Stream | undefined {
   const stream = store.read(key, Stream);
   return stream && stream.wideFields > 0 ? stream : undefined;
@@ -60,7 +61,7 @@ function* read(store: Store, args: Args, isGroup: boolean): Iterable<Returned> {
   for (const { key, from } of reading.sources) {
     const stream = store.read(key, Stream);
     if (!stream || from === '$') continue;
-    // What is returned now depends on what the same command has just delivered.
+    // For a repeated key, the result depends on what this command has just delivered, so use an upper bound.
     if (delivering.has(key))
       yield stream.wideFields + fieldsPerVisit * Math.min(stream.size, reading.countMax);
     else if (stream.wideFields > 0) yield readFrom(stream, from, reading);
@@ -106,7 +107,7 @@ function counting(find: Find): FieldCount {
         return;
       }
     });
-    // The command refuses such arguments itself, before it returns anything.
+    // Invalid arguments cost nothing, because the command will fail before it returns any entries.
     return refusal ? 0 : count;
   };
 }

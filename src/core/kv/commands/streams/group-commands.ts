@@ -1,4 +1,4 @@
-/** XGROUP, XACK and XPENDING: consumer groups, and what is pending in them. */
+/** XGROUP, XACK and XPENDING, which manage consumer groups and their pending entries. */
 
 import {
   arrayReply,
@@ -148,7 +148,7 @@ function readGroupOptions(words: Args, mayCreate: boolean) {
   return given;
 }
 
-/** A snapshot repeats these names for each pending entry, and commands compare them as often. */
+/** Limits group and consumer names, because snapshots repeat them and commands compare them per pending entry. */
 export const nameBytesMax = 1024;
 
 /** Must be called before a group or a consumer is made. */

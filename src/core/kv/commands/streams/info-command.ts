@@ -27,7 +27,7 @@ import { describedFields } from './foreseen-fields.js';
 
 type Args = readonly ByteString[];
 
-/** Redis keeps about so many entries in one node of its tree, which XINFO counts. */
+/** Redis stores about this many entries per radix tree node. Used to emulate the `radix-tree-*` fields. */
 const entriesPerNode = 100;
 const shownDefault = 10;
 
@@ -176,7 +176,7 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   if (subcommand === 'help') return helpReply(helpLines);
   const [key = '', name = '', ...rest] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
-  // A consumer has one time, which stands for both of Redis 7.2, as there after an upgrade.
+  // Redis 7.2 has both seen-time and active-time. We report one timestamp for both, as Redis does after an upgrade.
   const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
   if (subcommand === 'stream')
     return runStream(stream, args.length > 1 ? [name, ...rest] : [], hasActivity);

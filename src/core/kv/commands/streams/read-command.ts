@@ -26,7 +26,7 @@ import { readReading } from './reading.js';
 
 type Args = readonly ByteString[];
 
-/** Returns a reply of one stream, which is a pair in RESP2 and a field of a map in RESP3. */
+/** Builds the reply from each stream's entries: an array of [key, entries] pairs in RESP2, and a map in RESP3. */
 function streamsReply(found: readonly (readonly [key: ByteString, entries: Reply])[]): Reply {
   if (found.length === 0) return nullArrayReply;
   return arrayReply(
@@ -44,7 +44,7 @@ function runXread(store: Store, args: Args): Reply {
     if (entries.length > 0) found.push([key, arrayReply(entries.map(entryReply))]);
   }
   if (found.length > 0 || timeoutMs === null) return streamsReply(found);
-  // When it runs again, `$` would be after the entries for which it waits.
+  // Replace `$` with the current last ID for the retry, which would otherwise skip the entries it waited for.
   const known = positions.map(({ after }) => formatId(after));
   const keys = sources.map(({ key }) => key);
   const again = [...args.slice(0, -known.length), ...known];
@@ -119,7 +119,7 @@ function deliverNew(
   });
 }
 
-/** Delivers again what is pending for a consumer. A deleted entry comes without its fields. */
+/** Redelivers a consumer's pending entries. A deleted entry is returned with null fields. */
 function deliverAgain(
   stream: Stream,
   name: ByteString,
@@ -141,7 +141,7 @@ function deliverAgain(
   });
 }
 
-/** How many words follow an option. A group may have the name of one. */
+/** The number of values after each option. They must be skipped, because a group could be named `block`. */
 const valueCounts: ReadonlyMap<string, number> = new Map([
   ['group', 2],
   ['count', 1],

@@ -10,7 +10,7 @@ export interface Reading {
   readonly countMax: number;
   readonly group: { readonly name: ByteString; readonly consumer: ByteString } | null;
   readonly isAcknowledged: boolean;
-  /** How long to wait for entries, 0 for ever. Null not to wait. */
+  /** The BLOCK timeout, where 0 means forever. Null if the command does not block. */
   readonly timeoutMs: number | null;
   readonly sources: readonly { readonly key: ByteString; readonly from: ByteString }[];
 }

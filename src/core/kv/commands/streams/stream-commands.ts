@@ -28,16 +28,16 @@ const write = { ...common, kind: 'write', growsMemory: true } as const;
 const removal = { ...write, growsMemory: false } as const;
 const read = { ...common, kind: 'read', growsMemory: false } as const;
 
-/** The end of an ID like `5-*`, of which the stream chooses the serial number. */
+/** Matches the `-*` of an ID such as `5-*`, whose sequence number is generated automatically. */
 const openSerial = /(?<=^[0-9]+)-\*$/;
 
-/** No ID is longer, and `openSerial` takes quadratic time. */
+/** The length of the longest valid ID. Longer input skips `openSerial`, which takes quadratic time. */
 const idCharsMax = 41;
 
 interface Addition {
   readonly trimming: Trimming | null;
   readonly mayCreate: boolean;
-  /** As it was given: `*`, `<ms>-*`, or an ID. */
+  /** The unparsed ID argument: `*`, `<ms>-*`, or an explicit ID. */
   readonly id: ByteString;
   readonly fields: readonly ByteString[];
 }
@@ -84,7 +84,7 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   const [key = ''] = args;
   const stream = store.read(key, Stream);
   if (!stream && !mayCreate) return nullReply;
-  // Entries had no date before they could carry one, and their IDs must stay as they were.
+  // Old log entries carry no wall-clock time. They fall back to the log's clock, so replay yields the same IDs.
   const dateMs = nowMs + (store.owner.dateAheadMs ?? 0);
   const id = nextId(stream?.lastId ?? 0n, given, dateMs);
   store.update(key, Stream, (changed) => {
@@ -170,7 +170,7 @@ export const streamCommands: readonly CommandSpec[] = [
     categories: ['fast'],
     cost: { elements: trimmedEntries, inScripts: ['quick'] },
     check: checkBy(readAddition),
-    // A field may be a star as well; then the date is not used.
+    // The ID `*` needs the wall clock. A field or value of `*` also matches, which is harmless.
     needsDate: (args) => args.includes('*'),
     run: runXadd,
   },

@@ -6,25 +6,25 @@ import { refuseCommand } from '../../replies/refusal.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
 
-/** With `~`, entries are removed in groups of so many, and at most so many groups at once, as in Redis. */
+/** As in Redis, `~` trims in multiples of `groupSize` entries, and by default at most `groupsMax` of these. */
 const groupSize = 100;
 const groupsMax = 100;
 
 export interface Trimming {
   readonly kind: 'maxlen' | 'minid';
-  /** The length, or the ID, that remains. */
+  /** The maximum length to keep (MAXLEN), or the lowest ID to keep (MINID). */
   readonly bound: bigint;
   readonly isApproximate: boolean;
-  /** The most entries to remove; 0 for any number. */
+  /** The maximum number of entries to remove; 0 means no limit. */
   readonly limit: number;
 }
 
-/** Reads MAXLEN, MINID and LIMIT, which may stand among other options. */
+/** Parses MAXLEN, MINID and LIMIT, which may be mixed with other options. */
 export class TrimmingReader {
   #trimming: Omit<Trimming, 'limit'> | null = null;
   #limit: number | null = null;
 
-  /** Returns how many words from `at` on it has read; 0 when the first is none of its options. */
+  /** Parses one trimming option at `at`. Returns the number of arguments consumed, or 0 if there is none. */
   take(words: readonly ByteString[], at: number): number {
     const word = words[at]?.toLowerCase();
     const next = words[at + 1];
@@ -74,7 +74,7 @@ function lengthOf(text: ByteString | undefined): bigint {
 export function surplusIn(stream: Stream, { kind, bound, isApproximate, limit }: Trimming): number {
   const surplus = kind === 'minid' ? stream.countBefore(bound) : stream.size - Number(bound);
   const allowed = Math.min(surplus, limit || surplus);
-  // The last group may be smaller.
+  // Approximate trimming rounds down to a multiple of `groupSize`, unless it empties the stream.
   const isWhole = !isApproximate || allowed === stream.size;
   const count = isWhole ? allowed : Math.floor(allowed / groupSize) * groupSize;
   return Math.max(0, count);

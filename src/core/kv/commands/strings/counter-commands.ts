@@ -1,4 +1,4 @@
-/** The commands that count in a string. */
+/** INCR, DECR, INCRBY, DECRBY and INCRBYFLOAT. */
 
 import {
   type ByteString,
@@ -38,7 +38,7 @@ function checkDelta([, delta = '']: readonly ByteString[]): Reply | null {
   return parseInt64(delta) === null ? notAnIntegerReply : null;
 }
 
-/** As in Redis, the lowest integer is refused whatever the key holds: it cannot be negated. */
+/** As in Redis, DECRBY always rejects INT64_MIN, because it cannot be negated. */
 function checkDecrement(args: readonly ByteString[]): Reply | null {
   const isMin = parseInt64(args[1] ?? '') === int64Min;
   return isMin ? decrementOverflowReply : checkDelta(args);

@@ -1,4 +1,4 @@
-/** LCS: the longest common subsequence of two strings, or its length, or where it is in them. */
+/** LCS, which returns the longest common subsequence of two strings, its length, or the matching ranges. */
 
 import {
   arrayReply,
@@ -18,12 +18,12 @@ import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
 
-/** The product of both lengths, which decides time and memory. */
+/** The limit on the product of the two string lengths, which determines the time and memory that LCS needs. */
 export const cellsMax = 4 * 1024 * 1024;
-/** How many pairs of bytes are compared in the time of a visit. */
+/** LCS is charged one visit (the unit of command cost) per this many byte comparisons. */
 const cellsPerVisit = 128;
 
-/** LCS compares each byte with each, and refuses strings that are too long for it. */
+/** Estimates the cost of LCS, which compares every pair of bytes. Oversized input is refused, so it costs 0. */
 function comparedCells(store: Store, [one = '', other = '']: readonly ByteString[]): number {
   const cells = sizeOf(store.value(one)) * sizeOf(store.value(other)) * bytesPerVisit ** 2;
   return cells > cellsMax ? 0 : cells / cellsPerVisit;
@@ -44,7 +44,7 @@ interface LcsOptions {
   matchLengthMin: number;
 }
 
-/** A stretch that both strings have in common, by the positions of its first and last byte. */
+/** A substring common to both strings, as an inclusive range of positions in each. */
 interface Match {
   readonly a: readonly [first: number, last: number];
   readonly b: readonly [first: number, last: number];
@@ -68,7 +68,7 @@ function parseLcs(words: readonly ByteString[]): LcsOptions | Reply {
   return { wantsLength, wantsIndexes, wantsMatchLength: flags.has('withmatchlen'), matchLengthMin };
 }
 
-/** Returns the lengths of the subsequences of all prefixes, row by row. */
+/** Returns the dynamic programming table in row-major order: the LCS length for every pair of prefixes. */
 function prefixLengths(a: ByteString, b: ByteString): Uint32Array {
   const width = b.length + 1;
   const lengths = new Uint32Array((a.length + 1) * width);
@@ -85,7 +85,7 @@ function prefixLengths(a: ByteString, b: ByteString): Uint32Array {
   return lengths;
 }
 
-/** Returns the common stretches, the last one first, as Redis does. */
+/** Backtracks through the table, and returns the matching ranges from last to first, as Redis does. */
 function matchesIn(a: ByteString, b: ByteString, lengths: Uint32Array): Match[] {
   const width = b.length + 1;
   const matches: Match[] = [];

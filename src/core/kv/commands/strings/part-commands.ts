@@ -22,8 +22,8 @@ const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey 
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
 
 /**
- * How far beyond the end of a value SETRANGE may write. A short command would otherwise fill the memory
- * with zeros, before anybody could refuseCommand it.
+ * How far past the end of a value SETRANGE may write. Without this limit, short commands could fill memory with zeros
+ * before the memory limit takes effect.
  */
 const paddingBytesMax = 1024 * 1024;
 
@@ -51,7 +51,7 @@ function runGetRange(
   const start = positionOf(from);
   const count = Math.max(0, Math.min(length, positionOf(to) + 1) - start);
   const part = readBitmapBytes(store, key, start, count);
-  // A session or a script may keep the reply, which must not keep the whole value. Chunks are short already.
+  // Copy the slice, or a reply kept by a session or script would pin the whole value. Chunks are too small to matter.
   const isView = count < length && typeof store.value(key) === 'string';
   return bulkReply(isView ? copiedSlice(part, 0, count) : part);
 }
@@ -69,7 +69,7 @@ function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply
   return end > valueBytesMax ? limitReply(tooLong) : null;
 }
 
-/** Overwrites a part of a value, which grows by zeros as far as necessary. */
+/** Overwrites part of a string, padding it with zeros if the offset is past its end. */
 function runSetRange(store: Store, args: readonly ByteString[]): Reply {
   const refusal = checkSetRange(args);
   if (refusal) return refusal;

@@ -12,12 +12,12 @@ type Args = readonly ByteString[];
 interface SetOptions {
   condition: 'nx' | 'xx' | null;
   returnsOld: boolean;
-  /** The option that sets or keeps the deadline. Null removes it. */
+  /** The option that sets or keeps the TTL. If null, SET clears the TTL. */
   expiry: ExpiryOption | 'keepttl' | null;
   expiryDigits: ByteString;
 }
 
-/** Sets an option, of which others exclude each other. */
+/** Sets one of several mutually exclusive options. A conflict with an earlier option is a syntax error. */
 function choose<K extends 'condition' | 'expiry'>(
   options: SetOptions,
   kind: K,

@@ -1,7 +1,4 @@
-/**
- * The commands that get and set whole strings. Those on parts of one are in part-commands.ts, and those
- * that count in counter-commands.ts.
- */
+/** The commands that get and set whole strings. See also part-commands.ts (substrings) and counter-commands.ts. */
 
 import {
   arrayReply,
@@ -32,7 +29,7 @@ import { setCommand } from './set-command.js';
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
 
-/** As MGET does, it shows nothing of a value that is no string. */
+/** Returns a bulk reply for a string, and null for a missing key or any other type, as MGET requires. */
 function valueReply(value: Value | undefined): Reply {
   const text = textOf(value);
   return text === undefined ? nullReply : bulkReply(text);

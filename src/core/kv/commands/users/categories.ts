@@ -28,7 +28,7 @@ export function isCategory(name: string): name is Category {
   return (categories as readonly string[]).includes(name);
 }
 
-/** Rules ask for each command that a restricted user runs. */
+/** Caches each command's categories, because ACL checks need them for every command of a restricted user. */
 const known = new WeakMap<
   Categorized,
   readonly [plain: ReadonlySet<string>, admin: ReadonlySet<string>]
@@ -53,6 +53,6 @@ function* derive({ kind, group }: Categorized, declared: readonly Category[]): G
   if (kind && group !== 'scripting') yield kind;
   yield* types;
   const ofGroup = categoryOfGroup[group] ?? group;
-  // Some groups of the documentation are not categories.
+  // Some command groups, such as `server`, have no ACL category.
   if (types.length === 0 && isCategory(ofGroup)) yield ofGroup;
 }

@@ -1,4 +1,4 @@
-/** Finds the keys of a command and what it does to each, because a rule may allow only reading or only writing. */
+/** Finds a command's keys and whether it reads or writes each, because ACL rules can grant these separately. */
 
 import type { ByteString } from '../../../base/index.js';
 import type { AccessFacts, KeyFlags, KeyPositions } from '../../spec/command.js';
@@ -20,7 +20,7 @@ interface KeyedCommand extends AccessFacts {
   readonly keys: KeyPositions | null;
 }
 
-/** Returns whether a client must ask where the keys of a command are. */
+/** Returns whether key positions depend on the arguments, so that clients need COMMAND GETKEYS. */
 export function hasMovableKeys(command: KeyedCommand): boolean {
   return command.hasMovableKeys ?? command.keys?.countAt !== undefined;
 }
@@ -43,7 +43,7 @@ export function keysOf(command: KeyedCommand, args: Args): readonly KeyAccess[] 
 
 export const keyAfterSubcommand: FindKeys = (args) => args.slice(1, 2);
 
-/** The first argument, and what follows each of these options from the position `from` on. */
+/** Builds a key finder for the first argument, plus the value of each of `options` found at index `from` or later. */
 export function keyAndDestinations(from: number, ...options: string[]): FindKeys {
   return (args) =>
     args.filter(
@@ -51,7 +51,7 @@ export function keyAndDestinations(from: number, ...options: string[]): FindKeys
     );
 }
 
-/** The first half of what follows STREAMS. The search begins at `from`, because a group or consumer may have that name. */
+/** Builds a key finder for the keys after STREAMS. It starts at `from`, to skip a group or consumer of that name. */
 export function keysAfterStreams(from: number): FindKeys {
   return (args) => {
     const first = args.findIndex((arg, at) => at >= from && arg.toLowerCase() === 'streams') + 1;

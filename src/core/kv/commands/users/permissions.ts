@@ -1,4 +1,4 @@
-/** Judges what a user may do with a command, its keys and its channels. */
+/** ACL checks: whether a user may run a command, and access its keys and channels. */
 
 import type { ByteString } from '../../../base/index.js';
 import type { KeyPositions } from '../../spec/command.js';
@@ -7,20 +7,20 @@ import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../.
 import { type Categorized, categoriesOf } from './categories.js';
 import { type KeyAccess, keysOf } from './key-access.js';
 
-/** A command as rules see it, whether it belongs to the state machine or to a node. */
+/** What an ACL check needs to know about a command, whether the state machine or the node runs it. */
 export interface JudgedCommand extends Categorized {
   readonly keys: KeyPositions | null;
-  /** Such a command needs no permission: every client may say who it is, and leave. */
+  /** True for commands such as AUTH and QUIT, which need no permission. */
   readonly isAllowedBeforeAuth?: boolean;
 }
 
-/** What a user may not use, and its name. */
+/** Why an ACL check failed: the kind and name of the command, key or channel that was denied. */
 export interface Denial {
   readonly reason: 'command' | 'key' | 'channel';
   readonly object: ByteString;
 }
 
-/** Returns the name by which rules know a command, such as `get` or `config|set`. */
+/** Returns a command's name as ACL rules spell it, such as `get` or `config|set`. */
 function ruleWordOf(
   { name, isContainer }: JudgedCommand,
   [subcommand]: readonly ByteString[],
@@ -28,7 +28,7 @@ function ruleWordOf(
   return isContainer && subcommand !== undefined ? `${name}|${subcommand.toLowerCase()}` : name;
 }
 
-/** Returns what a user may not use of a command. Null when the user may run it. */
+/** Checks a command against a user's ACL rules. Returns the reason for denial, or null if it is allowed. */
 export function denialOf(
   user: User,
   command: JudgedCommand,
@@ -48,7 +48,7 @@ export function denialOf(
   return worst;
 }
 
-/** The later ones tell more: the command itself was allowed. */
+/** Denial reasons from least to most specific. If all selectors deny a command, the most specific is reported. */
 const reasons: readonly Denial['reason'][] = ['command', 'key', 'channel'];
 
 function denialBy(
@@ -110,7 +110,7 @@ function channelsOf(
   return channels ? args : [];
 }
 
-/** Whoever listens to a pattern needs a rule with that very pattern. */
+/** Checks access to a channel. A pattern subscription needs a rule with exactly that pattern, or `&*`. */
 export function mayUseChannel(
   { channels }: Selector,
   channel: ByteString,

@@ -1,6 +1,6 @@
 /**
- * The commands of the log that change users, and those that run a script on behalf of one. Clients know
- * them as ACL SETUSER, ACL DELUSER and EVAL; src/node/server makes these of them.
+ * The internal logged commands that change ACL users, or run a script as a given user. src/node/server translates ACL
+ * SETUSER, ACL DELUSER and EVAL into them.
  */
 
 import {
@@ -25,21 +25,21 @@ const common = { group: 'server', kind: 'write', keys: null, growsMemory: false 
 const noSuchUser = errorReply('NOPERM the user of this command does not exist any more');
 const malformed = errorReply('ERR a command of a user is its name and the words of the command');
 
-/** `args` are a new secret, the rule of the first password of the default user, the name and its rules. */
+/** Applies ACL SETUSER. `secret` is a proposed inter-node secret; `password` is the default user's initial rule. */
 function runSet(
   { owner: { users } }: Store,
   [secret = '', password = '', name = '', ...rules]: readonly ByteString[],
 ): Reply {
   users.set(users.preview(name, rules, password));
-  // Nodes that know the first secret stay connected.
+  // Never replace the inter-node secret, so that nodes that authenticated with it stay connected.
   if (users.secret === '') users.secret = secret;
   return okReply;
 }
 
-/** How many rules are compared with a new one in the time of a visit. */
+/** ACL SETUSER is charged one visit (the unit of command cost) per this many rule comparisons. */
 const rulesPerVisit = 64;
 
-/** Foresees `runSet`: each word of a rule is compared with those before it. */
+/** Estimates the cost of `runSet`, which compares each new ACL rule with all earlier ones. */
 function userVisits(
   { owner: { users } }: Store,
   [, , name = '', ...rules]: readonly ByteString[],
@@ -78,7 +78,7 @@ export const userCommands: readonly CommandSpec[] = [
   },
 ];
 
-/** Returns the arguments of a command of the log without the secret with which one begins. */
+/** Strips the leading secret and password from the arguments of `user_set`. Other commands are unchanged. */
 export function withoutSecret(name: string, args: readonly ByteString[]): readonly ByteString[] {
   return name === 'user_set' ? args.slice(2) : args;
 }
@@ -92,7 +92,7 @@ export function onBehalfOf(user: User, { spec, args, ...where }: Command, find: 
   return { ...where, spec: outer, args: [user.name, spec.name, ...args] };
 }
 
-/** `find` knows the commands that may run on behalf of a user. */
+/** Builds the wrapper commands that run a script as a given user. `find` looks up the commands they may wrap. */
 export function behalfCommands(find: FindCommand): readonly CommandSpec[] {
   return (['write', 'read'] as const).map((kind) => {
     const decode = ([, name = '', ...args]: readonly ByteString[]): Command | null => {
