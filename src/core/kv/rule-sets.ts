@@ -20,7 +20,7 @@ export interface RuleSet {
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
-  /** Whether limits also count bytes, not only elements: see size-estimates.ts, found-work.ts and growth.ts. */
+  /** Whether limits also count bytes, not only elements: see size-estimates.ts, work-meter.ts and growth.ts. */
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;

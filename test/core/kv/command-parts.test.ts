@@ -65,7 +65,7 @@ test('all parts but the last have the same size', () => {
   assert.deepEqual(sizes.slice(0, -1), [40, 40]);
 });
 
-test('a part is told from a command and from a time, and holds what was encoded', () => {
+test('a part is distinguished from a command and from a time, and holds what was encoded', () => {
   const part = { logTimeMs: 300, number: 2, count: 4, bytes: '\u0001\u00ff' };
   assert.deepEqual(decodePart(encodePart(part)), part);
   assert.equal(decodeTime(encodePart(part)), null);

@@ -1,4 +1,4 @@
-/** The digest of a state: what it tells apart. That equal states have equal digests is part of `stateOf`. */
+/** The digest of a state: which states it distinguishes. That equal states have equal digests is part of `stateOf`. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -46,7 +46,7 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the digest tells two states apart: ${commands.slice(0, 90)}`, () => {
+  test(`the digest distinguishes two states: ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertPresent } from '../../../src/core/base/index.js';
-import { sizeVisits } from '../../../src/core/kv/costs/foreseen-visits.js';
+import { sizeVisits } from '../../../src/core/kv/costs/estimated-visits.js';
 import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { inScript, inTransaction } from '../fuzz/command-drawer.js';
 import type { Words } from '../fuzz/fuzz-target.js';

@@ -130,7 +130,7 @@ test('a group delivers each entry to one consumer, until it is acknowledged or c
   `);
 });
 
-test('pending entries tell how long they have been idle', () => {
+test('pending entries report how long they have been idle', () => {
   play(`
     > xadd s 1 a 1
     "1-0"

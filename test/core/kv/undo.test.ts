@@ -276,8 +276,8 @@ test('a trial that ends changes nothing, and the entry then does what it does wi
   assert.ok(endedCount > numRuns / 2 && endedCount < numRuns, `${endedCount}`);
 });
 
-test('a transfer that a limit ends halfway is undone under rule set 2, and stays half done under rule set 1', () => {
-  const transfer =
+test('a payment that a limit ends halfway is undone under rule set 2, and stays half done under rule set 1', () => {
+  const payment =
     "redis.call('decrby', 'a', 70) while true do redis.call('get', 'a') end redis.call('incrby', 'b', 70)";
   for (const [ruleSet, balances] of [
     [1, '["30", "0"]'],
@@ -286,7 +286,7 @@ test('a transfer that a limit ends halfway is undone under rule set 2, and stays
     const node = new Node();
     const metadata = { logTimeMs: 0, session: null, ...(ruleSet > 1 && { ruleSet }) };
     node.run(['mset', 'a', '100', 'b', '0'], metadata);
-    const reply = node.run(['eval', transfer, '0'], metadata);
+    const reply = node.run(['eval', payment, '0'], metadata);
     assert.equal(reply.includes('nothing was changed'), ruleSet === 2, reply);
     assert.equal(node.run(['mget', 'a', 'b']), balances);
   }

@@ -3,9 +3,9 @@
 import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.js';
 import { numberOf, readOptions } from '../arguments/arguments.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
-import { FoundWork } from '../store/found-work.js';
 import { globMatcher } from '../store/glob.js';
 import type { Store } from '../store/store.js';
+import { WorkMeter } from '../store/work-meter.js';
 
 const countDefault = 10;
 /** The cap on COUNT, so that one call does not block the event loop for long. */
@@ -41,7 +41,7 @@ export function scanOptionsOf(
       if (count < 1) refuseSyntax();
     },
   });
-  const matches = pattern === '*' ? () => true : globMatcher(pattern, new FoundWork(store));
+  const matches = pattern === '*' ? () => true : globMatcher(pattern, new WorkMeter(store));
   return { cursor: Number(cursor), count: Math.min(count, countMax), type, matches };
 }
 

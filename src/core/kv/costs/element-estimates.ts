@@ -1,6 +1,6 @@
 /**
  * Estimates for `cost.elements` that several commands share. An estimate may be too high, but not far too low, because
- * a long command delays heartbeats (visits.ts). For streams see commands/streams/foreseen-entries.ts.
+ * a long command delays heartbeats (visits.ts). For streams see commands/streams/entry-estimates.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -31,13 +31,13 @@ export function sizeOf(value: Value | undefined): number {
   return value.type === 'string' ? value.size / bytesPerVisit : value.size;
 }
 
-/** Builds a cost estimate for a single-key command: the collection's size, refined by `foresee` if it is large. */
-function ofOne(foresee: (value: Value, args: Args) => number): Estimate {
+/** Builds a cost estimate for a single-key command: the collection's size, refined by `estimate` if it is large. */
+function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
   return (store, args) => {
     const value = store.value(args[0] ?? '');
     const size = sizeOf(value);
     if (value === undefined || size <= wholeSizeMax) return size;
-    return Math.min(size, foresee(value, args));
+    return Math.min(size, estimate(value, args));
   };
 }
 

@@ -6,9 +6,9 @@
 
 import { type ByteString, errorReply, type Reply } from '../../base/index.js';
 import { type Command, type CommandSpec, mayGrowMemory } from '../spec/command.js';
-import { stepsPerVisit, tooManyVisits } from '../store/found-work.js';
 import type { Store } from '../store/store.js';
-import { foreseenVisits } from './foreseen-visits.js';
+import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
+import { estimatedVisits } from './estimated-visits.js';
 import { mayMultiply } from './growth.js';
 
 /** The cost of each item in a reply, which is charged because replies take memory too. */
@@ -23,7 +23,7 @@ export function runCounted(
   args: readonly ByteString[],
   nowMs: number,
 ): Reply {
-  const visits = foreseenVisits(spec, store, args);
+  const visits = estimatedVisits(spec, store, args);
   const { visitsMax } = store.owner.rules;
   if (visits > visitsMax) return errorReply(tooManyVisits(visitsMax));
   store.scripts.spentSteps += stepsPerSlowVisit * visits;
@@ -66,7 +66,7 @@ export class TransactionVisits {
   static refusalOf(commands: readonly Command[], store: Store): Reply | null {
     let visits = 0;
     for (const { spec, args, database = 0 } of commands)
-      visits += args.length + foreseenVisits(spec, store.owner.database(database), args);
+      visits += args.length + estimatedVisits(spec, store.owner.database(database), args);
     const { visitsMax } = store.owner.rules;
     return visits > visitsMax
       ? errorReply(`${tooLong(visitsMax)}, so nothing of it has run`)
@@ -79,7 +79,7 @@ export class TransactionVisits {
    */
   run(command: Command, store: Store, run: () => Reply): Reply {
     const { spec, args } = command;
-    const visits = foreseenVisits(spec, store, args);
+    const visits = estimatedVisits(spec, store, args);
     this.#visits += args.length + visits;
     const { visitsMax, countsSizes, grownBytesMax } = store.owner.rules;
     if (this.#visits > visitsMax) {

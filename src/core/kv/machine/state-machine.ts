@@ -7,7 +7,7 @@ import { assert, type ByteString, okReply, type Reply } from '../../base/index.j
 import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
 import { findCommand } from '../commands/table.js';
 import { transactionWords } from '../commands/transaction.js';
-import { foreseenInTransaction, foreseenVisits } from '../costs/foreseen-visits.js';
+import { estimatedVisits, estimateTransaction } from '../costs/estimated-visits.js';
 import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
 import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
 import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
@@ -275,8 +275,8 @@ export class StateMachine {
     const commands = transactionWords(spec.name, args);
     const visits = this.#byLatestRules(() =>
       commands
-        ? foreseenInTransaction(store, commands, findCommand)
-        : foreseenVisits(spec, store, args),
+        ? estimateTransaction(store, commands, findCommand)
+        : estimatedVisits(spec, store, args),
     );
     const use = scriptUseOf(command, findCommand, commands);
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');

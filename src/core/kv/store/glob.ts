@@ -5,7 +5,7 @@
 
 import type { ByteString } from '../../base/index.js';
 import { refuseAtLimit } from '../replies/refusal.js';
-import type { FoundWork } from './found-work.js';
+import type { WorkMeter } from './work-meter.js';
 
 /** The budget for matching one string is `comparisonsMin`, plus this many comparisons per byte. */
 const comparisonsPerByteMax = 16;
@@ -37,7 +37,7 @@ export function matchesGlob(pattern: ByteString, text: ByteString): boolean {
  * Returns a predicate that matches one pattern against many strings. Near misses on thousands of keys could take
  * seconds, so it aborts the command when its budget runs out. Whether it aborts does not depend on the input order.
  */
-export function globMatcher(pattern: ByteString, work: FoundWork): (text: ByteString) => boolean {
+export function globMatcher(pattern: ByteString, work: WorkMeter): (text: ByteString) => boolean {
   const budget = { comparisonsLeft: 0 };
   let excess = 0;
   return (text) => {

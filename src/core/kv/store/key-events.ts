@@ -117,8 +117,8 @@ export class KeyEvents {
     }
     // A command with its own event, such as XGROUP CREATECONSUMER, needs no separate event for a new consumer.
     this.#withNewConsumer.length = 0;
-    if (typeof name === 'string') for (const change of changes) this.#tell(change, spec, name);
-    else this.#tellPair(changes, spec, args, name);
+    if (typeof name === 'string') for (const change of changes) this.#notify(change, spec, name);
+    else this.#notifyPair(changes, spec, args, name);
   }
 
   /** Must be called after an expired key is removed. */
@@ -136,7 +136,7 @@ export class KeyEvents {
     if (this.#heldBytes <= heldBytesMax) this.#held.push(event);
   }
 
-  #tellPair(
+  #notifyPair(
     changes: readonly Change[],
     spec: RanCommand,
     [first]: readonly ByteString[],
@@ -147,10 +147,10 @@ export class KeyEvents {
     const ordered = [...changes].sort((a, b) => Number(isSource(b)) - Number(isSource(a)));
     // As in Redis, a list move emits the push event before the pop event.
     if (spec.group === 'list') ordered.reverse();
-    for (const change of ordered) this.#tell(change, spec, isSource(change) ? taken : given);
+    for (const change of ordered) this.#notify(change, spec, isSource(change) ? taken : given);
   }
 
-  #tell({ database, key, before, after }: Change, spec: RanCommand, name: string): void {
+  #notify({ database, key, before, after }: Change, spec: RanCommand, name: string): void {
     const now = after();
     if (!before.exists && !now.exists) return;
     if (!before.exists) this.#emit({ database, key, kind: 'n', name: 'new' });

@@ -217,7 +217,7 @@ function prepare(store: Store, args: Args, form: Form) {
 const visitsPerMember = 4;
 
 /** Estimates the cost of a search (see spec/command-cost.ts). Throws the same parse errors as the search itself. */
-function foreseeSearch(store: Store, args: Args, form: Form): number {
+function estimateSearch(store: Store, args: Args, form: Form): number {
   const { set, search } = prepare(store, args, form);
   const { center, shape } = search;
   if (!set || !center || center === 'missing' || !shape) return 0;
@@ -329,7 +329,7 @@ function searchCommand(form: SearchForm): CommandSpec {
     summary,
     ...storingFacts(form),
     cost: {
-      elements: (store, args) => foreseeSearch(store, args, form),
+      elements: (store, args) => estimateSearch(store, args, form),
       sizes: [
         () => cellsVisits,
         ...(isWrite ? [stores === 'always' ? longElementsOfKeys : longElementsOfKey] : []),

@@ -14,9 +14,9 @@ import { scannedKeys } from '../../costs/element-estimates.js';
 import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
 import { refuseAtLimit } from '../../replies/refusal.js';
 import type { CommandSpec } from '../../spec/command.js';
-import { FoundWork } from '../../store/found-work.js';
 import { globMatcher } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
+import { WorkMeter } from '../../store/work-meter.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.js';
 import { typeOf } from './type-of.js';
@@ -33,14 +33,14 @@ const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN
 const sortedBytesPerVisit = 128;
 
 function inOrder(store: Store, keys: ByteString[]): ByteString[] {
-  new FoundWork(store).spend(keys.reduce((sum, key) => sum + key.length, 0) / sortedBytesPerVisit);
+  new WorkMeter(store).spend(keys.reduce((sum, key) => sum + key.length, 0) / sortedBytesPerVisit);
   return keys.sort();
 }
 
 function runKeys(store: Store, [pattern = '']: readonly ByteString[]): Reply {
   if (store.size > keysComparedMax) refuseAtLimit(tooManyKeys);
   const { keys } = store.scan(0, Number.POSITIVE_INFINITY);
-  const found = keys.filter(globMatcher(pattern, new FoundWork(store)));
+  const found = keys.filter(globMatcher(pattern, new WorkMeter(store)));
   return arrayReply(inOrder(store, found).map(bulkReply));
 }
 

@@ -14,8 +14,8 @@ import { longElementsOfKey } from '../../costs/size-estimates.js';
 import { toDouble } from '../../numbers/doubles.js';
 import { refusalIn, refuseAtLimit, refuseCommand } from '../../replies/refusal.js';
 import { type CommandSpec, oneKey } from '../../spec/command.js';
-import { FoundWork, stepsPerVisit } from '../../store/found-work.js';
 import type { Store } from '../../store/store.js';
+import { stepsPerVisit, WorkMeter } from '../../store/work-meter.js';
 import { textOf } from '../../values/chunked-string.js';
 import { Hash } from '../../values/hash.js';
 import { List } from '../../values/list.js';
@@ -40,7 +40,7 @@ interface SortOptions {
 /** The context of one execution of SORT. */
 interface Sorting {
   readonly store: Store;
-  readonly work: FoundWork;
+  readonly work: WorkMeter;
 }
 
 /** Bytes per visit (the unit of command cost) for BY and GET key lookups, and for the values being sorted. */
@@ -189,7 +189,7 @@ function checkStored({ owner }: Store, values: readonly (ByteString | undefined)
 function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {
   const options = readSort(args, isReadOnly);
   const { offset, count, shown, storedIn } = options;
-  const sorting = { store, work: new FoundWork(store) };
+  const sorting = { store, work: new WorkMeter(store) };
   const all = sorted(sorting, args[0] ?? '', options);
   const parts = all.slice(offset, count < 0 ? all.length : offset + count);
   const found =

@@ -4,12 +4,12 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
-import { foreseenElements, sizeVisits } from '../../costs/foreseen-visits.js';
+import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.js';
 import type { CommandSpec } from '../../spec/command.js';
 import type { CommandCost, ScriptTrait } from '../../spec/command-cost.js';
-import { stepsPerVisit } from '../../store/found-work.js';
 import type { Store } from '../../store/store.js';
 import { ruleCountsOf } from '../../store/user.js';
+import { stepsPerVisit } from '../../store/work-meter.js';
 import type { Collection } from '../../values/collection.js';
 import { keysOf } from '../users/key-access.js';
 
@@ -33,7 +33,7 @@ const fewDrawnMax = 16;
 const listedSteps = 8;
 const fewListedMax = 32;
 /** Matching a key against one ACL pattern costs one Lua step per this many bytes. */
-const judgedBytesPerStep = 8;
+const aclBytesPerStep = 8;
 
 const changeSteps = 80;
 const treeCallSteps = 180;
@@ -43,20 +43,20 @@ function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
   return inScripts?.includes(trait) ?? false;
 }
 
-/** Returns the Lua steps charged before a command runs. store/found-work.ts charges for work found later. */
+/** Returns the Lua steps charged before a command runs. store/work-meter.ts charges for work found later. */
 export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
   const usualSteps = keySteps(store, cost, args);
   const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;
   const steps = elementSteps + stepsPerVisit * sizeVisits(cost, store, args);
   if (!store.owner.rules.countsSizes) return steps;
-  const isForeseen =
+  const isEstimated =
     has(cost, 'estimated') || (has(cost, 'drawing') && Math.abs(Number(args[1])) > fewDrawnMax);
-  const visits = isForeseen ? Math.ceil(foreseenElements(cost, store, args)) : 0;
+  const visits = isEstimated ? Math.ceil(estimatedElements(cost, store, args)) : 0;
   const slowSteps = has(cost, 'slow') ? slowArgumentSteps * (2 + args.length) : 0;
   const showsPlaces = has(cost, 'coordinates') && args.some((arg) => /^withcoord$/i.test(arg));
-  const foreseenSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
+  const estimatedSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
   return (
-    steps + foreseenSteps + slowSteps + listingSteps(store, cost, args) + treeSteps(cost, args)
+    steps + estimatedSteps + slowSteps + listingSteps(store, cost, args) + treeSteps(cost, args)
   );
 }
 
@@ -83,7 +83,7 @@ function bytesIn(args: Args): number {
 }
 
 /** Returns the Lua steps for a command's ACL check, which may match each key against each of the user's patterns. */
-export function judgingSteps(
+export function aclCheckSteps(
   { owner: { users, rules } }: Store,
   spec: CommandSpec | undefined,
   args: Args,
@@ -92,7 +92,7 @@ export function judgingSteps(
   // Among the commands without a spec, only PUBLISH has an argument that ACL checks: its channel.
   const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
   const { commands, patterns } = ruleCountsOf(users.actor);
-  return commands + patterns * (names.length + Math.floor(bytesIn(names) / judgedBytesPerStep));
+  return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));
 }
 
 /** Returns the base cost in Lua steps: the call, its arguments, and the values of arguments that name keys. */

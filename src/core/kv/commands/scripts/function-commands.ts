@@ -13,10 +13,10 @@ import {
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
-import { FoundWork } from '../../store/found-work.js';
 import type { FunctionLibrary } from '../../store/function-libraries.js';
 import { globMatcher, matchesGlob } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
+import { WorkMeter } from '../../store/work-meter.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { chargeCompiling } from './compiled-texts.js';
@@ -162,7 +162,7 @@ function list(store: Store, args: Args): Reply {
     } else return refuseCommand(`ERR Unknown argument ${args[at]}`);
   }
   const matches = store.owner.rules.countsSizes
-    ? globMatcher(pattern ?? '*', new FoundWork(store))
+    ? globMatcher(pattern ?? '*', new WorkMeter(store))
     : (name: ByteString) => matchesGlob(pattern ?? '*', name);
   const shown = store.scripts.libraries.values().filter(({ name }) => matches(name));
   return arrayReply(shown.map((library) => describe(library, withCode)));

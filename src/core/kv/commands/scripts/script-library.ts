@@ -22,7 +22,7 @@ import {
 } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
-import { commandSteps, judgingSteps } from './command-steps.js';
+import { aclCheckSteps, commandSteps } from './command-steps.js';
 import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
@@ -98,13 +98,13 @@ export function redisLibrary(
     const cost = (spec ?? plainCommands.get(lower))?.cost ?? costOfUnknown(lower);
     interpreter.meter.spendSteps(commandSteps(scope().store, cost, rest));
     const { scripts, owner } = scope().store;
-    if (owner.users.actor) interpreter.meter.spendSteps(judgingSteps(scope().store, spec, rest));
+    if (owner.users.actor) interpreter.meter.spendSteps(aclCheckSteps(scope().store, spec, rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), spec);
     // Move the steps that the command was charged while it ran to the script's meter, so they count to its limit.
-    const foundSteps = scripts.spentSteps - spentSteps;
+    const meteredSteps = scripts.spentSteps - spentSteps;
     scripts.spentSteps = spentSteps;
-    interpreter.meter.spendSteps(foundSteps);
+    interpreter.meter.spendSteps(meteredSteps);
     return toLua(engine, reply, scope().protocol);
   };
   const functions: Library = {

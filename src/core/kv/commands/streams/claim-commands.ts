@@ -10,9 +10,9 @@ import type { ConsumerGroup } from '../../values/consumer-group.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream } from '../../values/stream.js';
 import { parseId, readId, readRangeStart } from '../../values/stream-id.js';
+import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
-import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './foreseen-entries.js';
-import { autoClaimedFields, claimedFields } from './foreseen-fields.js';
+import { autoClaimedFields, claimedFields } from './field-estimates.js';
 import { changeGroup, checkNewName } from './group-commands.js';
 
 type Args = readonly ByteString[];

@@ -22,8 +22,8 @@ import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
+import { pendingEntries, releasedEntries } from './entry-estimates.js';
 import { idReply } from './entry-reply.js';
-import { pendingEntries, releasedEntries } from './foreseen-entries.js';
 
 type Args = readonly ByteString[];
 

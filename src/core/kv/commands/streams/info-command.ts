@@ -21,9 +21,9 @@ import { idMax } from '../../values/stream-id.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
+import { describedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
-import { describedEntries } from './foreseen-entries.js';
-import { describedFields } from './foreseen-fields.js';
+import { describedFields } from './field-estimates.js';
 
 type Args = readonly ByteString[];
 

@@ -16,9 +16,9 @@ import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { Stream } from '../../values/stream.js';
 import { idMax, idOf, msOf, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
+import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
-import { entriesInRange, entriesInReverseRange, trimmedEntries } from './foreseen-entries.js';
-import { fieldsInRange } from './foreseen-fields.js';
+import { fieldsInRange } from './field-estimates.js';
 import { type Trimming, TrimmingReader, trim } from './trimming.js';
 
 type Args = readonly ByteString[];

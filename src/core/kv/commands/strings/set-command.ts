@@ -75,12 +75,13 @@ function runSet(store: Store, args: Args): Reply {
   const options = readSet(args);
   const deadlineMs = deadlineIn(options, store, key);
   const before = options.returnsOld ? store.get(key) : undefined;
-  const isMet = options.condition === null || (options.condition === 'xx') === store.has(key);
+  const conditionHolds =
+    options.condition === null || (options.condition === 'xx') === store.has(key);
   const hasPassed = deadlineMs !== null && deadlineMs <= store.logTimeMs;
-  if (isMet && hasPassed) store.delete(key);
-  else if (isMet) store.set(key, value, deadlineMs);
+  if (conditionHolds && hasPassed) store.delete(key);
+  else if (conditionHolds) store.set(key, value, deadlineMs);
   if (options.returnsOld) return before === undefined ? nullReply : bulkReply(before);
-  return isMet ? okReply : nullReply;
+  return conditionHolds ? okReply : nullReply;
 }
 
 export const setCommand: CommandSpec = {

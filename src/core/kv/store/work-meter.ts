@@ -13,7 +13,7 @@ export function tooManyVisits(visitsMax: number): string {
   return `ERR the command looks at more than ${visitsMax} elements; take them in parts`;
 }
 
-export class FoundWork {
+export class WorkMeter {
   /** The cost limit of the command. Infinity under rule set 1, which does not meter this work. */
   readonly visitsMax: number;
   readonly #store: Store;

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { assertPresent } from '../../../src/core/base/index.js';
 import { allCommands, findCommand } from '../../../src/core/kv/commands/table.js';
-import { foreseenVisits } from '../../../src/core/kv/costs/foreseen-visits.js';
+import { estimatedVisits } from '../../../src/core/kv/costs/estimated-visits.js';
 import { fc } from '../../helpers/fast-check.js';
 import { MachineClient, show } from './transcript.js';
 
@@ -28,7 +28,7 @@ before(() => {
 
 function foresee(line: string): number {
   const [name = '', ...args] = line.split(' ');
-  return foreseenVisits(assertPresent(findCommand(name), name), store, args);
+  return estimatedVisits(assertPresent(findCommand(name), name), store, args);
 }
 
 test('no arguments make it fail, since nobody would catch that', () => {
@@ -42,8 +42,8 @@ test('no arguments make it fail, since nobody would catch that', () => {
   const args = fc.array(fc.constantFrom(...keys, ...words), { maxLength: 8 });
   fc.assert(
     fc.property(fc.constantFrom(...specs), fc.constantFrom(...keys), args, (spec, key, rest) => {
-      assert.ok(foreseenVisits(spec, store, [key, ...rest]) >= 0);
-      assert.ok(foreseenVisits(spec, store, rest) >= 0);
+      assert.ok(estimatedVisits(spec, store, [key, ...rest]) >= 0);
+      assert.ok(estimatedVisits(spec, store, rest) >= 0);
     }),
     { numRuns: 5000 },
   );

@@ -70,10 +70,10 @@ function described(stream: Stream, [, , full, , count = '10']: Args): number {
 }
 
 /** Builds a cost estimate for a command whose stream key is `args[at]`. A missing key costs 0. */
-function onStream(at: number, foresee: (stream: Stream, args: Args) => number) {
+function onStream(at: number, estimate: (stream: Stream, args: Args) => number) {
   return (store: Store, args: Args) => {
     const stream = store.read(args[at] ?? '', Stream);
-    return stream ? foresee(stream, args) : 0;
+    return stream ? estimate(stream, args) : 0;
   };
 }
 

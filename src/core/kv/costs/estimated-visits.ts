@@ -17,13 +17,13 @@ const equalBytes = 8192;
 const repliedFieldsMax = 2 ** 27;
 
 /** Estimates a command's cost in visits (about a microsecond each), excluding the base cost of one per argument. */
-export function foreseenVisits(spec: CommandSpec, store: Store, args: Args): number {
+export function estimatedVisits(spec: CommandSpec, store: Store, args: Args): number {
   const cost = costOf(spec);
-  return foreseenElements(cost, store, args) + sizeVisits(cost, store, args);
+  return estimatedElements(cost, store, args) + sizeVisits(cost, store, args);
 }
 
 /** Estimates how many elements a command will touch, regardless of their size. */
-export function foreseenElements({ elements }: CommandCost, store: Store, args: Args): number {
+export function estimatedElements({ elements }: CommandCost, store: Store, args: Args): number {
   if (!elements) return 0;
   let visits = 0;
   const refusal = refusalIn(() => {
@@ -59,7 +59,7 @@ export function sizeVisits(
  * Estimates the cost of a transaction from the names and arguments of its commands, starting on the database of
  * `store`. Scripts are handled separately, in commands/scripts/trial.ts.
  */
-export function foreseenInTransaction(
+export function estimateTransaction(
   store: Store,
   commands: readonly Args[],
   find: FindCommand,
@@ -70,7 +70,7 @@ export function foreseenInTransaction(
     const database = name === 'select' ? findDatabase(args[0] ?? '') : null;
     if (typeof database === 'number') selected = store.owner.database(database);
     const spec = find(name);
-    if (spec) visits += foreseenVisits(spec, selected, args);
+    if (spec) visits += estimatedVisits(spec, selected, args);
   }
   return visits;
 }

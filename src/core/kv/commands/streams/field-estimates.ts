@@ -1,7 +1,7 @@
 /**
  * Estimates how many fields a stream command will return from wide entries, which have more than 8 field-value pairs.
  * An entry may have tens of thousands of fields, and a command may request it tens of thousands of times.
- * foreseen-entries.ts counts the entries themselves.
+ * entry-estimates.ts counts the entries themselves.
  */
 
 import type { ByteString } from '../../../base/index.js';
@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream, wideFieldsOf } from '../../values/stream.js';
 import { idMax, parseId, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { attemptsPerEntry, autoClaimedDefault } from './foreseen-entries.js';
+import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.js';
 import { type Reading, readReading } from './reading.js';
 
 type Args = readonly ByteString[];
