@@ -21,7 +21,13 @@ import { ScriptCache } from '../store/script-cache.js';
 import type { Store } from '../store/store.js';
 import { usersOfLines } from '../store/user-lines.js';
 import { Users } from '../store/users.js';
-import { newCollection } from '../values/collection-types.js';
+import { ChunkedString } from '../values/chunked-string.js';
+import type { Collection, CollectionType } from '../values/collection.js';
+import { Hash } from '../values/hash.js';
+import { List } from '../values/list.js';
+import { MemberSet } from '../values/member-set.js';
+import { SortedSet } from '../values/sorted-set.js';
+import { Stream } from '../values/stream.js';
 import { CommandParts } from './command-parts.js';
 import { readGroup } from './key-groups.js';
 import { restoreUsers } from './saved-users.js';
@@ -246,4 +252,20 @@ function checkGroup<T>(read: () => T): T {
     checkSnapshot(!(error instanceof LetoError), 'a group of keys is invalid');
     throw error;
   }
+}
+
+const collectionClasses: Readonly<Record<CollectionType, new () => Collection>> = {
+  hash: Hash,
+  list: List,
+  set: MemberSet,
+  zset: SortedSet,
+  string: ChunkedString,
+  stream: Stream,
+};
+
+/** Creates an empty collection from the type name in a snapshot. Returns null for an unknown type. */
+function newCollection(type: string): Collection | null {
+  return Object.hasOwn(collectionClasses, type)
+    ? new collectionClasses[type as CollectionType]()
+    : null;
 }

@@ -10,10 +10,12 @@ import { transactionWords } from '../commands/transaction.js';
 import { estimatedVisits, estimateTransaction } from '../costs/estimated-visits.js';
 import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
 import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
+import { combine, digestOfAll, digestOfNumber } from '../hashing/digest.js';
 import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
 import type { Command } from '../spec/command.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Store } from '../store/store.js';
+import { describeUser, type User } from '../store/user.js';
 import {
   type CommandMetadata,
   decodeCommand,
@@ -23,7 +25,6 @@ import {
 } from './codec.js';
 import { CommandParts, decodePart } from './command-parts.js';
 import { type Session, Sessions } from './sessions.js';
-import { digestOfState } from './state-digest.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 
 /**
@@ -350,4 +351,25 @@ export class StateMachine {
 /** Derives an integer PRNG seed from the low 32 bits of a time and the low 14 bits of a counter. */
 function drawSeed(timeMs: number, count: number): number {
   return (timeMs % 2 ** 32) * 2 ** 20 + (count % 2 ** 14) * 2 ** 6;
+}
+
+/** Caches each user's digest, which is safe because User objects are immutable. */
+const userDigests = new WeakMap<User, number>();
+
+/** Returns an unsigned 32-bit digest of the whole state. It uses each database's running sum, and reads no keys. */
+function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
+  const { logTimeMs, rules, ownership, scripts, users, usedBytes } = keyspace;
+  const numbers = [
+    ...[logTimeMs, rules.number, ownership.changeCount, usedBytes, sessions.size],
+    ...[scripts.runCount, scripts.size, scripts.libraries.size],
+    ...keyspace.filled().flatMap(({ number, digest }) => [number, digest]),
+    ...users.all().map(digestOfUser),
+  ];
+  return numbers.reduce((digest, number) => combine(digest, digestOfNumber(number)), 0) >>> 0;
+}
+
+function digestOfUser(user: User): number {
+  const digest = userDigests.get(user) ?? digestOfAll(describeUser(user));
+  userDigests.set(user, digest);
+  return digest;
 }
