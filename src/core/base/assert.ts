@@ -1,6 +1,6 @@
 /**
- * Assertions that stay on in production: a node that has stopped is better than a wrong log.
- * For a switch that must cover every variant of a union see unreachable.ts.
+ * Assertions that stay on in production, because stopping a node is safer than corrupting its log. For exhaustive
+ * switches over a union, see unreachable.ts.
  */
 
 import { LetoError } from './errors.js';
@@ -25,7 +25,7 @@ export function assert(
 }
 
 /**
- * Returns the value, for a caller that knows it is present when the type does not.
+ * Returns the value as non-null, for cases where the type checker cannot prove it.
  * @throws {LetoError} LETO_ASSERTION when the value is null or undefined
  */
 export function assertPresent<T>(value: T | null | undefined, message: string): T {

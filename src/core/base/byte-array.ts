@@ -1,8 +1,8 @@
-/** Bytes outside of V8's heap, for pure code that runs in Node and in browsers. It holds no strings; bytes.ts does. */
+/** Mutable byte arrays outside V8's heap that work in both Node and browsers. Byte strings are in bytes.ts. */
 
 import type { ByteString } from './bytes.js';
 
-/** Only `newByteArray` makes one. */
+/** A Uint8Array created by `newByteArray`, which in Node is always a Buffer. */
 export type ByteArray = Uint8Array & { readonly brand: 'ByteArray' };
 
 interface NodeBuffer {
@@ -10,11 +10,11 @@ interface NodeBuffer {
   write(text: ByteString, from: number, encoding: 'latin1'): number;
 }
 
-/** Node has it and browsers do not. The results are the same, but it converts strings many times faster. */
+/** Buffer exists only in Node. It converts strings many times faster than the fallback for browsers. */
 declare const Buffer: { alloc(length: number): NodeBuffer } | undefined;
 const buffers = typeof Buffer === 'undefined' ? null : Buffer;
 
-/** Returns so many zeros. */
+/** Returns a zero-filled array of `length` bytes. */
 export function newByteArray(length: number): ByteArray {
   return (buffers?.alloc(length) ?? new Uint8Array(length)) as unknown as ByteArray;
 }
@@ -25,7 +25,7 @@ export function sliceOf(bytes: ByteArray, from: number, to: number): ByteString 
   return Array.from(bytes.subarray(from, to), (byte) => String.fromCharCode(byte)).join('');
 }
 
-/** Writes a string into `bytes` from `from` on, which must have room for it. */
+/** Writes `text` into `bytes` at offset `from`. The array must be large enough. */
 export function copyInto(bytes: ByteArray, from: number, text: ByteString): void {
   if (buffers) (bytes as ByteArray & NodeBuffer).write(text, from, 'latin1');
   else for (let at = 0; at < text.length; at += 1) bytes[from + at] = text.charCodeAt(at);

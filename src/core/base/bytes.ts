@@ -1,4 +1,4 @@
-/** The string form in which bytes travel through the program, and how to print it. */
+/** Defines ByteString, the program's representation of binary data, and a safe way to print it. */
 
 /**
  * Bytes as a string in which each character is one byte (latin1). Keys, values and commands have this
@@ -17,6 +17,6 @@ const allUnprintable = /[^ -~]/g;
 export function printable(bytes: ByteString, lengthMax: number): string {
   // `join` copies. A slice alone would keep all of a large value in memory.
   const shown = bytes.length > lengthMax ? [bytes.slice(0, lengthMax), '...'].join('') : bytes;
-  // One search is cheap; few texts have anything to replace.
+  // Test before replacing: the test is cheap, and most strings are fully printable.
   return unprintable.test(shown) ? shown.replace(allUnprintable, '.') : shown;
 }

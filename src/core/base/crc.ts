@@ -3,9 +3,9 @@
 import { copyInto, newByteArray } from './byte-array.js';
 import type { ByteString } from './bytes.js';
 
-/** Eight tables in a row, for slicing by eight, which processes eight bytes a step instead of one. */
+/** The eight lookup tables of the slicing-by-8 algorithm (eight bytes per step), concatenated. */
 const tables = makeTables();
-/** Fewer bytes are processed one by one, since it takes longer to make a view of their words. */
+/** Shorter inputs are processed byte by byte, because creating a DataView would cost more than it saves. */
 const slicedBytesMin = 128;
 
 function makeTables(): Int32Array {
@@ -36,10 +36,10 @@ export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length, previous 
   return ~crc >>> 0;
 }
 
-/** A string is copied to here in pieces, since its chars take three times as long to read as words of bytes. */
+/** Scratch buffer for checksumming strings: reading words from a buffer is 3x as fast as reading characters. */
 const piece = newByteArray(16 * 1024);
 
-/** Returns the checksum that `crc32c` returns, for bytes in a string. */
+/** Like `crc32c`, for a byte string. */
 export function crc32cOfString(text: ByteString, previous = 0): number {
   let crc = previous;
   for (let at = 0; at < text.length; at += piece.length) {
@@ -54,7 +54,7 @@ function addByte(crc: number, byte: number): number {
   return (crc >>> 8) ^ (tables[(crc ^ byte) & 0xff] as number);
 }
 
-/** `first` includes the checksum so far. The processor looks `second` up while it still waits for that. */
+/** One slicing-by-8 step. Only `first` depends on the running CRC, so the CPU can look up `second` early. */
 function addWords(first: number, second: number): number {
   return (
     (tables[0x300 + (second & 0xff)] as number) ^

@@ -132,7 +132,7 @@ export class LetoError extends Error {
     readonly code: ErrorCode,
     message: string,
   ) {
-    // Messages quote their input, which can have any length.
+    // Truncate, because a message may quote user input of any length.
     super(shortMessage(message));
   }
 }
@@ -141,7 +141,7 @@ export function badOption(message: string): LetoError {
   return new LetoError('LETO_BAD_OPTION', message);
 }
 
-/** Converts anything that was thrown. What is not a LetoError gets the code LETO_UNEXPECTED. */
+/** Converts any thrown value to plain data. Anything but a LetoError gets the code LETO_UNEXPECTED. */
 export function toErrorData(error: unknown): ErrorData {
   if (error instanceof LetoError) return { code: error.code, message: error.message };
   if (error instanceof Error) {
@@ -151,8 +151,8 @@ export function toErrorData(error: unknown): ErrorData {
 }
 
 /**
- * Returns the message of anything that was thrown. Refusals of commands and errors of Lua are no Errors, and may hold
- * users' values, so they are named by their class.
+ * Returns the message of any thrown value. An object without a message, such as a command refusal or a Lua error, may
+ * contain user data, so only its class name is shown.
  */
 export function thrownMessage(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);

@@ -1,12 +1,12 @@
-/** A queue for the hot path: the first item is taken in constant time, which `Array.shift` does not do. */
+/** A FIFO queue for hot paths. Unlike `Array.shift`, it dequeues in constant time. */
 
-/** The space of so many taken items is given back at once. */
+/** The array is compacted once this many items have been dequeued from its front. */
 const takenMax = 1024;
 
 export class Fifo<T extends object> {
   #items: (T | undefined)[] = [];
   #taken = 0;
-  /** The places from here on are empty. They stay for the next items, since a queue runs empty all the time. */
+  /** Index of the first unused slot. Unused slots are kept for reuse, because queues drain and refill constantly. */
   #end = 0;
 
   get length(): number {
@@ -27,7 +27,7 @@ export class Fifo<T extends object> {
   take(): T | undefined {
     const item = this.first;
     if (item === undefined) return undefined;
-    // Nothing that was taken may be kept alive.
+    // Clear the slot so that the item can be garbage-collected.
     this.#items[this.#taken] = undefined;
     this.#taken += 1;
     if (this.#taken === takenMax) this.#items = this.#items.slice(takenMax);

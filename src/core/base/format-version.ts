@@ -1,10 +1,10 @@
-/** How a reader meets a format of a newer build. docs/reference/formats.md lists the formats and their versions. */
+/** Rejects data written in a newer format than this build reads. See docs/reference/formats.md for the versions. */
 
 import { LetoError } from './errors.js';
 
 /**
- * Must come before any other check, since a newer format may look damaged. `what` begins the sentence,
- * `version` is what the data says, and `known` is the latest version that this build reads.
+ * Checks a format version. Call it before any other validation, because a newer format may look corrupt. `what` names
+ * the data in the error message, and `known` is the latest version that this build reads.
  * @throws {LetoError} LETO_DATA_FOREIGN when the data is newer
  */
 export function checkFormatVersion(

@@ -12,7 +12,7 @@ export function encodeNumber(value: number): ByteString {
   return bytes + String.fromCharCode(rest);
 }
 
-/** The bytes that 53 bits take. */
+/** The longest encoding: a 53-bit integer takes 8 bytes. */
 export const numberBytesMax = 8;
 
 /**

@@ -10,29 +10,29 @@ export type Reply =
   | { readonly type: 'integer'; readonly value: number | bigint }
   /** RESP3 has a separate type for numbers with decimals. */
   | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' }
-  /** RESP2 has a separate null for replies that otherwise are arrays. */
+  /** `replaces: 'array'` selects RESP2's null array. `wait` is set when a blocking command found no data. */
   | { readonly type: 'null'; readonly replaces?: 'array'; readonly wait?: Wait }
   | { readonly type: 'array'; readonly items: readonly Reply[]; readonly resp3?: Resp3Array }
   | { readonly type: 'map'; readonly pairs: readonly (readonly [Reply, Reply])[] };
 
-/** What a command waits for that may wait and has found nothing: see core/kv/commands/waiting.ts. */
+/** Describes the data that a blocked command, such as BLPOP, is waiting for. See core/kv/commands/waiting.ts. */
 export interface Wait {
   readonly keys: readonly ByteString[];
   /** The type that a key must hold, as TYPE names it. */
   readonly type: string;
   /** True when the command fails, rather than waits, once a key is gone or holds another type. */
   readonly needsKeys?: boolean;
-  /** 0 forever. */
+  /** How long to block; 0 means forever. */
   readonly timeoutMs: number;
   /** The arguments with which the command is to be run again. */
   readonly args: readonly ByteString[];
-  /** `Ownership.changeCount` when the command ran: a collection with a higher version came later. */
+  /** The store's change counter when the command ran. A collection with a higher version changed afterwards. */
   readonly changeCount: number;
 }
 
 /**
- * What RESP3 makes of some arrays: a set; pairs, of which each is an array, instead of a flat list; a map,
- * of which each item is an array of a key and its value; or what a client receives without asking.
+ * How an array is encoded in RESP3: as a set, as nested pairs instead of a flat list, as a map (each item is a [key,
+ * value] array), or as an out-of-band push message.
  */
 export type Resp3Array = 'set' | 'pairs' | 'map' | 'push';
 
@@ -49,7 +49,7 @@ export function bulkReply(bytes: ByteString): Reply {
   return { type: 'bulk', bytes };
 }
 
-/** `digits` are a number as Redis writes it. */
+/** Returns a floating-point reply. `digits` is the number, already formatted as Redis formats it. */
 export function doubleReply(digits: ByteString): Reply {
   return { type: 'bulk', bytes: digits, resp3: 'double' };
 }

@@ -1,14 +1,14 @@
-/** Bounds parsed JSON from elsewhere, before any code recurses into it, loops over it or computes with it. */
+/** Checks the depth and size of untrusted parsed JSON before other code processes it. */
 
 export interface ShapeLimits {
-  /** The levels of lists and objects. */
+  /** Maximum nesting depth of arrays and objects. */
   readonly depthMax: number;
-  /** The items of one list, or the fields of one object. */
+  /** Maximum number of items in one array, or fields in one object. */
   readonly itemsMax: number;
   readonly textLengthMax: number;
 }
 
-/** Returns what exceeds the limits, as in `a list of more than 100 items`, or null when nothing does. */
+/** Describes the first limit that `value` exceeds, as in `a list of more than 100 items`, or returns null. */
 export function excessIn(value: unknown, limits: ShapeLimits, depth = 0): string | null {
   const { depthMax, itemsMax, textLengthMax } = limits;
   if (typeof value === 'string') {

@@ -1,9 +1,9 @@
 /** Memory that threads may share. */
 
-/** It belongs to one thread where a program may not share any, as in most pages of a browser. */
+/** A SharedArrayBuffer, or a plain ArrayBuffer where shared memory is unavailable, as on most web pages. */
 export type SharedMemory = ArrayBufferLike;
 
-/** Returns zeroed memory of that size. */
+/** Allocates `bytes` bytes of zeroed memory. */
 export function newSharedMemory(bytes: number): SharedMemory {
   return typeof SharedArrayBuffer === 'undefined'
     ? new ArrayBuffer(bytes)

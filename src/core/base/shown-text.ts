@@ -1,6 +1,6 @@
 /** Prepares text from a user, a file or a client for people to read: short, and without control characters. */
 
-/** The longest word, such as a path, and the longest message that are shown whole. */
+/** Words (such as paths) and messages longer than these limits are shortened for display. */
 export const shownLimits = { wordLengthMax: 300, messageLengthMax: 2000 } as const;
 
 const cutMark = '...';
@@ -14,15 +14,15 @@ const cutMessageLength = 600;
 export function shortened(text: string, lengthMax = cutWordLength): string {
   if (text.length <= lengthMax) return text;
   const kept = Math.max(0, lengthMax - cutMark.length);
-  // Half a surrogate pair is not a character.
+  // Avoid splitting a surrogate pair at either cut.
   const start = text.slice(0, Math.ceil(kept / 2)).replace(/[\ud800-\udbff]$/, '');
   const end = text.slice(text.length - Math.floor(kept / 2)).replace(/^[\udc00-\udfff]/, '');
   return start + cutMark + end;
 }
 
 /**
- * Shortens the long words of a message, and then the message if it is still long. Both keep their ends, where a message
- * says what is wrong and what to do.
+ * Shortens overlong words in a message, and then the whole message if it is still too long. Text is cut from the
+ * middle, because the start and end say what is wrong and what to do.
  */
 export function shortMessage(message: string): string {
   const { wordLengthMax, messageLengthMax } = shownLimits;
@@ -39,7 +39,7 @@ export function shortMessage(message: string): string {
  */
 const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 
-/** Returns text with a space for each control character, for a layout that depends on its length. */
+/** Replaces each control character with a space, which preserves the length for layout. */
 export function withoutControls(text: string): string {
   return text.replace(controls, ' ');
 }
@@ -56,7 +56,7 @@ export function withVisibleControls(text: string, kept = ''): string {
   });
 }
 
-/** Returns JSON with the same value, in which the control characters that `JSON.stringify` leaves are escapes too. */
+/** Escapes the control characters that `JSON.stringify` leaves raw. The parsed value is unchanged. */
 export function withEscapedControls(json: string): string {
   return json.replace(controls, (char) => (char < ' ' ? char : unicodeEscape(char)));
 }

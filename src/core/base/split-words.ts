@@ -7,7 +7,7 @@ import type { ByteString } from './bytes.js';
 
 const hexPair = /^[0-9a-f]{2}$/i;
 
-/** The byte that each escape letter stands for; any other byte after a backslash is itself. */
+/** Maps escape letters to bytes. Any other byte after a backslash is taken literally. */
 const escapes: Readonly<Record<string, string>> = {
   n: '\n',
   r: '\r',

@@ -1,9 +1,9 @@
 /**
- * Turns the bytes of a text file into text, however an editor or a shell has saved it. Node and the page share this;
- * reading files is in src/node/platform.
+ * Detects the encoding of a text file and decodes it. Used both in Node and in the browser; file reading is in
+ * src/node/platform.
  */
 
-/** Node and browsers both have this class, and it has no effects. */
+/** Safe to use in the pure core: TextDecoder exists in both Node and browsers, and has no side effects. */
 declare const TextDecoder: new (
   encoding: 'utf-8' | 'utf-16le',
   options: { readonly ignoreBOM: true },
@@ -11,7 +11,7 @@ declare const TextDecoder: new (
 
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** What the start of a file shows about the rest. */
+/** A file's encoding and format, as detected from its first bytes. */
 interface TextForm {
   readonly encoding: TextEncoding;
   /** Why the file is not plain text, completing the sentence "<file> ...". Null when it is. */
@@ -21,7 +21,7 @@ interface TextForm {
 /** How much of the start of a file `textFormOf` examines. */
 export const textHeadBytes = 8192;
 
-/** Formats in which people save text by mistake, by their first characters. */
+/** Magic numbers of formats that users supply by mistake instead of plain text, each with its error message. */
 const otherFormats: readonly (readonly [start: string, problem: string])[] = [
   ['{\\rtf', 'is rich text (RTF); save it as plain text (in TextEdit: Format > Make Plain Text)'],
   ['PK\x03\x04', 'is a ZIP archive or a word processor document; give a plain text file'],
@@ -60,7 +60,7 @@ export function decodeAs(bytes: Uint8Array, encoding: TextEncoding): string {
   return text.replace(/^\ufeff+/gm, '');
 }
 
-/** Without a mark, UTF-16 shows in its ASCII characters: each has a zero byte, always on the same side. */
+/** Detects the encoding from the BOM or, failing that, from the zero bytes of ASCII characters in UTF-16. */
 function encodingOf(head: Uint8Array): TextEncoding {
   if (head[0] === 0xff && head[1] === 0xfe) return 'utf-16le';
   if (head[0] === 0xfe && head[1] === 0xff) return 'utf-16be';
@@ -102,7 +102,7 @@ function holdsReplacement(bytes: Uint8Array): boolean {
   );
 }
 
-/** The bytes 0x80 to 0x9F. Some versions of Node decode them as Latin-1. */
+/** The Windows-1252 characters for bytes 0x80 to 0x9F. Some Node versions wrongly decode these bytes as Latin-1. */
 const windows1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
 function decodeWindows1252(bytes: Uint8Array): string {

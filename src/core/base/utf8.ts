@@ -7,7 +7,7 @@ import type { ByteString } from './bytes.js';
 
 const loneSurrogate = /\p{Surrogate}/gu;
 
-/** Returns the UTF-8 form of a text, one byte a char. */
+/** Encodes text as UTF-8, returned as a byte string. */
 export function toUtf8(text: string): ByteString {
   return encodeURIComponent(text.replace(loneSurrogate, '\ufffd')).replace(
     /%([0-9A-F]{2})/g,
@@ -15,7 +15,7 @@ export function toUtf8(text: string): ByteString {
   );
 }
 
-/** Returns the text of bytes, one byte a char. Null when they are not UTF-8. */
+/** Decodes a byte string as UTF-8. Returns null if it is invalid. */
 export function fromUtf8(bytes: ByteString): string | null {
   const escaped = bytes.replace(/[\s\S]/g, (byte) => {
     return `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;

@@ -1,25 +1,25 @@
 /**
- * The expiries of keys. The judge gives each of them a place in the order, like an operation that
- * removes a value if the key still holds it. expiry-times.ts says when an expiry is due.
+ * Models key expiry for the linearizability check. Each expiry is a synthetic operation that deletes the key if it
+ * still holds the written value. src/programs/check/expiry-times.ts computes when an expiry is due.
  */
 
 import { isNoOp } from './model.js';
 import type { Operation } from './operation.js';
 
-/** Returns an expiry for each write that gave its key a lifetime, or may have done so. */
+/** Returns a synthetic `expire` operation for each write that set a TTL, or may have done so. */
 export function expiriesOf(operations: readonly Operation[]): Operation[] {
   return operations.flatMap((write) => {
     const { process, key, value, ok, endNs, expiry } = write;
     if (expiry === undefined || ok === false || (ok && isNoOp(write))) return [];
     const { fromNs, toNs } = expiry;
     const expire = { process, op: 'expire', key, value, expected: null, result: null } as const;
-    // Unless the write had ended before, the expiry could be placed before it, and be lost.
+    // Require the expiry only if the write finished first. Otherwise it could be ordered before the write, as a no-op.
     const isCertain = ok === true && toNs !== null && endNs < fromNs;
     return [{ ...expire, ok: isCertain || null, startNs: fromNs, endNs: toNs ?? fromNs }];
   });
 }
 
-/** Puts the write in the place of each expiry, since a reader knows only operations of clients. */
+/** Replaces each synthetic expiry with the write that caused it, so that reports show only client operations. */
 export function withoutExpiries(
   shown: readonly Operation[],
   performed: readonly Operation[],

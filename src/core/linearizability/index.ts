@@ -1,4 +1,4 @@
-/** The public interface of linearizability: histories of operations, and their judge. */
+/** The public interface of linearizability: operation histories and the checker. */
 
 export { type HistoryVerdict, judge } from './judge.js';
 export type { Expiry, Operation, OperationKind } from './operation.js';

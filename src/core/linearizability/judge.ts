@@ -1,6 +1,6 @@
 /**
- * Judges whether a history is linearizable. search.ts does the work for one key, and smallest.ts
- * reduces a violation for the reader.
+ * Checks whether a history is linearizable. search.ts checks a single key, and smallest.ts shrinks a violation to a
+ * small counterexample.
  */
 
 import type { ByteString } from '../base/index.js';
@@ -17,7 +17,7 @@ export type HistoryVerdict =
       /** The smallest set of operations that shows the violation. */
       readonly operations: readonly Operation[];
     }
-  /** The keys that took more work than the bounds allow; the others are linearizable. */
+  /** The search hit its limits on `keys`. All other keys are linearizable. */
   | { readonly type: 'unknown'; readonly keys: readonly ByteString[] };
 
 /**

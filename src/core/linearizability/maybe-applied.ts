@@ -11,7 +11,7 @@ export class MaybeApplied {
   isUsed = false;
 
   constructor(
-    /** The operation, or one of its group with the same effect. */
+    /** The representative of this operation's group, which has the same observable effect. */
     readonly operation: Operation,
     readonly startNs: number,
     /** The latest time at which it may take effect; infinite when there is none. */
@@ -20,12 +20,14 @@ export class MaybeApplied {
 }
 
 /**
- * Operations whose effects no answer can tell apart, sorted by their ends. The search need try only
- * the first one that is possible: the others stay possible for longer.
+ * Operations with indistinguishable effects, sorted by end time. The search only needs to try the first eligible
+ * operation, because the others remain eligible for longer.
  */
 export type MaybeAppliedGroup = readonly MaybeApplied[];
 
-/** Groups unknown operations, which may take effect at any later time, and optional ones. */
+/**
+ * Groups operations by effect. `unknown` ones have no deadline; `optional` ones take effect by their end, if at all.
+ */
 export function groupMaybeApplied(
   unknown: readonly Operation[],
   optional: readonly Operation[],
@@ -50,7 +52,9 @@ function byEnd(a: MaybeApplied, b: MaybeApplied): number {
   return a.endNs === b.endNs ? a.startNs - b.startNs : a.endNs - b.endNs;
 }
 
-/** A value that no answer shows matters only by its length, which APPEND returns. */
+/**
+ * Returns an operation's group key. For a value that is never observed, only the length matters (APPEND returns it).
+ */
 function groupKeyOf(
   { op, value, expected }: Operation,
   isSeen: (value: ByteString) => boolean,
@@ -60,9 +64,8 @@ function groupKeyOf(
 }
 
 /**
- * Returns a predicate that tells whether an answer may show a value. With INCR any value counts as
- * seen, since answers derive from it; otherwise a value is seen when it is part of one that was
- * read or expected, or that expires.
+ * Returns a predicate for whether a value may be observable. In a history with INCR every value is, because replies
+ * derive from it. Otherwise it must be a substring of a value that was read, was expected by a CAS, or expires.
  */
 function seenValues(operations: readonly Operation[]): (value: ByteString) => boolean {
   if (operations.some(({ op }) => op === 'incr')) return () => true;

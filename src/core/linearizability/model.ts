@@ -1,6 +1,6 @@
 /**
- * A model of the Redis commands that the workload uses, for the judge. It is written independently
- * of src/core/kv, so that it does not repeat mistakes made there.
+ * The sequential model of Redis commands that histories are checked against. It is written independently of
+ * src/core/kv, so that the two do not share bugs.
  */
 
 import { assertPresent, type ByteString, unreachable } from '../base/index.js';
@@ -21,7 +21,7 @@ const int64Min = -(2n ** 63n);
 const notAnInteger = 'ERR value is not an integer or out of range';
 const wouldOverflow = 'ERR increment or decrement would overflow';
 
-/** Applies an operation to a key in that state, as Redis does. */
+/** Applies an operation to a key whose value is `state`, with Redis semantics. */
 export function apply(state: KeyState, operation: Operation): Effect {
   const { op } = operation;
   switch (op) {

@@ -4,21 +4,21 @@ import type { ByteString } from '../base/index.js';
 
 export type OperationKind = 'get' | 'set' | 'cas' | 'del' | 'incr' | 'append';
 
-/** When a key with a lifetime may expire at the earliest, and when it must have expired. */
+/** The time window in which a key with a TTL must expire. */
 export interface Expiry {
   readonly fromNs: number;
-  /** Null when the history ends earlier. */
+  /** The time by which the key must have expired. Null when the history ends before then. */
   readonly toNs: number | null;
 }
 
 /** One operation on one key, as its client saw it. */
 export interface Operation {
   /**
-   * The number of the process, which has one operation at a time. After an unknown outcome its
-   * client continues as a new process, since the operation may still be in progress.
+   * The id of the logical process, which runs one operation at a time. After an unknown outcome the client continues as
+   * a new process, because the operation may still be in flight.
    */
   readonly process: number;
-  /** `expire` is the end of a key's lifetime. Only the judge adds it: see expiries.ts. */
+  /** `expire` is a synthetic operation that the checker adds for a TTL; see expiries.ts. */
   readonly op: OperationKind | 'expire';
   readonly key: ByteString;
   /** The value to set or append; null for other operations. */
@@ -26,8 +26,8 @@ export interface Operation {
   /** For `cas`: the value that the key must hold, or null when it must be absent. */
   readonly expected: ByteString | null;
   /**
-   * True when it was answered with `result`. False when it did not happen and will not. Null when
-   * that is unknown: it takes effect at any time after its start, or never.
+   * True when the operation completed with `result`, and false when it definitely failed. Null when the outcome is
+   * unknown: it may take effect at any time after its start, or never.
    */
   readonly ok: boolean | null;
   /**
@@ -35,12 +35,12 @@ export interface Operation {
    * something else. `del`, `incr`, `append`: the number that Redis returns, or its error text.
    */
   readonly result: ByteString | null;
-  /** The time at which it was sent, in whole nanoseconds, on one clock for all processes. */
+  /** When the request was sent, in whole nanoseconds on a clock shared by all processes. */
   readonly startNs: number;
-  /** The time at which it was answered, on the same clock; meaningless for an unknown outcome. */
+  /** When the reply arrived, on the same clock as `startNs`. Meaningless for an unknown outcome. */
   readonly endNs: number;
-  /** The lifetime that a write gives its key; absent when it gives none. */
+  /** The TTL that a write sets, if any. */
   readonly ttlMs?: number;
-  /** For a write with a lifetime. A history has it once the run is over. */
+  /** The expiry window of a write with a TTL. Filled in after the workload has finished. */
   readonly expiry?: Expiry;
 }

@@ -1,6 +1,6 @@
 /**
- * The linked list of Lowe's search (search.ts): the answered operations that have no place in the
- * order yet, sorted by their starts.
+ * The linked list used by Lowe's linearizability search (search.ts): completed operations that are not linearized yet,
+ * sorted by start time.
  */
 
 import type { Operation } from './operation.js';
@@ -12,15 +12,12 @@ export class PendingOperation {
 
   constructor(
     readonly operation: Operation,
-    /** The rank of the element by its start, from 0. */
+    /** The operation's zero-based position in start-time order. */
     readonly rank: number,
   ) {}
 }
 
-/**
- * Elements are lifted out when they get a place in the order, and put back in reverse order when
- * the search backtracks.
- */
+/** Operations are unlinked when linearized, and relinked in reverse order when the search backtracks. */
 export class PendingList {
   readonly #startsNs: readonly number[];
   #first: PendingOperation | null = null;

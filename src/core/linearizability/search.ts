@@ -14,7 +14,7 @@ type SearchVerdict = 'linearizable' | 'NOT linearizable' | 'unknown';
 /** The limits after which a search gives up. */
 export interface SearchBounds {
   readonly configurationsMax: number;
-  /** True once the time is over. The caller has the clock, so the search is deterministic. */
+  /** Returns true once the deadline has passed. A callback, so that the search itself reads no clock. */
   readonly isOverdue: () => boolean;
 }
 
@@ -23,7 +23,7 @@ interface SearchOutcome {
   readonly configurations: number;
 }
 
-/** An operation that may come next in the order. */
+/** A candidate for the next operation in the linearization. */
 type Move = PendingOperation | MaybeApplied;
 
 /** A node on the path of the search: how it was reached, and the moves to try from it. */
@@ -39,11 +39,11 @@ interface SearchFrame {
 const configurationsPerClockCheck = 1024;
 
 /**
- * Searches for an order of the operations on one key in which every answer is right, and no
- * operation comes before one that had ended when it started. Failed operations take no part.
+ * Searches for a linearization of the operations on one key: an order that explains every reply and respects real-time
+ * precedence. Failed operations are ignored.
  *
- * One rule prunes the search: when an operation that may come next has the right answer and changes
- * nothing, it is taken without trying the others, which can follow it just as well.
+ * Pruning: a candidate that has the right reply and leaves the state unchanged is taken without trying the other
+ * candidates, because they can equally well follow it.
  */
 export function search(operations: readonly Operation[], bounds: SearchBounds): SearchOutcome {
   return new Search(operations, [], bounds).run();
@@ -71,7 +71,7 @@ class Search {
   readonly #stateNumbers = new Map<KeyState, number>();
   readonly #frames: SearchFrame[] = [];
   #state: KeyState = null;
-  /** The highest rank in the order, or -1. */
+  /** The highest start-time rank among the linearized operations, or -1 if there are none. */
   #highestRank = -1;
   #configurations = 0;
 
@@ -82,7 +82,7 @@ class Search {
   ) {
     const answered = operations.filter(({ ok }) => ok === true);
     this.#pending = new PendingList(answered);
-    // A read with an unknown answer shows nothing and changes nothing.
+    // Ignore reads with an unknown outcome: they neither constrain nor change the state.
     const unknown = operations.filter(({ ok, op }) => ok === null && op !== 'get');
     const writes = optional.filter(({ op }) => op !== 'get');
     this.#groups = groupMaybeApplied(unknown, writes, answered);
@@ -144,16 +144,15 @@ class Search {
     else move.isUsed = false;
   }
 
-  /** The latest start in the order: an operation that ended before it can no longer be placed. */
+  /** The latest start time of any linearized operation. Operations that ended earlier can no longer be linearized. */
   #frontierNs(): number {
     return this.#pending.startNsOf(this.#highestRank);
   }
 
   /**
-   * Returns the operations that may come next: those that started before any pending one had ended,
-   * with the maybe-applied ones last. When a maybe-applied operation was placed just before,
-   * `stateWithoutLast` is the state without it. An operation that has the same effect on that state
-   * is left out here, since the search also tries it without the maybe-applied one.
+   * Returns the candidates to linearize next: operations that started before any pending operation ended, with
+   * maybe-applied operations last. If the previous move was a maybe-applied operation, `stateWithoutLast` is the state
+   * before it. Candidates with the same effect on that state are skipped, because another branch covers them.
    */
   #moves(stateWithoutLast: KeyState | undefined): readonly Move[] {
     const moves: Move[] = [];
@@ -181,17 +180,14 @@ class Search {
   }
 
   /**
-   * True when the operation would also change nothing later. The write whose value expires has its
-   * place already, and no value is written twice.
+   * True when the operation is a no-op now and at any later position. An expiry that is a no-op now stays one, because
+   * its write is already linearized and no value is written twice.
    */
   #changesNothing(operation: Operation, { state }: Effect): boolean {
     return isNoOp(operation) || (operation.op === 'expire' && state === this.#state);
   }
 
-  /**
-   * True when some maybe-applied operation may be placed now, but would be too late if this one
-   * were placed first.
-   */
+  /** True when linearizing this operation next would rule out a maybe-applied operation that is still eligible. */
   #excludesMaybeApplied({ startNs }: Operation): boolean {
     const frontierNs = this.#frontierNs();
     return this.#maybeApplied.some(
@@ -200,9 +196,8 @@ class Search {
   }
 
   /**
-   * Returns a key for the state and the operations in the order: all up to the highest rank, except
-   * those still pending. These are few, since all of them were in progress when the highest
-   * started.
+   * Returns the memoization key for the current state and set of linearized operations. The set is encoded as the
+   * highest rank plus the lower ranks still pending, which are few because they all overlap the highest in time.
    */
   #configuration(): string {
     let text = `${this.#stateNumber()} ${this.#highestRank}`;
@@ -235,7 +230,7 @@ function canComeNext(
   return !isUsed && startNs <= endNsMin && endNs >= frontierNs;
 }
 
-/** True when the operation has the same effect on `from`; its result matters if `resultCounts`. */
+/** True when applying the operation to `from` also gives `effect`. Replies are compared only if `resultCounts`. */
 function hasSameEffectFrom(
   from: KeyState | undefined,
   operation: Operation,

@@ -1,36 +1,30 @@
-/**
- * Reduces a violation to a small set of operations that still shows it, for the reader of a report.
- */
+/** Shrinks a linearizability violation to a small counterexample for the report. */
 
 import type { Operation } from './operation.js';
 import { searchWithOptional } from './search.js';
 
 /**
- * How many configurations one attempt to leave operations out may visit. If the search finds no
- * answer within this limit, the operations stay: unknown operations make searches long, and a
- * smaller set is only a convenience.
+ * The search budget for one shrinking attempt, in configurations. If it runs out, the operations are kept: unknown
+ * outcomes make searches long, and a smaller counterexample is only a convenience.
  */
 const configurationsPerAttempt = 10_000;
-/** How many configurations all attempts together may visit. */
+/** The search budget for all shrinking attempts together, in configurations. */
 const configurationsInTotal = 500_000;
 
-/** Operations that have no order, whatever happened to the unknown and optional ones. */
+/** A history that is not linearizable, whether or not its unknown and optional operations took effect. */
 interface Counterexample {
   readonly answered: readonly Operation[];
   readonly unknown: readonly Operation[];
-  /** Answered operations that are left out of the proof. */
+  /** Completed operations that the counterexample does not rely on: they may or may not have taken effect. */
   readonly optional: readonly Operation[];
 }
 
 /**
- * Takes operations on one key that have no order, and returns a few of them that have no order
- * either, sorted by their starts.
+ * Shrinks a non-linearizable history of one key to a small non-linearizable subset, sorted by start time.
  *
- * A write cannot be left out as if it had never happened: its reads would be wrong for that reason
- * alone. So an operation that is left out may still have happened at its time, or not, with any
- * answer, and the returned operations have no order either way. "Smallest" means that this no
- * longer holds when any one of them is left out too. The writes that their reads saw are returned
- * with them.
+ * Simply deleting a write would make its reads look wrong. So a removed operation becomes optional: it may or may not
+ * have taken effect in its time window, with any reply, and the result is a violation either way. "Smallest" means that
+ * no single further operation can be removed. The writes that the remaining reads observed are included in the result.
  */
 export function smallestViolation(
   operations: readonly Operation[],
@@ -44,7 +38,7 @@ export function smallestViolation(
   return [...answered, ...seen].sort((a, b) => a.startNs - b.startNs);
 }
 
-/** Repeats the search within the total number of configurations. */
+/** Tests candidate counterexamples, sharing one search budget across all attempts. */
 class ViolationChecker {
   readonly #isOverdue: () => boolean;
   #configurations = 0;
@@ -65,8 +59,8 @@ class ViolationChecker {
 }
 
 /**
- * Returns the shortest prefix without an order. Bisection finds it, since every prefix of a history
- * with an order has an order.
+ * Returns the shortest non-linearizable prefix. Binary search works because every prefix of a linearizable history is
+ * linearizable.
  */
 function shortestPrefix(
   operations: readonly Operation[],
@@ -86,7 +80,7 @@ function shortestPrefix(
   return prefix(operations, endsNs[high] ?? 0);
 }
 
-/** Returns what was known at that time. Operations in progress then are optional. */
+/** Returns the history up to `untilNs`. Operations still in flight at that time become optional. */
 function prefix(operations: readonly Operation[], untilNs: number): Counterexample {
   const started = operations.filter(({ startNs }) => startNs <= untilNs);
   return {
@@ -97,8 +91,8 @@ function prefix(operations: readonly Operation[], untilNs: number): Counterexamp
 }
 
 /**
- * Tries to leave out runs of answered operations, from long runs to single operations. Reads go
- * before writes, because a write that is left out is shown all the same if a shown read saw it.
+ * Tries to remove ranges of completed operations, halving the range length down to 1. Reads are removed first, because
+ * a removed write is still reported if a remaining read observed it.
  */
 function shrink(
   { answered, unknown, optional }: Counterexample,

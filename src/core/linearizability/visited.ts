@@ -3,18 +3,17 @@
 import type { MaybeApplied } from './maybe-applied.js';
 
 /**
- * A configuration consists of the answered operations in the order and the key's state; with it go
- * the maybe-applied operations that led to it. A configuration that was reached before with a
- * subset of them counts as visited, since it allows nothing more. This extends Lowe's memoisation,
- * as a maybe-applied operation need not happen.
+ * The search's memo of visited configurations (linearized operations plus the key's state). A configuration counts as
+ * visited if it was reached before using a subset of the maybe-applied operations used now, because that visit had at
+ * least the same options. This extends Lowe's memoization to operations that need not happen.
  */
 export class Visited {
   /** The sets of maybe-applied operations that were used, by configuration. */
   readonly #used = new Map<string, (readonly MaybeApplied[])[]>();
 
   /**
-   * Adds a configuration; returns false when it was visited before. Operations that ended before
-   * `frontierNs` do not count as used, since they can no longer be placed in any case.
+   * Records a configuration; returns false if it was already visited. Operations that ended before `frontierNs` do not
+   * count as used, because they can no longer be linearized anyway.
    */
   add(configuration: string, maybeApplied: readonly MaybeApplied[], frontierNs: number): boolean {
     const known = this.#used.get(configuration) ?? [];

@@ -14,7 +14,7 @@ import {
   type Values,
 } from './values.js';
 
-/** What a number becomes as a C integer when it is too large for one. */
+/** The result of casting an out-of-range double to a 64-bit C integer. */
 const integerMin = -(2 ** 63);
 
 export class ArgumentReader {
@@ -36,7 +36,7 @@ export class ArgumentReader {
     return toNumber(this.interpreter.meter, value) ?? this.#failType(args, at, 'number');
   }
 
-  /** Returns a number without its fraction, within 64 bits. */
+  /** Returns the argument truncated to a 64-bit integer. */
   integer(args: Values, at: number): number {
     return toInteger(this.number(args, at));
   }
@@ -87,7 +87,7 @@ export class ArgumentReader {
   }
 }
 
-/** Converts as a 64-bit processor does: what is no integer of 64 bits becomes the lowest one. */
+/** Truncates to a 64-bit integer like a C cast on x86-64: NaN and out-of-range values become -2^63. */
 export function toInteger(value: number): number {
   const integer = Math.trunc(value);
   return Math.abs(integer) < 2 ** 63 ? integer + 0 : integerMin;

@@ -16,7 +16,7 @@ export type Library = Readonly<Record<string, (args: LuaValue[]) => LuaValue[]>>
 /** How many values one call may return. */
 const resultsMax = 8000;
 
-/** How long it takes to read a digit in a base of one's choice, in steps. */
+/** The step cost per digit of `tonumber` with a base other than 10. */
 const digitSteps = 10;
 
 export function baseLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
@@ -29,7 +29,7 @@ export function baseLibrary(interpreter: Interpreter, check: ArgumentReader): Li
     select: (args) => select(check, args),
     unpack: (args) => unpack(interpreter, check, args),
     rawequal: (args) => [isSame(interpreter, check.any(args, 1), check.any(args, 2))],
-    // Memory is the host's, so that these tell nothing that could differ between nodes.
+    // Always report 0: real memory usage would differ between nodes and make scripts non-deterministic.
     collectgarbage: () => [0],
     gcinfo: () => [0],
   };
@@ -103,7 +103,7 @@ function errorFunctions(interpreter: Interpreter, check: ArgumentReader): Librar
       throw interpreter.errorInCall(check.optionalText(args, 2, 'assertion failed!'));
     },
     pcall: (args) => {
-      // Redis' own `pcall` calls its first result when there is nothing to call.
+      // Match Redis: with no arguments, its `pcall` tries to call the value `true`.
       const callee = args.length === 0 ? true : args[0];
       let results: LuaValue[] = [];
       const error = interpreter.protect(() => {
@@ -126,13 +126,13 @@ function errorFunctions(interpreter: Interpreter, check: ArgumentReader): Librar
   };
 }
 
-/** Redis' own `pcall` gives the text of the errors that are tables, as those of its commands are. */
+/** Unwraps the `err` field of an error table, such as a failed command's, as Redis's `pcall` does. */
 function messageOf(meter: Meter, error: LuaValue): LuaValue {
   const text = error instanceof Table ? (error as LuaTable).get('err') : undefined;
   return toText(meter, text) ?? error;
 }
 
-/** Returns what `tostring` does. Objects are shown by their number in the run. */
+/** Implements `tostring`. Objects are shown with a deterministic id instead of a real address. */
 function show(interpreter: Interpreter, value: LuaValue): LuaValue {
   const handler = interpreter.metamethod(value, '__tostring');
   if (handler !== undefined) return interpreter.call(handler, [value])[0];
@@ -144,7 +144,7 @@ function show(interpreter: Interpreter, value: LuaValue): LuaValue {
 
 const addressSteps = 16;
 
-/** Scripts may take the text apart, so it has the form of an address. */
+/** Formats an object id as a fake memory address, because scripts may parse the output of `tostring`. */
 function addressOf(id: number): ByteString {
   return id === 0 ? '(nil)' : `0x${(2 ** 46 + id * 32).toString(16)}`;
 }

@@ -1,10 +1,10 @@
-/** Floating-point numbers as bytes, with the highest byte first. */
+/** Converts floats and integers to and from big-endian bytes. */
 
 import type { ByteString } from '../base/index.js';
 
 const view = new DataView(new ArrayBuffer(8));
 
-/** The host's bits of a NaN depend on whether it has optimized the code. These are the usual ones of 0/0. */
+/** Canonical NaN bytes (those of 0/0). V8's own NaN bits vary with JIT optimization, so they cannot be used. */
 const nanBytes = { 4: '\xff\xc0\0\0', 8: '\xff\xf8\0\0\0\0\0\0' } as const;
 
 export function floatBytes(value: number, size: 4 | 8): ByteString {
@@ -21,7 +21,7 @@ export function floatFrom(bytes: ByteString): number {
   return bytes.length === 4 ? view.getFloat32(0) : view.getFloat64(0);
 }
 
-/** Returns the lower bytes of an integer, the highest first. */
+/** Returns the low `size` bytes of an integer, big-endian. */
 export function integerBytes(value: bigint, size: number): ByteString {
   let bytes = '';
   for (let rest = BigInt.asUintN(8 * size, value), at = 0; at < size; at += 1, rest >>= 8n) {

@@ -21,8 +21,8 @@ import { isTrue, type LuaValue, type Prototype, type Registers, SharedCell } fro
 import { beginVariable, cellAt, type Write, writeVariable } from './variables.js';
 
 /**
- * Compiles a text to its main function.
- * @throws {LuaError} when the text is no Lua
+ * Compiles Lua source to its main function.
+ * @throws {LuaError} on a syntax error
  */
 export function compile(context: CompilerContext, source: ByteString, depth = 0): Prototype {
   return new FunctionCompiler(context, parse(source, context.chunk, depth)).compile();
@@ -31,7 +31,7 @@ export function compile(context: CompilerContext, source: ByteString, depth = 0)
 type StatementOf<Type extends Statement['type']> = Extract<Statement, { readonly type: Type }>;
 
 class FunctionCompiler extends ExpressionCompiler {
-  /** The ends of the loops around the current statement. */
+  /** The exit labels of the enclosing loops, innermost last. `break` jumps to the last label. */
   readonly #loopEnds: Label[] = [];
 
   compile(): Prototype {
@@ -54,7 +54,7 @@ class FunctionCompiler extends ExpressionCompiler {
     return new FunctionCompiler(this.context, body).compile();
   }
 
-  /** Puts those arguments into cells that inner functions use. */
+  /** Boxes each parameter that a closure captures in a SharedCell. */
   #shareParameters(): void {
     const { scope, line } = this.body;
     for (const { isShared, register } of scope.parameters) {
@@ -147,15 +147,15 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 
   /**
-   * Returns `count` values of a list, filled up with nil. All are computed before the first is used; of
-   * those that are read later, no statement of this kind can change one.
+   * Adjusts an expression list to `count` values, padding with nil. Calls run before any value is used. Simple
+   * expressions are read lazily, which is safe because the statement cannot change them in between.
    */
   #adjusted(values: readonly Expression[], count: number, line: number): Read[] {
     const last = values.at(-1);
     const isOpen = last !== undefined && isMultiple(last) && values.length <= count;
     const singles = this.values(isOpen ? values.slice(0, -1) : values, isOpen && last.isLong);
     const reads = singles.slice(0, count);
-    // The others are computed all the same, since they may fail.
+    // Evaluate surplus expressions too, because they may raise errors.
     for (const read of singles.slice(count)) this.hold(read, line);
     if (!isOpen) {
       while (reads.length < count) reads.push(() => undefined);
@@ -177,7 +177,7 @@ class FunctionCompiler extends ExpressionCompiler {
     return (registers) => registers[register] as LuaValue[];
   }
 
-  /** The variable exists before the function, which may use it. */
+  /** Declares the variable before creating the closure, so that the function can call itself. */
   #localFunction({ variable, value, line }: StatementOf<'localFunction'>): void {
     const begin = beginVariable(variable);
     this.#run(line, (registers) => begin(registers, undefined));
@@ -208,8 +208,8 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 
   /**
-   * `held` tells which operands are computed before the value: all, or none, or as in Lua those that are no
-   * local variables.
+   * Compiles a store to `target`. For `object[key]`, `held` selects which operands are evaluated before the assigned
+   * value: all, none, or (`computed`, as in Lua) all but local variables and constants.
    */
   #writeTo(target: Target, held: 'all' | 'computed' | 'none', line: number): Write {
     const { interpreter } = this;

@@ -1,6 +1,6 @@
 /**
- * Lua 5.1 with the libraries that Redis offers, for programs that must do the same on every machine. What a
- * run returns depends on the program, its globals, the seed and the limits alone: no run leaves a trace.
+ * A deterministic Lua 5.1 engine with the libraries that Redis offers. A result depends only on the program, its
+ * globals, the seed and the limits; no state carries over between runs.
  */
 
 import type { ByteString } from '../base/index.js';
@@ -36,10 +36,10 @@ import {
 } from './values.js';
 
 interface RunOptions {
-  /** What the names KEYS and ARGV stand for. Without them a program does not know these names. */
+  /** The contents of the globals KEYS and ARGV. If omitted, the global is undefined. */
   readonly keys?: readonly ByteString[];
   readonly args?: readonly ByteString[];
-  /** Determines what `math.random` gives. */
+  /** The seed of `math.random`. */
   readonly seed: number;
   readonly limits?: ScriptLimits;
 }
@@ -96,9 +96,9 @@ export class Engine {
   }
 
   /**
-   * Compiles a text; `source` names it, such as `@user_script`.
-   * @throws {LuaError} when the text is no Lua
-   * @throws {ScriptLimitError} when it is too long
+   * Compiles Lua source. `source` is the chunk name, such as `@user_script`.
+   * @throws {LuaError} on a syntax error
+   * @throws {ScriptLimitError} when the text is too long
    */
   compile(text: ByteString, source: ByteString): Prototype {
     const { interpreter } = this;
@@ -109,9 +109,9 @@ export class Engine {
   }
 
   /**
-   * Runs a program and returns what it returns.
-   * @throws {LuaError} when it fails
-   * @throws {ScriptLimitError} when it passes a limit
+   * Runs a compiled program and returns its results.
+   * @throws {LuaError} when the script raises an error
+   * @throws {ScriptLimitError} when it exceeds a limit
    */
   run(program: Prototype, { keys, args, seed, limits }: RunOptions): LuaValue[] {
     const { interpreter } = this;
@@ -124,7 +124,7 @@ export class Engine {
     return interpreter.call(new Closure(interpreter.meter.takeId(), program, []), []);
   }
 
-  /** Forgets the latest run, and so frees its memory. Compiling and running begin with this. */
+  /** Discards the previous run's state and frees its memory. `compile` and `run` call this first. */
   reset(limits = defaultLimits): void {
     this.interpreter.reset(limits);
     Object.assign(this.#jsonOptions, defaultJsonOptions);
@@ -132,7 +132,7 @@ export class Engine {
     this.#globals.set('ARGV', undefined);
   }
 
-  /** Makes an array of Lua, of the size that it has after one item was added at a time. */
+  /** Creates a Lua array with a power-of-2 capacity, as if the items had been appended one by one. */
   list(values: readonly LuaValue[]): LuaTable {
     const size = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length));
     const table = this.interpreter.newTable(size);
@@ -174,7 +174,7 @@ export class Engine {
   }
 }
 
-/** Makes a table read-only, and all that can be reached from it. */
+/** Recursively makes a table, its metatable and its nested tables read-only. */
 function protect(table: LuaTable): void {
   if (table.isReadonly) return;
   table.isReadonly = true;

@@ -1,7 +1,7 @@
 /**
- * The functions of `math` whose last bit JavaScript leaves to each engine: Node has changed some of them
- * between versions. These round to the nearest double and so are the same everywhere. What IEEE 754
- * defines, such as the square root, needs none of this.
+ * Correctly rounded `math` functions, which give the same result on every node. JavaScript leaves the last bit of
+ * functions such as `Math.sin` to the engine, and it has changed between Node versions. Operations that IEEE 754
+ * defines exactly, such as the square root, need no replacement.
  */
 
 import {
@@ -20,18 +20,18 @@ import type { Meter } from './meter.js';
 const precision = 192n;
 const one = 1n << precision;
 
-/** For large angles: more bits than the largest double has before its point. */
+/** The precision for range reduction of large angles: more bits than the integer part of the largest double. */
 const largePrecision = 1280n;
 const largeAngleMin = 2 ** 60;
 
-/** One call takes about as long as so many instructions. */
+/** The step cost charged to the script for one call. */
 const callSteps = 400;
 const largeAngleSteps = 4000;
 
-/** Below this the functions that pass 0 with a slope of 1 return their argument. */
+/** Below this magnitude, functions such as sin, tan and asin round to their argument. */
 const tinyMax = 2 ** -28;
 
-/** Exponents beyond these give infinity and 0. */
+/** Outside this range, e^x overflows to infinity or underflows to 0. */
 const exponentMax = 710;
 const exponentMin = -746;
 
@@ -54,7 +54,7 @@ function toFixed(value: number, unit = precision): bigint {
   return value < 0 ? -fixed : fixed;
 }
 
-/** Returns n * 2^power / 2^precision. */
+/** Returns fixed * 2^power / 2^precision as a double. */
 function toDouble(fixed: bigint, power = 0): number {
   const value = Number(fixed) * 2 ** -Number(precision);
   const half = Math.trunc(power / 2);
@@ -113,7 +113,7 @@ export function pow(meter: Meter, base: number, exponent: number): number {
   if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
   const isSpecial = base === 0 || !Number.isFinite(base) || !Number.isFinite(exponent);
   if (isSpecial || exponent === 0 || (base < 0 && !Number.isInteger(exponent))) {
-    // JavaScript defines these cases to the bit, and C differs in none but 1 and -1 to infinity.
+    // JavaScript specifies these cases exactly. C differs only for a base of 1, and for -1 to an infinite power.
     return base === -1 && Math.abs(exponent) === Number.POSITIVE_INFINITY ? 1 : base ** exponent;
   }
   meter.spendSteps(2 * callSteps);
@@ -170,7 +170,7 @@ export function atan2(meter: Meter, y: number, x: number): number {
   return y < 0 ? -angle : angle;
 }
 
-/** Returns the quotient of two positive numbers, of which the first is not larger. */
+/** Returns small / large in fixed point, for 0 < small <= large. */
 function ratio(small: number, large: number): bigint {
   const [top, topPower] = split(small);
   const [bottom, bottomPower] = split(large);
@@ -178,7 +178,7 @@ function ratio(small: number, large: number): bigint {
   return shift >= 0n ? (top << shift) / bottom : (top >> -shift) / bottom;
 }
 
-/** Returns the angle when it is a multiple of an eighth of the circle. */
+/** Returns atan2 for zero, infinite or NaN arguments, where the result is a multiple of pi/4 or NaN. */
 function specialAngle(y: number, x: number): number {
   if (Number.isNaN(x) || Number.isNaN(y)) return Number.NaN;
   const isLeft = x < 0 || Object.is(x, -0);
@@ -211,7 +211,7 @@ function fixedArcSine(sine: bigint): bigint {
   return arcTangent(divide(sine, cosine, precision), precision);
 }
 
-/** Returns e^x and e^-x for an x whose exponential needs few bits before the point. */
+/** Returns e^x and e^-x in fixed point, for |x| up to `hyperbolicMax`. */
 function bothExponentials(meter: Meter, x: number): readonly [bigint, bigint] {
   meter.spendSteps(2 * callSteps);
   const [fraction, power] = fixedExp(toFixed(Math.abs(x)));
@@ -220,7 +220,7 @@ function bothExponentials(meter: Meter, x: number): readonly [bigint, bigint] {
   return x < 0 ? [small, large] : [large, small];
 }
 
-/** Beyond this e^-x is nothing beside e^x. */
+/** Above this value of x, e^-x is negligible compared with e^x. */
 const hyperbolicMax = 40;
 
 export function sinh(meter: Meter, x: number): number {

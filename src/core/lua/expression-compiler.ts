@@ -1,7 +1,7 @@
 /**
- * Turns expressions into instructions. A small expression is one function over the registers; a call or a
- * large one leaves its value in a register first, so that no instruction takes long and calls need no
- * stack of the host. Values are computed in the order of Lua 5.1's own code.
+ * Compiles Lua expressions. A small expression becomes one JS function of the registers. Calls and large expressions
+ * store their value in a register first, so that every instruction is short and Lua calls do not use the JS stack.
+ * Evaluation order matches Lua 5.1.
  */
 
 import { type ByteString, unreachable } from '../base/index.js';
@@ -42,21 +42,21 @@ import {
 } from './values.js';
 import { cellAt, cellFor } from './variables.js';
 
-/** How many items a table gets at once, as in Lua 5.1. */
+/** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
 const itemsAtOnce = 50;
 
-/** The globals that each run sets anew. The others never change, so their values are part of the code. */
+/** The globals that differ between runs. All others are immutable, so they are inlined at compile time. */
 const changingGlobals = new Set<LuaValue>(['KEYS', 'ARGV']);
 
 type Call = Extract<Expression, { readonly type: 'call' }>;
 type Composite = Extract<Expression, { readonly type: 'index' | 'call' | 'binary' | 'logical' }>;
 
-/** A position in the code that may not be known yet. */
+/** A jump target, whose position is filled in once it is known. */
 export class Label {
   position = -1;
 }
 
-/** What all functions of one text have in common. */
+/** The context shared by all functions compiled from one source text. */
 export interface CompilerContext {
   readonly interpreter: Interpreter;
   readonly globals: LuaTable;
@@ -67,7 +67,7 @@ export abstract class ExpressionCompiler {
   protected readonly code: Instruction[] = [];
   protected readonly sites: Site[] = [];
   protected readonly interpreter: Interpreter;
-  /** The first register that no value of the current statement takes. */
+  /** The first register not in use by the current statement. */
   protected freeRegister: number;
   protected registerCount: number;
 
@@ -98,7 +98,7 @@ export abstract class ExpressionCompiler {
     return register;
   }
 
-  /** Computes a value now, so that what follows cannot change it. */
+  /** Evaluates `read` into a temporary register, so that later side effects cannot change the value. */
   protected hold(read: Read, line: number): Read {
     const register = this.takeRegister();
     this.emit({ line, names: [] }, (next) => (registers) => {
@@ -109,8 +109,8 @@ export abstract class ExpressionCompiler {
   }
 
   /**
-   * Compiles an expression that gives one value. Chains such as `a.b.c` and `1 + 1 + 1` have no limit, so this
-   * goes along their left side in a loop.
+   * Compiles a single-valued expression. Left-associative chains such as `a.b.c` and `1 + 1 + 1` can be arbitrarily
+   * long, so they are walked iteratively rather than recursively.
    */
   protected value(node: Expression): Read {
     const chain: Composite[] = [];
@@ -128,7 +128,7 @@ export abstract class ExpressionCompiler {
     return read;
   }
 
-  /** Compiles an expression that gives all its values, in a new array. */
+  /** Compiles an expression to return all of its values (several for a call or `...`) in a new array. */
   protected all(node: Expression): ReadList {
     if (node.type === 'vararg') return readVarargs(this.interpreter);
     if (node.type !== 'call') return readList([this.value(node)]);
@@ -136,7 +136,7 @@ export abstract class ExpressionCompiler {
     return (registers) => registers[register] as LuaValue[];
   }
 
-  /** Compiles a list, of which the last expression gives all its values. */
+  /** Compiles an expression list. A trailing call or `...` expands to all of its values. */
   protected list(nodes: readonly Expression[], first: readonly Read[] = []): ReadList {
     const last = nodes.at(-1);
     if (!last || !isMultiple(last)) return readList([...first, ...this.values(nodes)]);
@@ -144,7 +144,7 @@ export abstract class ExpressionCompiler {
     return readList([...first, ...reads], this.all(last));
   }
 
-  /** Compiles expressions so that calls in later ones do not change what earlier ones gave. */
+  /** Compiles expressions in order, saving a value in a register if a later call could change it. */
   protected values(nodes: readonly Expression[], isFollowedByLong = false): Read[] {
     const lastLong = isFollowedByLong ? nodes.length : nodes.findLastIndex((node) => node.isLong);
     return nodes.map((node, at) => {
@@ -225,7 +225,7 @@ export abstract class ExpressionCompiler {
     }
   }
 
-  /** As Lua does, this reads a local variable on the left only after the right side was computed. */
+  /** Compiles two operands. As in Lua, a local variable on the left is read only after the right side has run. */
   #pair(left: Expression, first: Read, right: Expression): readonly [Read, Read] {
     const isHeld = right.isLong && left.type !== 'local' && !isFixed(left);
     const held = isHeld ? this.hold(first, left.line) : first;
@@ -267,7 +267,7 @@ export abstract class ExpressionCompiler {
     return changingGlobals.has(name) ? undefined : this.context.globals.get(name);
   }
 
-  /** Returns what a library's table holds, since it cannot change. */
+  /** Constant-folds a field of a read-only library, such as `math.floor`. Returns undefined for anything else. */
   #fixedField(object: Expression, key: Expression): LuaValue {
     if (object.type !== 'global' || key.type !== 'constant') return undefined;
     const table = this.#fixedGlobal(object.name);
@@ -288,7 +288,7 @@ export abstract class ExpressionCompiler {
     };
   }
 
-  /** Compiles a call, and returns the register with its first result, or with the array of all. */
+  /** Compiles a call. Returns the register that holds its first result or, if `isAll`, the array of results. */
   #call(node: Call, callee: Read, isAll: boolean): number {
     const [called, args] = this.callParts(node, callee);
     const register = this.takeRegister();
@@ -307,7 +307,7 @@ export abstract class ExpressionCompiler {
     return register;
   }
 
-  /** Returns how to find the function of a call, and its arguments. */
+  /** Compiles the callee and the argument list of a call. */
   protected callParts(node: Call, callee: Read): readonly [Read, ReadList] {
     const { method, args, line } = node;
     const isLong = args.some((arg) => arg.isLong);
@@ -377,7 +377,7 @@ export abstract class ExpressionCompiler {
   }
 }
 
-/** The estimated memory of a closure with a cell, and of each further cell. */
+/** The estimated size of a closure with one upvalue, and of each additional upvalue. */
 const closureBytes = 160;
 const cellBytes = 32;
 
@@ -386,7 +386,7 @@ function isFixed(node: Expression): boolean {
   return node.type === 'constant' || (node.type === 'local' && !node.variable.isShared);
 }
 
-/** Lua 5.1 keeps the sizes of a constructor with four significant bits, rounded up. */
+/** Rounds a table constructor's size hint up to four significant bits, as Lua 5.1 does. */
 function roundedSize(size: number): number {
   let [digits, shift] = [size, 0];
   for (; digits >= 16; shift += 1) digits = (digits + 1) >> 1;

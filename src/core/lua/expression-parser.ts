@@ -1,4 +1,4 @@
-/** Parses expressions. Statements are in parser.ts, which adds function bodies, since those hold both. */
+/** Parses Lua expressions. The subclass in parser.ts parses statements, including those in function bodies. */
 
 import type { ByteString } from '../base/index.js';
 import { FunctionScope } from './scope.js';
@@ -122,7 +122,7 @@ export abstract class ExpressionParser {
     }
   }
 
-  /** Parses a name or a parenthesis with all fields and calls that follow it. */
+  /** Parses a name or parenthesized expression, followed by any field accesses and calls. */
   protected suffixed(): Expression {
     let found = this.#prefix();
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * Series of the elementary functions on integers that stand for n / 2^precision. They are exact to far more
- * bits than a double has, so exact-math.ts rounds to the nearest double.
+ * Elementary functions in fixed point, where the bigint n represents n / 2^precision. Results have far more correct
+ * bits than a double, so exact-math.ts can round them to the nearest double.
  */
 
 export function multiply(left: bigint, right: bigint, precision: bigint): bigint {
@@ -28,7 +28,7 @@ export function logarithm(x: bigint, precision: bigint): bigint {
   return 2n * oddSeries(divide(x - one, x + one, precision), 1n, precision);
 }
 
-/** Returns the arc tangent of any number, after it was made small by halving the angle. */
+/** Returns the arc tangent. The angle is halved four times first, so that the series converges quickly. */
 export function arcTangent(x: bigint, precision: bigint): bigint {
   const one = 1n << precision;
   let [small, halvings] = [x, 0n];
@@ -94,7 +94,7 @@ export function logarithmOf2(precision: bigint): bigint {
   );
 }
 
-/** Only a few precisions are ever asked for. */
+/** Caches a constant per precision. The cache stays small because only a few precisions are used. */
 function remembered(known: Map<bigint, bigint>, precision: bigint, compute: () => bigint): bigint {
   const value = known.get(precision) ?? compute();
   known.set(precision, value);

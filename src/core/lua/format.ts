@@ -11,21 +11,21 @@ const flagsMax = 5;
 const specificationCharsMax = 32;
 const specification = /^([-+ #0]*)(\d?\d?)(?:\.(\d?\d?))?/;
 
-/** A string this long is not padded, as in Lua 5.1. */
+/** `%s` copies strings of this length or more unformatted unless a precision is given, as in Lua 5.1. */
 const paddedBytesMax = 100;
 
-/** Any item takes about as long as so many instructions. */
+/** The step cost of any format specifier, and the extra cost of a floating-point one. */
 const itemSteps = 20;
 const decimalSteps = 100;
 
-/** Each digit beyond those that a double has takes a long division. */
+/** Digits of precision beyond this limit need long division, so each costs `digitSteps` extra. */
 const quickDigitsMax = 14;
 const digitSteps = 8;
 
 interface Style {
   readonly flags: string;
   readonly width: number;
-  /** Null when the format has none. */
+  /** Null when the format specifier gives no precision. */
   readonly precision: number | null;
 }
 
@@ -59,7 +59,7 @@ export function format(
   return text.join();
 }
 
-/** Reads what stands between the percent sign and the letter, whose position is `end`. */
+/** Parses a specifier's flags, width and precision. `end` is the position of its conversion letter. */
 function readStyle(
   interpreter: Interpreter,
   pattern: ByteString,
@@ -87,7 +87,7 @@ function formatItem(
   switch (kind) {
     case 'c': {
       const char = String.fromCharCode(check.int(args, at) & 0xff);
-      // C ends the text at a zero.
+      // Truncate at a NUL byte, as C does.
       return pad(char, style).split('\0', 1)[0] as string;
     }
     case 'd':
@@ -124,7 +124,7 @@ function formatText(text: ByteString, style: Style): ByteString {
   return pad(copyPart(shown, 0, style.precision ?? shown.length), style);
 }
 
-/** As the usual processors do, this makes 0 of what is too large. */
+/** Casts to a 64-bit unsigned integer. Values that are too large become 0, as on common CPUs. */
 function toUnsigned(value: number): bigint {
   if (value >= 2 ** 63) return value < 2 ** 64 ? BigInt(value) : 0n;
   return BigInt.asUintN(64, BigInt(toInteger(value)));
@@ -175,7 +175,7 @@ function signFor(isNegative: boolean, { flags }: Style): string {
   return flags.includes(' ') ? ' ' : '';
 }
 
-/** Zeros go between the sign and the digits, unless a precision says how many digits there are. */
+/** Pads to the field width. The `0` flag puts zeros after the sign, unless a precision or `-` is given. */
 function padNumber(sign: string, digits: string, style: Style): ByteString {
   const isZeroed =
     style.flags.includes('0') && !style.flags.includes('-') && style.precision === null;

@@ -1,4 +1,4 @@
-/** The public interface of script: Lua 5.1 for programs that must do the same on every machine. */
+/** The public interface of lua: a deterministic Lua 5.1 implementation for Redis scripts. */
 export type { ArgumentReader } from './arguments.js';
 export type { Library } from './base-library.js';
 export { Engine } from './engine.js';

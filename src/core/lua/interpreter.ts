@@ -1,7 +1,7 @@
 /**
- * Runs the code that compile-*.ts makes. Calls from Lua to Lua are frames on a stack of its own, so that the
- * depth of a program is a matter of counting, and a coroutine is a stack that waits. Only native functions
- * that call back take the host's stack; `nativeDepthMax` bounds them.
+ * Runs the code that compiler.ts produces. Lua-to-Lua calls use an explicit frame stack, so the depth limit is
+ * deterministic and a coroutine is just a suspended stack. Only native functions that call back into Lua recurse on the
+ * JS stack, up to `nativeDepthMax` levels.
  */
 
 import type { ByteString } from '../base/index.js';
@@ -26,32 +26,32 @@ import {
   type Values,
 } from './values.js';
 
-/** How many calls may wait for one another, as in Lua 5.1. */
+/** The maximum depth of the Lua call stack, as in Lua 5.1. */
 const callDepthMax = 16_384;
 
-/** How many parentheses may be open in all instructions that wait for a metamethod. One alone has fewer. */
+/** The maximum depth of parentheses, summed over nested metamethod calls. A single expression cannot reach it. */
 const parenthesesMax = nativeDepthMax;
 
-/** What an instruction returns instead of a position, when another frame goes on. */
+/** Returned by an instruction instead of the next position when control passes to another frame. */
 export const otherFrame = -1;
 
-/** What `coroutine.yield` returns instead of results, which come with the next resume. */
+/** The sentinel that `coroutine.yield` returns. Its real results arrive with the next resume. */
 const yielded: LuaValue[] = [];
 
 export class Interpreter {
   readonly meter = new Meter();
-  /** What the latest call returned. */
+  /** The return values of the most recent call. */
   results: LuaValue[] = [];
-  /** Values that a run can reach by other ways than its registers. */
+  /** Extra roots for memory accounting: values reachable other than through registers, such as KEYS and ARGV. */
   roots: readonly LuaValue[] = [];
   /** The metatable of all strings. */
   stringMetatable: LuaTable | null = null;
-  /** What native functions gather while they call back, in bytes. */
+  /** Bytes buffered by native functions, such as `gsub`, while they call back into Lua. */
   heldBytes = 0;
   #thread = new Coroutine(0, null);
   #nativeDepth = 0;
   #parentheses = 0;
-  /** What called the native function that runs now: an instruction, an operator, or another one. */
+  /** How the running native function was invoked: by a call instruction, an operator or another native function. */
   #caller: 'call' | 'operator' | 'native' = 'call';
 
   constructor() {
@@ -62,7 +62,7 @@ export class Interpreter {
     return this.#thread;
   }
 
-  /** How many native calls wait for one another. */
+  /** The current nesting depth of native calls. */
   get nativeDepth(): number {
     return this.#nativeDepth;
   }
@@ -75,7 +75,7 @@ export class Interpreter {
     return new NativeFunction(this.meter.takeId(), run, kept);
   }
 
-  /** Forgets all of the latest run, however it has ended. Every field that a run changes is set here. */
+  /** Discards all state of the previous run, even a failed one. Must reset every field that a run changes. */
   reset(limits: ScriptLimits): void {
     this.meter.begin(limits);
     this.results = [];
@@ -88,7 +88,7 @@ export class Interpreter {
     this.#caller = 'call';
   }
 
-  /** Computes what stands in parentheses within one instruction, which takes the host's stack. */
+  /** Evaluates a parenthesized expression. This recurses on the JS stack, so the depth is limited. */
   readEnclosed(read: (registers: Registers) => LuaValue, registers: Registers): LuaValue {
     this.meter.surcharge(1);
     this.#parentheses += 1;
@@ -116,7 +116,7 @@ export class Interpreter {
     return results;
   }
 
-  /** Calls `attempt`, and returns the error that it threw, or null. Errors of limits pass through. */
+  /** Runs `attempt` and returns the LuaError it throws, or null. A ScriptLimitError is not caught. */
   protect(attempt: () => void): LuaError | null {
     const thread = this.#thread;
     const frameCount = thread.frames.length;
@@ -142,8 +142,8 @@ export class Interpreter {
   }
 
   /**
-   * Calls a value from an instruction of the current frame. Returns the results of a native function, or null
-   * when a new frame was begun or the coroutine waits.
+   * Calls a value from an instruction of the current frame. Returns the results of a native function, or null if a Lua
+   * frame was pushed or the coroutine yielded.
    */
   enter(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
     this.meter.stepsLeft -= args.length >> 1;
@@ -157,7 +157,7 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** As `enter`, for a call whose results the current frame would only return. */
+  /** Like `enter`, for a tail call: a Lua callee replaces the current frame. */
   replace(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
     this.meter.surcharge(args.length >> 3);
     const called = this.#functionOf(callee, args, site);
@@ -179,7 +179,7 @@ export class Interpreter {
     return otherFrame;
   }
 
-  /** Starts or continues a coroutine until it yields or ends, and returns what it gave, or an error. */
+  /** Runs a coroutine until it yields or ends. Returns the yielded or returned values, or its error. */
   resume(coroutine: Coroutine, args: LuaValue[]): LuaValue[] | LuaError {
     const resumer = this.#thread;
     let results: LuaValue[] = [];
@@ -204,7 +204,7 @@ export class Interpreter {
     return error ?? results;
   }
 
-  /** Lets the current coroutine wait; `values` are what its resumer gets. */
+  /** Suspends the current coroutine and passes `values` to its resumer. */
   yield(values: LuaValue[]): LuaValue[] {
     if (this.#thread.nativeDepth !== this.#nativeDepth) {
       throw this.errorAt(null, 'attempt to yield across metamethod/C-call boundary');
@@ -214,18 +214,18 @@ export class Interpreter {
     return yielded;
   }
 
-  /** Returns the line that runs now. Null while no Lua code does. */
+  /** The source position being executed, or null if no Lua code is running. */
   get place(): SourcePlace | null {
     return placeOf(this.#thread.frames.at(-1));
   }
 
-  /** Returns the name by which the running native function was called, if it was called by one. */
+  /** The name that the script used to call the running native function, if any. Used in error messages. */
   get ownName(): OperandName | undefined {
     const frame = this.#thread.frames.at(-1);
     return this.#caller === 'call' ? frame?.prototype.sites[frame.at]?.names[0] : undefined;
   }
 
-  /** Returns the place of a caller as `error` writes it; level 1 called the running native function. */
+  /** Returns the `chunk:line: ` error prefix for a stack level. Level 1 is the running native function's caller. */
   where(level: number): ByteString {
     const levels: (Frame | null)[] = this.#caller === 'native' ? [null] : [];
     const { frames } = this.#thread;
@@ -238,7 +238,7 @@ export class Interpreter {
     return textOf(placeOf(levels[level - 1] ?? undefined));
   }
 
-  /** Returns an error of the language, which begins with its place; `site` is null in native code. */
+  /** Creates a runtime error prefixed with its source position. Native code passes a null `site` for no prefix. */
   errorAt(site: Site | null, message: ByteString): LuaError {
     this.meter.spendBytes(message.length);
     const { place } = this;
@@ -247,13 +247,13 @@ export class Interpreter {
     return new LuaError(textOf(exact) + message, exact);
   }
 
-  /** Returns an error of a library function, which begins with the place of its caller. */
+  /** Creates an error for a library function, prefixed with its caller's source position. */
   errorInCall(message: ByteString): LuaError {
     this.meter.spendBytes(message.length);
     return new LuaError(this.where(1) + message, this.place);
   }
 
-  /** Returns the error of an operation that the type of its operand does not have. */
+  /** Creates the error for an operand of the wrong type, such as "attempt to call a nil value". */
   typeError(operation: string, value: LuaValue, site: Site | null, operand = 0): LuaError {
     const name = site?.names[operand];
     const shown = name
@@ -286,7 +286,7 @@ export class Interpreter {
     return this.results;
   }
 
-  /** Returns the function to call. For a value with `__call` it is that, and gets the value as well. */
+  /** Resolves `callee` to a function. If its `__call` metamethod is used, `callee` is prepended to `args`. */
   #functionOf(callee: LuaValue, args: LuaValue[], site: Site | null): LuaFunction {
     if (isFunction(callee)) return callee;
     const handler = this.metamethod(callee, '__call');
@@ -312,7 +312,7 @@ export class Interpreter {
     if (this.meter.isStrict) this.#countFrame(registers.length + (isVararg ? args.length : 0));
   }
 
-  /** Counts the memory of the latest frame. A small one takes the place of earlier ones at its depth. */
+  /** Charges memory for the frame just pushed. Small frames are charged only when the stack reaches a new depth. */
   #countFrame(slotCount: number): void {
     const thread = this.#thread;
     if (thread.frames.length > thread.reachedDepth) {
@@ -322,7 +322,7 @@ export class Interpreter {
     if (slotCount > smallFrameSlotsMax) this.meter.spendBytes(slotCount * slotBytes);
   }
 
-  /** Runs frames until only `floor` of them are left, or until the coroutine waits. */
+  /** Runs instructions until the stack has shrunk to `floor` frames, or the coroutine yields. */
   #loop(thread: Coroutine, floor: number): void {
     const { meter } = this;
     const { frames } = thread;
@@ -342,20 +342,20 @@ export class Interpreter {
   }
 }
 
-/** What calls take in addition to their instructions, in steps. */
+/** The overhead of each kind of call, in steps. */
 const nativeCallSteps = 4;
 const callBackSteps = 6;
 const frameSteps = 4;
 
-/** Estimates of the memory of a frame with few registers, and of each register of a larger one. */
+/** Memory estimates: `frameBytes` per frame, plus `slotBytes` per register if the frame is large. */
 const frameBytes = 384;
 const smallFrameSlotsMax = 128;
 const slotBytes = 8;
 
-/** Catching an error takes the host about so many times as long as an instruction. */
+/** The step cost of catching an error. */
 const caughtErrorSteps = 100;
 
-/** The registers of a frame before those of its local variables. */
+/** Register layout of a frame: the upvalue cells, the varargs, then the local variables. */
 export const cellsRegister = 0;
 export const varargRegister = 1;
 export const firstLocalRegister = 2;

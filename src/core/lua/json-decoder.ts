@@ -1,4 +1,4 @@
-/** `cjson.decode`, with its messages and with what it accepts beyond JSON. */
+/** Implements `cjson.decode`, including lua-cjson's error messages and its extensions to JSON. */
 
 import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
@@ -10,7 +10,7 @@ import { type LuaTable, type LuaValue, nullPointer } from './values.js';
 interface Token {
   readonly type: string;
   readonly value: LuaValue;
-  /** The position in the text, from 1 on. */
+  /** The 1-based position in the input. */
   readonly at: number;
 }
 
@@ -20,7 +20,7 @@ interface OpenTable {
   key: LuaValue;
 }
 
-/** How long it takes to read a token, in steps. */
+/** The step cost of reading a token, and of each piece of a string between escapes. */
 const tokenSteps = 16;
 const pieceSteps = 6;
 
@@ -93,7 +93,7 @@ export class JsonDecoder {
 
   #result: LuaValue;
 
-  /** Begins an object or array. Returns the token of its first value; null when the token begins none. */
+  /** Opens an object or array and returns the token of its first value. Returns null if `token` is not `{` or `[`. */
   #openTable(token: Token): { readonly isEmpty: boolean; readonly next: Token } | null {
     const isObject = token.type === 'T_OBJ_BEGIN';
     if (!isObject && token.type !== 'T_ARR_BEGIN') return null;
@@ -122,8 +122,8 @@ export class JsonDecoder {
   }
 
   /**
-   * Puts a value where it belongs, and closes the tables that end after it. Returns the first token of the next
-   * value, or null at the end of the text.
+   * Stores a value in the innermost open table, and closes any tables that end after it. Returns the first token of the
+   * next value, or null at the end of the input.
    */
   #store(first: LuaValue): Token | null {
     let value = first;

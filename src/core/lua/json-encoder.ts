@@ -1,4 +1,4 @@
-/** `cjson.encode`. Tables wait on a stack of its own, so that their depth does not use the host's. */
+/** Implements `cjson.encode`. It uses an explicit stack, so deep nesting cannot overflow the JS stack. */
 
 import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
@@ -12,13 +12,13 @@ interface OpenTable {
   readonly table: LuaTable;
   /** The number of items of an array; -1 for an object. */
   readonly length: number;
-  /** The items that were written. */
+  /** The number of items written so far. */
   count: number;
-  /** The latest key of an object. */
+  /** For an object, the key written last. */
   key: LuaValue;
 }
 
-/** How long it takes to write a value, in steps. */
+/** The step cost of encoding one value. */
 const valueSteps = 30;
 
 /** Quotes, slashes and control chars. */

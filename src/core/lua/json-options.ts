@@ -1,11 +1,11 @@
-/** The settings of `cjson`. Each run begins with the same ones, where Redis keeps what a script has set. */
+/** The settings of `cjson`. Unlike in Redis, they are reset to the defaults before every script. */
 
 import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import type { LuaValue } from './values.js';
 
 export interface JsonOptions {
-  /** What becomes of an array with few items for its largest index: an object, or an error. */
+  /** True to encode an excessively sparse array as an object, false to raise an error. */
   convertsSparseArrays: boolean;
   sparseRatio: number;
   /** Arrays up to this index are never sparse. */
@@ -39,7 +39,7 @@ type FlagOption = {
   [Name in keyof JsonOptions]: JsonOptions[Name] extends boolean ? Name : never;
 }[keyof JsonOptions];
 
-/** Returns the functions that set an option, if they get an argument, and return what it is. */
+/** Returns cjson's option functions. Each sets its option if given an argument, and returns the current value. */
 export function jsonSettings(check: ArgumentReader, options: JsonOptions): Library {
   const checkCount = (args: LuaValue[], max: number) => {
     if (args.length > max) throw check.error(max + 1, 'found too many arguments');

@@ -13,13 +13,13 @@ const keywords = new Set(
 );
 
 /**
- * `type` is the token itself for keywords and symbols, such as `while` or `==`, and else its class.
- * `text` is what messages show.
+ * A lexical token. `type` is the token itself for keywords and symbols (`while`, `==`), and otherwise a class such as
+ * `<name>`. `text` is shown in error messages.
  */
 export interface Token {
   readonly type: string;
   readonly text: ByteString;
-  /** The number or string that a literal stands for, or the name. */
+  /** The value of a number or string literal, or the name of an identifier. */
   readonly value: ByteString | number;
 }
 
@@ -33,7 +33,7 @@ const symbol = /\.\.\.|\.\.|==|<=|>=|~=|./sy;
 const plainChars = /[^"'\\\r\n]+/y;
 const decimalEscape = /[0-9]{1,3}/y;
 
-/** What the letters after a backslash stand for; another char stands for itself. */
+/** Maps escape letters to characters. Any other character after a backslash is taken literally. */
 const escapes: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
@@ -74,10 +74,10 @@ export class Lexer {
     return { type: text, text: shownSymbol(text), value: '' };
   }
 
-  /** Returns the error for a text that is wrong near a token; null when no token is to blame. */
+  /** Creates a syntax error. `near` is the offending token, or null if there is no specific token. */
   error(message: ByteString, near: ByteString | null): LuaError {
     const place = { chunk: this.#chunk, line: this.line };
-    // As in C, what follows a zero byte is not shown.
+    // Truncate the token at a NUL byte, as the C implementation does.
     const shown = near === null ? '' : ` near '${near.split('\0', 1)[0]}'`;
     return new LuaError(`${this.#chunk.name}:${this.line}: ${message}${shown}`, place);
   }

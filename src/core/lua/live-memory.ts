@@ -14,10 +14,10 @@ import {
   SharedCell,
 } from './values.js';
 
-/** Returns the bytes of all that `roots` lead to. Each value that it visits takes a step. */
+/** Estimates the bytes reachable from `roots`. The traversal is charged to the script, a step per value. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {
   const seen = new Set<object>();
-  // A run that is not strict stops counting at a root that is nil, and stored logs rely on that.
+  // Non-strict mode stops counting at a nil root. Keep this quirk: replaying existing Raft logs depends on it.
   const waiting: unknown[] = meter.isStrict ? [roots] : [...roots];
   let bytes = 0;
   const visit = (value: unknown) => {
@@ -46,11 +46,11 @@ export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number
   return bytes;
 }
 
-/** Estimates of what V8 takes for an object and for each of its parts. */
+/** The estimated V8 memory of an object, and of each of its slots. */
 const objectBytes = 96;
 const slotBytes = 16;
 
-/** How long it takes to remember that an object was seen, in steps. */
+/** The step cost of marking an object as visited. */
 const objectSteps = 8;
 
 function partsOf(value: unknown, isStrict: boolean): readonly unknown[] {

@@ -10,19 +10,19 @@ import { toText } from './operators.js';
 import { TextBuilder } from './texts.js';
 import { Chunk, Closure, Coroutine, type LuaTable, type LuaValue } from './values.js';
 
-/** Compiling takes about so long for each byte. */
+/** The cost of compiling one byte of source, in steps and in memory. */
 export const compileStepsPerByte = 20;
 export const compiledBytesPerByte = 64;
 
-/** What it takes to compile an empty text, in steps. */
+/** The fixed step cost of any compilation. */
 const loadSteps = 400;
 
-/** Dense code takes twice as long as `compileStepsPerByte` says. */
+/** The extra compile cost in strict mode, where the per-byte cost is doubled to cover dense code. */
 function compileSurcharge({ length }: ByteString): number {
   return loadSteps + length * compileStepsPerByte;
 }
 
-/** Returns all the steps that a strict run pays for compiling a text. */
+/** Returns the total step cost of compiling `text` in strict mode. */
 export function compileSteps(text: ByteString): number {
   return text.length * compileStepsPerByte + compileSurcharge(text);
 }
@@ -107,7 +107,7 @@ export function coroutineLibrary(interpreter: Interpreter, check: ArgumentReader
   };
 }
 
-/** What it takes to make a coroutine, in steps. */
+/** The step cost of creating a coroutine. */
 const coroutineSteps = 40;
 
 /** The estimated memory of a coroutine with its first frame. */

@@ -4,13 +4,13 @@ import type { Label } from './expression-compiler.js';
 import type { Instruction, LuaValue, Registers } from './values.js';
 import type { Write } from './variables.js';
 
-/** Where a loop goes on: at its body, or behind it. */
+/** The jump targets of a loop. */
 export interface LoopLabels {
   readonly body: Label;
   readonly exit: Label;
 }
 
-/** Counts one step further. The counter, the limit and the step are in three registers from `control` on. */
+/** Advances a numeric `for`. The counter, limit and step are in three registers starting at `control`. */
 export function countStep(control: number, begin: Write, { body, exit }: LoopLabels): Instruction {
   return (registers) => {
     const by = registers[control + 2] as number;
@@ -24,7 +24,7 @@ export function countStep(control: number, begin: Write, { body, exit }: LoopLab
   };
 }
 
-/** Begins a round with what the iterator returned, whose latest value is kept behind its state. */
+/** Advances a generic `for`: exits if the iterator returned nil, or else binds its results to the loop variables. */
 export function iterateStep(control: number, begins: readonly Write[], { body, exit }: LoopLabels) {
   return (registers: Registers, results: readonly LuaValue[]): number => {
     if (results[0] === undefined) return exit.position;

@@ -1,4 +1,4 @@
-/** Errors that a script can catch. What ends it for good is in meter.ts. */
+/** Errors that a script can catch with `pcall`. The uncatchable ScriptLimitError is in meter.ts. */
 
 import type { Chunk, LuaValue } from './values.js';
 
@@ -9,11 +9,11 @@ export interface SourcePlace {
 }
 
 /**
- * What `error` throws. It is no Error, since finding the host's stack for each would take longer than the
- * rest of a `pcall`.
+ * A Lua error, as thrown by `error`. It does not extend Error, because capturing a JS stack trace would cost more than
+ * the rest of a `pcall`.
  */
 export class LuaError {
-  /** `place` is the line that ran. Null when no Lua code did. */
+  /** `place` is where the error was raised, or null if no Lua code was running. */
   constructor(
     readonly value: LuaValue,
     readonly place: SourcePlace | null,

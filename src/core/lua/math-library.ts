@@ -1,4 +1,4 @@
-/** The library `math`. Functions whose result depends on the host's version are in exact-math.ts. */
+/** Lua's `math` library. Functions whose JS results vary between Node versions are reimplemented in exact-math.ts. */
 
 import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
@@ -8,7 +8,7 @@ import type { Meter } from './meter.js';
 import type { Random } from './random.js';
 import type { LuaValue } from './values.js';
 
-/** A remainder takes the longer the further apart both numbers are. */
+/** The step cost of `fmod`, which is slow when its operands differ greatly in magnitude. */
 const remainderSteps = 30;
 
 type OneArgument = (meter: Meter, x: number) => number;
@@ -106,7 +106,7 @@ function frexp(meter: Meter, x: number): LuaValue[] {
   return [fraction, power];
 }
 
-/** Multiplies in steps, since a large power alone would be infinite. */
+/** Returns x * 2^power, using three factors because 2^power alone could overflow. */
 function ldexp(x: number, power: number): number {
   const bounded = Math.max(-2200, Math.min(2200, power));
   const part = Math.trunc(bounded / 3);

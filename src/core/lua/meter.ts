@@ -1,48 +1,48 @@
 /**
- * Counts what a script does, so that it ends after the same step on every node, whatever the machine and
- * whatever ran before. No clock and no limit of the host takes part.
+ * Meters a script's work (in steps) and memory, so that it hits a limit at the same point on every node. The counts
+ * never depend on a clock, the machine, V8's limits or earlier scripts.
  */
 
 import { valueBytesMax } from '../base/index.js';
 
-/** What one run may use. */
+/** The resource limits for one run of a script. */
 export interface ScriptLimits {
-  /** One step takes about 10 ns: an instruction, or a part of a library function. */
+  /** The CPU budget. One step is about 10 ns of work: an instruction, or part of a library function. */
   readonly steps: number;
-  /** The memory of the values that the run can still reach. */
+  /** The limit on reachable memory. */
   readonly bytes: number;
   /**
-   * True when surcharges count: the work and the memory that the first rule set overlooks. Ordinary scripts pay
-   * almost none. Without them a run is limited only where it would reach a limit of the host.
+   * Enables surcharges: charges for work and memory that the original cost model (rule set 1) missed. Ordinary scripts
+   * incur almost none. Without them, that usage is capped only where it would hit a V8 limit.
    */
   readonly isStrict?: boolean;
 }
 
-/** The limits of a run that is given no others, and of compiling. Stored logs rely on them, and on all counts. */
+/** The default limits, also used for compiling. Changing them, or any cost, changes how existing logs replay. */
 export const defaultLimits: ScriptLimits = { steps: 10_000_000, bytes: 64 * 1024 * 1024 };
 
-/** How many native functions and metamethods may call one another, as in Lua 5.1. */
+/** The maximum nesting depth of native calls and metamethods, as in Lua 5.1. */
 export const nativeDepthMax = 200;
 
-/** How long an error takes to leave one level of the host's recursion, in steps. */
+/** The step cost of unwinding one level of JS recursion when an error is thrown. */
 export const unwindingSteps = 30;
 
 /** How many bytes are copied in about the time of one step. */
 const bytesPerStep = 64;
 
-/** Larger values get new pages from the system, which doubles their time. */
+/** Allocations of this size or more need fresh pages from the OS, which doubles their cost. */
 const largeBytesMin = 256 * 1024;
 
-/** Just below V8's longest string, which leaves room for a message around it. */
+/** Slightly below V8's maximum string length, leaving room to embed the string in an error message. */
 const hostStringBytesMax = 511 * 1024 * 1024;
 
 /**
- * How many times its memory a strict run may allocate in all. This bounds what the host keeps and no walk over the
- * run's values finds, such as the arguments of native calls that wait.
+ * In strict mode, a script's total allocation is capped at this multiple of its memory limit. This bounds memory that
+ * the reachability scan cannot see, such as the arguments of native calls in progress.
  */
 export const turnoverMax = 16;
 
-/** Ends a run for good: a script cannot catch it. */
+/** Aborts a script that exceeded a limit. `pcall` cannot catch it. */
 export class ScriptLimitError {
   constructor(readonly message: string) {}
 }
@@ -53,9 +53,9 @@ export class Meter {
   countLiveBytes: () => number = () => Number.POSITIVE_INFINITY;
   isStrict = false;
   #usedBytes = 0;
-  /** All that the run has allocated, garbage included. */
+  /** The total bytes allocated by this run, including garbage. */
   #allocatedBytes = 0;
-  /** What `#allocatedBytes` was when `keeping` began. Null outside of it. */
+  /** The value of `#allocatedBytes` on entry to `keeping()`; null outside that call. */
   #keptSince: number | null = null;
   #limits = defaultLimits;
   #nextId = 1;
@@ -71,17 +71,17 @@ export class Meter {
     this.#nextId = this.#firstId;
   }
 
-  /** The steps of the latest run. */
+  /** The steps used by the current or most recent run. */
   get spentSteps(): number {
     return this.#limits.steps - Math.max(0, this.stepsLeft);
   }
 
-  /** Must be called when the libraries exist, so that each run numbers its own objects alike. */
+  /** Call once the libraries are built, so that every run starts numbering its objects from the same id. */
   fixIds(): void {
     this.#firstId = this.#nextId;
   }
 
-  /** Returns the number of a new object, which `tostring` shows and which orders it as a key. */
+  /** Allocates an object id, which replaces the address in `tostring` and in table key hashing. */
   takeId(): number {
     const id = this.#nextId;
     this.#nextId += 1;
@@ -90,11 +90,11 @@ export class Meter {
 
   spendSteps(steps: number): void {
     this.stepsLeft -= steps;
-    // An estimate that is NaN must not lift the limit.
+    // The comparison is negated so that a NaN cost fails instead of disabling the limit.
     if (!(this.stepsLeft >= 0)) this.failSteps();
   }
 
-  /** Counts new memory, and the steps that it takes to fill it. */
+  /** Charges for an allocation: its bytes, and the steps needed to fill them. */
   spendBytes(bytes: number): void {
     if (this.#usedBytes + bytes > this.#limits.bytes) this.#makeRoom(bytes);
     this.#usedBytes += bytes;
@@ -103,17 +103,17 @@ export class Meter {
     if (bytes >= largeBytesMin) this.surcharge(Math.floor(bytes / bytesPerStep));
   }
 
-  /** Spends steps in a strict run only. */
+  /** Charges steps in strict mode only; see `ScriptLimits.isStrict`. */
   surcharge(steps: number): void {
     if (this.isStrict) this.spendSteps(steps);
   }
 
-  /** Spends memory in a strict run only. */
+  /** Charges memory in strict mode only; see `ScriptLimits.isStrict`. */
   surchargeBytes(bytes: number): void {
     if (this.isStrict) this.spendBytes(bytes);
   }
 
-  /** Calls `build`, which runs no Lua, and counts all that it allocates as alive until it returns. */
+  /** Calls `build`, which must not run Lua code. In strict mode its allocations count as live until it returns. */
   keeping<T>(build: () => T): T {
     if (this.isStrict) this.#keptSince = this.#allocatedBytes;
     try {
@@ -123,12 +123,12 @@ export class Meter {
     }
   }
 
-  /** Must be called before a string is made whose length nothing else limits. */
+  /** Enforces the maximum string length. Call it before building a string that is otherwise unbounded. */
   checkLength(bytes: number): void {
     if (bytes > (this.isStrict ? valueBytesMax : hostStringBytesMax)) this.#failBytes();
   }
 
-  /** Ends a strict run at a limit that Lua does not have, so that no script takes it for an error of its own. */
+  /** In strict mode, aborts the script at a limit that real Lua lacks, so that `pcall` cannot hide it. */
   endIfStrict(reason: string): void {
     if (this.isStrict) throw new ScriptLimitError(`the script was ended at a limit: ${reason}`);
   }
@@ -141,8 +141,8 @@ export class Meter {
   }
 
   /**
-   * Forgets what the run cannot reach any more. Both counts are at least what is in use: one has all that was
-   * made, the other a string as often as there are references to it. So the smaller one counts.
+   * Stops counting garbage, then checks that `bytes` more will fit. The running total includes garbage, and the
+   * reachability scan counts a string once per reference. Both overestimate, so the smaller is used.
    */
   #makeRoom(bytes: number): void {
     const keptBytes = this.#allocatedBytes - (this.#keptSince ?? this.#allocatedBytes);

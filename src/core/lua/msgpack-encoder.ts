@@ -1,4 +1,4 @@
-/** `cmsgpack.pack`. */
+/** Implements `cmsgpack.pack`, which encodes Lua values as MessagePack. */
 
 import type { ByteString } from '../base/index.js';
 import { floatBytes, integerBytes } from './binary.js';
@@ -7,13 +7,13 @@ import { Table } from './table.js';
 import { TextBuilder } from './texts.js';
 import type { LuaTable, LuaValue } from './values.js';
 
-/** How long it takes to write a value, in steps. */
+/** The step cost of encoding one value. */
 const valueSteps = 16;
 
-/** Tables below this depth become nil, so that a table in itself has an end. */
+/** Tables nested deeper than this are encoded as nil, so that encoding a cyclic table terminates. */
 const depthMax = 16;
 
-/** The header of something with a length: a small one in the first byte, others after a byte of their own. */
+/** A MessagePack length header. Lengths up to `baseMax` go in the type byte; larger ones follow it (`sized`). */
 interface LengthForm {
   readonly base: number;
   readonly baseMax: number;
@@ -46,7 +46,7 @@ const mapForm: LengthForm = {
   ],
 };
 
-/** Returns the values, one after the other. */
+/** Encodes each value and concatenates the results. */
 export function encodeMsgpack(interpreter: Interpreter, values: readonly LuaValue[]): ByteString {
   const packed = new TextBuilder(interpreter.meter);
   for (const value of values) encodeValue(interpreter, packed, value, 0);
@@ -111,7 +111,7 @@ function encodeTable(
   }
 }
 
-/** An array has the keys from 1 to their number, and no others. */
+/** Counts a table's keys. The table is an array if its keys are exactly 1..n. */
 function inspect(
   interpreter: Interpreter,
   table: LuaTable,

@@ -11,12 +11,12 @@ import { rawSet } from './operators.js';
 import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
-/** How deep tables may be, and how many values one call may return. */
+/** Decoder limits: the nesting depth of tables, and the number of values that one call may return. */
 const depthMax = 256;
 const tooDeep = 'too many nested tables in input';
 const resultsMax = 8000;
 
-/** As deep as `pack` goes. */
+/** The deepest nesting that `cmsgpack.pack` produces. Decoding deeper levels costs extra steps. */
 const shallowDepthMax = 16;
 
 export function msgpackLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
@@ -67,7 +67,7 @@ class MsgpackDecoder {
     return this.at === this.#text.length;
   }
 
-  /** Returns the next `limit` values; without a limit all. */
+  /** Decodes the next `limit` values, or all remaining values if `limit` is null. */
   values(limit: number | null): LuaValue[] {
     const values: LuaValue[] = [];
     while (!this.isAtEnd && values.length !== limit) {
@@ -80,7 +80,7 @@ class MsgpackDecoder {
   }
 
   #value(depth: number): LuaValue {
-    // An error may have to leave this level.
+    // Charge in advance for unwinding this level of recursion, in case an error is thrown.
     if (depth > shallowDepthMax) this.#interpreter.meter.surcharge(unwindingSteps);
     if (depth > depthMax) {
       this.#interpreter.meter.endIfStrict(tooDeep);

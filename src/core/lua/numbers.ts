@@ -1,19 +1,19 @@
-/** Numbers as text, and back, in the ways of C's printf and strtod. For formats with a width see format.ts. */
+/** Formats and parses numbers like C's printf and strtod. Field widths and flags are handled in format.ts. */
 
 import type { ByteString } from '../base/index.js';
 
-/** The digits that `tostring` shows at most. */
+/** The maximum number of significant digits that `tostring` shows. */
 const shownDigits = 14;
 
-/** Integers below this have at most that many digits. */
+/** Integers below this limit fit in `shownDigits` digits, so they print without an exponent. */
 export const plainIntegerMax = 10 ** shownDigits;
 
-// None of these can try one text in two ways, so that their time is linear.
+// These patterns are unambiguous, so they match in linear time without catastrophic backtracking.
 const decimalPattern = /^[-+]?(\d+(\.\d*)?|\.\d+)([eE][-+]?\d+)?$/;
 const hexPattern = /^([-+]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?([pP][-+]?\d+)?$/;
 const namedPattern = /^([-+]?)(inf|infinity|nan)$/i;
 
-/** Removes what C calls spaces from both ends. */
+/** Trims whitespace, as defined by C's `isspace`, from both ends. */
 export function trimSpaces(text: ByteString): ByteString {
   let [start, end] = [0, text.length];
   while (start < end && isSpace(text.charCodeAt(start))) start += 1;
@@ -25,7 +25,7 @@ function isSpace(code: number): boolean {
   return code === 32 || (code >= 9 && code <= 13);
 }
 
-/** Parses a number as Lua does wherever a string may stand for one. */
+/** Parses a number by Lua's rules for string-to-number coercion. */
 export function parseNumber(text: ByteString): number | undefined {
   const trimmed = trimSpaces(text);
   if (decimalPattern.test(trimmed)) return Number(trimmed);
@@ -57,10 +57,10 @@ export function showNumber(value: number): ByteString {
   return formatGeneral(value, shownDigits);
 }
 
-/** Returns the text of a number that has no digits, null for others. */
+/** Formats NaN and the infinities. Returns null for finite numbers. */
 function showSpecial(value: number): ByteString | null {
   if (Number.isFinite(value)) return null;
-  // The processors that matter give the result of 0/0 a sign, which JavaScript does not tell.
+  // JavaScript hides the sign of a NaN. Assume negative, as 0/0 is on x86.
   if (Number.isNaN(value)) return '-nan';
   return value > 0 ? 'inf' : '-inf';
 }
@@ -98,7 +98,7 @@ export function formatFixed(value: number, decimals: number): ByteString {
   const special = showSpecial(value);
   if (special !== null) return special;
   const size = Math.abs(value);
-  // `toFixed` shows larger ones with an exponent; they have no fraction.
+  // Use BigInt for huge numbers: they are integers, and `toFixed` may switch to exponent notation.
   if (size >= 2 ** 53) {
     return signOf(value) + BigInt(size) + (decimals === 0 ? '' : `.${'0'.repeat(decimals)}`);
   }
@@ -107,7 +107,7 @@ export function formatFixed(value: number, decimals: number): ByteString {
   return signOf(value) + (isHalf ? toEven(text) : text);
 }
 
-/** Returns the first digits of a positive number, without its point, and its power of 10. */
+/** Returns the first `count` significant digits of a positive number, and its decimal exponent. */
 function significantDigits(
   value: number,
   count: number,
@@ -120,14 +120,14 @@ function significantDigits(
 }
 
 /**
- * Returns true when a number lies in the middle between two texts with one digit less than `longer`. There
- * JavaScript rounds up, and C to the even digit.
+ * True when rounding `value` is an exact tie, which JavaScript rounds up but C rounds to even. `longer` is the value
+ * formatted with one extra digit.
  */
 function isHalfBetween(value: number, longer: string): boolean {
   return /^[\d.]*5(e|$)/.test(longer) && Number(longer) === value && isExact(value, longer);
 }
 
-/** Returns true when a text is the number itself, and not only the shortest text that stands for it. */
+/** True when `text` is the exact decimal value of the double, not just an approximation that parses to it. */
 function isExact(value: number, text: string): boolean {
   const [digits = ''] = text.split('e');
   const [all = ''] = value.toExponential(exactDecimalsMax).split('e');
@@ -135,13 +135,13 @@ function isExact(value: number, text: string): boolean {
   return withoutPoint(all).replace(/0+$/, '') === withoutPoint(digits).replace(/0+$/, '');
 }
 
-/** Undoes rounding up when that gave an odd digit. */
+/** Turns a tie that was rounded up into round-half-even, by decrementing an odd last digit. */
 function toEven(text: string): string {
   const last = Number(text.at(-1));
   return last % 2 === 0 ? text : text.slice(0, -1) + (last - 1);
 }
 
-/** As many decimals as JavaScript computes exactly. */
+/** The maximum precision that `toExponential` accepts. */
 const exactDecimalsMax = 100;
 
 function signOf(value: number): string {

@@ -1,4 +1,4 @@
-/** How messages name what an operation fails on, such as `field 'x'`. */
+/** Names operands for runtime error messages, such as `field 'x'`. */
 
 import { type ByteString, unreachable } from '../base/index.js';
 import type { Expression } from './syntax.js';
@@ -15,7 +15,7 @@ export function calleeName({
   return method === null ? nameOf(callee) : { kind: 'method', name: method };
 }
 
-/** Returns how messages name an operand. */
+/** Returns an operand's kind and name for error messages, or undefined if it has no name. */
 function nameOf(node: Expression): OperandName | undefined {
   switch (node.type) {
     case 'local':

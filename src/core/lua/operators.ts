@@ -1,6 +1,6 @@
 /**
- * What the operators of Lua do beyond the plain case, which the compiled code handles itself: they convert
- * strings, call metamethods, and fail. `site` is null when a native function uses an operator.
+ * The slow paths of Lua's operators: string coercion, metamethods and type errors. The fast paths are in reads.ts.
+ * `site` is the source position, or null when a native function applies the operator.
  */
 
 import { type ByteString, unreachable, valueBytesMax } from '../base/index.js';
@@ -18,13 +18,13 @@ import {
   type Site,
 } from './values.js';
 
-/** How many `__index` or `__newindex` may follow one another. */
+/** The maximum length of an `__index` or `__newindex` chain. */
 const handlersMax = 100;
 
-/** How long it takes to follow one of them after the first, in steps. */
+/** The step cost of each link of an `__index` or `__newindex` chain after the first. */
 const handlerSteps = 2;
 
-/** Longer strings take time to compare, which is counted. */
+/** Comparing strings longer than this costs steps in proportion to their length. */
 const freelyComparedBytes = 256;
 
 export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | '^' | 'negate';
@@ -39,12 +39,12 @@ const arithmeticEvents = {
   negate: '__unm',
 } as const;
 
-/** How long it takes to convert between numbers and texts, in steps. */
+/** The step costs of converting between numbers and strings. */
 const parsingSteps = 16;
 const showingSteps = 6;
 const showingFractionSteps = 60;
 
-/** Returns the number that a value stands for in arithmetic. */
+/** Coerces a value to a number, or returns undefined. */
 export function toNumber(meter: Meter, value: LuaValue): number | undefined {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return undefined;
@@ -52,7 +52,7 @@ export function toNumber(meter: Meter, value: LuaValue): number | undefined {
   return parseNumber(value);
 }
 
-/** Returns the string that a string or a number stands for. */
+/** Coerces a string or number to a string. Returns undefined for other types. */
 export function toText(meter: Meter, value: LuaValue): ByteString | undefined {
   if (typeof value === 'string') return value;
   if (typeof value !== 'number') return undefined;
@@ -152,7 +152,7 @@ export function setIndex(
   throw interpreter.errorAt(site, 'loop in settable');
 }
 
-/** Returns what `__newindex` says. Undefined when the value is a table that gets the key itself. */
+/** Returns the `__newindex` handler for an assignment, or undefined if the key is set directly on `holder`. */
 function setterOf(
   interpreter: Interpreter,
   holder: LuaValue,
@@ -184,7 +184,7 @@ export function rawSet(
   table.set(key, value);
 }
 
-/** Says who calls a metamethod, as messages show it. */
+/** Returns the kind of caller of a metamethod, which determines the position shown in error messages. */
 function callerAt(site: Site | null): 'operator' | 'native' {
   return site === null ? 'native' : 'operator';
 }
@@ -240,7 +240,7 @@ export function isLessOrEqual(
   return isGreater === null ? failOrder(interpreter, left, right, site) : !isGreater;
 }
 
-/** Returns null when the two values have no metamethod in common. */
+/** Compares two values with their shared metamethod. Returns null if they do not share one. */
 function compareBy(
   interpreter: Interpreter,
   event: ByteString,
@@ -269,7 +269,7 @@ function spendComparison(interpreter: Interpreter, bytes: number): void {
   if (bytes >= 64) interpreter.meter.surcharge(bytes >> 5);
 }
 
-/** Joins values from the right, as the operator binds. */
+/** Implements `..`, which is right-associative. */
 export function concatenate(
   interpreter: Interpreter,
   values: readonly LuaValue[],
@@ -309,7 +309,7 @@ function join(
   throw interpreter.typeError('concatenate', wrong, site, isLeftWrong ? at : at + 1);
 }
 
-/** Returns what `#` gives. */
+/** Implements the length operator `#`. */
 export function getLength(interpreter: Interpreter, value: LuaValue, site: Site | null): LuaValue {
   if (typeof value === 'string') return value.length;
   if (value instanceof Table) return (value as LuaTable).length;

@@ -11,9 +11,9 @@ import type { Chunk } from './values.js';
 const blockEnds = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
 
 /**
- * Returns the main function of a text, which takes any arguments.
- * @param depth How many native calls are around the parser.
- * @throws {LuaError} when the text is no Lua
+ * Parses Lua source into its main function, which is variadic.
+ * @param depth The current nesting depth of native calls.
+ * @throws {LuaError} on a syntax error
  */
 export function parse(source: ByteString, chunk: Chunk, depth: number): FunctionBody {
   const tokens = new TokenReader(source, chunk, depth);
@@ -115,7 +115,7 @@ class Parser extends ExpressionParser {
     return { type: 'block', line, block };
   }
 
-  /** The condition sees the variables of the block, so this hides them after both. */
+  /** Parses `repeat ... until`. The block's locals stay in scope until after the condition. */
   #repeat(line: number): Statement {
     this.tokens.next();
     const { visibleCount } = this.scope;
@@ -141,7 +141,7 @@ class Parser extends ExpressionParser {
     return statement;
   }
 
-  /** Declares the three variables that a loop keeps for itself, and returns the first register. */
+  /** Declares the three hidden control variables of a `for` loop. */
   #declareControl(): readonly Variable[] {
     return [0, 1, 2].map((ahead) => this.scope.declare('(for control)', ahead));
   }

@@ -1,4 +1,4 @@
-/** The patterns of `string.find` and its like, as lstrlib.c of Lua 5.1 matches them. */
+/** Lua pattern matching for `string.find`, `match`, `gmatch` and `gsub`, following lstrlib.c of Lua 5.1. */
 
 import type { ByteString } from '../base/index.js';
 import type { Interpreter } from './interpreter.js';
@@ -6,23 +6,23 @@ import { unwindingSteps } from './meter.js';
 import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
-/** The limits of Lua 5.1. */
+/** The same limit as in Lua 5.1. */
 const capturesMax = 32;
 
 /**
- * How deep items of a pattern may wait for those behind them. The host's stack holds it, so this bounds
- * patterns such as `.?` a thousand times, which no script needs.
+ * The maximum recursion depth of the matcher, which protects the JS stack. It only affects unrealistic patterns, such
+ * as `.?` repeated a thousand times.
  */
 const matchDepthMax = 200;
 const tooComplex = 'pattern too complex';
 
-/** Beginning a match takes about as long as so many instructions. */
+/** The step cost of starting a match attempt. */
 const attemptSteps = 3;
 
-/** What a capture, a reference to one, and a frontier take beyond a plain item. */
+/** The extra step cost of a capture, a back-reference or a frontier (`%f`). */
 const specialSteps = 4;
 
-/** A capture is open until its parenthesis closes, or the position at which it stands. */
+/** Sentinel values of `Capture.length`: a capture that is not closed yet, and a position capture `()`. */
 const openLength = -1;
 const positionLength = -2;
 
@@ -31,7 +31,7 @@ interface Capture {
   length: number;
 }
 
-/** A position in the text, or -1 when nothing matches, and one in the pattern. */
+/** The current positions in the text (`at`, -1 after a mismatch) and in the pattern. */
 interface Cursor {
   at: number;
   patternAt: number;
@@ -52,7 +52,7 @@ const classTests: Readonly<Record<string, RegExp>> = {
 
 const allChars = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code));
 
-/** By the code of a class's letter the chars that belong to it. An upper case letter stands for all others. */
+/** Character class membership, as classes[letter code][char code]. An upper-case letter is the complement. */
 const classes = allChars.map((letter) => {
   const test = classTests[letter.toLowerCase()];
   return test ? allChars.map((char) => test.test(char) === letter >= 'a') : null;
@@ -72,7 +72,7 @@ export class Matcher {
     this.#pattern = pattern;
   }
 
-  /** Returns where a match from `start` on ends, or -1. `patternAt` skips an anchor. */
+  /** Matches at `start` and returns the end position, or -1. Pass a `patternAt` of 1 to skip a leading `^`. */
   match(start: number, patternAt: number): number {
     this.#captures = [];
     this.#depth = -1;
@@ -88,7 +88,7 @@ export class Matcher {
     return values;
   }
 
-  /** As `captures`, but nothing when the pattern has none. */
+  /** Like `captures`, but empty when the pattern has no captures. */
   get ownCaptures(): LuaValue[] {
     return this.#captures.length === 0 ? [] : this.captures(0, 0);
   }
@@ -132,8 +132,8 @@ export class Matcher {
   }
 
   /**
-   * Matches one item. Returns where the whole match ends, or -1; or null after it moved the cursor behind an
-   * item that had one way to match.
+   * Matches one pattern item. Returns the end of the whole match, -1 on failure, or null if the cursor advanced and the
+   * caller should continue with the next item.
    */
   #step(cursor: Cursor): number | null {
     const { at, patternAt } = cursor;
@@ -158,7 +158,7 @@ export class Matcher {
     }
   }
 
-  /** Matches a char or a class with its repetition. */
+  /** Matches a character or class, with its optional quantifier. */
   #item(cursor: Cursor): number | null {
     const { at, patternAt } = cursor;
     const itemEnd = this.#itemEnd(patternAt);
@@ -220,7 +220,7 @@ export class Matcher {
     return { at: isFrontier ? at : -1, patternAt: end };
   }
 
-  /** Outside of the text there are zeros. */
+  /** Returns the character code at a position, or 0 outside the text. */
   #codeAt(at: number): number {
     return at < 0 || at >= this.text.length ? 0 : this.text.charCodeAt(at);
   }
@@ -277,7 +277,7 @@ export class Matcher {
     }
   }
 
-  /** Returns where an item ends, without its repetition. */
+  /** Returns the end of the pattern item at `patternAt`, excluding its quantifier. */
   #itemEnd(patternAt: number): number {
     const pattern = this.#pattern;
     if (pattern[patternAt] === '%') {
@@ -336,7 +336,7 @@ export class Matcher {
   }
 }
 
-/** A char that names no class stands for itself. */
+/** Tests a character against `%<letter>`. A letter that is not a class name matches literally. */
 function isInClass(code: number, letter: number): boolean {
   return classes[letter]?.[code] ?? code === letter;
 }

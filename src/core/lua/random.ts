@@ -1,7 +1,4 @@
-/**
- * The generator of `math.random`: 48 bits that are multiplied, as Redis' own. The same seed gives the same
- * numbers as there.
- */
+/** The 48-bit linear congruential generator behind `math.random`. A seed gives the same sequence as in Redis. */
 
 const multiplier = 0x5deece66dn;
 const increment = 0xbn;
@@ -18,7 +15,7 @@ export class Random {
     this.#state = (BigInt.asUintN(32, BigInt(Math.trunc(seed))) << 16n) + 0x330en;
   }
 
-  /** Returns a real number from 0 to below 1. */
+  /** Returns a real number in [0, 1). */
   next(): number {
     this.#state = BigInt.asUintN(stateBits, this.#state * multiplier + increment);
     return (Number(this.#state >> 17n) % outputMax) / outputMax;

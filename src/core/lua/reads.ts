@@ -1,6 +1,6 @@
 /**
- * Makes the functions that compute values from registers. Each handles the plain case of its operator
- * itself, and leaves the others to operators.ts.
+ * Builds the closures that evaluate expressions from a frame's registers. Each handles its operator's fast path inline
+ * and falls back to operators.ts.
  */
 
 import { unreachable } from '../base/index.js';
@@ -19,17 +19,17 @@ import type { BinaryOperator, UnaryOperator } from './syntax.js';
 import { Table } from './table.js';
 import { isTrue, type LuaTable, type LuaValue, type Registers, type Site } from './values.js';
 
-/** Computes one value. */
+/** A compiled expression that evaluates to one value. */
 export type Read = (registers: Registers) => LuaValue;
 
-/** Computes a list of values, in an array of its own. */
+/** A compiled expression list that evaluates to a fresh array. */
 export type ReadList = (registers: Registers) => LuaValue[];
 
 export function readRegister(register: number): Read {
   return (registers) => registers[register] as LuaValue;
 }
 
-/** Parentheses around a large expression do not end the instruction, so they are counted when it runs. */
+/** Wraps a large parenthesized expression. It stays within one instruction, so it is metered at run time. */
 export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
   return (registers) => interpreter.readEnclosed(inner, registers);
 }
@@ -161,7 +161,7 @@ export function readConcat(interpreter: Interpreter, operands: readonly Read[], 
   return (registers) => concatenate(interpreter, list(registers), site);
 }
 
-/** Joins single values, and then all that `rest` gives. */
+/** Builds a list from one value of each of `reads`, followed by all values of `rest`. */
 export function readList(reads: readonly Read[], rest: ReadList | null = null): ReadList {
   if (rest !== null) {
     if (reads.length === 0) return rest;

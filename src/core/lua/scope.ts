@@ -1,4 +1,4 @@
-/** Finds out which variable a name means, and where it lies when its function runs. */
+/** Lexical scoping: resolves names to locals or upvalues, and assigns registers to locals. */
 
 import type { ByteString } from '../base/index.js';
 
@@ -9,14 +9,14 @@ const upvaluesMax = 60;
 export interface Variable {
   readonly name: ByteString;
   readonly register: number;
-  /** True when an inner function uses it, so that both share a cell. */
+  /** True when a closure captures the variable, which is then stored in a SharedCell. */
   isShared: boolean;
 }
 
-/** Where a function finds a cell for one that it makes: in its own register, or among its own cells. */
+/** Where a new closure gets an upvalue from: a register of the enclosing function, or one of its upvalues. */
 export interface CellSource {
   readonly variable: Variable;
-  /** -1 when the variable belongs to the function that makes the closure. */
+  /** The index among the enclosing function's upvalues, or -1 if the variable is one of its locals. */
   readonly position: number;
 }
 
@@ -27,7 +27,7 @@ type Resolution =
 
 /** The variables of one function while it is parsed. */
 export class FunctionScope {
-  /** The registers that its variables need. */
+  /** The number of registers that the function's variables need. */
   registerCount: number;
   parameters: readonly Variable[] = [];
   isVararg = false;
@@ -36,12 +36,12 @@ export class FunctionScope {
   readonly cells: CellSource[] = [];
   readonly #firstRegister: number;
   readonly #visible: Variable[] = [];
-  /** For each name the variables that it stands for; the last one hides the others. */
+  /** The variables in scope for each name. The last shadows the others. */
   readonly #named = new Map<ByteString, Variable[]>();
-  /** What names of outer functions stand for, which cannot change while this one is parsed. */
+  /** Caches names resolved in enclosing functions, whose scopes cannot change while this function is parsed. */
   readonly #outerNames = new Map<ByteString, Resolution>();
 
-  /** `fail` reports that a limit is passed. */
+  /** `fail` is called when the function has too many locals or upvalues. */
   constructor(
     readonly outer: FunctionScope | null,
     readonly line: number,
@@ -52,7 +52,7 @@ export class FunctionScope {
     this.registerCount = firstRegister;
   }
 
-  /** Makes a variable. It is visible only after `show`. */
+  /** Allocates a register for a local variable, which comes into scope only when passed to `show`. */
   declare(name: ByteString, ahead = 0): Variable {
     const position = this.#visible.length + ahead;
     this.#check(position + 1, variablesMax, 'local variables');
@@ -70,7 +70,7 @@ export class FunctionScope {
     }
   }
 
-  /** Makes parameters of the variables so far. */
+  /** Marks the variables declared so far as the function's parameters. */
   endParameters(): void {
     this.parameters = [...this.#visible];
   }
@@ -79,7 +79,7 @@ export class FunctionScope {
     return this.#visible.length;
   }
 
-  /** Hides the variables of a block that ends; `count` were visible before it. */
+  /** Ends a block's scope, keeping only the first `count` visible variables. */
   hide(count: number): void {
     for (const { name } of this.#visible.splice(count)) this.#named.get(name)?.pop();
   }

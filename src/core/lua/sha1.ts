@@ -1,4 +1,4 @@
-/** SHA-1, by which Redis names scripts. It identifies them, and protects nothing. */
+/** SHA-1, which Redis uses to identify scripts. It is not used for security. */
 
 import type { ByteString } from '../base/index.js';
 
@@ -20,7 +20,7 @@ export function sha1(bytes: ByteString): string {
   return [...sums].map((sum) => sum.toString(16).padStart(8, '0')).join('');
 }
 
-/** After the last byte follow 0x80 and zeros. */
+/** Reads a big-endian word of the message, applying SHA-1's padding (0x80, then zeros) past its end. */
 function wordAt(bytes: ByteString, at: number): number {
   let word = 0;
   for (let next = at; next < at + 4; next += 1) {

@@ -1,13 +1,13 @@
 /**
- * The quicksort of Lua 5.1. Which order a script gets for equal items, and which pairs a comparison
- * function sees, follow from the algorithm, so this is the same one.
+ * The quicksort of Lua 5.1, reproduced exactly because scripts can observe the order of equal items and the calls to
+ * their comparator.
  */
 
 import type { Interpreter } from './interpreter.js';
 import { isLess, rawSet } from './operators.js';
 import { isTrue, type LuaTable, type LuaValue } from './values.js';
 
-/** Sorts the items of a table; `order` tells whether its first argument comes first. */
+/** Sorts a table in place. `order` is an optional less-than function. */
 export function sort(interpreter: Interpreter, table: LuaTable, order: LuaValue): void {
   new Sorter(interpreter, table, order).sort(table.length);
 }
@@ -28,7 +28,7 @@ class Sorter {
     this.#order = order;
   }
 
-  /** Sorts the smaller part first. The larger ones wait in a list, since a comparison may sort as well. */
+  /** Sorts the smaller partition first. Uses an explicit stack, because a comparator may itself call sort. */
   sort(length: number): void {
     const waiting: Range[] = [{ low: 1, high: length }];
     for (let range = waiting.pop(); range; range = waiting.pop()) {
@@ -48,7 +48,7 @@ class Sorter {
     }
   }
 
-  /** Moves the items around the pivot, which is the last but one, and returns where the pivot ends. */
+  /** Partitions the range around the pivot at `high - 1`, and returns the pivot's final index. */
   #partition(low: number, high: number): number {
     const pivot = this.#table.get(high - 1);
     let left = low;

@@ -13,7 +13,7 @@ import { isFunction, isTrue, type LuaValue, luaTypeOf } from './values.js';
 
 const specialChars = /[\^$*+?.([%-]/;
 
-/** How long it takes to fill in a char of a replacement, in steps. */
+/** The step cost per character of expanding a `gsub` replacement template. */
 const templateSteps = 4;
 
 /** How many values one call may return. */
@@ -22,13 +22,13 @@ const resultsMax = 8000;
 export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
   const { meter } = interpreter;
   const gmatch = (args: LuaValue[]) => [iterateMatches(interpreter, check, args)];
-  /** Counts a text that a function makes, which copies its argument. */
+  /** Charges for a newly built string and returns it as the only result. */
   const made = (text: ByteString) => {
     meter.spendSteps(6);
     meter.spendBytes(text.length);
     return [text];
   };
-  /** Returns the text, and counts the steps for a look at each char. */
+  /** Returns the first argument as a string, charging one step per character. */
   const scanned = (args: LuaValue[]) => {
     const text = check.text(args, 1);
     meter.spendSteps(text.length);
@@ -61,7 +61,7 @@ export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): 
 
 const letterCount = 26;
 
-/** Replaces the letters of one alphabet by those of another; each is named by its first letter. */
+/** Converts ASCII case. `from` and `to` are 'A' and 'a' for lower case, or the reverse for upper case. */
 function shiftCase(text: ByteString, from: string, to: string): ByteString {
   const first = from.charCodeAt(0);
   const shift = to.charCodeAt(0) - first;
@@ -110,7 +110,7 @@ function charCode(check: ArgumentReader, args: LuaValue[], at: number): number {
   return code;
 }
 
-/** As in C, a pattern ends at its first zero. */
+/** Truncates a pattern at its first NUL byte, as the C implementation does. */
 function patternOf(interpreter: Interpreter, text: ByteString): ByteString {
   interpreter.meter.spendSteps(text.length >> 2);
   return text.split('\0', 1)[0] as ByteString;
@@ -141,7 +141,7 @@ function find(
   return [undefined];
 }
 
-/** The search of the host may compare most of the text at each of its positions. */
+/** Plain substring search, charged for the worst case in which most of `part` is compared at every position. */
 function findPlain(
   interpreter: Interpreter,
   text: ByteString,
@@ -156,7 +156,7 @@ function findPlain(
   return at === -1 ? [undefined] : [at + 1, at + part.length];
 }
 
-/** The host searches for no longer part, which could take it the product of both lengths. */
+/** The longest needle passed to the native `indexOf`, whose worst case is O(text length * needle length). */
 const searchedBytesMax = 64;
 
 function indexOf(
@@ -179,7 +179,7 @@ function indexOf(
   return -1;
 }
 
-/** The estimated memory of what `gmatch` returns. */
+/** The estimated memory of a `gmatch` iterator. */
 const iteratorBytes = 384;
 
 function iterateMatches(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]) {
@@ -239,7 +239,7 @@ function replace(interpreter: Interpreter, check: ArgumentReader, args: LuaValue
   return [parts.join(''), count];
 }
 
-/** Nil and false keep what was matched. */
+/** Converts a `gsub` replacement value to a string. nil or false keeps the matched text. */
 function textFor(interpreter: Interpreter, value: LuaValue, matched: ByteString): ByteString {
   if (!isTrue(value)) return matched;
   const text = toText(interpreter.meter, value);
@@ -267,7 +267,7 @@ function replacementFrom(
   return (matcher, start, end) => fillIn(interpreter, template, matcher, start, end);
 }
 
-/** Returns a template with the captures of a match in place of `%1` and its like. */
+/** Expands `%0` to `%9` in a replacement template with the match and its captures. */
 function fillIn(
   { meter }: Interpreter,
   template: ByteString,
@@ -276,7 +276,7 @@ function fillIn(
   end: number,
 ): ByteString {
   meter.spendSteps(template.length * templateSteps);
-  // The host copies nothing before the caller has counted the whole length.
+  // V8 concatenates lazily, so `+=` copies nothing before the caller has charged for the full length.
   let filled = '';
   let at = 0;
   for (let percent = template.indexOf('%'); percent !== -1; percent = template.indexOf('%', at)) {

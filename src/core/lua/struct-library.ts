@@ -1,4 +1,4 @@
-/** The library `struct`, which reads and writes the layouts of C. */
+/** The Lua library `struct`, which packs and unpacks C-style binary data. */
 
 import type { ByteString } from '../base/index.js';
 import type { ArgumentReader } from './arguments.js';
@@ -8,14 +8,14 @@ import type { Interpreter } from './interpreter.js';
 import { copyPart, ownCopy, reversed, TextBuilder } from './texts.js';
 import type { LuaValue } from './values.js';
 
-/** How long it takes to write an option, in steps. */
+/** The step cost of each option in a format string. */
 const optionSteps = 32;
 
 const integerSizeMax = 32;
 const defaultAlignment = 8;
 const intMax = 2 ** 31 - 1;
 
-/** The sizes of a 64-bit processor. */
+/** The size in bytes of each format option, as on a 64-bit platform. */
 const sizes: Readonly<Record<string, number>> = { b: 1, h: 2, l: 8, t: 8, f: 4, d: 8, x: 1 };
 const integerOptions = 'bBhHlLTiI';
 
@@ -62,7 +62,7 @@ class Layout {
     this.#format = format.split('\0', 1)[0] as ByteString;
   }
 
-  /** Returns the next item, which begins at a position in the data; null at the end. */
+  /** Returns the format's next item, or null at its end. `position` is the data offset, used for alignment. */
   next(position: number): Item | null {
     for (;;) {
       const option = this.#format[this.#at];
@@ -88,7 +88,7 @@ class Layout {
     return digits === '' ? otherwise : Number(digits);
   }
 
-  /** Returns null for options without data. */
+  /** Returns an option's size in bytes, or null for a control option such as the byte order. */
   #size(option: string): number | null {
     if (option === 'c') return this.#number(1);
     if (option === 'i' || option === 'I') {
@@ -154,7 +154,7 @@ function packItem(
   return ordered(bytes, isLittle);
 }
 
-/** Beyond 8 bytes an integer is filled up with zeros, since C shifts 64 bits out. */
+/** Packs an integer. Sizes above 8 bytes are zero-extended, because the C library works with 64 bits. */
 function packInteger(value: number, size: number): ByteString {
   const isLarge = value >= 2 ** 63 && value < 2 ** 64;
   const isSmall = Math.abs(value) < 2 ** 63;
@@ -185,7 +185,7 @@ function unpack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[
   return [...values, at + 1];
 }
 
-/** The size of `c0` is the value before it, and a string reaches to its zero. */
+/** Returns the bytes that an item occupies. `c0` takes its size from the previous value; `s` ends at a NUL. */
 function sizeIn(
   interpreter: Interpreter,
   { option, size }: Item,
@@ -207,7 +207,7 @@ function sizeIn(
   if (typeof previous !== 'number') {
     throw interpreter.errorInCall("format 'c0' needs a previous size");
   }
-  // The count of memory would become NaN, and never reach its limit.
+  // Reject a NaN size in strict mode: it would turn the memory counter into NaN and disable the limit.
   const isInvalid = previous < 0 || (Number.isNaN(previous) && interpreter.meter.isStrict);
   return isInvalid ? Number.POSITIVE_INFINITY : Math.trunc(previous);
 }

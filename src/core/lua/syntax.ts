@@ -1,6 +1,6 @@
 /**
- * The syntax tree of a script. The parser makes it with these functions, which also note how large an
- * expression is: a small one without calls becomes one instruction, and the rest several.
+ * The Lua syntax tree and its constructors. Each expression records its size: a small expression without calls compiles
+ * to one instruction, and any other to several.
  */
 
 import { type ByteString, unreachable } from '../base/index.js';
@@ -12,9 +12,9 @@ const operatorsMax = 4;
 
 interface Node {
   readonly line: number;
-  /** How many operators stay together with those around this expression. */
+  /** The number of operators and operands that this expression adds to the instruction that uses its value. */
   readonly size: number;
-  /** True when it takes instructions of its own, which run before those that use its value. */
+  /** True when the expression needs separate instructions, which run before the instruction that uses its value. */
   readonly isLong: boolean;
 }
 
@@ -45,7 +45,7 @@ export type TableField =
   | { readonly key: null; readonly value: Expression }
   | { readonly key: Expression; readonly value: Expression; readonly line: number };
 
-/** What an expression is, without its size. */
+/** An expression node without its `line`, `size` and `isLong`. */
 type ExpressionShape =
   | { readonly type: 'constant'; readonly value: LuaValue }
   | { readonly type: 'vararg' }
@@ -81,7 +81,7 @@ type ExpressionShape =
 
 export type Expression = ExpressionShape & Node;
 
-/** Joins a shape with what the expressions in it say about its size. */
+/** Creates an expression node, deriving `size` and `isLong` from its subexpressions `parts`. */
 export function expression(
   shape: ExpressionShape,
   line: number,
@@ -93,19 +93,19 @@ export function expression(
   return Object.assign(shape, { line, size: isCall || size > operatorsMax ? 1 : size, isLong });
 }
 
-/** True for what can give any number of values. */
+/** True for expressions that can yield any number of values. */
 export function isMultiple({ type }: Expression): boolean {
   return type === 'call' || type === 'vararg';
 }
 
-/** Returns what stands in parentheses, and whether one pair of them was too large for an instruction. */
+/** Strips enclosing parentheses. `isLarge` is true if any level exceeded the size limit of one instruction. */
 export function withoutParentheses(node: Expression): { inner: Expression; isLarge: boolean } {
   let [inner, isLarge] = [node, false];
   for (; inner.type === 'single'; inner = inner.inner) isLarge ||= inner.size === 1;
   return { inner, isLarge };
 }
 
-/** Returns the expression with which another one begins, as `a` in `a.b`. Chains of them have no limit. */
+/** Returns the left operand of a chainable expression, such as `a` in `a.b` or `a + b`; otherwise null. */
 export function leftOf(node: Expression): Expression | null {
   switch (node.type) {
     case 'index':
@@ -133,7 +133,7 @@ export function leftOf(node: Expression): Expression | null {
 
 export type Block = readonly Statement[];
 
-/** What can stand on the left of an assignment. */
+/** An expression that can be assigned to. */
 export type Target = Extract<
   Expression,
   { readonly type: 'local' | 'upvalue' | 'global' | 'index' }
@@ -163,7 +163,7 @@ export type Statement = { readonly line: number } & (
   | {
       readonly type: 'count';
       readonly variable: Variable;
-      /** The register of the counter, which the limit and the step follow. */
+      /** The first of three consecutive registers: counter, limit and step. */
       readonly control: number;
       readonly start: Expression;
       readonly limit: Expression;
@@ -173,7 +173,7 @@ export type Statement = { readonly line: number } & (
   | {
       readonly type: 'iterate';
       readonly variables: readonly Variable[];
-      /** The register of the iterator, which its state and its latest value follow. */
+      /** The first of three consecutive registers: iterator function, state and last value. */
       readonly control: number;
       readonly values: readonly Expression[];
       readonly block: Block;

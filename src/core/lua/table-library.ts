@@ -51,7 +51,7 @@ export function tableLibrary(interpreter: Interpreter, check: ArgumentReader): L
   };
 }
 
-/** Calls `visit` until it returns something, and returns that. */
+/** Calls `visit` for each entry, stopping at and returning its first non-nil result. */
 function forEach(
   interpreter: Interpreter,
   table: LuaTable,
@@ -112,7 +112,7 @@ function remove(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[
   return [removed];
 }
 
-/** Fills each place from one to another with what is in the next place. */
+/** Shifts items by one: sets t[i] = t[i + step] for each i from `from` to `to` (exclusive). */
 function move(
   interpreter: Interpreter,
   table: LuaTable,

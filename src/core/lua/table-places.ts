@@ -1,11 +1,11 @@
-/** The arithmetic by which table.ts places keys as Lua 5.1 does: their hashes, and the size of the array part. */
+/** Key hashing and array-part sizing for table.ts, both identical to Lua 5.1. */
 
 import type { ByteString } from '../base/index.js';
 
 /** The largest array part, as a power of 2. */
 const arrayBitsMax = 26;
 
-/** A copy of this counts the keys that may lie in the array part, by the power of 2 that reaches them. */
+/** An empty histogram of integer keys, copied for each rehash. Bucket i counts the keys in (2^(i-1), 2^i]. */
 export const noCounts: readonly number[] = Array.from({ length: arrayBitsMax + 1 }, () => 0);
 
 export function ceilLog2(count: number): number {
@@ -19,7 +19,7 @@ export function countIndex(counts: number[], key: unknown): void {
   counts[bits] = (counts[bits] as number) + 1;
 }
 
-/** Counts the keys of an array part as `countIndex` does, and returns their number. */
+/** Adds the non-nil items of an array part to the histogram `counts`, and returns how many there are. */
 export function countItems(counts: number[], array: readonly unknown[]): number {
   let total = 0;
   for (let bits = 0, at = 0; at < array.length; bits += 1) {
@@ -31,7 +31,7 @@ export function countItems(counts: number[], array: readonly unknown[]): number 
   return total;
 }
 
-/** Returns the border that a binary search finds in an array part whose last slot is empty. */
+/** Binary-searches an array part that ends in nil for a border: a non-nil item followed by nil, or 0. */
 export function borderIn(array: readonly unknown[]): number {
   let present = 0;
   for (let absent = array.length; absent - present > 1; ) {
@@ -42,7 +42,7 @@ export function borderIn(array: readonly unknown[]): number {
   return present;
 }
 
-/** Returns the largest size of which more than half is used, and how many keys that are. */
+/** Returns the largest power-of-2 array size that would be more than half full, and how many keys it would hold. */
 export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
   let below = 0;
   let best = { size: 0, used: 0 };
@@ -61,7 +61,7 @@ export function hashOf(key: unknown): number {
   if (typeof key === 'string') return hashOfString(key);
   if (typeof key === 'boolean') return Number(key);
   if (typeof key !== 'number') return (key as { readonly id: number }).id;
-  // The bits of a NaN differ between hosts.
+  // Use a fixed hash for NaN, whose bits vary between platforms, and for 0 and -0, which are equal.
   if (key === 0 || Number.isNaN(key)) return 0;
   double[0] = key;
   return ((halves[0] as number) + (halves[1] as number)) >>> 0;

@@ -1,7 +1,7 @@
 /**
- * The tables of Lua. This is ltable.c of Lua 5.1 in its decisions about sizes and places, so that `pairs`
- * visits keys in the order in which Redis does, and `#` finds the same border in a table with holes. The
- * order depends on the table's own history alone: on its keys, and on how they were set.
+ * Lua tables. Sizing and key placement follow ltable.c of Lua 5.1, so that `pairs` iterates in the same order as in
+ * Redis, and `#` gives the same result for a table with holes. The order depends only on the table's keys and the
+ * sequence in which they were set.
  */
 
 import type { Meter } from './meter.js';
@@ -15,39 +15,39 @@ import {
   noCounts,
 } from './table-places.js';
 
-/** Estimates of the memory that V8 takes for a slot of either part, and for an empty table. */
+/** The estimated V8 memory of an array slot, a hash node and an empty table. */
 const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
-/** The host's garbage collector copies a table that is kept. */
+/** The step cost per table for V8's garbage collector, which copies surviving objects. */
 const collectingSteps = 3;
 
-/** As far as the search for a border doubles its steps. */
+/** Past this index, the exponential search for the table's length falls back to a linear scan. */
 const searchedIndexMax = 2 ** 31 - 1;
 
-/** A hash part beyond this size is not searched by comparing all keys. */
+/** Hash parts up to this size are searched linearly; larger ones get a Map index. */
 const comparedNodesMax = 8;
 
-/** Longer keys take time to find, which is counted. */
+/** The key lengths above which a lookup costs extra steps; see `#spendSearch`. */
 const shortKeyChars = 64;
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
 
-/** A larger hash part does not fit into the processor's cache. */
+/** Hash parts larger than this overflow the CPU cache, so each lookup costs `cacheMissSteps` extra. */
 const cachedNodesMax = 8192;
 const cacheMissSteps = 3;
 
-/** How many nodes of a chain are passed in the time of a step. */
+/** Following this many links of a collision chain costs one step. */
 const linksPerStep = 4;
 
-/** A place in the hash part. It stays when its value becomes nil, until all keys are placed anew. */
+/** A slot of the hash part. It keeps its key after the value is set to nil, until it is reused or rehashed. */
 interface Node<Value> {
   /** `undefined` while the node is free. */
   key: Value | undefined;
   value: Value | undefined;
   hash: number;
-  /** The next node of those whose keys belong to the same place. */
+  /** The next node in the collision chain. */
   next: Node<Value> | null;
   readonly position: number;
 }
@@ -57,19 +57,19 @@ export class Table<Value> {
   metatable: Table<Value> | null = null;
   isReadonly = false;
   readonly #meter: Meter;
-  /** The values of the keys from 1 on; some may be nil. */
+  /** The array part: the values of keys 1..n, some of which may be nil. */
   readonly #array: (Value | undefined)[] = [];
-  /** Empty, or a power of 2 long. */
+  /** The hash part. Its length is 0 or a power of 2. */
   #nodes: Node<Value>[] = [];
   /**
-   * The nodes of a large hash part by their keys, except for numbers: V8 hashes those without a secret, so a script
-   * could make them collide uncounted. Nothing is deleted here, since V8 walks over deleted keys as well.
+   * Maps keys to nodes in a large hash part. Numbers are excluded: V8 hashes them without a random seed, so a script
+   * could cause unmetered collisions. Stale keys are not deleted, because V8 scans deleted entries too.
    */
   #index: Map<Value, Node<Value>> | null = null;
-  /** All nodes from here on have been taken. */
+  /** Nodes at this index and above are in use. The search for a free node moves downward from here. */
   #firstTaken = 0;
 
-  /** The sizes are those that a constructor knows in advance. */
+  /** `arraySize` and `nodeCount` preallocate the array part and the hash part. */
   constructor(meter: Meter, arraySize = 0, nodeCount = 0) {
     this.#meter = meter;
     this.id = meter.takeId();
@@ -101,7 +101,7 @@ export class Table<Value> {
     else this.#add(key, value);
   }
 
-  /** Returns a border: a count n such that n is 0 or has a value, and n + 1 has none. */
+  /** The result of Lua's `#`, a border: an n such that t[n + 1] is nil, and t[n] is not nil or n is 0. */
   get length(): number {
     const { length } = this.#array;
     if (length > 0 && this.#array[length - 1] === undefined) return borderIn(this.#array);
@@ -116,7 +116,7 @@ export class Table<Value> {
     return this.#border(present, absent);
   }
 
-  /** For a table that was made to mislead the search. */
+  /** Finds the length by linear scan, for tables crafted to defeat the exponential search. */
   #firstBorder(): number {
     let present = 0;
     while (this.get((present + 1) as Value) !== undefined) present += 1;
@@ -125,8 +125,8 @@ export class Table<Value> {
   }
 
   /**
-   * Returns the key after `key` and its value, the first ones after nil, or null at the end.
-   * `undefined` when the table does not know the key.
+   * Implements Lua's `next`: returns the entry after `key` (the first entry for nil), null at the end, or undefined if
+   * `key` is not in the table.
    */
   next(key: Value | undefined): [Value, Value] | null | undefined {
     const at = this.#positionAfter(key);
@@ -151,7 +151,7 @@ export class Table<Value> {
     return tableBytes + this.#array.length * arraySlotBytes + this.#nodes.length * nodeBytes;
   }
 
-  /** Calls `visit` with all values and then with all keys that are not in the array part. */
+  /** Calls `visit` with every value in the array part, then every key and value in the hash part. */
   visitAll(visit: (value: Value | undefined) => void): void {
     for (const value of this.#array) visit(value);
     for (const { key, value } of this.#nodes) {
@@ -213,7 +213,7 @@ export class Table<Value> {
     if (count >= linksPerStep) this.#meter.surcharge(Math.floor(count / linksPerStep));
   }
 
-  /** Lets the index find a node. Once it has as many former keys as there are nodes, it is made again. */
+  /** Adds a node to the index. Rebuilds the index when stale keys have grown it to twice the node count. */
   #addToIndex(node: Node<Value>): void {
     const index = this.#index;
     if (index === null || typeof node.key === 'number') return;
@@ -223,7 +223,7 @@ export class Table<Value> {
     for (const each of this.#nodes) if (each.key !== undefined) this.#addToIndex(each);
   }
 
-  /** V8 looks at all chars of a long key, and of very long ones it compares all that have the same length. */
+  /** Charges for a long key. V8 hashes every character, or for very long keys compares all keys of that length. */
   #spendSearch(chars: number): void {
     const comparedCount = chars > hashedCharsMax ? this.#nodes.length : 1;
     if (chars > freelyFoundChars) this.#meter.spendSteps(comparedCount * (chars >> 6));
@@ -236,7 +236,7 @@ export class Table<Value> {
     return this.#nodes[isPower ? hash & (length - 1) : hash % ((length - 1) | 1)] as Node<Value>;
   }
 
-  /** Inserts a new key, by Brent's variation: a node that is not at home gives way to one that is. */
+  /** Inserts a new key using Brent's variation: a colliding node is moved away unless it is in its main position. */
   #add(key: Value, value: Value | undefined): void {
     this.#meter.spendSteps(4);
     const hash = hashOf(key);
@@ -272,7 +272,7 @@ export class Table<Value> {
     return null;
   }
 
-  /** Moves what is in a node to a free one, in the chain that begins at `home`. */
+  /** Moves the contents of `node` to `free`, and relinks the collision chain that starts at `home`. */
   #move(node: Node<Value>, free: Node<Value>, home: Node<Value>): void {
     let before = home;
     let linkCount = 0;
@@ -289,7 +289,7 @@ export class Table<Value> {
     node.value = undefined;
   }
 
-  /** Finds the sizes of both parts anew when the hash part is full: more than half of the array is used. */
+  /** Resizes the array and hash parts when the hash part is full, keeping the array part more than half used. */
   #rehash(added: Value): void {
     this.#meter.spendSteps(this.#array.length + this.#nodes.length);
     const counts = noCounts.slice();

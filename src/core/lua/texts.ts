@@ -1,12 +1,12 @@
 /**
- * Makes strings in ways that keep clear of the host's limits: none grows beyond a counted length, none is taken apart
- * all at once, and a short one never keeps a long one in memory.
+ * String helpers that stay within V8's limits: they check lengths before building, process long strings in pieces, and
+ * copy substrings so that a short string never retains a long one.
  */
 
 import type { ByteString } from '../base/index.js';
 import type { Meter } from './meter.js';
 
-/** Gathers the parts of a string. The caller counts their steps and memory. */
+/** Builds a string from parts, checking only its length. The caller must charge the meter for steps and memory. */
 export class TextBuilder {
   length = 0;
   readonly #meter: Meter;
@@ -28,10 +28,10 @@ export class TextBuilder {
   }
 }
 
-/** V8 copies shorter parts of a string, and lets longer ones point into it. */
+/** V8 represents substrings of this length or more as slices that retain the parent string. */
 const sharedBytesMin = 13;
 
-/** Returns a string that points into no other, because the count of memory knows only its length. */
+/** Detaches a string from any parent that it is a slice of, because the meter counts only its own length. */
 export function ownCopy(text: ByteString): ByteString {
   return text.length < sharedBytesMin ? text : ` ${text}`.slice(1);
 }
@@ -41,10 +41,10 @@ export function copyPart(text: ByteString, start: number, end: number): ByteStri
   return part.length < text.length ? ownCopy(part) : text;
 }
 
-/** `split` and `replace` need some dozen bytes for each char that they find, so they get no more at once. */
+/** The most input for one `split` or `replace` call, each of which allocates dozens of bytes per match. */
 const pieceBytesMax = 16 * 1024;
 
-/** Returns a text in pieces, each as `convert` makes it. */
+/** Splits `text` into pieces of bounded size and maps each through `convert`. */
 export function convertPieces(
   text: ByteString,
   convert: (piece: ByteString) => ByteString,
@@ -55,7 +55,7 @@ export function convertPieces(
   return pieces;
 }
 
-/** Returns the text of `length` chars whose codes `codeAt` gives, from the first to the last. */
+/** Builds a string of `length` characters, calling `codeAt` for each index in ascending order. */
 export function textOfCodes(length: number, codeAt: (at: number) => number): ByteString {
   const pieces: ByteString[] = [];
   for (let start = 0; start < length; start += argumentsMax) {
@@ -70,5 +70,5 @@ export function reversed(text: ByteString): ByteString {
   return textOfCodes(text.length, (at) => text.charCodeAt(text.length - 1 - at));
 }
 
-/** The arguments of a call take the host's stack. */
+/** The most arguments spread into one call, because they occupy the JS stack. */
 const argumentsMax = 1024;

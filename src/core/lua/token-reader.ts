@@ -1,4 +1,4 @@
-/** The parser's view of the tokens: the current one, one ahead, and the messages about wrong ones. */
+/** The parser's token stream, with one token of lookahead and helpers for syntax errors. */
 
 import type { ByteString } from '../base/index.js';
 import { Lexer, type Token } from './lexer.js';
@@ -14,7 +14,7 @@ export class TokenReader {
   lastLine = 1;
   current: Token;
 
-  /** `depth` is that of the native calls around the parser, since both have one limit. */
+  /** `depth` is the current native call depth, which counts toward the same limit as syntactic nesting. */
   constructor(source: ByteString, chunk: Chunk, depth: number) {
     this.#lexer = new Lexer(source, chunk);
     this.#depth = depth;
@@ -43,7 +43,7 @@ export class TokenReader {
     return this.current.type === type;
   }
 
-  /** Takes a token if it is the current one. */
+  /** Consumes the current token if it has this type, and returns whether it did. */
   skip(type: string): boolean {
     const isCurrent = this.is(type);
     if (isCurrent) this.next();
@@ -55,7 +55,7 @@ export class TokenReader {
     return this.next();
   }
 
-  /** Takes the token that closes what `opening` began at a line. */
+  /** Consumes the closing token `type` that matches `opening` on `line`, or throws a syntax error. */
   close(type: string, opening: string, line: number): void {
     if (this.skip(type)) return;
     const where = line === this.line ? '' : ` (to close '${opening}' at line ${line})`;
@@ -70,12 +70,12 @@ export class TokenReader {
     return this.#lexer.error(message, this.current.text);
   }
 
-  /** Fails for a reason that is no single token. */
+  /** Throws a syntax error that does not name a token. */
   fail(message: ByteString): never {
     throw this.#lexer.error(message, null);
   }
 
-  /** Runs a part of the parser one level deeper, so that no text can use up the host's stack. */
+  /** Runs `parse` one nesting level deeper, with a limit so that no script can overflow the JS stack. */
   nested<T>(parse: () => T): T {
     this.#depth += 1;
     if (this.#depth > nativeDepthMax) this.fail('chunk has too many syntax levels');

@@ -26,10 +26,10 @@ type LuaType =
   | 'thread'
   | 'userdata';
 
-/** What a function gets and returns: any number of values. */
+/** The arguments or results of a function call. */
 export type Values = readonly LuaValue[];
 
-/** The local variables and intermediate values of one call. compile-*.ts says what lies where. */
+/** The locals and temporaries of one call. For the layout, see `firstLocalRegister` in interpreter.ts. */
 export type Registers = unknown[];
 
 /** One step of a function. Returns the position of the next one, or a negative number to leave the frame. */
@@ -40,24 +40,24 @@ export class SharedCell {
   constructor(public value: LuaValue) {}
 }
 
-/** The code of a function, of which each evaluation of `function ... end` makes a closure. */
+/** A compiled function. Each evaluation of `function ... end` creates a closure from it. */
 export interface Prototype {
   readonly code: readonly Instruction[];
-  /** Where each instruction comes from, and for a call the name of what it calls. */
+  /** The source line of each instruction and, for a call, the callee's name. */
   readonly sites: readonly Site[];
   readonly chunk: Chunk;
   readonly parameterCount: number;
   readonly isVararg: boolean;
-  /** A copy of these is what a call begins with. */
+  /** The initial registers, copied for each call. */
   readonly registers: Registers;
 }
 
-/** The longest name of a text in a message. */
+/** The maximum length of a chunk name in error messages. */
 const chunkNameBytesMax = 60;
 
 /** A source text that was compiled. */
 export class Chunk {
-  /** As messages name it, such as `user_script` or `[string "return x"]`. */
+  /** The name shown in error messages, such as `user_script` or `[string "return x"]`. */
   readonly name: ByteString;
 
   /** `source` is `@` with the name of a file, `=` with any name, or the text itself. */
@@ -73,7 +73,7 @@ function textName(source: ByteString): ByteString {
   return `[string "${start}${start === source ? '' : '...'}"]`;
 }
 
-/** A line, counted from 1 on, and the names of the operands there, which messages show. */
+/** Debug information for error messages: a 1-based source line and the names of the operands. */
 export interface Site {
   readonly line: number;
   readonly names: readonly (OperandName | undefined)[];
@@ -92,9 +92,9 @@ export class Closure {
   ) {}
 }
 
-/** A function of a library. */
+/** A library function implemented in JavaScript. */
 export class NativeFunction {
-  /** `kept` are the values that `run` keeps in memory. */
+  /** `kept` lists the values that `run` captures, so that they count as live memory. */
   constructor(
     readonly id: number,
     readonly run: (args: LuaValue[]) => LuaValue[],
@@ -104,25 +104,25 @@ export class NativeFunction {
 
 export type LuaFunction = Closure | NativeFunction;
 
-/** One call that has not returned. */
+/** A frame of the Lua call stack. */
 export interface Frame {
   readonly prototype: Prototype;
   readonly registers: Registers;
   /** The position of the current instruction; -1 before the first. */
   at: number;
-  /** `tail` when the caller has gone, because it returns what this call returns. */
+  /** How the function was called. `tail` means that a tail call replaced the caller's frame. */
   readonly caller: 'lua' | 'native' | 'tail';
 }
 
-/** A thread in Lua's words: calls that can stop in the middle and go on later. */
+/** A Lua coroutine (type `thread`): a call stack that can be suspended and resumed. */
 export class Coroutine {
   readonly frames: Frame[] = [];
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
-  /** The depth of native calls in which it was resumed. It can yield only there. */
+  /** The native call depth at the last resume. The coroutine can yield only at this depth. */
   nativeDepth = 0;
   /** The coroutine that resumed it last. */
   resumer: Coroutine | null = null;
-  /** The most frames that it has had. */
+  /** The maximum stack depth so far. */
   reachedDepth = 0;
 
   /** `body` is called by the first resume, and null for the main program. */

@@ -16,7 +16,7 @@ export function cellFor(registers: Registers, { variable, position }: CellSource
     : cellAt(registers, position);
 }
 
-/** Returns the write that begins a variable: with a cell of its own when it is shared. */
+/** Returns a function that initializes a variable, in a fresh SharedCell if a closure captures it. */
 export function beginVariable({ register, isShared }: Variable): Write {
   return (registers, value) => {
     registers[register] = isShared ? new SharedCell(value) : value;

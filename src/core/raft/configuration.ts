@@ -1,13 +1,13 @@
 /**
- * Queries about a configuration, and its form as the data of a log entry (4.1). The rules for
- * changing the members are in membership.ts.
+ * Helpers to query a cluster configuration and to encode it in a log entry (4.1). Membership changes are in
+ * extensions/membership.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
 import { assert, type ByteString } from '../base/index.js';
 import type { AddressesById, Configuration, NodeId } from './types.js';
 
-/** A larger cluster is refused, and its stored form (src/node/codec) would be taken for damage. */
+/** The maximum cluster size. The decoder in src/node/codec treats a larger configuration as corrupt. */
 export const membersMax = 64;
 
 export function isVoter(configuration: Configuration, id: NodeId): boolean {

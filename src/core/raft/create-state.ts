@@ -1,5 +1,5 @@
 /**
- * Builds the state with which a node starts a life, from what its disk holds (3.8).
+ * Builds a node's Raft state at startup from its persisted state (3.8).
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -58,8 +58,8 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
 }
 
 /**
- * All states share this getter. V8 would look every field up in a hash table if each state had a
- * getter of its own, as one in an object literal is.
+ * One getter shared by all RaftState objects. A getter in the object literal would be a new function each time, which
+ * would put the objects into V8's slow dictionary mode.
  */
 const configurationOfLog: PropertyDescriptor & ThisType<RaftState> = {
   configurable: true,
@@ -70,8 +70,8 @@ const configurationOfLog: PropertyDescriptor & ThisType<RaftState> = {
 };
 
 /**
- * A crash makes a node forget that it has just heard from a leader, but that leader's lease relies
- * on it (6.4.1). So a node that has ever seen a term starts as if it had heard from a leader now.
+ * A restarted node cannot know whether it heard from a leader just before the crash, but that leader's lease relies on
+ * it (6.4.1). So a node that has ever seen a term starts as if it had just heard from a leader.
  */
 function mayHaveHeardLeader({ hardState }: DurableState): boolean {
   return hardState.currentTerm > noTerm;

@@ -39,10 +39,9 @@ export function handleElectionTimeout(state: RaftState, reason: CampaignReason):
 }
 
 /**
- * A learner does not campaign. A voter that the latest change removes still campaigns until it
- * knows that the change is committed: it may be the only node that has the entry, and then no other
- * node can be elected (4.2.2, Figure 4.6). The changes before the latest one are committed already,
- * since there is one at a time.
+ * True for voters, and for a voter whose removal is not yet known to be committed: it may be the only node with that
+ * entry, and then no other node can be elected (4.2.2, Figure 4.6). Only the latest configuration change can be
+ * uncommitted, because changes are made one at a time.
  */
 function mayCampaign({ id, configuration, log, commitIndex }: RaftState): boolean {
   if (isVoter(configuration, id)) return true;
@@ -50,15 +49,15 @@ function mayCampaign({ id, configuration, log, commitIndex }: RaftState): boolea
   return previous !== null && configurationIndex > commitIndex && isVoter(previous, id);
 }
 
-/** Campaigns at once and without PreVote, since the leader asked for it (3.10). */
+/** Starts an election immediately and without PreVote, because the leader requested it (3.10). */
 export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
   if (!mayTakeOver(state, message)) return;
   becomeCandidate(state, { type: 'askedByLeader', leader: message.from });
 }
 
 /**
- * Ends the wait for a long turn of a leader whose connection broke, since its process may be dead. With
- * `fastFailover` this node campaigns soon.
+ * Handles a broken connection to the leader, whose process may have died: cancels any timeout extension that the leader
+ * requested (long-turn.ts). With `fastFailover`, this node campaigns within a heartbeat interval.
  */
 export function handlePeerLost(state: RaftState, peer: NodeId): void {
   if (state.leadership || state.leaderId !== peer) return;
@@ -116,7 +115,7 @@ function lastLogIndexAndTerm({
   return { lastLogIndex, lastLogTerm };
 }
 
-/** Appends a no-op (6.4) and starts a round at once, before another node campaigns (3.4). */
+/** Becomes leader, appends a no-op (6.4), and sends heartbeats immediately to prevent new elections (3.4). */
 function becomeLeader(state: RaftState): void {
   const { log, nowMs } = state;
   const peers = peersOf(state.configuration, state.id);
@@ -170,7 +169,7 @@ export function handlePreVote(state: RaftState, message: PreVote): void {
   send(state, { type: 'PreVoteReply', from: state.id, to: candidate, term, voteGranted });
 }
 
-/** Grants one vote a term, to the first candidate whose log is up to date enough (3.4, 3.6.1). */
+/** Grants one vote per term, to the first candidate whose log is at least as up to date (3.4, 3.6.1). */
 export function handleRequestVote(state: RaftState, message: RequestVote): void {
   const { from: candidate } = message;
   const reason = voteRefusal(state, message);
@@ -191,21 +190,21 @@ function vote(state: RaftState, message: RequestVote): void {
   resetElectionTimer(state);
 }
 
-/** A PreVote needs a live leader's silence, and a vote that this node could grant (9.6). */
+/** Returns why a PreVote must be refused (stale term, live leader or outdated log), or null to grant it (9.6). */
 function preVoteRefusal(state: RaftState, message: PreVote): VoteRefusal | null {
   if (message.term <= state.currentTerm) return staleTerm(state);
   return liveLeader(state) ?? logBehind(state, message);
 }
 
-/** A node gives one vote a term, to a candidate whose log is up to date enough (3.4, 3.6.1). */
+/** Returns why a vote must be refused, or null to grant it (3.4, 3.6.1). */
 function voteRefusal(state: RaftState, message: RequestVote): VoteRefusal | null {
   if (message.term !== state.currentTerm) return staleTerm(state);
   return mayNotVoteFor(state, message) ?? logBehind(state, message);
 }
 
 /**
- * A vote once given may be repeated. A first vote is refused while a leader is alive, even a leader
- * of an older term (4.2.3), because its lease relies on this (6.4.1).
+ * Refuses a candidate if this node voted for another one in this term. If it has not voted yet, it refuses while a
+ * leader is alive, even one of an older term (4.2.3), because leader leases rely on that (6.4.1).
  */
 function mayNotVoteFor(state: RaftState, { from, isTransfer }: RequestVote): VoteRefusal | null {
   const { votedFor, options } = state;
@@ -217,7 +216,7 @@ function staleTerm({ currentTerm }: RaftState): VoteRefusal {
   return { type: 'staleTerm', currentTerm };
 }
 
-/** Returns a reason while a leader counts as alive (4.2.3). */
+/** Returns a vote refusal if a leader was heard from within the minimum election timeout (4.2.3). */
 function liveLeader(state: RaftState): VoteRefusal | null {
   const { nowMs, leaderId: leader, options } = state;
   const protectedMs = options.electionTimeoutMsMin;
@@ -236,7 +235,7 @@ function logBehind(state: RaftState, message: PreVote | RequestVote): VoteRefusa
   return isUpToDate ? null : { type: 'logBehind', ...logEnds(state, message) };
 }
 
-/** Returns the ends of this node's log and of the candidate's. */
+/** Returns the last index and term of this node's log and of the candidate's. */
 function logEnds({ log }: RaftState, message: PreVote | RequestVote): LogEnds {
   return {
     lastLogIndex: log.lastIndex,
@@ -247,9 +246,9 @@ function logEnds({ log }: RaftState, message: PreVote | RequestVote): LogEnds {
 }
 
 /**
- * True when a message of a higher term, which no leader sent, must be ignored because a leader is alive (4.2.3).
- * This comes before the term is adopted, because the term alone would depose that leader. An ignored RequestVote
- * gets no reply, but counts as a refused vote.
+ * True when a higher-term message from a non-leader must be ignored because a leader is alive (4.2.3). Call it before
+ * adopting the term, which would depose that leader. An ignored RequestVote gets no reply, but emits a `voteRefused`
+ * event.
  */
 export function protectLiveLeader(state: RaftState, message: Message): boolean {
   const reason = state.options.checkQuorum ? liveLeader(state) : null;
@@ -261,9 +260,9 @@ export function protectLiveLeader(state: RaftState, message: Message): boolean {
 }
 
 /**
- * True for a RequestVote that the leader itself has caused (3.10), and for a follower's message to this leader,
- * because a follower in a higher term cannot come back in any other way. The late replies of an election are
- * neither: a follower that adopted their term would depose its leader with its next reply.
+ * True when a higher-term message may depose a live leader: a RequestVote from a leadership transfer (3.10), or a
+ * follower's message to this leader, because that follower could not rejoin otherwise. Late vote replies do not
+ * qualify: a follower that adopted their term would depose its leader with its next reply.
  */
 function mayEndLiveTerm({ leadership }: RaftState, message: Message): boolean {
   if (message.type === 'RequestVote') return message.isTransfer;

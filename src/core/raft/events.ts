@@ -16,14 +16,14 @@ import type {
 } from './reasons.js';
 import type { LogIndex, NodeId, Term } from './types.js';
 
-/** `term` is the one that the candidate asks about. */
+/** A refused vote or PreVote. `term` is the term for which the candidate requested it. */
 interface Refusal {
   readonly term: Term;
   readonly candidate: NodeId;
   readonly reason: VoteRefusal;
 }
 
-/** One change in a node's Raft; the roles are those of 3.3, `transfer...` belongs to 3.10. */
+/** An observable change in a node's Raft state, such as a new role (3.3) or a leadership transfer (3.10). */
 export type RaftEvent =
   | {
       readonly type: 'becameFollower';
@@ -31,7 +31,7 @@ export type RaftEvent =
       readonly leader: NodeId | null;
       readonly reason: FollowerReason;
     }
-  /** `term` is the one that the node asks about. It has not begun (9.6). */
+  /** `term` is the prospective term of the PreVote; the node has not entered it yet (9.6). */
   | {
       readonly type: 'becamePreCandidate';
       readonly term: Term;

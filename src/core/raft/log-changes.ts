@@ -1,7 +1,6 @@
 /**
- * The changes of a node's log and commitIndex that have consequences beyond the log: disk progress,
- * events, and the safety of committed entries. Compaction is in snapshot.ts; the log itself in
- * log.ts.
+ * Appends, truncates and commits, together with the bookkeeping around the log: durable indexes, events and safety
+ * assertions. The log itself is in log.ts, and compaction in snapshots/snapshot.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -10,7 +9,7 @@ import type { RaftLog } from './log.js';
 import type { RaftState } from './state.js';
 import { type Entry, type LogIndex, maxIndex, minIndex, predecessor, type Term } from './types.js';
 
-/** Appends an entry. A configuration is in force as soon as it is in the log (4.1). */
+/** Appends an entry. A configuration takes effect as soon as it is in the log (4.1). */
 export function appendEntry(state: RaftState, entry: Entry): void {
   state.log.append(entry);
   if (state.staging) state.staging.logGrewAtMs = state.nowMs;
@@ -51,7 +50,7 @@ function termsBetween(log: RaftLog, from: LogIndex, to: LogIndex): Term[] {
   return terms;
 }
 
-/** Keeps entries that left the log for `Ready.dropped`, except for those that are committed. */
+/** Queues the uncommitted entries among `removed` for reporting in `Ready.dropped`. */
 export function recordDropped(state: RaftState, removed: readonly Entry[]): void {
   for (const entry of removed) if (entry.index > state.commitIndex) state.dropped.push(entry);
 }

@@ -1,6 +1,6 @@
 /**
- * The log since its base, in memory (Figure 3.1), and the configurations in it. It knows nothing of
- * commit or disk: callers change a node's log through log-changes.ts and snapshot.ts.
+ * The in-memory Raft log (Figure 3.1), from its compaction point ("base") on, and the configurations in it. It does not
+ * track commits or the disk, so callers modify it through log-changes.ts and snapshots/snapshot.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -18,21 +18,17 @@ import {
 } from './types.js';
 
 /**
- * A log is well-formed when 1. its first entry follows the base, 2. indexes have no gap, 3. terms
- * never fall, and 4. no entry has a term below that of the base. The position of an index in the
- * array is computed here and nowhere else.
+ * Invariants: the first entry follows the base (the last compacted entry), indexes are contiguous, and terms never
+ * decrease, starting from the base's term. Only this class maps log indexes to array positions.
  *
- * Methods throw LETO_ASSERTION when a change would break one of these, or a range leaves the log.
+ * Methods throw LETO_ASSERTION when a change would break an invariant, or a range is outside the log.
  */
 export class RaftLog {
   #base: LogBase;
   #entries: Entry[] = [];
   /** The configurations among the entries, oldest first. */
   #configurations: { readonly index: LogIndex; readonly configuration: Configuration }[] = [];
-  /**
-   * The size of the log up to the end of each entry, counted from `#baseBytes` on. So no limit in bytes
-   * needs a look at the entries, of which there may be a million.
-   */
+  /** Prefix sums of the entry sizes, starting from `#baseBytes`, so that byte limits never need to scan the log. */
   #ends: number[] = [];
   #baseBytes = 0;
 
@@ -67,7 +63,7 @@ export class RaftLog {
     return this.#configurations.at(-1)?.index ?? this.#base.index;
   }
 
-  /** The configuration before that. Null when the current one is the base's, and so committed. */
+  /** The configuration before the current one. Null when the current one is compacted, and therefore committed. */
   get previousConfiguration(): Configuration | null {
     if (this.#configurations.length === 0) return null;
     return this.#configurations.at(-2)?.configuration ?? this.#base.configuration;
@@ -153,7 +149,7 @@ export class RaftLog {
     return removed;
   }
 
-  /** Returns the lowest base index such that the entries after it, up to `index`, fit the limit. */
+  /** Returns the index to compact to in order to keep at most `bytesMax` bytes of the entries up to `index`. */
   trailingBaseIndex(index: LogIndex, bytesMax: number): LogIndex {
     const from = this.#endBytes(index - this.#base.index) - bytesMax;
     if (this.#baseBytes >= from) return this.#base.index;
@@ -172,12 +168,12 @@ export class RaftLog {
     return this.#entries.slice(start, Math.max(start + 1, fitting));
   }
 
-  /** Returns `#ends` of the first `count` entries. */
+  /** Returns the cumulative byte offset after the first `count` entries. */
   #endBytes(count: number): number {
     return count === 0 ? this.#baseBytes : (this.#ends[count - 1] as number);
   }
 
-  /** Returns how many entries have an end for which the condition holds. It holds up to some size. */
+  /** Counts the leading entries whose end offset satisfies `holds`, by binary search. `holds` must be monotonic. */
   #countWhile(holds: (endBytes: number) => boolean): number {
     let [low, high] = [0, this.#ends.length];
     while (low < high) {

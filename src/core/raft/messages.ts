@@ -55,7 +55,7 @@ export interface AppendEntries extends Envelope {
    * no such field, and safety does not depend on it (see log-eviction.ts).
    */
   readonly matchIndexMin: LogIndex;
-  /** The leader's log time in ms when it made the message. Raft carries it and does not use it. */
+  /** The leader's cluster clock (log time, used for key expiry) when sending, in ms. Raft only passes it along. */
   readonly logTimeMs: number;
   /**
    * The leader's latest heartbeat round. Replies from a majority prove that the leader still led
@@ -72,8 +72,8 @@ export interface AppendEntries extends Envelope {
 export interface AppendEntriesReply extends Envelope {
   readonly type: 'AppendEntriesReply';
   /**
-   * The latest round that the sender has heard of. Zero in the refusal of an older term, where only
-   * `term` counts.
+   * The latest heartbeat round that the sender has seen. Zero when rejecting a stale leader, in which case only `term`
+   * matters.
    */
   readonly round: number;
   readonly matchIndex: LogIndex;
@@ -106,7 +106,7 @@ export interface ReadIndex extends Envelope {
 export interface ReadIndexReply extends Envelope {
   readonly type: 'ReadIndexReply';
   readonly readId: number;
-  /** Null when the receiver does not lead, stepped down, or has too many reads waiting. */
+  /** The read index. Null when the node that was asked is not the leader, or has too many reads waiting. */
   readonly index: LogIndex | null;
 }
 
@@ -131,12 +131,12 @@ export interface TimeoutNow extends Envelope {
 }
 
 /**
- * The sender begins a turn in which it will neither send nor answer, because its state machine has much to do. The
- * dissertation has no such message (see long-turn.ts).
+ * Announces that the sender will be unresponsive while it runs a slow command, so the receiver should extend its
+ * timeout. Not in the dissertation; see extensions/long-turn.ts.
  */
 export interface LongTurn extends Envelope {
   readonly type: 'LongTurn';
-  /** How long the turn may take, in ms. */
+  /** The longest time for which the sender may be unresponsive, in ms. */
   readonly forMs: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The settings of one node's Raft: timeouts, safety features, and limits of all that can grow.
- * Times are virtual milliseconds, as `Raft.setClock` brings them.
+ * The settings of one node's Raft: timeouts, safety features and resource limits. Times are milliseconds on the virtual
+ * clock passed to `Raft.setClock`.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -13,54 +13,56 @@ export interface RaftOptions {
   readonly electionTimeoutMsMin: number;
   readonly electionTimeoutMsMax: number;
   readonly heartbeatIntervalMs: number;
-  /** How long the others wait at most for a node that announces a long turn. */
+  /** The longest timeout extension that this node may request before running a slow command. */
   readonly longTurnMsMax: number;
   /** Before a node starts a term, it asks whether it could win the election (9.6). */
   readonly preVote: boolean;
-  /** A leader without a majority steps down (6.2), and a live leader is not disturbed (4.2.3). */
+  /** A leader without a majority steps down (6.2), and nodes refuse votes while they hear from a leader (4.2.3). */
   readonly checkQuorum: boolean;
   /** A lost connection to the leader counts as an election timeout. */
   readonly fastFailover: boolean;
   /**
-   * In term 0 the first election timeout of this node expires immediately. Set it on one node of a new cluster, so
-   * that it leads without a delay or a rival. It also tells its followers of the first commit immediately.
+   * Makes this node campaign immediately in term 0, and announce its first commit without waiting for a heartbeat. Set
+   * it on one node of a new cluster, so that it becomes leader without a delay or a rival.
    */
   readonly campaignsFirst: boolean;
   /** The largest command that fits in one entry. The caller of `Raft.propose` splits a larger one. */
   readonly commandBytesPerEntryMax: number;
-  /** The size of the entries in one AppendEntries. A single larger entry is still sent, alone. */
+  /** The maximum size of the entries in one AppendEntries. A single larger entry is still sent, alone. */
   readonly appendBytesMax: number;
-  /** The size of the entries that are sent to all peers in one turn. Each peer still gets at least one message. */
+  /** The maximum entry bytes sent to all peers per `drainReady`. Each peer still gets at least one message. */
   readonly sendBytesPerTurnMax: number;
-  /** The AppendEntries in flight to one peer before the leader waits for replies (10.2.2). */
+  /** The number of AppendEntries in flight to one peer at which the leader waits for replies (10.2.2). */
   readonly inflightMessagesMax: number;
   /** The size of the entries in flight to one peer before the leader waits for replies. */
   readonly inflightBytesMax: number;
-  /** The size of the entries in one disk write. A single larger entry is still written, alone. */
+  /** The maximum size of the entries in one disk write. A single larger entry is still written, alone. */
   readonly persistBytesMax: number;
-  /** The number of entries that are handed to the state machine in one turn. */
+  /** The maximum number of committed entries returned by one `drainReady`. */
   readonly applyEntriesMax: number;
-  /** The size of these entries. A single larger entry is still handed over, alone. */
+  /** The maximum size of the committed entries returned by one `drainReady`. A larger entry is returned alone. */
   readonly applyBytesMax: number;
   /**
    * Roughly this many bytes of the entries that all members hold stay in memory, for inspection. Older entries are
    * evicted once they are applied and on the disk, although no snapshot covers them yet (see log-eviction.ts).
    */
   readonly shownBytesMin: number;
-  /** The size of applied entries at which the first ones are evicted, and a follower evicts what a member lacks. */
+  /**
+   * The bytes of applied entries at which eviction first starts, and at which followers evict despite lagging peers.
+   */
   readonly evictLogBytesMin: number;
-  /** The size of such entries that stay in memory, and of those that a snapshot leaves, for slightly slow peers. */
+  /** The bytes of applied entries kept after a snapshot or a follower's eviction, for slightly lagging peers. */
   readonly trailingBytesMax: number;
   /** The size of the data in one chunk of a snapshot. */
   readonly snapshotChunkBytesMax: number;
   /**
-   * The chunks that one disk write carries, so that a snapshot keeps up with a log that grows fast. At
-   * most `snapshotChunksInflightMax`.
+   * The maximum snapshot chunks per disk write. Batching lets a snapshot keep up with a fast-growing log. Must not
+   * exceed `snapshotChunksInflightMax`.
    */
   readonly snapshotChunksPerWriteMax: number;
   /** The chunks in flight to one peer before the leader waits for replies. */
   readonly snapshotChunksInflightMax: number;
-  /** The size of the log in memory at which a leader refuses commands: snapshots do not keep up. */
+  /** The in-memory log size at which a leader refuses commands, because snapshots are not keeping up. */
   readonly logBytesMax: number;
   /** The number of entries that a learner may lack when it becomes a voter (4.2.1). */
   readonly promotionLagEntriesMax: number;
@@ -84,7 +86,7 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   fastFailover: false,
   campaignsFirst: false,
   commandBytesPerEntryMax: 256 * 1024,
-  // V8 maps pages of its own for a string of 128 KiB, which costs more than to fill it.
+  // Stay below 128 KiB: V8 maps separate pages for larger strings, which costs more than filling them.
   appendBytesMax: 96 * 1024,
   sendBytesPerTurnMax: 2 * 1024 * 1024,
   inflightMessagesMax: 64,
@@ -95,7 +97,7 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   shownBytesMin: 256 * 1024,
   evictLogBytesMin: 8 * 1024 * 1024,
   trailingBytesMax: 4 * 1024 * 1024,
-  // This stays below 128 KiB too.
+  // Below V8's large-string threshold of 128 KiB, like `appendBytesMax`.
   snapshotChunkBytesMax: 120 * 1024,
   snapshotChunksPerWriteMax: 16,
   snapshotChunksInflightMax: 32,

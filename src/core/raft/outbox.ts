@@ -17,8 +17,8 @@ export function isHardStateDurable(state: RaftState): boolean {
 }
 
 /**
- * True when the disk holds this term and vote. A vote never changes within a term, so the durable
- * state of the same term can only be ahead by the vote.
+ * True when the disk holds this term and vote. A null vote is covered by any durable vote in the same term, because a
+ * vote never changes once it is cast.
  */
 export function isDurable(state: RaftState, { currentTerm, votedFor }: HardState): boolean {
   const { hardState } = state.durable;

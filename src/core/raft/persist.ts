@@ -16,9 +16,7 @@ export interface Persist {
 
 /** Chunks of the snapshot that is being written beside the current one (chapter 5). */
 export interface SnapshotPersist {
-  /**
-   * At least one. Number 0 starts a new snapshot and discards an unfinished one. Numbers rise by one.
-   */
+  /** One or more consecutive chunks. Chunk 0 starts a new snapshot and discards an unfinished one. */
   readonly chunks: readonly SnapshotChunk[];
   /** Set with the last chunk, in a write without entries: the snapshot replaces the old one. */
   readonly install: SnapshotInstall | null;

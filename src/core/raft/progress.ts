@@ -22,29 +22,29 @@ export interface Progress {
   nextIndex: LogIndex;
   /** The last entry known to be durable at the peer. It only rises, unless the peer proves to have lost entries (see lost-entries.ts). */
   matchIndex: LogIndex;
-  /** The leader's latest round when matchIndex last rose. An answer to a later one is newer than that acknowledgement. */
+  /** The heartbeat round in which matchIndex last rose. Replies to later rounds postdate that acknowledgement. */
   matchRound: number;
   /** True in probe mode, until the peer replies to the probe or the next heartbeat is due. */
   probeIsSent: boolean;
   /**
-   * The round with which the peer joined, or which began when it was found to have lost entries. Answers to earlier
-   * ones say nothing about the disk that it has now.
+   * The heartbeat round in which the peer joined or was found to have lost entries. Replies to earlier rounds are
+   * ignored, because they may not reflect its current disk.
    */
   firstRound: number;
-  /** The highest round that the peer has answered. */
+  /** The highest heartbeat round that the peer has answered. */
   ackedRound: number;
   /**
-   * The time of the last contact, as far as replies prove it (see contact.ts). It begins with the
-   * leadership, or when the peer is added.
+   * When the peer was last known to be reachable (see contact.ts). Initially the time when this node became leader or
+   * the peer was added.
    */
   contactAtMs: number;
-  /** Until this time the peer's silence does not count, because of a long turn (see long-turn.ts). */
+  /** CheckQuorum ignores the peer's silence until this time, because a slow command is running (long-turn.ts). */
   excusedUntilMs: number;
-  /** The highest round that it had answered when this leader's own long turn last excused it. */
+  /** The value of `ackedRound` when a slow command on this leader last extended `excusedUntilMs`. */
   excusedRound: number;
-  /** The latest time up to which such turns can excuse it, unless it answers another round. */
+  /** How far the leader's own slow commands may extend `excusedUntilMs`. Renewed after the peer answers a new round. */
   excusableUntilMs: number;
-  /** The highest round that has been sent to it. */
+  /** The highest heartbeat round sent to the peer. */
   sentRound: number;
   readonly inflight: Inflight[];
   inflightBytes: number;
@@ -57,21 +57,21 @@ export interface SnapshotProgress {
   readonly snapshotIndex: LogIndex;
   /** The number of chunks that are durable at the peer. */
   ackedChunks: number;
-  /** When that number rose, and at first when sending began. */
+  /** When `ackedChunks` last rose; initially, when sending began. */
   ackedAtMs: number;
   /** The chunk to read and send next. Those from `ackedChunks` up to it are in flight. */
   nextChunk: number;
-  /** The chunk that the last reply asked for, which may be late. */
+  /** The chunk requested by the most recently received reply, which may be stale. */
   requestedChunk: number;
   /** The number of chunks that may be in flight. */
   windowChunks: number;
-  /** The number of all chunks. Null until the last one was read. */
+  /** The total number of chunks. Null until the last chunk has been read. */
   chunkCount: number | null;
   /** True while the leader reads a chunk from its own disk. */
   isReading: boolean;
   /** When the wait for a reply began. Null while nothing is in flight. */
   waitingSinceMs: number | null;
-  /** The last chunk from which all were sent again because of a gap. -1 before the first time. */
+  /** The chunk at which the last gap-triggered retransmission started, or -1 if there was none. */
   repeatedFrom: number;
 }
 

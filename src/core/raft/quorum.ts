@@ -43,7 +43,7 @@ export function reachedByMajority<N extends number>(values: readonly N[]): N {
   return reached;
 }
 
-/** Voters are few, so that counting is faster than sorting. */
+/** Counts the values that are at least `value`. With so few voters, counting is faster than sorting. */
 function countReached(values: readonly number[], value: number): number {
   let count = 0;
   for (const other of values) if (other >= value) count += 1;

@@ -102,8 +102,8 @@ export class Raft {
   }
 
   /**
-   * Ends this leader's lease, because time was disturbed: its clock no longer shows how long the
-   * election timers of the others have run (6.4.1).
+   * Invalidates this leader's lease after a pause or a change of clock speed, because its clock no longer shows how
+   * long the followers' election timers have run (6.4.1).
    * @example raft.timeDisturbed(); // the process was stopped for a while
    */
   timeDisturbed(): void {
@@ -169,16 +169,14 @@ export class Raft {
     this.#state.lastApplied = index;
   }
 
-  /** True when the entries that wait for a quorum, or for a snapshot, have reached their limit. */
+  /** True when the uncommitted entries or the in-memory log have reached their size limit. */
   get isOverloaded(): boolean {
     const { leadership, options, log } = this.#state;
     if (log.bytes >= options.logBytesMax) return true;
     return (leadership?.uncommittedBytes ?? 0) >= options.uncommittedBytesMax;
   }
 
-  /**
-   * The target of the transfer in progress. Null without one. Meanwhile no command may be proposed.
-   */
+  /** The target of the leadership transfer in progress, or null. No command may be proposed during a transfer. */
   get transferTarget(): NodeId | null {
     return this.#state.leadership?.transfer?.target ?? null;
   }
@@ -193,7 +191,7 @@ export class Raft {
   }
 
   /**
-   * Sets the log time, in ms, that this leader's next AppendEntries carry. It has no effect on other nodes.
+   * Sets the cluster clock (log time, in ms) that this leader's next AppendEntries carry. Ignored on a non-leader.
    * @example raft.setLogTime(nowMs);
    */
   setLogTime(logTimeMs: number): void {
@@ -268,8 +266,8 @@ export class Raft {
   }
 
   /**
-   * Reports that a backup reads the current snapshot. This node's next one waits a while for it, but
-   * a leader's snapshot does not.
+   * Reports that a backup is reading the current snapshot. This delays replacing it with a newer local snapshot, but
+   * not with one from the leader.
    * @example raft.snapshotRead();
    */
   snapshotRead(): void {
@@ -327,15 +325,15 @@ export class Raft {
   }
 
   /**
-   * Announces to the peers that a turn of this node will take up to `forMs` longer. Begin it only after the
-   * messages of the next `drainReady` have left.
+   * Announces that this node will be unresponsive for up to `forMs`, so that its peers extend their timeouts. Start the
+   * slow work only after sending the messages of the next `drainReady`.
    * @example raft.announceLongTurn(1200); // a command will look at a million elements
    */
   announceLongTurn(forMs: number): void {
     this.#state.announcedMs += forMs;
   }
 
-  /** True when this leader could send entries in another turn immediately. */
+  /** True when this leader has more entries ready to send, so `drainReady` should be called again soon. */
   get hasMoreToSend(): boolean {
     return hasMoreToSend(this.#state);
   }
@@ -378,7 +376,7 @@ function handleHigherTerm(state: RaftState, message: Message): boolean {
   return true;
 }
 
-/** A leader that has asked a peer to campaign is not deposed: it has handed over (3.10). */
+/** Returns why a higher term was adopted. A leadership transfer (3.10) is reported as such, not as being deposed. */
 function reasonForTerm({ leadership }: RaftState, message: Message): FollowerReason {
   const { from, term } = message;
   const isHandedOver = leadership && message.type === 'RequestVote' && message.isTransfer;

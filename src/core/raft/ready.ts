@@ -1,6 +1,6 @@
 /**
- * THE ORDER CONTRACT: what may leave a node, and when. The rest of the folder only decides;
- * everything that reaches the disk, the network or the state machine passes `drainReady` here.
+ * THE ORDER CONTRACT: what must be durable before a node may send a message or apply an entry. The rest of this folder
+ * only queues work; all output to the disk, network and state machine goes through `drainReady` here.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -38,17 +38,14 @@ export interface Ready {
    */
   readonly committed: readonly Entry[];
   readonly readResults: readonly ReadResult[];
-  /** Each is answered by `Raft.sendChunk`, from the current snapshot on the disk. */
+  /** Snapshot chunks to read from the disk. Pass each result to `Raft.sendChunk`. */
   readonly chunkRequests: readonly ChunkRequest[];
   readonly events: readonly RaftEvent[];
-  /**
-   * The entries that left the log, because a leader's log or snapshot has others. They were not
-   * committed as far as this node knows.
-   */
+  /** Entries discarded because they conflict with the leader's log or snapshot. None was known to be committed. */
   readonly dropped: readonly Entry[];
 }
 
-/** Empties the queues of the state. It decides nothing; `Raft.drainReady` does so first. */
+/** Drains the state's output queues into a Ready. `Raft.drainReady` runs the protocol logic before calling this. */
 export function drainReady(state: RaftState): Ready {
   return {
     persist: takePersist(state),
@@ -61,7 +58,7 @@ export function drainReady(state: RaftState): Ready {
   };
 }
 
-/** Empties a queue. Most queues are empty in most turns, so that case must cost nothing. */
+/** Empties a queue and returns its items, with a fast path for the common empty case. */
 function takeAll<T>(queue: T[]): T[] {
   return queue.length === 0 ? [] : queue.splice(0);
 }

@@ -6,7 +6,7 @@
 
 import type { LogIndex, NodeId, Term } from './types.js';
 
-/** Compares the ends of two logs, as the election restriction does (3.6.1). */
+/** The last index and term of the voter's and the candidate's logs, as compared by the election restriction (3.6.1). */
 export interface LogEnds {
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
@@ -25,7 +25,7 @@ export type CampaignReason =
   /** The leader hands over (3.10). */
   | { readonly type: 'askedByLeader'; readonly leader: NodeId };
 
-/** The votes of a campaign: those who granted theirs, refused it, and have not answered in its term. */
+/** The votes of a campaign: which voters granted, refused, or have not replied yet. */
 export interface VoteTally {
   readonly granted: readonly NodeId[];
   readonly refused: readonly NodeId[];
@@ -41,7 +41,7 @@ export type VoteReason = { readonly type: 'logUpToDate' } & LogEnds;
 export type VoteRefusal =
   /** The candidate's term is over: the node is in `currentTerm` (3.3). */
   | { readonly type: 'staleTerm'; readonly currentTerm: Term }
-  /** A node has one vote per term, and `votedFor` has it (3.4). */
+  /** The node has already voted for `votedFor` in this term (3.4). */
   | { readonly type: 'votedAlready'; readonly votedFor: NodeId }
   /**
    * A leader was heard `heardMsAgo` virtual milliseconds ago, which is less than the smallest
@@ -73,18 +73,18 @@ export type FollowerReason =
   /** The connection to the leader broke, and `fastFailover` is on. */
   | { readonly type: 'connectionLost'; readonly leader: NodeId };
 
-/** Why entries are dropped: the log of the term's leader has others in their places (3.5). */
+/** Why entries were truncated: they conflict with the current leader's log (3.5). */
 export interface ConflictReason {
   readonly type: 'conflict';
   readonly leader: NodeId | null;
   readonly leaderTerm: Term;
   /** The terms of the dropped entries, ascending. */
   readonly droppedTerms: readonly Term[];
-  /** The term of the entry that takes the place of the first of them. */
+  /** The term of the leader's entry that replaces the first dropped entry. */
   readonly newTerm: Term;
 }
 
-/** Why a follower must have lost entries: it had acknowledged the log up to `matchIndex` as durable (3.8). */
+/** The evidence that a follower lost entries: it had acknowledged the log up to `matchIndex` as durable (3.8). */
 export interface LossReason {
   readonly type: 'acknowledgedBefore';
   readonly matchIndex: LogIndex;

@@ -48,15 +48,14 @@ export function appendToOwnLog(state: RaftState, kind: EntryKind, data: string):
 }
 
 /**
- * Sends each peer the entries that it lacks, as far as its window allows, and each new round. The
- * peers take turns, so that none waits for a large log that another one needs. A turn ends at
- * `sendBytesPerTurnMax`: the rest follows in later turns, since a leader that is busy for too long
- * with one peer sends no heartbeats (see `hasMoreToSend`).
+ * Sends each peer its missing entries, as far as its window allows, and any new heartbeat round. Peers are served
+ * round-robin, so that one peer's backlog does not starve the others. One call stops at `sendBytesPerTurnMax`, so that
+ * heartbeats are not delayed; later calls send the rest (see `hasMoreToSend`).
  */
 export function replicate(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader replicates');
   const { log, snapshot } = state;
-  // Otherwise a peer that lacks entries waits for a newer snapshot (see log-eviction.ts).
+  // If entries past the snapshot were evicted, lagging peers must wait for a newer one (see log-eviction.ts).
   const reachesLog = snapshot.index >= log.base.index;
   for (const [peer, progress] of leadership.progress) {
     if (reachesLog && progress.mode !== 'snapshot' && progress.nextIndex <= log.base.index) {
@@ -76,7 +75,7 @@ export function replicate(state: RaftState): void {
   }
 }
 
-/** True when a peer could be sent more entries at once: the last turn reached its limit. */
+/** True when a peer could be sent more entries right now, because `replicate` stopped at its byte limit. */
 export function hasMoreToSend({ leadership, log, options }: Readonly<RaftState>): boolean {
   if (!leadership) return false;
   for (const progress of leadership.progress.values()) {
@@ -86,7 +85,7 @@ export function hasMoreToSend({ leadership, log, options }: Readonly<RaftState>)
 }
 
 function mayBeSentEntries(progress: Progress, log: RaftLog, options: RaftOptions): boolean {
-  // Entries before the log cannot be sent: the peer waits for a snapshot that covers them.
+  // Compacted entries cannot be sent; the peer needs a snapshot instead.
   const isInLog = progress.nextIndex >= log.firstIndex && progress.nextIndex <= log.lastIndex;
   return isInLog && !isWindowFull(progress, options);
 }
@@ -124,7 +123,7 @@ function sendAppendEntries(
   progress: Progress,
   entries: readonly Entry[],
 ): number {
-  // While the peer lacks entries before this log, the message claims nothing about the log.
+  // If the peer's next entry is compacted, send prevLogIndex 0, which always passes the consistency check.
   const isBehind = progress.nextIndex <= state.log.base.index;
   const prevLogIndex = isBehind ? beforeLog : predecessor(progress.nextIndex);
   const prevLogTerm = isBehind ? noTerm : state.log.termAt(prevLogIndex);
@@ -233,7 +232,7 @@ export function rejectStaleLeader(
   });
 }
 
-/** Reports to the leader what is durable, when that has risen or a reply is due (Figure 3.1). */
+/** Acknowledges the durable matchIndex to the leader, if it has risen or a reply is due (Figure 3.1). */
 export function maybeSendAppendEntriesReply(state: RaftState): void {
   const { following } = state;
   if (!following) return;

@@ -10,13 +10,13 @@ import type { RaftState } from './state.js';
 import { emitElectionFailed } from './tally.js';
 import { beforeLog, type NodeId, noTerm, type Term } from './types.js';
 
-/** Enters a higher term, without a vote. Messages of an older term are not sent any more. */
+/** Enters a higher term, clearing the vote and discarding unsent messages of the old term. */
 export function enterTerm(state: RaftState, term: Term): void {
   assert(term > state.currentTerm, 'a new term is not higher than the current one', term);
   state.currentTerm = term;
   state.votedFor = null;
   state.outbox.length = 0;
-  // The leader of the old term may have announced a long turn. Nobody needs to wait for it any more.
+  // Stop treating the old leader as alive through any pause that it announced (long-turn.ts).
   state.leaderHeardAtMs = Math.min(state.leaderHeardAtMs, state.nowMs);
   if (state.staging?.leaderId) state.staging = null;
 }
@@ -59,7 +59,7 @@ function stepDown(state: RaftState, reason: FollowerReason): void {
   const reads = [...(rounds?.unconfirmed ?? []).flatMap((round) => round.reads)];
   reads.push(...(rounds?.waitingReads ?? []));
   for (const read of reads) {
-    // A follower whose read is lost here asks the new leader once it hears of it.
+    // Fail only local reads. Followers retry theirs with the new leader.
     if (read.from === state.id) state.readResults.push({ readId: read.readId, index: null });
   }
   state.leadership = null;
@@ -68,9 +68,9 @@ function stepDown(state: RaftState, reason: FollowerReason): void {
 }
 
 /**
- * Draws a random election timeout, so that split votes are rare and soon resolved (3.4). Term 0 has no
- * leader that an early campaign could disturb, so a new cluster elects its first one sooner.
- * @param silenceMs How long the leader has said that it will be silent.
+ * Picks a random election timeout, so that split votes are rare and quickly resolved (3.4). Term 0 uses a shorter
+ * range, because there is no leader yet to disrupt.
+ * @param silenceMs Extra time to wait, because the leader announced a pause.
  */
 export function resetElectionTimer(state: RaftState, silenceMs = 0): void {
   const { electionTimeoutMsMin, electionTimeoutMsMax } = state.options;

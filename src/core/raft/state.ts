@@ -1,7 +1,6 @@
 /**
- * The state of one node: Figure 3.1 as data, and the queues of what leaves with the next
- * `drainReady`. These are types only; create-state.ts builds the state, and the functions of this
- * folder change it.
+ * The state of one node: Figure 3.1 as data, plus the output queues that `drainReady` empties. These are types only;
+ * create-state.ts builds the state, and the functions of this folder change it.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -29,14 +28,14 @@ export interface RaftState {
   readonly options: RaftOptions;
   readonly prng: Prng;
 
-  // Persistent (3.8). These run ahead of the disk: `durable` tells what is on it.
+  // Persistent state (3.8). These fields may be ahead of the disk; `durable` tracks what has been synced.
   currentTerm: Term;
   votedFor: NodeId | null;
   log: RaftLog;
   /** The last entry that the current snapshot covers. */
   snapshot: LogBase;
 
-  // Volatile.
+  // Volatile state.
   role: Role;
   leaderId: NodeId | null;
   commitIndex: LogIndex;
@@ -46,16 +45,16 @@ export interface RaftState {
   readonly configuration: Configuration;
   nowMs: number;
   electionDeadlineMs: number;
-  /** The timeout that was drawn for that deadline. */
+  /** The randomized timeout from which `electionDeadlineMs` was computed. */
   electionTimeoutMs: number;
   /**
-   * The time at which this node last heard from a leader, which it protects for a while (4.2.3). It is later than
-   * now during a long turn of the leader.
+   * When this node last heard from a leader; it refuses votes for a while afterwards (4.2.3). In the future while the
+   * leader is in an announced pause (long-turn.ts).
    */
   leaderHeardAtMs: number;
-  /** How long the next turn but one will take, which has not been announced yet. 0 when it is not long. */
+  /** The length of the pause that the next `drainReady` will announce to peers (long-turn.ts), or 0 for none. */
   announcedMs: number;
-  /** How many announcements of long turns have been sent. */
+  /** How many times this node has announced a pause with LongTurn messages. */
   announcementCount: number;
   /** The votes of this node's campaign, or the answers to its PreVote. */
   readonly votes: Map<NodeId, boolean>;
@@ -71,8 +70,7 @@ export interface RaftState {
   /** The snapshot that is being written beside the current one. Null when there is none. */
   staging: Staging | null;
 
-  // Queues. `drainReady` empties them, except for received chunks, which have a method of their
-  // own.
+  // Output queues. `drainReady` empties all but `receivedChunks`, which `takeReceivedChunks` empties.
   readonly outbox: OutgoingMessage[];
   readonly readResults: ReadResult[];
   readonly chunkRequests: ChunkRequest[];
@@ -80,7 +78,7 @@ export interface RaftState {
   /** True when a leader's snapshot was installed and the state machine must be replaced by it. */
   hasInstalledSnapshot: boolean;
   readonly events: RaftEvent[];
-  /** The entries that left the log without being known as committed. */
+  /** Entries removed from the log that were not known to be committed. */
   readonly dropped: Entry[];
 }
 
@@ -93,13 +91,13 @@ export interface Leadership {
   readonly rounds: Rounds;
   /** The size of the entries past commitIndex, as `entryBytes` counts it. */
   uncommittedBytes: number;
-  /** The log time in ms that AppendEntries carry to the followers. */
+  /** The cluster clock (log time, in ms) that AppendEntries carry to the followers. */
   logTimeMs: number;
   /** The transfer in progress, during which no command is accepted (3.10). Null without one. */
   transfer: Transfer | null;
-  /** True once a peer was asked to campaign: it may do so at any time, so there is no lease. */
+  /** True once TimeoutNow was sent. The target may then campaign at any time, so leases are disabled. */
   mayBeDeposed: boolean;
-  /** The latest configuration that is committed and whose removed peers have been told. */
+  /** The index of the latest committed configuration whose removed peers have been notified. */
   settledConfigurationIndex: LogIndex;
 }
 
@@ -122,7 +120,7 @@ export interface Rounds {
   confirmedStartMs: number;
   /** The number of the latest confirmed round; 0 when there is none. */
   confirmed: number;
-  /** Rounds up to this number give no lease, because time was disturbed after they began. */
+  /** Heartbeat rounds up to this number grant no lease, because the clock was paused or changed after they began. */
   leaseVoidThrough: number;
   /** The reads that are not part of a round yet. */
   readonly waitingReads: ReadRequest[];
@@ -147,7 +145,7 @@ export interface ReadResult {
   readonly index: LogIndex | null;
 }
 
-/** A follower's view of how far its log equals the leader's, and what it has reported of that. */
+/** A follower's record of how much of its log matches the leader's, and how much it has acknowledged. */
 export interface FollowerState {
   /** The log in memory equals the leader's up to this index. The disk may lag. */
   matchIndex: LogIndex;
@@ -179,7 +177,7 @@ export interface InflightWrite {
 /** A snapshot that is being written: this node's own, or one that its leader sends (chapter 5). */
 export interface Staging {
   readonly snapshot: LogBase;
-  /** The leader that sends it. Null for this node's own snapshot. */
+  /** The leader that is sending the snapshot. Null for a local snapshot. */
   readonly leaderId: NodeId | null;
   /** The chunks to write next, in order: at most `snapshotChunksInflightMax`. */
   readonly waiting: SnapshotChunk[];
@@ -187,7 +185,7 @@ export interface Staging {
   writtenChunks: number;
   /** The CRC-32C of the data of all chunks so far. */
   checksum: number;
-  /** When the log last got an entry since this snapshot began. */
+  /** When an entry was last appended to the log while this snapshot was being written. */
   logGrewAtMs: number;
 }
 

@@ -1,6 +1,5 @@
 /**
- * How a campaign stands: who has granted a vote, who has refused it, and who is silent. quorum.ts
- * decides whether it is won.
+ * Summarizes a campaign's votes for events and reports. The election itself is decided in quorum.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -21,7 +20,7 @@ export function tallyOf({
   };
 }
 
-/** Reports that this candidate gives its term up, and how it stood. */
+/** Emits an `electionFailed` event with the final vote tally. */
 export function emitElectionFailed(state: RaftState): void {
   const reason = { type: 'tooFewVotes', ...tallyOf(state) } as const;
   state.events.push({ type: 'electionFailed', term: state.currentTerm, reason });

@@ -46,7 +46,7 @@ export interface HardState {
 export interface Configuration {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** The `host:port` where members listen for peers. Absent when a supervisor connects them. */
+  /** The `host:port` where each member listens for peers. Absent when all nodes run in one process. */
   readonly addresses?: AddressesById;
 }
 

@@ -2,7 +2,7 @@
 
 import type { AdminCommand, AdminOutcome } from '../raft/index.js';
 
-/** An admin command that is to be answered. The answer refers to the same object. */
+/** A pending admin command. Its AdminAnswer refers back to this object. */
 export interface AdminRequest {
   readonly command: AdminCommand;
 }

@@ -1,40 +1,40 @@
 /**
- * How far the date is ahead of log time, as this node sees it. Log time has no date (log-clock.ts), so the entry
- * of a command that needs one carries it. The clock of the machine is read by the driver, not here.
+ * Tracks the offset from log time (the cluster's clock, see log-clock.ts) to wall-clock time. Commands that need a
+ * date, such as PEXPIREAT, carry it in their log entry. The driver reads the system clock and passes it in.
  */
 
 import type { CommandMetadata } from '../kv/index.js';
 import type { Request } from './request.js';
 
 /**
- * How far the clocks of machines may drift apart before a node goes by its own. Until then all nodes have one
- * difference, and PEXPIRETIME replies with just the date that PEXPIREAT was given.
+ * The clock skew tolerated before a node switches from the cluster's offset to its own. While all nodes share one
+ * offset, PEXPIRETIME returns exactly the date that PEXPIREAT was given.
  */
 const driftMsMax = 50;
 
-/** How far the date of an entry may be ahead of the leader's own: both clocks are rounded to whole ms. */
+/** How far an entry's date may be ahead of the leader's wall clock, to allow for rounding both to whole ms. */
 const roundingMs = 1;
 
 export class Calendar {
   #dateMs: number | null = null;
-  /** The difference by which the latest entry with a date was made. */
+  /** The cluster's offset (date minus log time), taken from the latest entry that carried a date. */
   #agreedMs = Number.POSITIVE_INFINITY;
-  /** The difference while the clocks of this node disagree with that, as after a delayed message of the leader. */
+  /** The local offset, used while this node's clocks disagree with `#agreedMs`, as after a delayed heartbeat. */
   #ownMs = Number.POSITIVE_INFINITY;
 
-  /** Must be called with each reading of the clock. `dateMs` is in whole ms since 1970. */
+  /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
   tell(dateMs: number | null): void {
     this.#dateMs = dateMs;
   }
 
-  /** Takes over the difference by which an entry was made. Null when the entry has no date. */
+  /** Adopts the offset (date minus log time) of an applied entry. Pass null when the entry has no date. */
   hear(aheadMs: number | null): void {
     this.#agreedMs = aheadMs ?? this.#agreedMs;
   }
 
   /**
-   * Returns the difference in whole ms. Null when the date is not known.
-   * @param earlyMsMax How far the resulting date may be ahead of the date of this machine.
+   * Returns the offset from log time to the date, in whole ms. Null when the date is unknown.
+   * @param earlyMsMax How far the resulting date may be ahead of this machine's clock.
    */
   aheadOf(logTimeMs: number, earlyMsMax = driftMsMax): number | null {
     if (this.#dateMs === null) return null;
@@ -44,9 +44,9 @@ export class Calendar {
     return this.#ownMs;
   }
 
-  /** Returns what the entry of a request says about it, with the date if its command needs one. */
+  /** Returns the metadata for a request's log entry, including the date if the command needs it. */
   metadataOf({ command: { spec, args }, session }: Request, logTimeMs: number): CommandMetadata {
-    // With a date that is ahead, the key of a PXAT would expire early.
+    // Tolerate only rounding error here: a date in the future would make a PXAT key expire early.
     const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs, roundingMs) : null;
     if (aheadMs === null) return { logTimeMs, session };
     return { logTimeMs, session, dateMs: logTimeMs + aheadMs };

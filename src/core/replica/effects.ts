@@ -12,7 +12,7 @@ import type {
 import type { AdminAnswer } from './admin-request.js';
 import type { Answer } from './request.js';
 
-/** Writes from one entry to another whose clients are told `uncertain`, and why. */
+/** A range of log entries whose clients were answered `uncertain` (outcome unknown), and the reason. */
 export interface UncertainWrites {
   readonly from: LogIndex;
   readonly to: LogIndex;
@@ -23,8 +23,8 @@ export interface UncertainWrites {
 }
 
 /**
- * What the driver must do. It may do it in any order, because Raft releases a message or an answer
- * only once what must precede it is on disk (src/core/raft/ready.ts).
+ * The work that the driver must do. Any order is safe, because Raft releases a message or an answer only after the
+ * state it depends on is durable (src/core/raft/ready.ts).
  */
 export interface Effects {
   /**
@@ -37,17 +37,17 @@ export interface Effects {
   /** Chunks of the current snapshot to read from the disk, each answered by the input `chunk`. */
   readonly chunkRequests: readonly ChunkRequest[];
   readonly events: readonly RaftEvent[];
-  /** The entries that left the log without being committed, as far as this node knows (3.5). */
+  /** Entries removed from the log that were not known to be committed (3.5). */
   readonly dropped: readonly Entry[];
-  /** What `answers` say of writes that may or may not be committed. */
+  /** The writes that `answers` reports as uncertain, summarized as index ranges. */
   readonly uncertain: readonly UncertainWrites[];
-  /** True when more is ready than fits one turn, so that effects must be taken again soon. */
+  /** True when work was deferred, so `takeEffects` must be called again soon. */
   readonly hasMore: boolean;
 }
 
 /**
- * Joins what Raft has ready with what the replica adds. Each field is named, since V8 takes a hundred times as
- * long for an object that begins with a spread, and every turn makes one.
+ * Merges Raft's Ready with the replica's own effects. The fields are listed explicitly because this is a hot path, and
+ * V8 is 100x slower for an object literal that begins with a spread.
  */
 export function joinEffects(
   { persist, messages, chunkRequests, events, dropped }: Ready,

@@ -1,10 +1,9 @@
-/** What clients are told of a command that was not done, or may not have been. */
+/** The error messages for commands that were rejected or whose outcome is unknown. */
 
 import { unreachable } from '../base/index.js';
 import { outOfMemoryText } from '../kv/index.js';
 import type { Outcome } from './request.js';
 
-/** The outcome of a command that was not done, or may not have been. */
 type Failure = Extract<Outcome, { readonly type: 'uncertain' | 'overloaded' | 'outOfMemory' }>;
 
 /** Returns the error text of a failure, whatever the protocol. */

@@ -8,7 +8,7 @@ export type Input =
   /** `dateMs` is the date in whole ms since 1970. Without it, commands with dates are refused. */
   | { readonly type: 'clock'; readonly nowMs: number; readonly dateMs?: number }
   | { readonly type: 'tick' }
-  /** The speed of time changed, or a node was paused, stepped or aligned with others. */
+  /** Invalidates the lease: the clock speed changed, or a node was paused, single-stepped or had its timer aligned. */
   | { readonly type: 'timeDisturbed' }
   /** Makes the election timer expire now. */
   | { readonly type: 'electionTimeout' }
@@ -25,7 +25,7 @@ export type Input =
   /** A backup reads a chunk of the current snapshot. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
-  /** The latest rule set that a connected peer supports; null when its connection has ended. */
+  /** The newest rule set (version of the command limits and costs) that a peer supports; null on disconnect. */
   | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
   /** Reports the `host:port` at which a node, or this one, listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

@@ -9,12 +9,12 @@ import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } fro
 import type { LogIndex } from '../raft/index.js';
 import type { Request, RequestClient } from './request.js';
 
-/** The number of parts that may wait for a quorum. They delay small writes behind them. */
+/** The maximum number of uncommitted parts. Kept low because they delay small writes queued behind them. */
 const partsInflightMax = 4;
-/** The size of the large commands that may wait. A single larger one may wait alone. */
+/** Further writes are refused once the queued large commands reach this total size. */
 const waitingBytesMax = 128 * 1024 * 1024;
 
-/** What appending the parts needs of the leader. */
+/** The leader's log, as LargeWrites needs it to append the parts of a command. */
 export interface PartLog {
   /** The highest index that is known to be committed. */
   readonly commitIndex: LogIndex;
@@ -33,18 +33,18 @@ interface AppendedWrite {
 }
 
 /**
- * Large writes wait in a queue, and the first one is appended. A connection's later requests are
- * held until its large write is in the log, so that they stay behind it.
+ * A queue of large writes, appended to the log one at a time. A connection's later requests are held until its large
+ * write is in the log, which preserves their order.
  *
- * A write leaves the queue only with its last part. Until then it cannot take effect: whoever drops
- * it may say so to its client.
+ * A write stays queued until its last part is appended. Until then it cannot take effect, so if it is dropped the
+ * client can be given a definite failure.
  */
 export class LargeWrites {
   readonly #partBytesMax: number;
   readonly #timeoutMs: number;
   readonly #queue: Request[] = [];
   #queuedBytes = 0;
-  /** The parts of the first write. Null before it begins. */
+  /** Splits the write at the head of the queue. Null until its first part is appended. */
   #splitter: CommandSplitter | null = null;
   /** The indexes of the parts that wait for a quorum, in rising order. */
   #inflight: LogIndex[] = [];
@@ -56,7 +56,7 @@ export class LargeWrites {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** When the writes time out: none of them got on for so long. Infinity when none waits. */
+  /** When the queued writes time out unless another part commits. Infinity when the queue is empty. */
   get nextDeadlineMs(): number {
     return this.#deadlineMs;
   }
@@ -81,7 +81,7 @@ export class LargeWrites {
     if (!this.#held.has(request.client)) this.#held.set(request.client, []);
   }
 
-  /** Keeps a request behind the large write of its connection. Returns false without such one. */
+  /** Holds a request if its connection has a large write queued, and returns whether it did. */
   maybeHold(request: Request): boolean {
     if (this.#held.size === 0) return false;
     const held = this.#held.get(request.client);
@@ -91,8 +91,8 @@ export class LargeWrites {
 
   /**
    * Appends the next parts, as far as the limits allow.
-   * @returns The write whose last part was appended. Call again after its connection's requests,
-   * which `release` returns, are handled. Null when no more can be appended now.
+   * @returns The write whose last part was appended: handle the requests that `release` returns for its connection,
+   * then call again. Null when nothing more can be appended now.
    */
   proceed(log: PartLog, nowMs: number): AppendedWrite | null {
     const [request] = this.#queue;

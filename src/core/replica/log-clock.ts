@@ -1,11 +1,10 @@
 /**
- * A node's estimate of the cluster's log time, which runs between the entries that carry it. Only
- * entries move the time of the state machine; this clock says what a leader writes into its next
- * entry, and what TTL shows meanwhile.
+ * A node's estimate of log time, the cluster-wide clock that entries carry and keys expire by. The state machine's time
+ * advances only with entries. This clock runs in between, to timestamp new entries and to answer TTL.
  *
- * Any node may lead next, so each keeps one rule: its clock is never further ahead of an entry in its log
- * than the time that has passed since that entry was made. So no key expires early. Time may be lost: the
- * delay of the leader's last message, and the time during which no node runs.
+ * Invariant, kept on every node because any may become leader: the clock never exceeds the timestamp of an entry in its
+ * log by more than that entry's age. So no key expires early. The clock can fall behind, by the delay of the leader's
+ * last message and by any time during which no node runs.
  */
 
 import { decodeLogTime } from '../kv/index.js';
@@ -17,14 +16,14 @@ interface Reading {
   readonly atMs: number;
 }
 
-/** Everywhere `appliedMs` is the log time of the state machine, which the clock is never behind. */
+/** In all methods, `appliedMs` is the state machine's log time, which is a lower bound for this clock. */
 export class LogClock {
   readonly #raft: Readonly<RaftState>;
   #reading: Reading;
-  /** The latest time that a leader has told, with the term of that leader. */
+  /** The latest log time received from a leader, and that leader's term. */
   #told: Reading;
   #toldTerm = noTerm;
-  /** The latest time in the log up to an entry. It spares an election the long log that a node has started with. */
+  /** Caches the highest timestamp up to `index`, so that a new leader need not rescan a long unapplied log. */
   #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
   constructor(raft: Readonly<RaftState>, appliedMs: number) {
@@ -34,7 +33,7 @@ export class LogClock {
     this.raiseToLog();
   }
 
-  /** The log time by now, in whole ms. */
+  /** The current log time, in whole ms. */
   get nowMs(): number {
     return this.#runOn(this.#reading);
   }
@@ -45,9 +44,9 @@ export class LogClock {
   }
 
   /**
-   * Raises the clock to the entries that are not applied yet. A new leader must do so before it makes an entry,
-   * which would otherwise run at a later time than it says, and convert dates wrongly by the difference.
-   * The last entry does not suffice, because time may fall in a log that version 0.1.0 wrote.
+   * Advances the clock to the highest timestamp among unapplied entries. A new leader must call this before proposing;
+   * otherwise its entry would run later than its timestamp says, and dates would be converted wrongly. All entries are
+   * scanned, because timestamps can decrease in logs written by version 0.1.0.
    */
   raiseToLog(): void {
     const { log, lastApplied } = this.#raft;
@@ -66,7 +65,7 @@ export class LogClock {
     this.raise(latestMs);
   }
 
-  /** Follows the log time that the leader tells with each AppendEntries. Raft must have handled the message. */
+  /** Syncs the clock to the log time in the leader's AppendEntries. Call after Raft has handled the message. */
   hear(message: Message, appliedMs: number): void {
     const { leaderId, currentTerm } = this.#raft;
     if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
@@ -74,8 +73,7 @@ export class LogClock {
   }
 
   /**
-   * Sets the clock, also back, to a time that the leader has told in a message or a snapshot. A message that a later
-   * one has overtaken tells nothing new.
+   * Sets the clock, forward or back, to a time from the leader's message or snapshot. Reordered messages are ignored.
    */
   follow(logTimeMs: number, appliedMs: number): void {
     const { currentTerm, nowMs, log, following } = this.#raft;
@@ -83,7 +81,7 @@ export class LogClock {
       this.#toldTerm = currentTerm;
       this.#told = { logTimeMs, atMs: nowMs };
     }
-    // The leader's clock may be far ahead of entries that it lacks, and this node may yet commit those.
+    // Do not move forward while this node has entries that the leader lacks: they may still commit and expire early.
     const hasOnlyLeadersEntries =
       log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
     if (hasOnlyLeadersEntries || this.#runOn(this.#told) < this.nowMs) this.#reading = this.#told;
@@ -91,7 +89,7 @@ export class LogClock {
   }
 
   #runOn({ logTimeMs, atMs }: Reading): number {
-    // In this order, since a sum of fractions could round down to less than `logTimeMs`.
+    // Subtract first: adding the fractional times to `logTimeMs` could round down to less than `logTimeMs`.
     return logTimeMs + Math.floor(this.#raft.nowMs - atMs);
   }
 }

@@ -1,24 +1,24 @@
-/** Lets the other nodes know before a command runs that takes long, so that they do not take this node for dead. */
+/** Announces a slow command to the peers before it blocks this node, so that they do not assume a crash. */
 
 import type { Raft } from '../raft/index.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
 
-/** The steps that scripts may take before the others must be told. They take about as long as `foreseenUsMax`. */
+/** The step budget for trying a script without announcing it as slow. It roughly corresponds to `foreseenUsMax`. */
 export const trialSteps = 500_000;
 
-/** Commands of one kind that wait until the others know. One of them runs at a time. */
+/** Delays slow commands until they have been announced to the peers. Each announcement admits one command. */
 export class LongTurns {
   readonly #options: Options;
   readonly #raft: Raft;
-  /** How many announcements had been made messages before that of the next command. Null when none is under way. */
+  /** Raft's `announcementCount` when the pending announcement was requested. Null when none is pending. */
   #countBefore: number | null = null;
-  /** Whether the others know of a command that runs in this turn. */
+  /** True when the announcement has been sent, so a slow command may run in this turn. */
   #isKnown = false;
-  /** The longest command that the announcement is good for. */
+  /** The longest estimated run time that the announcement covers, in microseconds. */
   #announcedUs = 0;
-  /** Whom the announcement reaches, as `#audience` returns it. */
+  /** The value of `#audience()` when the announcement was made. */
   #told: readonly unknown[] = [];
 
   constructor(options: Options, raft: Raft) {
@@ -26,15 +26,15 @@ export class LongTurns {
     this.#raft = raft;
   }
 
-  /** Must be called at the begin of each turn, before its messages are made. */
+  /** Must be called at the start of each turn, before Raft produces its messages. */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;
     this.#isKnown = this.#countBefore !== null && announcementCount > this.#countBefore;
-    // The messages of this turn end the wait of the others, so it covers no later one.
+    // An announcement is valid for one turn only, because this turn's messages reset the peers' timeouts.
     if (this.#isKnown) this.#countBefore = null;
   }
 
-  /** Returns whether a command may run in this turn. When not, it must be offered again in the next one. */
+  /** True when a command with this estimated run time may run now. Otherwise announces it; retry next turn. */
   mayRun(foreseenUs: number): boolean {
     const { foreseenUsMax, slownessMax } = this.#options;
     if (foreseenUs <= foreseenUsMax) return true;
@@ -54,7 +54,7 @@ export class LongTurns {
     return false;
   }
 
-  /** Returns what decides who must know. It changes when a node joins, or when this one has another role or leader. */
+  /** Returns the state that determines an announcement's recipients. If it changes, the announcement is repeated. */
   #audience(): readonly unknown[] {
     const { currentTerm, leadership, leaderId, log } = this.#raft.state;
     return [currentTerm, leadership, leaderId, log.configuration];

@@ -1,11 +1,11 @@
-/** The state machine that a disk in memory holds. For a real disk see node/runtime/recover.ts. */
+/** Restores a state machine from a MemoryDisk's snapshot. For a real disk see node/runtime/recover.ts. */
 
 import { StateMachine, StateMachineRestorer } from '../kv/index.js';
 import type { MemoryDisk } from '../raft/index.js';
 
 /**
- * Returns the state of the current snapshot, with which a replica on this disk begins. `empty` is that of a
- * disk without one.
+ * Restores the state machine from the disk's snapshot, to start a replica with. Returns `empty` if the disk has no
+ * snapshot.
  * @example const replica = new Replica(options, disk.load(), nowMs, machineOn(disk));
  */
 export function machineOn({ chunks }: MemoryDisk, empty = new StateMachine()): StateMachine {

@@ -16,23 +16,22 @@ import {
 /** Keeps the announced addresses, and proposes those that the configuration lacks. */
 export class MemberAddresses {
   readonly #raft: Raft;
-  /** One for each open connection from a peer, and one for this node. */
+  /** The address announced by each connected peer, and by this node. */
   readonly #told = new Map<NodeId, string>();
 
   constructor(raft: Raft) {
     this.#raft = raft;
   }
 
-  /** Null when the connection has ended: the peer may be elsewhere by now. */
+  /** Records a node's address. Pass null when it disconnects, because it may come back at another address. */
   tell(node: NodeId, address: string | null): void {
     if (address === null) this.#told.delete(node);
     else this.#told.set(node, address);
   }
 
   /**
-   * Proposes what the configuration lacks. Call it in every turn: a refused proposal is made again
-   * when the change before it is committed. In a cluster without addresses a supervisor connects
-   * the nodes.
+   * Proposes announced addresses that differ from the configuration. Call it in every turn, so that a refused proposal
+   * is retried. Does nothing in an in-process cluster, whose configuration has no addresses.
    */
   proceed(): void {
     const { leadership, configuration } = this.#raft.state;
@@ -43,8 +42,8 @@ export class MemberAddresses {
   }
 
   /**
-   * Returns the members that have moved. Two that have swapped addresses move together; one that
-   * tells the address of a member that has not moved is mistaken, and stays where it was.
+   * Returns the members whose address has changed. Two members may swap addresses, but a claim to an address that
+   * another member still holds is ignored.
    */
   #movedMembers(configuration: Configuration, addresses: AddressesById): [NodeId, string][] {
     let moved = [...this.#told].filter(

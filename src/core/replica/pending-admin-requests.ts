@@ -16,7 +16,7 @@ import type {
 } from '../raft/index.js';
 import type { AdminAnswer, AdminRequest } from './admin-request.js';
 
-/** The maximum number of pending requests; more are refused as busy. Only people send them. */
+/** Further admin requests are refused as busy. A low limit suffices, because only operators send them. */
 const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };
@@ -98,7 +98,7 @@ export class PendingAdminRequests {
     }
   }
 
-  /** Done once the snapshot in force covers everything that had been applied at the request. */
+  /** Completes once the current snapshot covers everything that was applied when the request arrived. */
   #beginSnapshot(): PendingAdminRequest['proceed'] {
     const { lastApplied, snapshot } = this.#raft.state;
     if (lastApplied === snapshot.index) return () => ({ type: 'nothingNew' });
@@ -115,7 +115,7 @@ export class PendingAdminRequests {
     return () => {
       const { state } = this.#raft;
       if (state.leadership === leadership) return leadership.transfer ? null : { type: 'failed' };
-      // Who asks for votes itself has heard from nobody who took over.
+      // No leader is known yet. Keep waiting, unless this node is campaigning, which means nobody took over.
       if (state.leaderId === null) return state.role === 'follower' ? null : { type: 'failed' };
       return state.leaderId === target ? done : { type: 'failed' };
     };
@@ -131,8 +131,8 @@ export class PendingAdminRequests {
       const { state } = this.#raft;
       const isStillLeader = state.leadership === leadership;
       const isCommitted = index !== null && state.commitIndex >= index;
-      // A leader that removes itself has stepped down once its change is committed. So has a
-      // deposed leader, but there a different entry may be committed at that index.
+      // After stepping down, check that the committed entry is ours. It is if this leader removed itself, but a deposed
+      // leader's entry may have been overwritten.
       const isOwn = index !== null && (isStillLeader || state.log.matches(index, currentTerm));
       if (isCommitted && isOwn && rest.length === 0) return done;
       if (!isStillLeader) return this.#notLeader();
@@ -141,7 +141,7 @@ export class PendingAdminRequests {
       if ('refusal' in answer) return this.#outcomeOf(answer.refusal);
       rest.shift();
       index = answer.index;
-      // A change that is in force already has the index of an entry that is committed.
+      // A change that was already in effect returns a committed index, so continue immediately.
       return state.commitIndex >= index ? proceed() : null;
     };
     return proceed;
@@ -158,7 +158,7 @@ export class PendingAdminRequests {
   }
 }
 
-/** Commands may proceed when this has changed. Null on a node that does not lead. */
+/** Returns the index of the last completed membership change, which admin commands wait for. Null on a non-leader. */
 export function settledConfigurationIndex({ leadership }: Readonly<RaftState>): LogIndex | null {
   return leadership?.settledConfigurationIndex ?? null;
 }

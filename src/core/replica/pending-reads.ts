@@ -8,8 +8,8 @@ import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/i
 import type { Request } from './request.js';
 
 /**
- * A read passes through three stages. It is gathered until the next turn, then asks for a read
- * index in a batch that shares one readId, then waits until that index is applied.
+ * Tracks reads through three phases: they are collected until the end of the turn, request a read index as a batch with
+ * one readId, and then wait until that index is applied.
  */
 export class PendingReads {
   readonly #gathered: Record<LeadershipProof, Request[]> = { round: [], lease: [] };
@@ -22,8 +22,8 @@ export class PendingReads {
   #waitingDeadlineMs = Number.POSITIVE_INFINITY;
 
   /**
-   * `prng` must be seeded for each life of the node, so that readIds differ between lives and an
-   * answer to an earlier life matches no batch.
+   * `prng` must be seeded differently on every restart, so that a delayed reply to an earlier incarnation of the node
+   * matches no readId.
    */
   constructor(prng: Prng) {
     this.#lastReadId = prng.below(2 ** 32) * 2 ** 20;
@@ -33,7 +33,7 @@ export class PendingReads {
     return this.#asked.size === 0 && this.#waiting.size === 0 && !this.#hasGathered();
   }
 
-  /** The time at which a batch must be asked for again or a read times out, whichever is first. */
+  /** The time of the next ReadIndex retry or read timeout, whichever is first. */
   nextDeadlineMs(state: Readonly<RaftState>, retryMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;
     if (this.isEmpty) return nextMs;
@@ -55,7 +55,7 @@ export class PendingReads {
     return this.#gathered.round.length > 0 || this.#gathered.lease.length > 0;
   }
 
-  /** Turns the gathered reads into batches, and returns the indexes to request for them. */
+  /** Batches the collected reads, and returns one ReadIndex request per batch. */
   takeGathered(state: Readonly<RaftState>, deadlineMs: number): ReadIndexRequest[] {
     const indexRequests: ReadIndexRequest[] = [];
     if (!this.#hasGathered()) return indexRequests;
@@ -73,9 +73,8 @@ export class PendingReads {
   }
 
   /**
-   * Returns the batches to ask for again, since the request or the answer may be lost. They keep
-   * their readId: an answer to the first request is equally valid, since it came after all reads of
-   * the batch.
+   * Returns the ReadIndex requests to retry, in case a request or reply was lost. Retries keep their readId: a reply to
+   * the original is just as valid, because that request was also sent after all reads in the batch arrived.
    */
   takeRetries(state: Readonly<RaftState>, retryMs: number): ReadIndexRequest[] {
     const indexRequests: ReadIndexRequest[] = [];
@@ -87,7 +86,7 @@ export class PendingReads {
     return indexRequests;
   }
 
-  /** Removes and returns the reads that a result is for. Empty when the result is a repetition. */
+  /** Removes and returns the reads that a ReadIndex result belongs to. Empty for a duplicate result. */
   takeAsked({ readId }: ReadResult): readonly Request[] {
     const batch = this.#asked.get(readId);
     this.#asked.delete(readId);
@@ -120,7 +119,7 @@ export class PendingReads {
     );
   }
 
-  /** Removes and returns the reads that have timed out. They may be too many to be arguments. */
+  /** Removes and returns the reads that have timed out. Avoids `push(...reads)`, which could overflow the stack. */
   takeExpired(nowMs: number): Request[] {
     const expired: Request[] = [];
     for (const [readId, batch] of this.#asked) {
@@ -164,8 +163,8 @@ interface WaitingRead {
 }
 
 /**
- * The time at which a batch must be asked for again. A follower's request may be lost on the
- * network, but a leader's request to itself is lost only when its leadership ends.
+ * Returns when to retry a batch's ReadIndex request. A follower's request may be lost on the network, but a leader's
+ * request to itself is lost only when its leadership ends.
  */
 function retryAtMs(batch: ReadBatch, state: Readonly<RaftState>, retryMs: number): number {
   if (!state.leadership) return batch.askedAtMs + retryMs;
@@ -177,8 +176,8 @@ function askedNow({ nowMs, currentTerm }: Readonly<RaftState>) {
 }
 
 /**
- * Returns the index of the latest write of a read's connection, or 0. It ignores a write beyond the end of the log,
- * which was lost with an earlier leadership.
+ * Returns the index of the connection's latest write, which its reads must wait for, or 0. An index past the end of the
+ * log is ignored, because that write was truncated after a leader change.
  */
 export function ownWriteIndex(
   { client: { lastWriteIndex } }: Request,

@@ -4,21 +4,21 @@ import { assert } from '../base/index.js';
 import type { Entry, LogIndex, Term } from '../raft/index.js';
 import type { Request } from './request.js';
 
-/** A write that waits no longer. */
+/** A write removed from the pending list, after a timeout or a loss of leadership. */
 export interface FinishedWrite {
   readonly request: Request;
   readonly index: LogIndex;
 }
 
-/** The lists are cut once they begin with so many finished writes, since that copies the others. */
+/** Finished writes are trimmed from the arrays in batches of this size, because trimming copies the rest. */
 const finishedMax = 4096;
 
 /**
- * Writes that are in this leader's log and whose clients wait, the oldest first. They have one term, since
- * a leader answers them all when it loses its leadership.
+ * The proposed writes whose clients are waiting, oldest first. All are from one term, because a leader answers them all
+ * when it steps down.
  *
- * There is a list for each fact about a write and no object, because the garbage collector would have to
- * copy many thousands of objects that live as long as one sync.
+ * Stored as parallel arrays rather than one object per write, because the garbage collector would have to copy
+ * thousands of objects that each survive for one fsync.
  */
 export class PendingWrites {
   #term: Term | null = null;
@@ -26,7 +26,7 @@ export class PendingWrites {
   #requests: (Request | null)[] = [];
   #indexes: LogIndex[] = [];
   #deadlinesMs: number[] = [];
-  /** The number of writes at the front of the lists that do not wait any more. */
+  /** The number of finished writes at the front of the arrays. */
   #finished = 0;
 
   get size(): number {
@@ -40,7 +40,7 @@ export class PendingWrites {
       : (this.#deadlinesMs[this.#finished] as number);
   }
 
-  /** `index` is higher than that of the write before. */
+  /** Adds a pending write. Writes must be added in increasing `index` order. */
   add(request: Request, index: LogIndex, term: Term, deadlineMs: number): void {
     assert(this.size === 0 || this.#term === term, 'writes of two terms wait', index);
     this.#term = term;
@@ -58,7 +58,7 @@ export class PendingWrites {
     return this.#term === term ? (this.#requests[this.#finished] as Request) : null;
   }
 
-  /** Removes and returns what `find` returns. */
+  /** Like `find`, but also removes the request. */
   take(entry: Entry): Request | null {
     return this.find(entry) && this.#takeFirst();
   }

@@ -1,6 +1,6 @@
 /**
- * Limits how many keys the reads of one turn look up, and how much they return. Otherwise the reads that one heartbeat round
- * serves could take so long that the next heartbeats come late.
+ * Limits the work that reads do in one turn of the event loop. Otherwise a large batch of reads could delay the next
+ * heartbeats.
  */
 
 import type { Reply } from '../base/index.js';
@@ -10,16 +10,16 @@ import { LongTurns, trialSteps } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';
 import type { Request } from './request.js';
 
-/** The number of keys that the reads of one turn look up; a larger read runs alone. */
+/** The budget of key lookups per turn. The read that exceeds it still completes; later reads are postponed. */
 export const readKeysPerTurnMax = 8192;
 
-/** The steps of `StateMachine.takeSteps` that take as long as to look up a key. */
+/** How many steps of `StateMachine.takeSteps` cost as much as one key lookup. */
 const stepsPerKey = 16;
 
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
   #postponed: Request[] = [];
-  /** The reads whose scripts were too long for a trial. */
+  /** Read-only scripts that exceeded `trialSteps`, and must be announced as slow before they run again. */
   readonly #long = new WeakSet<Request>();
   readonly #longTurns: LongTurns;
 
@@ -31,7 +31,7 @@ export class ReadBudget {
     return this.#postponed.length > 0;
   }
 
-  /** Runs a read and returns its reply, or postpones it and returns null. The times are those of `StateMachine.read`. */
+  /** Runs a read and returns its reply, or postpones it and returns null. See `StateMachine.read` for the times. */
   maybeRead(
     request: Request,
     machine: StateMachine,

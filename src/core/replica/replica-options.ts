@@ -1,4 +1,4 @@
-/** The settings of one node: those of Raft, and the limits of what waits and of what is stored. */
+/** The settings of one node: Raft's options, plus request timeouts, memory limits and snapshot thresholds. */
 
 import { defaultRaftOptions, type RaftOptions } from '../raft/index.js';
 
@@ -10,27 +10,27 @@ export interface ReplicaOptions extends RaftOptions {
   /** The memory of the store at which writes that may grow it are refused. */
   readonly maxMemoryBytes: number;
   /**
-   * A snapshot is due when the log since the last one is at least this large and at least as large
-   * as the state, or has at least `snapshotLogEntriesMin` entries, and enough for the size of the state.
-   * While the node is idle, 1/16 of that size is enough (see snapshot-schedule.ts).
+   * A snapshot is due when the log since the last one reaches both this size and the size of the state; 1/16 of that
+   * suffices on an idle node. It is also due after `snapshotLogEntriesMin` entries, or proportionally more for a large
+   * state (see snapshot-schedule.ts).
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogEntriesMin: number;
   /**
-   * How many microseconds a command may take, as `StateMachine.foresee` counts them, before it is announced to the
-   * other nodes. The smallest election timeout leaves time for it, also on a machine that is a few times slower.
+   * Commands estimated (by `StateMachine.foresee`) to take more microseconds than this are announced to the peers
+   * first. Shorter ones fit within the minimum election timeout, even on a machine that is a few times slower.
    */
   readonly foreseenUsMax: number;
-  /** How many times longer than estimated a command may take, on a slow machine and beside other work. */
+  /** The safety factor applied to a command's estimated run time, to allow for a slow or busy machine. */
   readonly slownessMax: number;
   /**
-   * Set it when all members always run the same version, as they do in one process. Otherwise a newer rule set starts
-   * only when the input `peerRuleSet` has announced it forevery other member.
+   * Set this when all members always run the same version, as they do in one process. Otherwise newer command limits
+   * and costs (a rule set) apply only after every other member has announced support through the input `peerRuleSet`.
    */
   readonly peersRunSameVersion?: boolean;
 }
 
-/** The default options. A new member may take a long time to catch up. */
+/** The default options. `adminTimeoutMs` is long because a new member may need time to catch up. */
 export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
   ...defaultRaftOptions,
   requestTimeoutMs: 5000,
@@ -43,7 +43,7 @@ export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
 };
 
 /**
- * How far the log time of the last entry may be behind while keys have deadlines. It bounds what a
- * restart of all nodes gives back to a deadline.
+ * While any key has a TTL, the leader logs the time at least this often. This bounds how far log time can fall back,
+ * extending TTLs, when all nodes restart.
  */
 export const logTimeLagMsMax = 500;

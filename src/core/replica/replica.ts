@@ -1,7 +1,6 @@
 /**
- * One node of the cluster without the world around it: Raft, the state machine and the requests of
- * clients, as a pure function from inputs to effects. The driver of a node carries the effects out
- * with a real disk, network and clock, the simulator with virtual ones.
+ * One node without I/O: Raft, the state machine and client requests, as a pure function from inputs to effects. A
+ * node's driver performs the effects with a real disk, network and clock; the simulator uses virtual ones.
  */
 
 import { Prng, type Reply, unreachable } from '../base/index.js';
@@ -69,7 +68,7 @@ export class Replica {
   readonly #logClock: LogClock;
   readonly #calendar = new Calendar();
 
-  /** `durable` and `machine` are what the disk holds: `machine` is the state of its snapshot. */
+  /** `durable` is the Raft state loaded from the disk, and `machine` the state restored from its snapshot. */
   constructor(
     options: ReplicaOptions,
     durable: DurableState,
@@ -103,14 +102,14 @@ export class Replica {
   }
 
   /**
-   * The current log time, in whole ms, which a new entry gets and TTL shows. The date is not used, so a
-   * jump of the system's clock has no effect.
+   * The current log time (the cluster's clock) in whole ms, used to timestamp new entries and to answer TTL. Jumps of
+   * the system clock do not affect it.
    */
   get logTimeMs(): number {
     return this.#logClock.nowMs;
   }
 
-  /** The digests of the state at recent indexes, the oldest first, which other nodes must have too. */
+  /** Digests of the state at recent indexes, oldest first. Nodes compare them to detect divergence. */
   get digests(): ReadonlyMap<LogIndex, number> {
     return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
   }
@@ -146,7 +145,7 @@ export class Replica {
       case 'clock':
         this.#raft.setClock(input.nowMs);
         this.#calendar.tell(input.dateMs ?? null);
-        // The last turn may have applied later entries, and this one may send messages at once.
+        // Refresh now: applied entries may have advanced log time, and the next input may send messages immediately.
         this.#raft.setLogTime(this.logTimeMs);
         break;
       case 'tick':
@@ -208,13 +207,13 @@ export class Replica {
     this.#raft.setLogTime(this.logTimeMs);
     const settledBefore = settledConfigurationIndex(this.raftState);
     const ready = this.#raft.drainReady();
-    // In this order: reads rely on Raft's `lastApplied`, which already includes these entries.
+    // Apply entries before serving reads: reads rely on Raft's `lastApplied`, which already includes these entries.
     this.#turnOfEntries.apply(ready.committed, this.machine, (entry, reply) =>
       this.#applied(entry, reply),
     );
     for (const result of ready.readResults) this.#handleReadResult(result);
     this.#maybeSnapshot();
-    // An admin command may wait for the change of members that this turn has settled.
+    // If a membership change just completed, ask for another turn, because an admin command may be waiting for it.
     const isSettled = settledBefore !== settledConfigurationIndex(this.raftState);
     const hasMore =
       this.raftState.lastApplied < this.raftState.commitIndex ||
@@ -227,7 +226,7 @@ export class Replica {
     return joinEffects(ready, { answers, adminAnswers, uncertain, hasMore });
   }
 
-  /** Answers the reads that wait for entries of the snapshot, since those are never applied here. */
+  /** Switches to the state restored from the leader's snapshot, and serves the reads waiting for entries it covers. */
   #replaceMachine(): void {
     this.#machine = this.#snapshots.takeRestored();
     this.#logClock.follow(this.machine.logTimeMs, this.machine.logTimeMs);
@@ -270,12 +269,12 @@ export class Replica {
   #writeRefusal({ command, client }: Request): Outcome | null {
     const { leadership, log, lastApplied } = this.raftState;
     if (!leadership || client.writeOrder === 'broken') return this.#notLeader();
-    // The target of a transfer may never take over, so it is not named.
+    // Do not redirect to the target of a leadership transfer, which may never become leader.
     if (this.#raft.transferTarget !== null) return { type: 'notLeader', leader: null };
     const { keyspace } = this.machine;
-    // What is not applied yet may take memory too, and clients with pipelines send much of it.
+    // Count unapplied entries too, because pipelining clients can build up a large backlog.
     const isFull = keyspace.usedBytes + log.bytesAfter(lastApplied) >= this.#options.maxMemoryBytes;
-    // Whether a script needs memory shows when it runs.
+    // Scripts are checked at run time instead, when it is known whether they allocate memory.
     const isCheckedLater = keyspace.rules.countsSizes && isScript(command);
     if (isFull && mayGrowMemory(command) && !isCheckedLater) return outOfMemory;
     if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
@@ -284,7 +283,7 @@ export class Replica {
 
   #metadataOf(request: Request): CommandMetadata {
     let metadata = this.#calendar.metadataOf(request, this.logTimeMs);
-    // Whether such a command fits shows only when it runs, so its entry carries the limit (core/kv/costs/growth.ts).
+    // Some commands' memory growth is known only when applied, so log the limit with them (core/kv/costs/growth.ts).
     const usedBytesMax = this.#options.maxMemoryBytes;
     const needsLimit = mayMultiply(request.command.spec) && this.machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
@@ -297,7 +296,7 @@ export class Replica {
     this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
   }
 
-  /** Appends parts of large writes, but none during a transfer, like any other command (3.10). */
+  /** Appends further parts of large writes, except during a leadership transfer (3.10). */
   #proceedWithLargeWrites(): void {
     if (this.#largeWrites.isEmpty) return;
     if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
@@ -321,7 +320,7 @@ export class Replica {
     for (const request of held) this.#handleRequest(request);
   }
 
-  /** Drops the large writes and the writes behind them. None of them can take effect any more. */
+  /** Fails the queued large writes and the writes held behind them, none of which can still take effect. */
   #dropLargeWrites(outcome: Outcome): void {
     for (const request of this.#largeWrites.takeAll()) {
       if (request.command.spec.kind === 'write') this.#answers.add(request, outcome);
@@ -390,7 +389,7 @@ export class Replica {
     this.#requestReads(this.#reads.takeRetries(this.raftState, this.#retryMs));
   }
 
-  /** Logs the time while the log is idle; otherwise a key that is due would never expire. */
+  /** Proposes a time-only entry while the log is idle, because keys expire only when an entry advances log time. */
   #maybeProposeTime(): void {
     if (this.#nextTimeProposalMs() <= this.raftState.nowMs)
       this.#raft.propose(encodeTime(this.logTimeMs));

@@ -4,19 +4,19 @@ import type { Reply } from '../base/index.js';
 import type { Command, SessionSerial } from '../kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../raft/index.js';
 
-/** What the requests of one connection share, so that a read sees the writes sent before it. */
+/** Per-connection state, which ensures that a read sees the connection's earlier writes. */
 export interface RequestClient {
   /** The index of the connection's latest write that was proposed; 0 before the first. */
   lastWriteIndex: LogIndex;
   readMode: ReadMode;
   /**
-   * Set when a node sends a refused or uncertain write of this client again. Such an outcome makes it `broken`, and
-   * then every write is refused: none may overtake the retries. The sender of the retries restores `kept`.
+   * Used when the node retries this client's writes. A `notLeader` or `uncertain` outcome sets it to `broken`, which
+   * refuses all further writes so that none overtakes the retry. The retrying code resets it to `kept`.
    */
   writeOrder?: 'kept' | 'broken' | null;
 }
 
-/** A command that is to be answered. The answer refers to the same object. */
+/** A client's pending command. Its Answer refers back to this object. */
 export interface Request {
   readonly command: Command;
   readonly client: RequestClient;
@@ -35,7 +35,7 @@ export type Outcome =
   | { readonly type: 'overloaded' }
   | { readonly type: 'outOfMemory' };
 
-/** The outcomes of commands for which a node lacks room. */
+/** The outcomes of commands rejected because of backpressure or the memory limit. */
 export const overloaded: Outcome = { type: 'overloaded' };
 export const outOfMemory: Outcome = { type: 'outOfMemory' };
 

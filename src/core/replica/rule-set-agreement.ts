@@ -1,6 +1,6 @@
 /**
- * Decides when a cluster moves on to a newer rule set (core/kv/rule-sets.ts): with the first write after every member has
- * announced support for it. That write's entry names the rule set, so the change takes no entry of its own.
+ * Decides when the cluster upgrades its rule set, the versioned command limits and costs (core/kv/rule-sets.ts). The
+ * first write after all members have announced support carries the new version, so no extra entry is needed.
  */
 
 import { firstRuleSet, type StateMachine } from '../kv/index.js';
@@ -15,15 +15,15 @@ export class RuleSetAgreement {
     this.#peersRunSameVersion = peersRunSameVersion;
   }
 
-  /** Null when the connection has ended: the peer may come back with an older version. */
+  /** Records the newest rule set that a peer supports. Pass null on disconnect: the peer may return downgraded. */
   announce(peer: NodeId, ruleSetMax: number | null): void {
     if (ruleSetMax === null) this.#announced.delete(peer);
     else this.#announced.set(peer, ruleSetMax);
   }
 
   /**
-   * Returns the rule set that a new entry must name, or null when the current one stays. Learners count too, because
-   * they apply the log. So does a member that is down, because nobody knows which version it has.
+   * Returns the rule set that the next entry should switch to, or null to keep the current one. Learners must support
+   * it too, because they apply the log. A disconnected member blocks the upgrade, because its version is unknown.
    */
   next({ id, configuration }: Readonly<RaftState>, machine: StateMachine): number | null {
     const current = machine.keyspace.rules.number;

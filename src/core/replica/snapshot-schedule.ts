@@ -8,29 +8,29 @@ import { type Entry, entryBytes, type RaftState } from '../raft/index.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 /**
- * The number of entries makes a snapshot due only when there are this many for each key, and for each byte of the
- * state beyond a small size. Otherwise a large store would be written again and again for few writes.
+ * The entry count triggers a snapshot only at this many entries per key, and per byte of state above
+ * `smallStateBytesMax`. Otherwise a large store would be rewritten after relatively few writes.
  */
 const logEntriesPerKeyMin = 1 / 2;
 const logEntriesPerByteMin = 1 / 512;
 const smallStateBytesMax = 1024 * 1024;
 
-/** A stop takes a snapshot when the log has this share of the size that it needs otherwise. */
+/** At shutdown, a snapshot is taken if the log has reached this fraction of the normal size threshold. */
 const stopShare = 1 / 64;
 
-/** In a calm time a snapshot is due when the log has this share of the size that it needs otherwise. */
+/** On an idle node, a snapshot is due at this fraction of the normal size threshold. */
 const calmShare = 1 / 16;
-/** The time is calm when the log has grown by less than this share of that size ... */
+/** A node counts as idle while its log grows by less than this fraction of the normal size threshold. */
 const calmGrowthShareMax = 1 / 1024;
-/** ... for so many of the longest election timeouts. */
+/** How long log growth must stay low for a node to count as idle, in maximum election timeouts. */
 const calmTimeouts = 5;
 
-/** Counts what the next start of the node would have to apply again. */
+/** Schedules snapshots by how much log a restart would have to replay. */
 export class SnapshotSchedule {
   readonly #options: ReplicaOptions;
   /** The size of the entries that were applied since the last snapshot began. */
   #appliedBytes = 0;
-  /** When the log began to grow slowly, and `#appliedBytes` at that time. */
+  /** The start of the current period of low log growth, and `#appliedBytes` at that time. */
   #calmSinceMs = 0;
   #calmFromBytes = 0;
 
@@ -49,8 +49,8 @@ export class SnapshotSchedule {
   }
 
   /**
-   * A snapshot is due when the log is as large as the state, since writing it costs as much then as the log
-   * did. After many writes it is due earlier, as soon as they end, so that the next start is short.
+   * A snapshot is due when the log is as large as the state, so that snapshots cost no more I/O than the log did. It is
+   * due earlier once a burst of writes has ended, to keep the next restart short.
    */
   isDue(
     { lastApplied, snapshot, nowMs }: Readonly<RaftState>,
@@ -67,7 +67,7 @@ export class SnapshotSchedule {
     );
   }
 
-  /** True when a snapshot is being written, or the next start would apply entries for longer than one takes. */
+  /** True at shutdown if a local snapshot is in progress, or replaying the log would take longer than a snapshot. */
   isDueAtStop({ staging }: Readonly<RaftState>, { keyspace }: StateMachine): boolean {
     if (staging) return staging.leaderId === null;
     return this.#appliedBytes >= this.#bytesMin(keyspace.usedBytes) * stopShare;

@@ -1,6 +1,6 @@
 /**
- * The state machine's side of snapshots (chapter 5). Chunks, staging and transfer are in
- * src/core/raft/snapshots/snapshot.ts; this file cuts slices of the state and restores it from received ones.
+ * The state machine's side of snapshots (chapter 5): serializes the state in slices, and restores it from received
+ * chunks. Storing and sending the chunks is in src/core/raft/snapshots.
  */
 
 import { assertPresent } from '../base/index.js';
@@ -19,7 +19,7 @@ export class Snapshots {
     null;
   #restorer: StateMachineRestorer | null = null;
 
-  /** A received state gets the limits and the supported rule sets of `machine`. */
+  /** State machines restored from a snapshot inherit the limits and supported rule sets of `machine`. */
   constructor(raft: Raft, chunkBytesMax: number, machine: StateMachine) {
     this.#raft = raft;
     this.#chunkBytesMax = chunkBytesMax;
@@ -36,16 +36,16 @@ export class Snapshots {
     this.#own = { slices: machine.beginSnapshot(), staging: this.#raft.state.staging };
   }
 
-  /** True when the next slice could be taken at once. */
+  /** True when Raft is ready for the next slice of the local snapshot. */
   get hasMore(): boolean {
     return this.#own !== null && this.#raft.wantsChunk;
   }
 
-  /** Takes the next slice if Raft has room for it: one a turn, so that no turn takes long. */
+  /** Serializes the next slice if Raft has room for it. One slice per turn keeps the event loop responsive. */
   proceed(): void {
     if (!this.#own) return;
     if (this.#own.staging !== this.#raft.state.staging) {
-      // A snapshot from the leader has replaced it.
+      // A snapshot from the leader has superseded the local one.
       this.#own.slices.cancel();
       this.#own = null;
     } else if (this.#raft.wantsChunk) {

@@ -1,6 +1,6 @@
 /**
- * The digests of a node's state at indexes at which the other nodes take theirs too: after the first
- * entry of each second of log time, and where the log rests. node/runtime/state-comparison.ts exchanges them.
+ * Records digests of the state to detect divergence. All nodes use the same indexes: the first entry in each second of
+ * log time, and the last applied entry of an idle log. node/runtime/state-comparison.ts exchanges them.
  * Reasons: docs/internals/design.md#state-digests
  */
 
@@ -8,11 +8,11 @@ import type { StateMachine } from '../kv/index.js';
 import type { LogIndex } from '../raft/index.js';
 
 const intervalMs = 1000;
-/** A node that is further ahead than so many seconds is compared once the others have caught up. */
+/** The number of digests kept, one per second. Nodes further apart are compared once they have caught up. */
 const keptMax = 32;
 
 export class StateDigests {
-  /** The oldest first. */
+  /** Digests by log index, oldest first. */
   readonly #kept = new Map<LogIndex, number>();
   #interval = 0;
 
@@ -26,7 +26,7 @@ export class StateDigests {
     if (this.#kept.size > keptMax && oldest !== undefined) this.#kept.delete(oldest);
   }
 
-  /** Returns the recent digests by index, the oldest first, and last that of the state now. */
+  /** Returns the recent digests by index, oldest first, ending with the digest of the current state. */
   upTo(lastApplied: LogIndex, machine: StateMachine): ReadonlyMap<LogIndex, number> {
     return new Map(this.#kept).set(lastApplied, machine.digest());
   }

@@ -1,4 +1,4 @@
-/** Collects the answers of a turn. What they say is decided elsewhere, but for writes that may or may not be committed. */
+/** Collects the answers to clients during one turn, and builds those for writes whose outcome is unknown. */
 
 import type { LogIndex } from '../raft/index.js';
 import type { Effects, UncertainWrites } from './effects.js';
@@ -16,7 +16,7 @@ export class TurnAnswers {
   #answers: Answer[] = [];
   #uncertain: UncertainWrites[] = [];
 
-  /** `index` is that of the entry of a write. */
+  /** Queues an answer. For a write that was proposed, `index` is its log index. */
   add(request: Request, outcome: Outcome, index: LogIndex | null = null): void {
     const mayComeAgain = outcome.type === 'notLeader' || outcome.type === 'uncertain';
     if (mayComeAgain && request.client.writeOrder) request.client.writeOrder = 'broken';

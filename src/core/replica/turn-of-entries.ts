@@ -1,4 +1,4 @@
-/** Ends a turn when its entries have taken long, so that heartbeats leave between them. */
+/** Applies committed entries within a work budget per turn, so that slow commands do not hold up heartbeats. */
 
 import { okReply, type Reply } from '../base/index.js';
 import { entryFailure, type StateMachine } from '../kv/index.js';
@@ -8,7 +8,7 @@ import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { StateDigests } from './state-digests.js';
 
-/** The steps after which no other entry is applied. They take some tens of milliseconds. */
+/** After this many steps of work (tens of milliseconds), the remaining entries wait for the next turn. */
 const stepsPerTurnMax = 2_000_000;
 
 export class TurnOfEntries {
@@ -23,15 +23,12 @@ export class TurnOfEntries {
     this.#longTurns = new LongTurns(options, raft);
   }
 
-  /** Must be called at the begin of each turn. */
+  /** Must be called at the start of each turn. */
   beginTurn(): void {
     this.#longTurns.beginTurn();
   }
 
-  /**
-   * Applies entries in their order, and calls `applied` after each. When some take long, the others have to wait for
-   * the next turn.
-   */
+  /** Applies entries in order, calling `applied` after each. Entries over the budget are postponed to the next turn. */
   apply(
     entries: readonly Entry[],
     machine: StateMachine,
@@ -54,8 +51,8 @@ export class TurnOfEntries {
   }
 
   /**
-   * Returns null when the others must be told first. Followers tell their leader too, since they may apply an entry
-   * later than it does, and take longer.
+   * Applies an entry, or returns null if it is slow and must be announced to the peers first. Followers announce too,
+   * because they may apply an entry later than the leader and take longer.
    */
   #maybeApply(entry: Entry, machine: StateMachine): Reply | null {
     const known = this.#writes.find(entry)?.command;

@@ -1,4 +1,4 @@
-/** What observers see of a node's side towards its clients: their requests, and its keys. */
+/** Samples a node's client requests and stored keys for display. */
 
 import type { ClientSide } from '../control/index.js';
 import type { Replica } from '../replica/index.js';
@@ -10,7 +10,7 @@ export class ClientNews {
   readonly #replica: Replica;
   readonly #sampler: StoreSampler;
 
-  /** `takeOrder` returns rising numbers, which can be compared with those of the other nodes. */
+  /** `takeOrder` returns increasing sequence numbers that are comparable across nodes. */
   constructor(replica: Replica, takeOrder: () => number, hideValues: boolean) {
     this.#replica = replica;
     this.requests = new ClientRequests(takeOrder, hideValues);

@@ -1,7 +1,6 @@
 /**
- * Follows the requests of a node's clients for observers. Under load it only keeps references, and puts
- * into words the few that a sample shows. AUTH, HELLO and the other commands of a connection never reach
- * the replica, and so never come here.
+ * Tracks a node's client requests for display. To stay cheap under load, it keeps only references and formats just the
+ * sampled requests. Connection commands such as AUTH and HELLO bypass the replica and never appear here.
  */
 
 import { printable, unreachable } from '../base/index.js';
@@ -10,7 +9,7 @@ import type { Command } from '../kv/index.js';
 import type { Outcome, Request } from '../replica/index.js';
 import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
 
-/** How many waiting requests are followed. Further ones are not shown. */
+/** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;
 /** How many of the latest answers one sample looks at. */
 const answersKeptMax = 16;
@@ -19,7 +18,7 @@ const notesMax = { waiting: 4, answered: 4 } as const;
 const commandCharsMax = 60;
 const replyCharsMax = 40;
 
-/** What a client is told, or that the leader will tell it. */
+/** How a request ended on this node: with an outcome, or by being forwarded to the leader. */
 type RequestEnd = Outcome | { readonly type: 'forwarded' };
 
 interface Answered {
@@ -37,7 +36,7 @@ export class ClientRequests {
   #answeredNotes: readonly RequestNote[] = [];
   #hasChanged = false;
 
-  /** `takeOrder` returns rising numbers, which can be compared with those of the other nodes. */
+  /** `takeOrder` returns increasing sequence numbers that are comparable across nodes. */
   constructor(takeOrder: () => number, hideValues: boolean) {
     this.#takeOrder = takeOrder;
     this.#hideValues = hideValues;
@@ -66,7 +65,7 @@ export class ClientRequests {
     const fresh = this.#answered.slice(-answersKeptMax).map((one) => this.#answeredNote(one));
     this.#answered = [];
     const all = [...this.#answeredNotes, ...fresh];
-    // A stream of writes to one key must not push the reply out that people are talking about.
+    // Keep only the latest reply per command and key, so that a stream of writes to one key cannot evict the rest.
     this.#answeredNotes = all
       .filter((note) => all.findLast(({ subject }) => subject === note.subject) === note)
       .slice(-notesMax.answered);

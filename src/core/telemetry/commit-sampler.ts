@@ -1,20 +1,17 @@
-/**
- * Reports the entries that a leader commits, with those who store them: each one while writes are
- * few, and a sample under load.
- */
+/** Reports a leader's commits and the nodes that store them: every commit at low rates, and a sample under load. */
 
 import type { NodeEvent } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';
 import { holdersOf } from './holders.js';
 
-/** So many commits in quick succession are all reported. */
+/** The rate limiter's burst size: this many commits in quick succession are all reported. */
 const burstMax = 5;
-/** After a burst one commit is reported in each such interval, in real time. */
+/** After a burst, one commit is reported per interval of real time. */
 const intervalMs = 1000;
 
 export class CommitSampler {
   #commitIndex = 0;
-  /** The time at which no earlier report counts any more, in real milliseconds. */
+  /** When the rate limiter's full burst allowance is available again, in real milliseconds. */
   #settledAtMs = 0;
 
   /** Returns the event of the latest commit, or none. Must be called after each turn. */

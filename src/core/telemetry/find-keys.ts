@@ -8,9 +8,8 @@ import type { Store } from '../kv/index.js';
 const keysPerSlice = 256;
 
 /**
- * Finds the first `max` keys with the prefix, in order, and the number of all keys with it. It yields
- * after each slice, since a large store takes long. The store may change meanwhile, so that the result is
- * not a snapshot of one instant.
+ * Finds the first `max` keys with the prefix in sorted order, and counts all matches. Yields after each slice, because
+ * scanning a large store is slow. The store may change in between, so the result is not a consistent snapshot.
  */
 export function* findKeys(
   store: Store,

@@ -1,4 +1,4 @@
-/** Who holds the entries that a leader has committed. */
+/** Determines which voters store the entries that a leader has committed. */
 
 import type { NodeId, RaftState } from '../raft/index.js';
 

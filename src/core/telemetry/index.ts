@@ -1,7 +1,6 @@
 /**
- * What a node tells about itself, made from the state of its replica: reports, events, notes of its
- * messages and the ledger of its log. Who sends it, and when, is in node/telemetry for a real node, and
- * in world for a simulated one.
+ * Derives a node's telemetry from its replica: status reports, events, message summaries and the ledger of recent
+ * entries. It is published by node/runtime/telemetry for a real node, and by engines/world for a simulated one.
  */
 
 export { ClientNews } from './client-news.js';

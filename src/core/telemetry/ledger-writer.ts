@@ -1,6 +1,6 @@
 /**
- * Keeps the ledger of a node up to date (core/control/shared/ledger.ts). It compares the state of Raft after a turn
- * with that after the turn before, so that a turn costs a few numbers, however many entries it has.
+ * Updates a node's ledger, the shared-memory history of its recent entries (core/control/shared/ledger.ts). It records
+ * how Raft's indexes moved in each turn, so the cost is a few ranges however many entries there are.
  */
 
 import {
@@ -31,19 +31,19 @@ import { holdersOf } from './holders.js';
 
 type Raft = Readonly<RaftState>;
 
-/** What the requests of a node's clients have beside what the replica needs. */
+/** A request with the client's port, which the ledger records but the replica does not need. */
 interface ClientRequest extends Request {
   readonly client: Request['client'] & { readonly port: number };
 }
 
-/** A busy turn keeps the commands of its first entries only, since texts take time. */
+/** Only this many commands per turn are recorded as text, because formatting is expensive. */
 const commandsPerTurnMax = 4;
 
 export class LedgerWriter {
   readonly #ledger: Ledger;
   readonly #nowMs: () => number;
   readonly #describe: (entry: Entry) => string;
-  // How far the ledger has followed the log, by index.
+  // The highest log index recorded so far in each state.
   #last: number;
   #synced: number;
   #committed: number;
@@ -53,8 +53,8 @@ export class LedgerWriter {
     this.#ledger.setClient(index, (request as ClientRequest).client.port);
 
   /**
-   * `raft` is the state with which a life begins. `nowMs` reads a clock that all threads share.
-   * `describe` turns an entry into a line.
+   * `raft` is the node's state at startup. `nowMs` reads a clock that all threads share. `describe` formats an entry as
+   * one line.
    */
   constructor(ledger: Ledger, raft: Raft, nowMs: () => number, describe: (entry: Entry) => string) {
     this.#describe = describe;
@@ -72,7 +72,7 @@ export class LedgerWriter {
     this.#snapshot = snapshot.index;
   }
 
-  /** Must be called before anything of a turn leaves the node, which may be killed at any time. */
+  /** Records a turn. Call it before sending the turn's messages or replies, because the node may be killed any time. */
   turnTaken(replica: Replica, { answers, dropped, events, uncertain }: Effects): void {
     const { raftState: raft } = replica;
     const atMs = this.#nowMs();
@@ -86,7 +86,7 @@ export class LedgerWriter {
     this.#followUncertain(uncertain, atMs);
   }
 
-  /** Marks the entries that are new between two indexes. Returns the second one. */
+  /** Marks the entries in (before, now] as `kind`, and returns `now`. */
   #follow(kind: MarkKind, before: number, now: number, atMs: number): number {
     if (now > before) this.#ledger.mark(kind, before + 1, now, atMs);
     return now;
@@ -111,7 +111,7 @@ export class LedgerWriter {
     this.#snapshot = snapshot.index;
     this.#ledger.mark(isInstalled ? 'installed' : 'compacted', 1, snapshot.index, atMs);
     if (!isInstalled) return;
-    // The state up to there came as a whole: no entry was received, committed or applied here.
+    // Skip the entries covered by the leader's snapshot, which this node never received or applied individually.
     this.#last = Math.max(this.#last, snapshot.index);
     this.#committed = Math.max(this.#committed, snapshot.index);
     this.#applied = Math.max(this.#applied, snapshot.index);
@@ -134,7 +134,7 @@ export class LedgerWriter {
     }
   }
 
-  /** Marks the new entries of the log, which are of one term as a rule. */
+  /** Records the log's new entries, as one range per term. Usually there is only one term. */
   #followLog({ log, configuration }: Raft, kindOf: (term: Term) => MarkKind, atMs: number): void {
     const voters = nodeBits(configuration.voters);
     while (this.#last < log.lastIndex) {
@@ -167,7 +167,7 @@ export class LedgerWriter {
   }
 }
 
-/** Uncertain answers are marks, and the others are those of writes that have no entry. */
+/** True for a command's actual reply. Uncertain outcomes are recorded separately, and refusals have no entry. */
 function isReply(outcome: Outcome): outcome is Extract<Outcome, { readonly type: ReplyKind }> {
   const { type } = outcome;
   if (type === 'uncertain') return false;

@@ -1,6 +1,6 @@
 /**
- * Describes entries of the Raft log as text, for RAFT LOG and for observers. The sentences of a
- * node's own log are in node/runtime/telemetry/log-text.ts.
+ * Describes entries of the Raft log as text, for RAFT LOG and for observers. The node's diagnostic log messages are in
+ * node/runtime/telemetry/log-text.ts.
  */
 
 import { type ByteString, printable } from '../base/index.js';
@@ -55,8 +55,8 @@ export function describeEntry({ kind, data }: Entry, hideValues: boolean): strin
 }
 
 /**
- * Describes the request of a client as its entry would be. Of a command that the server has made up, such as the
- * one for ACL SETUSER, only the name that the client knows is shown.
+ * Describes a client request in the same format as a log entry. For an internal command, such as the one behind ACL
+ * SETUSER, shows only the command name that the client used.
  */
 export function describeRequest(
   { spec, args, database = 0 }: Command,
@@ -70,14 +70,14 @@ export function describeRequest(
   );
 }
 
-/** Returns the first keys of database 0 that the command of an entry names. */
+/** Returns the keys among the first arguments of an entry's command. Empty unless it targets database 0. */
 export function keysOfEntry({ kind, data }: Entry): ByteString[] {
   if (kind !== 'command' || decodePart(data) || decodeTime(data) !== null) return [];
   const { spec, args, argCount, database = 0 } = decodeStart(data, argumentsShownMax);
   return database === 0 ? keysAmong(spec, args, argCount) : [];
 }
 
-/** Returns the keys among the first arguments of a command that has `argCount` of them. */
+/** Returns the keys in `args`, which may be only a prefix of the command's `argCount` arguments. */
 export function keysAmong(
   spec: CommandSpec,
   args: readonly ByteString[],
@@ -131,7 +131,7 @@ function wordsText([name = '', ...args]: readonly ByteString[]): string {
   return [name.toUpperCase(), ...args.map(argumentText)].join(' ');
 }
 
-/** Returns the name and the keys. Whatever stands between the keys or after them is one word. */
+/** Formats a command's name and keys, replacing each run of other arguments with one `(hidden)`. */
 function keysText([name = '', ...args]: readonly ByteString[], argCount: number): string {
   const spec = findCommand(name);
   const words = args.map((arg, at) =>
@@ -141,7 +141,7 @@ function keysText([name = '', ...args]: readonly ByteString[], argCount: number)
   return [name.toUpperCase(), ...shown].join(' ');
 }
 
-/** Stands for values that are not shown. */
+/** The placeholder for values that are not shown. */
 export const hiddenText = '(hidden)';
 
 function argumentText(argument: ByteString): string {

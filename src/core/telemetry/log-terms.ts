@@ -1,4 +1,4 @@
-/** The terms of a log's entries, as the runs that observers are shown. */
+/** Summarizes a log for display, as runs of consecutive entries with the same term. */
 
 import { assertPresent } from '../base/index.js';
 import { type TermRun, termRunsMax } from '../control/index.js';
@@ -6,7 +6,7 @@ import type { LogIndex, RaftState } from '../raft/index.js';
 
 type Log = RaftState['log'];
 
-/** Returns the latest runs, oldest first. However long they are, a picture can show where two logs diverge. */
+/** Returns the log's latest same-term runs, oldest first. They are enough to show where two logs diverge. */
 export function logTermsOf(log: Log): readonly TermRun[] {
   const runs: TermRun[] = [];
   let last: number = log.lastIndex;
@@ -18,7 +18,7 @@ export function logTermsOf(log: Log): readonly TermRun[] {
   return runs;
 }
 
-/** Terms never fall along a log, so bisection finds where one begins. */
+/** Finds the start of the term of entry `last` by binary search, as terms never decrease along a log. */
 function runEndingAt(log: Log, last: LogIndex): TermRun {
   const term = assertPresent(log.termAt(last), 'a run ends inside the log');
   let [low, high]: [number, number] = [log.firstIndex, last];
@@ -30,7 +30,7 @@ function runEndingAt(log: Log, last: LogIndex): TermRun {
   return { from: low as LogIndex, term };
 }
 
-/** Keeps the runs of a log that changes, since a node needs them in each turn. */
+/** Caches the result of `logTermsOf`, which a node needs in every turn. */
 export class LogTerms {
   #runs: readonly TermRun[] = [];
   #lastIndex = 0;
@@ -42,8 +42,8 @@ export class LogTerms {
   }
 
   /**
-   * Terms never fall along a log, so that equal last terms mean no new run. And two logs with the same
-   * term at an index are equal up to there (3.5).
+   * True when the cached runs are still valid. An unchanged last term means that no run was added, and an unchanged
+   * term at the previous last index means that the log is the same up to there (Log Matching, 3.5).
    */
   #isSameUpToLast(log: Log): boolean {
     const term = this.#runs.at(-1)?.term;

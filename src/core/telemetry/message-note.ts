@@ -1,13 +1,10 @@
-/**
- * Describes a Raft message to observers, without any key or value. Other log text is in
- * log-text.ts.
- */
+/** Summarizes a Raft message for display, without exposing any key or value. */
 
 import { unreachable } from '../base/index.js';
 import type { MessageFields, MessageNote } from '../control/index.js';
 import type { AppendEntriesReply, Message, Rejection } from '../raft/index.js';
 
-/** Of how many entries of a message the terms are listed. */
+/** Terms are listed for at most this many entries of an AppendEntries. */
 const entryTermsMax = 8;
 
 export function toMessageNote(message: Message, isLost: boolean): MessageNote {
@@ -57,7 +54,7 @@ function detailsOf(message: Message): string {
     case 'RequestVote':
       return `last ${positionText(message.lastLogIndex, message.lastLogTerm)}`;
     case 'PreVoteReply':
-      // Its term is the one that was asked about, or else that of the node that refuses.
+      // A granted reply carries the prospective term; a refusal carries the refusing node's current term.
       return message.voteGranted ? 'granted' : `refused: ${message.from} stays in this term`;
     case 'RequestVoteReply':
       return message.voteGranted ? 'granted' : 'refused';
@@ -98,7 +95,7 @@ function positionText(index: number, term: number): string {
   return `${index} (term ${term})`;
 }
 
-/** Names the place from which the leader will send again (3.5). */
+/** Describes a rejection's conflict hint, which shows where the leader will resend from (3.5). */
 function rejectionText({ prevLogIndex, conflictTerm, conflictIndex }: Rejection): string {
   if (conflictTerm === null) return `the log ends before ${conflictIndex}`;
   return `entry ${prevLogIndex} has term ${conflictTerm}, which starts at ${conflictIndex}`;

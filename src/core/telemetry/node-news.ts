@@ -1,4 +1,4 @@
-/** The events of a node that are worth telling, out of all that a turn brings. */
+/** Selects the events that a node reports after each turn, sampling commits and dropping repeated vote refusals. */
 
 import type { NodeEvent } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';
@@ -11,7 +11,7 @@ export class NodeNews {
   readonly #refusalFilter = new RefusalFilter();
   readonly #commitSampler = new CommitSampler();
 
-  /** `nowMs` reads a clock in real milliseconds, or in those that pass for them. */
+  /** `nowMs` returns real time in milliseconds, or its simulated equivalent. */
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }

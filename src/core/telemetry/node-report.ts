@@ -5,8 +5,8 @@ import { type RaftState, tallyOf } from '../raft/index.js';
 import { logTermsOf } from './log-terms.js';
 
 /**
- * Returns the report on the present state; `role` is `learner` for a node without a vote. `nowMs` is the
- * time by the node's clock, which its replica learns with the next turn only.
+ * Builds a node's status report; `role` is `learner` for a non-voter. `nowMs` is the node's current time, which may be
+ * later than `raft.nowMs` because that is updated only once per turn.
  */
 export function toNodeReport(
   raft: Readonly<RaftState>,
@@ -31,7 +31,7 @@ export function toNodeReport(
   };
 }
 
-/** Returns the numbers of the present state; `logTerms` are those of its log. */
+/** Summarizes the Raft state: role, term, vote and log indexes. `logTerms` comes from `logTermsOf`. */
 export function toNodeRow(raft: Readonly<RaftState>, logTerms: readonly TermRun[]): NodeRow {
   const isVoter = raft.configuration.voters.includes(raft.id);
   return {

@@ -24,7 +24,7 @@ export function readLog(
   return { node: raft.id, firstLogIndex: raft.log.firstIndex, entries };
 }
 
-/** Compares the configuration at an index with the one before. Null when they have the same members. */
+/** Describes the membership change at `index`, such as `+n4 learner`. Null when the members are unchanged. */
 function changeAt(log: RaftState['log'], index: LogIndex): { readonly change: string } | null {
   const before = log.baseAt(predecessor(index)).configuration;
   const { voters, learners } = log.baseAt(index).configuration;

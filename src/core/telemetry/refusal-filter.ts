@@ -1,24 +1,24 @@
 /**
- * Leaves out the refusals that repeat. A node that does not hear the leader asks for PreVotes twice a
- * second, for as long as that lasts, and gets the same answer each time.
+ * Suppresses repeated vote refusal events. A node that cannot hear the leader sends PreVotes about twice a second, and
+ * gets the same refusal each time.
  */
 
 import type { NodeEvent } from '../control/index.js';
 
-/** A refusal that repeats after a longer pause, in real time, is news again. */
+/** An identical refusal is reported again after a gap longer than this, in real time. */
 const pauseMsMax = 5000;
 
 interface Refusal {
-  /** The term that was asked for, and the rule that decided. */
+  /** The requested term and the reason for the refusal. */
   readonly facts: string;
   readonly atMs: number;
 }
 
 export class RefusalFilter {
-  /** The latest refusal of each kind to each member. */
+  /** The latest refusal for each event type and candidate. */
   readonly #latest = new Map<string, Refusal>();
 
-  /** Returns the events without such refusals. `nowMs` is a time in real milliseconds. */
+  /** Returns the events without repeated refusals. `nowMs` is real time in milliseconds. */
   filter(events: readonly NodeEvent[], nowMs: number): readonly NodeEvent[] {
     return events.filter((event) => this.#isNews(event, nowMs));
   }

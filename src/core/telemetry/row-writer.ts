@@ -1,4 +1,4 @@
-/** Keeps a node's row in shared memory up to date, for a node that has one. */
+/** Publishes a node's Raft status to its row of the cluster's status table in shared memory. */
 
 import type { ClusterRows, NodeRow } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';
@@ -11,7 +11,7 @@ export class RowWriter {
   readonly #rows: ClusterRows;
   readonly #logTerms = new LogTerms();
   #row: NodeRow | null = null;
-  // What the role of the row was made from.
+  // The inputs from which the row's role was last derived.
   #role: Raft['role'] | null = null;
   #configuration: Raft['configuration'] | null = null;
 
@@ -20,8 +20,8 @@ export class RowWriter {
   }
 
   /**
-   * Must be called after each turn, before anything leaves that follows from it. Most turns of an idle
-   * node change nothing, and those must cost nothing.
+   * Updates the row. Call it after each turn, before sending that turn's messages or replies. It returns early when
+   * nothing has changed, as in most turns of an idle node.
    */
   write(raft: Raft): void {
     if (this.#row && this.#isSameRole(raft) && isSameLog(this.#row, raft)) return;
@@ -31,7 +31,7 @@ export class RowWriter {
     this.#rows.write(raft.id, this.#row);
   }
 
-  /** False also for a campaign, of which each answer counts. */
+  /** True when role, term, vote and leader are unchanged. Always false in a campaign, so that vote counts update. */
   #isSameRole({ role, configuration, currentTerm, votedFor, leaderId }: Raft): boolean {
     const isCampaign = role === 'candidate' || role === 'preCandidate';
     return (
@@ -45,7 +45,7 @@ export class RowWriter {
   }
 }
 
-/** Two logs that end with the same entry are equal (3.5), so their terms need no look. */
+/** True when the log is unchanged. By Log Matching (3.5), only the last entry's term needs to be compared. */
 function isSameLog(row: NodeRow, { log, commitIndex, lastApplied, snapshot }: Raft): boolean {
   return (
     row.lastLogIndex === log.lastIndex &&

@@ -1,4 +1,4 @@
-/** The messages that a node sends, as its reports to observers show them: samples and rates. */
+/** Samples and counts the Raft messages that a node sends, for traffic reports. */
 
 import type { TrafficReport } from '../control/index.js';
 import type { Message, NodeId } from '../raft/index.js';
@@ -6,7 +6,7 @@ import { toMessageNote } from './message-note.js';
 
 /** How many messages one report shows; the others are only counted. */
 export const notesReportedMax = 32;
-/** How many reports one count covers, so that the rate of heartbeats does not flicker. */
+/** Message rates are averaged over this many reports, so that the heartbeat rate does not flicker. */
 const countedReportsMax = 10;
 
 interface Sent {
@@ -14,7 +14,7 @@ interface Sent {
   readonly isLost: boolean;
 }
 
-/** The messages to each peer between `sinceMs` and the start of the next count. */
+/** The number of messages sent to each peer in the reporting interval that began at `sinceMs`. */
 interface Count {
   readonly sinceMs: number;
   readonly byPeer: Map<NodeId, number>;
@@ -25,7 +25,7 @@ export class SentMessages {
   #counts: Count[];
   #isIdle = true;
 
-  /** All times are in real milliseconds, or in those that pass for them. */
+  /** All times are real time in milliseconds, or its simulated equivalent. */
   constructor(nowMs: number) {
     this.#counts = [newCount(nowMs)];
   }
@@ -43,7 +43,7 @@ export class SentMessages {
     return this.#latest.length > 0;
   }
 
-  /** Returns one empty report when the node stops sending, and null after it. */
+  /** Returns the next traffic report. When traffic stops, returns one empty report and then null. */
   takeReport(nowMs: number): TrafficReport | null {
     const [first] = this.#counts;
     const overMs = nowMs - (first?.sinceMs ?? 0);

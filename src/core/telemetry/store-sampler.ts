@@ -1,4 +1,4 @@
-/** Picks the few keys of a node that observers see beside it, at a cost that does not grow with the store. */
+/** Samples a few of a node's keys for display, at a cost that does not grow with the store. */
 
 import type { ByteString } from '../base/index.js';
 import type { StoreSample } from '../control/index.js';
@@ -9,7 +9,7 @@ import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 const sampledKeysMax = 8;
 /** How many of the latest applied entries are searched for keys. */
 const recentEntriesMax = 16;
-/** A larger store is not scanned: only the keys of those entries are shown. */
+/** A store with more keys than this is not scanned; only keys from recent entries are shown. */
 const scannedKeysMax = 256;
 const charsMax = { key: 32, value: 32 } as const;
 

@@ -1,6 +1,6 @@
 /**
- * How recently a leader was in contact with each peer and with a majority. CheckQuorum (6.2) and the
- * protection of live leaders (4.2.3) rely on this; leases rely on answered rounds alone (6.4.1).
+ * Tracks when a leader last heard from each peer and from a majority. Used by CheckQuorum (6.2) and to ignore
+ * disruptive candidates (4.2.3). Leases do not use it; they rely only on heartbeat rounds (6.4.1).
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -10,9 +10,9 @@ import { reachedByMajority } from '../quorum.js';
 import type { Leadership, RaftState, Rounds } from '../state.js';
 
 /**
- * Records what a reply tells. An answer to a new round proves contact after that round began.
- * Behind a large log on a slow link the next round arrives late, so a reply that acknowledges more
- * entries of an answered round counts too: the peer is alive, and gets on.
+ * Updates a peer's last contact time. A reply to a new heartbeat round proves contact as of that round's start. A reply
+ * that only acknowledges more entries counts too, because on a slow link the next heartbeat may be queued behind a
+ * large backlog while the peer is making progress.
  */
 export function recordContact(
   state: RaftState,
@@ -27,19 +27,19 @@ export function recordContact(
   }
 }
 
-/** Records that a peer has acknowledged further chunks of a snapshot, whatever its round is. */
+/** Counts an acknowledgement of new snapshot chunks as contact with the peer. */
 export function recordChunkContact({ nowMs }: RaftState, progress: Progress): void {
   progress.contactAtMs = nowMs;
 }
 
-/** A round that is confirmed already is no news to a majority, so its exact start is not needed. */
+/** Returns when a heartbeat round began. For confirmed rounds, the latest confirmed start is precise enough. */
 function startOf({ unconfirmed, confirmedStartMs }: Rounds, round: number): number {
   return unconfirmed.find(({ number }) => number === round)?.startMs ?? confirmedStartMs;
 }
 
 /**
- * Returns the time until which a majority, this leader included, was in contact with it. A peer that is excused
- * counts until its excuse ends, which may be later than now. Infinity when the leader alone is a majority.
+ * Returns when this leader last had contact with a majority, counting itself. A peer counts as in contact until its
+ * `excusedUntilMs`, so the result may be in the future. Infinity when the leader alone is a majority.
  */
 export function majorityContactMs(state: Readonly<RaftState>, leadership: Leadership): number {
   return reachedByMajority(
@@ -52,10 +52,7 @@ export function majorityContactMs(state: Readonly<RaftState>, leadership: Leader
   );
 }
 
-/**
- * Returns the time at which this node last heard from a leader. For the leader itself, its contact
- * with a majority counts.
- */
+/** Returns when this node last heard from a leader or, if it is the leader, from a majority. */
 export function leaderHeardAtMs(state: Readonly<RaftState>): number {
   const { leadership } = state;
   return leadership ? majorityContactMs(state, leadership) : state.leaderHeardAtMs;

@@ -1,6 +1,6 @@
 /**
- * Followers learn of a commit with the leader's next message. In a new cluster that is a heartbeat, for which whoever
- * started the cluster would wait, so the node that `campaignsFirst` begins its second round early.
+ * Speeds up the start of a new cluster. Followers would learn of the first commit only with the next heartbeat, so the
+ * initial leader (option `campaignsFirst`) sends that heartbeat early.
  */
 
 import type { RaftState } from '../state.js';
@@ -9,7 +9,7 @@ import { hasCommittedInCurrentTerm, startRound } from './read-index.js';
 export function maybeAnnounceFirstCommit(state: RaftState): void {
   const { leadership, options, currentTerm, commitIndex } = state;
   if (leadership?.rounds.latest !== 1 || currentTerm !== 1 || !options.campaignsFirst) return;
-  // A follower commits only what it holds.
+  // Wait until all followers have the entries, because a follower cannot commit past the end of its log.
   const isHeldByAll = [...leadership.progress.values()].every(
     (peer) => peer.matchIndex >= commitIndex,
   );

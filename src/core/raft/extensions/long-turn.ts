@@ -1,9 +1,9 @@
 /**
- * Long turns. A command that looks at a million elements takes a node about a second, in which it neither sends nor
- * answers. It tells the others before, and they wait for it as they wait for the next heartbeat. The dissertation has
- * no such rule, since its state machine never holds up a server.
+ * Prevents elections during a "long turn", in which a slow command blocks a node's event loop (about a second per
+ * million elements). The node announces the pause beforehand, and its peers extend their timeouts. This is not in the
+ * dissertation, where the state machine never blocks a server.
  *
- * All of this can only delay an election. No term, vote or log changes, and leases rely on answered rounds alone (6.4.1).
+ * It can only delay an election: no term, vote or log changes, and leases rely only on heartbeat rounds (6.4.1).
  */
 
 import type { LongTurn } from '../messages.js';
@@ -14,9 +14,9 @@ import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
 
 /**
- * Tells the others that this node will be silent, at the end of a turn: an AppendEntries that arrives later would end
- * their wait. A leader tells all peers, and takes their silence for its own deafness, since it hears nothing
- * meanwhile. A follower tells its leader.
+ * Sends a pending announcement that this node is about to block: a follower notifies its leader, and a leader all
+ * peers. A leader also extends its own CheckQuorum deadline, because it cannot receive replies meanwhile. Call this
+ * last in a turn, because a later AppendEntries would cancel the followers' extended timeouts.
  */
 export function maybeSendLongTurn(state: RaftState): void {
   if (state.announcedMs === 0) return;
@@ -39,9 +39,8 @@ function sendLongTurn(state: RaftState, to: NodeId, forMs: number): void {
 }
 
 /**
- * Excuses the silence of a peer during this leader's own turns. Until the peer answers another round, all of them
- * together count for as long as a single one may. Otherwise a leader without a majority would lead for as long as
- * clients send it long reads.
+ * Exempts a peer from CheckQuorum while this leader is blocked. Exemptions total at most `longTurnMsMax` until the peer
+ * answers a new heartbeat; otherwise a stream of slow reads could keep a leader without a majority in office.
  */
 function excuse({ nowMs, options }: RaftState, progress: Progress, forMs: number): void {
   if (progress.ackedRound > progress.excusedRound) {
@@ -51,12 +50,12 @@ function excuse({ nowMs, options }: RaftState, progress: Progress, forMs: number
   excuseUntil(progress, Math.min(nowMs + forMs, progress.excusableUntilMs));
 }
 
-/** A short turn does not shorten a long one, since each node may have one of its own. */
+/** Extends a peer's CheckQuorum exemption but never shortens it: both leader and peer may have announced a pause. */
 function excuseUntil(progress: Progress, untilMs: number): void {
   progress.excusedUntilMs = Math.max(progress.excusedUntilMs, untilMs);
 }
 
-/** Waits for the sender, which is this node's leader, or a peer of this leader. */
+/** Extends the timeout for a sender that is about to block, if it is this node's leader or follower. */
 export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn): void {
   if (term !== state.currentTerm) return;
   const untilMs = state.nowMs + forMs;
@@ -67,7 +66,7 @@ export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn
   resetElectionTimer(state, forMs);
 }
 
-/** Ends the wait for a leader whose connection broke: its process is dead, and not busy. */
+/** Cancels the leader's timeout extension after its connection broke, which suggests a crash rather than a pause. */
 export function endLongTurn(state: RaftState): void {
   if (state.leaderHeardAtMs <= state.nowMs) return;
   state.leaderHeardAtMs = state.nowMs;

@@ -1,7 +1,7 @@
 /**
- * A follower that returns with less than it had acknowledged, because its disk lied or its last record was damaged.
- * Raft assumes that this never happens (3.8), so in Figure 3.1 matchIndex only rises, and such a follower would never
- * get those entries again. The repair restores its copy. It cannot save an entry that too few others hold.
+ * Repairs a follower that lost acknowledged entries, because its disk ignored an fsync or its last record was
+ * corrupted. Raft assumes this never happens (3.8): matchIndex only rises, so the entries would never be resent. The
+ * repair restores the follower's copy, but cannot save an entry that too few other nodes hold.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -12,9 +12,9 @@ import { beforeLog } from '../types.js';
 import { startRound } from './read-index.js';
 
 /**
- * True when a rejection shows that the peer lacks an entry up to matchIndex. A delayed one from before the
- * acknowledgement says the same, so it must answer a round that began after the acknowledgement arrived. Every
- * heartbeat repeats the consistency check, so that proof comes in an idle cluster too.
+ * True when a rejection proves that the peer lacks an entry it has acknowledged. To rule out a delayed rejection, it
+ * must belong to a heartbeat round that began after the acknowledgement arrived. Every heartbeat repeats the
+ * consistency check, so the loss is detected in an idle cluster too.
  */
 export function hasLostEntries(
   { matchIndex, matchRound }: Progress,
@@ -27,8 +27,8 @@ export function hasLostEntries(
 }
 
 /**
- * Makes the leader know as little of the peer's log as after an election, so that the rejection is handled like any
- * other. commitIndex stays. A new round begins, since acknowledgements of the lost entries may still be on the way.
+ * Resets the peer's matchIndex to 0, as after an election, so that its rejection is handled normally. commitIndex is
+ * unchanged. Starts a new heartbeat round, so that in-flight acknowledgements of the lost entries are ignored.
  */
 export function forgetMatchIndex(
   state: RaftState,

@@ -43,18 +43,18 @@ export type MembershipRefusal =
   | 'addressTaken'
   | 'tooManyMembers';
 
-/** The index of the entry that makes the change, or made it when nothing is left to change. */
+/** The index of the new configuration entry (or of the current one, if nothing changed), or a refusal. */
 export type ProposeChangeResult =
   | { readonly index: LogIndex }
   | { readonly refusal: MembershipRefusal };
 
-/** Appends the entry of a change, whose configuration is in force at once (4.1). */
+/** Appends a configuration entry for the change, which takes effect immediately (4.1). */
 export function proposeChange(state: RaftState, change: MembershipChange): ProposeChangeResult {
   const { leadership, log } = state;
   if (!leadership) return { refusal: 'notLeader' };
   const refusal = refusalOfAll(state, leadership) ?? refusalOf(state, change);
   if (refusal) return { refusal };
-  // The last change may have been committed in this turn, and would otherwise wait for this one.
+  // Finish a previous change that has just committed; otherwise its cleanup would wait for this change.
   maybeFinishChange(state);
   const before = log.configuration;
   const next = configurationAfter(before, change);
@@ -66,8 +66,8 @@ export function proposeChange(state: RaftState, change: MembershipChange): Propo
 }
 
 /**
- * Nothing is known about a server that joins, even if it was a member: its disk may be new. A round of
- * its own tells its replies from late ones of its earlier life.
+ * Resets the progress of joining servers, even former members, whose disks may have been wiped. A new heartbeat round
+ * separates their replies from delayed replies of an earlier incarnation.
  */
 function beginProgress(
   state: RaftState,
@@ -81,8 +81,8 @@ function beginProgress(
 }
 
 /**
- * Appends an entry that alters nothing but the addresses of members. It leaves every majority as it
- * is. But it is a configuration like any other, so it must not overtake one that is not committed.
+ * Appends a configuration entry that changes only members' addresses. Majorities are unaffected, but like any
+ * configuration change it must wait until the previous one is committed.
  */
 export function proposeAddresses(state: RaftState, moved: AddressesById): ProposeChangeResult {
   const { leadership, log } = state;
@@ -101,12 +101,12 @@ export function proposeAddresses(state: RaftState, moved: AddressesById): Propos
   return { index: appendToOwnLog(state, 'configuration', data) };
 }
 
-/** Refuses every change at a time when this leader may make none. */
+/** Returns `notReady` while this leader may not make any configuration change. */
 function refusalOfAll(state: RaftState, leadership: Leadership): MembershipRefusal | null {
   const { log, commitIndex } = state;
   if (leadership.transfer) return 'notReady';
-  // Without a committed no-op, the changes of two leaders could both be in force although their
-  // majorities share no server (the erratum to 4.1, raft-dev 2015).
+  // Require a committed no-op. Otherwise two leaders could each use a different new configuration, with disjoint
+  // majorities (the erratum to 4.1, raft-dev 2015).
   const isReady = commitIndex >= leadership.noopIndex && commitIndex >= log.configurationIndex;
   // A leader that has just been removed changes nothing either: it is about to step down.
   return isReady && isVoter(state.configuration, state.id) ? null : 'notReady';
@@ -138,14 +138,14 @@ function refusalOfLearner(
   return sharesAddress({ ...addresses, [id]: address }, id) ? 'addressTaken' : null;
 }
 
-/** A voter that lacks much of the log would delay commits (4.2.1). */
+/** True when a learner is close enough to the end of the log to be promoted without delaying commits (4.2.1). */
 function isCaughtUp({ leadership, log, options }: RaftState, id: NodeId): boolean {
   const progress = leadership?.progress.get(id);
   if (progress?.mode !== 'replicate') return false;
   return log.lastIndex - progress.matchIndex <= options.promotionLagEntriesMax;
 }
 
-/** Returns the configuration after the change, or null when it is in force already. */
+/** Returns the configuration after the change, or null when the change would have no effect. */
 function configurationAfter(before: Configuration, change: MembershipChange): Configuration | null {
   const { id } = change;
   const voters = without(before.voters, id);
@@ -182,7 +182,7 @@ function without(ids: readonly NodeId[], id: NodeId): NodeId[] {
   return ids.filter((other) => other !== id);
 }
 
-/** Drops the servers that are not in the configuration in force, once that is committed (4.2.2). */
+/** Once a configuration is committed, stops replicating to removed peers, and steps down if removed (4.2.2). */
 export function maybeFinishChange(state: RaftState): void {
   const { leadership, log, commitIndex } = state;
   if (!leadership || leadership.settledConfigurationIndex === log.configurationIndex) return;

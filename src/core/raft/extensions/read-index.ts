@@ -1,7 +1,6 @@
 /**
- * Heartbeat rounds, and the reads that they serve (6.4, 6.4.1). Here a read is an id that is
- * answered with an index; executing it at that index is the replica's part
- * (src/core/replica/pending-reads.ts).
+ * Heartbeat rounds, ReadIndex and leases (6.4, 6.4.1). This file only determines a read index for each read id. The
+ * replica executes the read (src/core/replica/pending-reads.ts).
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -13,11 +12,11 @@ import type { Leadership, RaftState, ReadRequest, Round, Rounds } from '../state
 import type { LogIndex } from '../types.js';
 
 /**
- * Asks for the index at which a read may be executed: a commitIndex of the leader from after the
- * read arrived, once the leader is sure that it still led then (6.4). One round serves many reads.
+ * Requests a read index (6.4): the leader's commitIndex at some point after the read arrived, released once the leader
+ * has confirmed its leadership. One heartbeat round serves many reads.
  *
- * The result comes in `readResults`, at once or after the round. When a follower's ReadIndex or its
- * reply is lost, no result comes, and the caller has to ask again.
+ * The result appears in `readResults`, immediately or after the round. If a follower's ReadIndex or its reply is lost,
+ * there is no result and the caller must retry.
  */
 export function requestRead(state: RaftState, readId: number, proof: LeadershipProof): void {
   if (state.leadership) {
@@ -48,10 +47,9 @@ function countWaitingReads({ waitingReads: waiting, unconfirmed }: Rounds): numb
 }
 
 /**
- * True while no other leader can have been elected: a majority heard from this leader less than the
- * smallest election timeout ago (6.4.1). This holds only while live leaders are not disturbed
- * (4.2.3). So there is no lease without CheckQuorum, nor when a broken connection is enough to
- * campaign.
+ * True while no other leader can have been elected, because a majority heard from this leader within the minimum
+ * election timeout (6.4.1). This requires followers to refuse votes during that time (4.2.3), so there is no lease
+ * without `checkQuorum` or with `fastFailover`.
  */
 export function hasLease(state: Readonly<RaftState>, nowMs = state.nowMs): boolean {
   const { leadership, options } = state;
@@ -62,7 +60,7 @@ export function hasLease(state: Readonly<RaftState>, nowMs = state.nowMs): boole
   return nowMs - confirmedStartMs < options.electionTimeoutMsMin * leaseShare;
 }
 
-/** Ends this leader's lease until a round is confirmed that begins after this call. */
+/** Invalidates this leader's lease until a majority answers a heartbeat round started after this call. */
 export function voidLease({ leadership }: RaftState): void {
   if (leadership) leadership.rounds.leaseVoidThrough = leadership.rounds.latest;
 }
@@ -72,12 +70,12 @@ const leaseShare = 0.8;
 
 export function handleReadIndexReply(state: RaftState, message: ReadIndexReply): void {
   if (message.term !== state.currentTerm) return;
-  // A former leader refuses what reaches it late. This node may lead by then, and asks itself.
+  // Ignore a late refusal from a former leader: the read is retried with the new leader, possibly this node.
   if (message.index === null && message.from !== state.leaderId) return;
   state.readResults.push({ readId: message.readId, index: message.index });
 }
 
-/** Starts a round for the reads that wait, unless a round with reads is under way already. */
+/** Starts a heartbeat round for the waiting reads, unless a round with reads is already in flight. */
 export function maybeStartReadRound(state: RaftState): void {
   const { rounds } = assertPresent(state.leadership, 'only a leader starts rounds');
   if (rounds.waitingReads.length === 0 || !hasCommittedInCurrentTerm(state)) return;
@@ -94,7 +92,7 @@ export function maybeSendHeartbeats(state: RaftState): void {
   startRound(state);
 }
 
-/** Starts a round with all reads that wait. `replicate` then sends its number to every peer. */
+/** Starts a heartbeat round for all waiting reads. `replicate` then sends its number to every peer. */
 export function startRound(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader starts rounds');
   const { rounds } = leadership;
@@ -106,7 +104,7 @@ export function startRound(state: RaftState): void {
   confirmRounds(state);
 }
 
-/** The number of unconfirmed rounds kept. With CheckQuorum a leader steps down long before. */
+/** The maximum number of unconfirmed rounds. With CheckQuorum, a leader steps down long before reaching it. */
 const roundsMax = 64;
 
 /** Merges the oldest round into the next: its reads may be confirmed later, but never too early. */

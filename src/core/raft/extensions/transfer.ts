@@ -1,6 +1,6 @@
 /**
- * Leadership transfer (3.10) on the side of the leader, and who may be a target. The target starts
- * its campaign in election.ts (`handleTimeoutNow`).
+ * The leader's side of leadership transfer (3.10), including the choice of a target. The target starts its campaign in
+ * election.ts (`handleTimeoutNow`).
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -11,10 +11,10 @@ import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
 
 /**
- * Starts to hand leadership over, in the three steps of 3.10. 1. The leader accepts no command any
- * more. 2. When the target has its whole log, and all of it is committed and applied here, so that
- * no client is left in doubt, it asks the target to campaign at once. 3. If the target does not
- * take over within an election timeout, the leader accepts commands again.
+ * Starts a leadership transfer (3.10):
+ * 1. The leader stops accepting commands.
+ * 2. It sends TimeoutNow once the target has the whole log and all of it is applied here, so every client has a reply.
+ * 3. If the target does not take over within an election timeout, the leader accepts commands again.
  * @returns True when the transfer starts: this node leads, and the target is another voter.
  */
 export function startTransfer(state: RaftState, target: NodeId): boolean {
@@ -42,7 +42,7 @@ export function sendTimeoutNow(state: RaftState, to: NodeId): void {
   send(state, { type: 'TimeoutNow', from: state.id, to, term: state.currentTerm });
 }
 
-/** Step 3 of a transfer: gives it up at its deadline. */
+/** Step 3 of a leadership transfer: aborts the transfer once its deadline has passed. */
 export function checkTransfer(state: RaftState): void {
   const { leadership } = state;
   if (!leadership?.transfer || state.nowMs < leadership.transfer.deadlineMs) return;
@@ -51,16 +51,13 @@ export function checkTransfer(state: RaftState): void {
   state.events.push({ type: 'transferFailed', term: state.currentTerm, target });
 }
 
-/** True when this voter follows the sender of the TimeoutNow, in the term that it asks to end. */
+/** True when this node is a voting follower and the TimeoutNow is from its leader in the current term. */
 export function mayTakeOver(state: RaftState, { from, term }: TimeoutNow): boolean {
   if (term !== state.currentTerm || state.role !== 'follower') return false;
   return state.leaderId === from && isVoter(state.configuration, state.id);
 }
 
-/**
- * Returns the voter, other than this leader, that has the most of the leader's log. Null when there
- * is none.
- */
+/** Returns the other voter with the highest matchIndex, or null if there is none. */
 export function bestTransferTarget({
   leadership,
   configuration,

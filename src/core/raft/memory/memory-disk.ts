@@ -1,5 +1,5 @@
 /**
- * A disk in memory, for simulations and for a first driver. It shows what each part of `Persist` means;
+ * An in-memory disk, for simulations and simple drivers. It is the reference for what each part of `Persist` means;
  * src/node/storage does the same with files.
  */
 

@@ -1,6 +1,6 @@
 /**
- * The follower's end of InstallSnapshot (Figure 5.3): which chunks are taken. Writing them and
- * putting the snapshot into force is in snapshot.ts, the leader's end in snapshot-sending.ts.
+ * The follower's side of InstallSnapshot (Figure 5.3): decides which chunks to accept. Writing and installing them is
+ * in snapshot.ts, and the leader's side in snapshot-sending.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -46,8 +46,8 @@ export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot
 }
 
 /**
- * Returns the snapshot that the chunk belongs to. A first chunk of another snapshot replaces what
- * there was. Null when the beginning is missing.
+ * Returns the partial snapshot that the chunk belongs to. Chunk 0 of a different snapshot replaces the current partial
+ * one; any other chunk of an unknown snapshot returns null.
  */
 function stagingFor(state: RaftState, snapshot: LogBase, chunk: SnapshotChunk): Staging | null {
   const { staging, leaderId } = state;

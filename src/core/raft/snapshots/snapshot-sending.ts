@@ -17,13 +17,13 @@ import {
 import type { RaftState } from '../state.js';
 import type { LogIndex, NodeId, SnapshotChunk } from '../types.js';
 
-/** Starts sending the snapshot in force to a peer whose next entry is compacted away. */
+/** Starts sending the current snapshot to a peer whose next entry has been compacted. */
 export function startSendingSnapshot(state: RaftState, peer: NodeId, progress: Progress): void {
   becomeSnapshot(progress, newSnapshotProgress(state.snapshot.index, state.nowMs));
   maybeReadChunk(state, peer, assertPresent(progress.sending, 'no snapshot is being sent'));
 }
 
-/** Asks the disk for the next chunk, unless the window is full or the disk reads one already. */
+/** Requests the next chunk from the disk, unless the window is full or a read is already in progress. */
 function maybeReadChunk(state: RaftState, peer: NodeId, sending: SnapshotProgress): void {
   const { snapshotIndex, nextChunk: number, chunkCount } = sending;
   if (sending.isReading || number === chunkCount || isChunkWindowFull(sending)) return;
@@ -36,9 +36,8 @@ function isChunkWindowFull({ nextChunk, ackedChunks, windowChunks }: SnapshotPro
 }
 
 /**
- * Sends the chunks in flight again when no reply came for the smallest election timeout, since they
- * or their replies may be lost. The window begins with one chunk again, in case the link is slow.
- * When a newer snapshot is in force by then, that one is sent from its first chunk.
+ * Retransmits the in-flight chunks after the minimum election timeout passes without a reply. The window shrinks to one
+ * chunk, in case the link is slow. If there is a newer snapshot by then, sends that from the start instead.
  */
 export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Progress): void {
   const { sending } = progress;
@@ -49,7 +48,7 @@ export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Prog
     return;
   }
   sending.windowChunks = 1;
-  // A late reply from before a crash of the peer may have acknowledged chunks that it has lost since.
+  // Use the lower number: a delayed reply may have acknowledged chunks that the peer then lost in a crash.
   sendAgainFrom(state, peer, sending, Math.min(sending.ackedChunks, sending.requestedChunk));
 }
 
@@ -66,8 +65,8 @@ function sendAgainFrom(
 }
 
 /**
- * Sends a chunk that the disk has read, unless the peer needs another one by now.
- * @param chunk Null when the snapshot in force on the disk is not `snapshotIndex` any more.
+ * Sends a chunk that was read from the disk, unless the peer now needs a different one.
+ * @param chunk Null when the snapshot at `snapshotIndex` has been replaced on the disk.
  */
 export function sendChunk(
   state: RaftState,
@@ -84,7 +83,7 @@ export function sendChunk(
     return;
   }
   sending.isReading = false;
-  // It may have been asked for before the window began anew.
+  // Skip a stale chunk that was requested before the window was reset.
   if (chunk.number === sending.nextChunk && !isChunkWindowFull(sending)) {
     sending.waitingSinceMs ??= state.nowMs;
     sending.nextChunk += 1;
@@ -108,13 +107,13 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   } else if (nextChunk === sending.ackedChunks) {
     handleRepeatedReply(state, peer, sending);
   } else if (nextChunk === 0) {
-    // A lower number is a late reply, except 0: then the peer has lost its chunks.
+    // A request for chunk 0 means that the peer lost its chunks. Other low numbers are just delayed replies.
     sending.windowChunks = 1;
     sendAgainFrom(state, peer, sending, 0);
   }
 }
 
-/** Opens the window by each chunk that is acknowledged, so that it doubles with each round trip. */
+/** Grows the window by one per acknowledged chunk, so that it doubles each round trip, as in TCP slow start. */
 function recordAckedChunks(state: RaftState, sending: SnapshotProgress, nextChunk: number): void {
   const { snapshotChunksInflightMax } = state.options;
   const opened = sending.windowChunks + nextChunk - sending.ackedChunks;
@@ -126,8 +125,8 @@ function recordAckedChunks(state: RaftState, sending: SnapshotProgress, nextChun
 }
 
 /**
- * Handles a reply that says the same as the one before: the peer misses the next chunk, but has got
- * a later one. The chunks from there are sent again, once for each such gap.
+ * Handles a duplicate acknowledgement: the peer missed the next chunk but received a later one. Retransmits from the
+ * missing chunk, once per gap.
  */
 function handleRepeatedReply(state: RaftState, peer: NodeId, sending: SnapshotProgress): void {
   const { ackedChunks, nextChunk } = sending;

@@ -1,7 +1,7 @@
 /**
- * Writes a snapshot chunk by chunk beside the one in force, which it replaces with its last chunk
- * (chapter 5). This is common to a node's own snapshots and those that a leader sends. Chunks on
- * the network are in snapshot-sending.ts and snapshot-receiving.ts.
+ * Writes a new snapshot chunk by chunk alongside the current one, and switches to it with the last chunk (chapter 5).
+ * Used both for local snapshots and for those from a leader. The network side is in snapshot-sending.ts and
+ * snapshot-receiving.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -13,21 +13,18 @@ import type { SnapshotInstall, SnapshotPersist } from '../persist.js';
 import type { InflightWrite, RaftState, Staging } from '../state.js';
 import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.js';
 
-/**
- * A peer that acknowledges no chunk for so many smallest election timeouts does not get on, and a
- * backup that reads none has been given up.
- */
+/** A peer or backup reading a snapshot counts as stalled after this many minimum election timeouts without progress. */
 const readerPatienceTimeouts = 4;
 
 /**
- * The next write takes so many bytes of a snapshot for each byte of entries that are not synced yet. So only a light
- * load slows a snapshot down. A heavy one lost a sixth of its throughput with 8, since more writes synced two files.
+ * The snapshot bytes that a disk write may carry per byte of unsynced entries. At this ratio, snapshots are throttled
+ * only under light load. A ratio of 8 cost 17% of throughput under heavy load, because more writes fsynced two files.
  */
 const snapshotPace = 128;
 
 /**
- * True when a snapshot of this node's own state may begin. A new server may have applied entries
- * from before it knows the members of its cluster: a snapshot there would name no voter.
+ * True when a local snapshot may begin. A newly added server must first apply a configuration entry; otherwise its
+ * snapshot would list no voters.
  */
 export function maySnapshot(state: Readonly<RaftState>): boolean {
   const { staging, lastApplied, snapshot, log } = state;
@@ -36,8 +33,8 @@ export function maySnapshot(state: Readonly<RaftState>): boolean {
 }
 
 /**
- * Begins a snapshot of all that is applied, and returns what it covers. The caller provides its
- * chunks by `stageChunk`, and the last one puts it into force in one atomic write.
+ * Begins a snapshot at lastApplied and returns its log position. The caller supplies the data through `stageChunk`, and
+ * the last chunk installs the snapshot atomically.
  */
 export function beginSnapshot(state: RaftState): LogBase {
   assert(state.staging === null, 'a snapshot begins while another is being written');
@@ -58,8 +55,8 @@ export function newStaging(snapshot: LogBase, leaderId: NodeId | null): Staging 
 }
 
 /**
- * True when the next chunk of this node's own snapshot may be staged. As many are held as the next write
- * takes: they gather while the write before it is under way.
+ * True when the next chunk of a local snapshot may be staged. Chunks are buffered while a disk write is in flight, up
+ * to the number that the next write will carry.
  */
 export function wantsChunk(state: Readonly<RaftState>): boolean {
   const { staging } = state;
@@ -69,8 +66,8 @@ export function wantsChunk(state: Readonly<RaftState>): boolean {
 }
 
 /**
- * Clients wait for the chunks that share a write with their entries. So while the log grows a write takes one chunk,
- * and more only to keep the snapshot ahead of a log that grows fast. A peer that waits for the snapshot comes first.
+ * Returns how many snapshot chunks the next disk write may carry. Chunks delay client entries in the same write, so
+ * under load it is one, plus enough to outpace the log. No throttling applies when idle or a peer needs the snapshot.
  */
 function chunksForNextWrite(state: Readonly<RaftState>, { logGrewAtMs }: Staging): number {
   const { log, durable, nowMs, options } = state;
@@ -81,7 +78,7 @@ function chunksForNextWrite(state: Readonly<RaftState>, { logGrewAtMs }: Staging
   return Math.min(1 + further, options.snapshotChunksPerWriteMax);
 }
 
-/** True when a peer lacks entries that neither this leader's memory nor the snapshot in force has. */
+/** True when a peer needs entries that were evicted from memory and that the current snapshot does not cover. */
 export function needsSnapshot(state: Readonly<RaftState>): boolean {
   const { leadership, log, snapshot } = state;
   if (!leadership || log.base.index <= snapshot.index) return false;
@@ -91,7 +88,7 @@ export function needsSnapshot(state: Readonly<RaftState>): boolean {
   return false;
 }
 
-/** Returns the number of chunks that are written, under way or waiting. */
+/** Returns the number of chunks that are written, being written or queued. */
 export function countStagedChunks({ durable }: Readonly<RaftState>, staging: Staging): number {
   const { writing } = durable;
   const underWay = writing?.staging === staging ? (writing.snapshot?.chunks.length ?? 0) : 0;
@@ -116,7 +113,7 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
   if (!staging) return null;
   const { snapshotChunksPerWriteMax: countMax } = state.options;
   const next = staging.waiting.slice(0, countMax);
-  // The last chunk waits until the snapshot may come into force; those before it need not.
+  // Hold back the last chunk until the snapshot may be installed. Earlier chunks can be written now.
   const installs = next.at(-1)?.isLast === true && mayInstall(state, staging);
   const chunks = installs ? next : next.filter(({ isLast }) => !isLast);
   if (chunks.length === 0 || state.staging !== staging) return null;
@@ -125,8 +122,8 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
 }
 
 /**
- * True when the snapshot loses no acknowledged entry, leaves no gap between it and the log, and
- * takes away none that a peer is being sent.
+ * True when installing the snapshot would not lose an acknowledged entry, leave a gap in the log, or replace a snapshot
+ * that is still being read.
  */
 function mayInstall(state: RaftState, { snapshot, leaderId }: Staging): boolean {
   // A commit may be ahead of the node's own disk (10.2.1): the log on the disk must catch up first.
@@ -139,10 +136,9 @@ function mayInstall(state: RaftState, { snapshot, leaderId }: Staging): boolean 
 }
 
 /**
- * True while a peer receives the snapshot in force, or a backup reads it, and gets on. If a newer one
- * replaced it, the reader would have to start again, and might never reach the end on a busy node.
- * The log behind it is kept meanwhile, up to half of its limit, so that the other half is left for
- * the writes of clients.
+ * True while a peer or a backup is making progress reading the current snapshot. Replacing it would force the reader to
+ * start over, perhaps forever on a busy node. Returns false once the log reaches half of `logBytesMax`, to leave room
+ * for client writes.
  */
 function isSnapshotInUse(state: RaftState): boolean {
   const { leadership, snapshot, snapshotReadAtMs, log, nowMs, options } = state;
@@ -160,7 +156,7 @@ function installOf({ log, options }: RaftState, { snapshot, leaderId }: Staging)
   return { snapshot, base: log.baseAt(baseIndex), keepsLog: true };
 }
 
-/** Records that chunks are durable. The last chunk puts the snapshot into force. */
+/** Records that chunks are durable, and installs the snapshot after the last chunk. */
 export function recordChunkWritten(state: RaftState, { snapshot, staging }: InflightWrite): void {
   if (!snapshot || !staging) return;
   staging.writtenChunks += snapshot.chunks.length;
@@ -198,7 +194,7 @@ function replaceLog(state: RaftState, snapshot: LogBase): void {
   const membersBefore = encodeConfiguration(log.configuration);
   if (log.matches(snapshot.index, snapshot.term)) log.compactTo(snapshot);
   else recordDropped(state, log.replaceWith(snapshot));
-  // The disk holds no entry after the snapshot any more: those that stay are written again.
+  // Installing the snapshot erased the log on disk, so any retained entries must be written again.
   durable.lastIndex = snapshot.index;
   if (encodeConfiguration(log.configuration) !== membersBefore) emitConfigurationChanged(state);
   commitThrough(state, snapshot.index);
@@ -215,7 +211,7 @@ export function isSnapshotRedundant(
   return index <= commitIndex || log.matches(index, term);
 }
 
-/** True while the last chunk is being written: what the disk will hold is already decided. */
+/** True while the write with a snapshot's last chunk is in flight, so the install can no longer be cancelled. */
 export function isInstalling({ durable }: Readonly<RaftState>): boolean {
   return durable.writing?.snapshot?.install != null;
 }
