@@ -43,7 +43,7 @@ import {
 import { cellAt, cellFor } from './variables.js';
 
 /** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
-const itemsAtOnce = 50;
+const itemsPerBatch = 50;
 
 /** The globals that differ between runs. All others are immutable, so they are inlined at compile time. */
 const changingGlobals = new Set<LuaValue>(['KEYS', 'ARGV']);
@@ -335,7 +335,7 @@ export abstract class ExpressionCompiler {
     let items: Read[] = [];
     let storedCount = 0;
     fields.forEach((field, at) => {
-      if (items.length === itemsAtOnce) {
+      if (items.length === itemsPerBatch) {
         this.#storeItems(register, storedCount, readList(items), endLine);
         storedCount += items.length;
         items = [];

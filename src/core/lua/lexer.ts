@@ -1,4 +1,4 @@
-/** Splits the source text of a script into tokens. Messages are those of Lua 5.1, since users know them. */
+/** Splits Lua source into tokens. Error messages match those of Lua 5.1, which users already know. */
 
 import type { ByteString } from '../base/index.js';
 import { LuaError } from './lua-error.js';

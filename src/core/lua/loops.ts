@@ -16,8 +16,8 @@ export function countStep(control: number, begin: Write, { body, exit }: LoopLab
     const by = registers[control + 2] as number;
     const counter = (registers[control] as number) + by;
     const limit = registers[control + 1] as number;
-    const goesOn = by > 0 ? counter <= limit : limit <= counter;
-    if (!goesOn) return exit.position;
+    const continues = by > 0 ? counter <= limit : limit <= counter;
+    if (!continues) return exit.position;
     registers[control] = counter;
     begin(registers, counter);
     return body.position;

@@ -23,12 +23,12 @@ export class Calendar {
   #ownMs = Number.POSITIVE_INFINITY;
 
   /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
-  tell(dateMs: number | null): void {
+  setDate(dateMs: number | null): void {
     this.#dateMs = dateMs;
   }
 
   /** Adopts the offset (date minus log time) of an applied entry. Pass null when the entry has no date. */
-  hear(aheadMs: number | null): void {
+  adoptOffset(aheadMs: number | null): void {
     this.#agreedMs = aheadMs ?? this.#agreedMs;
   }
 

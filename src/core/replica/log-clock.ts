@@ -21,21 +21,21 @@ export class LogClock {
   readonly #raft: Readonly<RaftState>;
   #reading: Reading;
   /** The latest log time received from a leader, and that leader's term. */
-  #told: Reading;
-  #toldTerm = noTerm;
+  #received: Reading;
+  #receivedTerm = noTerm;
   /** Caches the highest timestamp up to `index`, so that a new leader need not rescan a long unapplied log. */
   #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
   constructor(raft: Readonly<RaftState>, appliedMs: number) {
     this.#raft = raft;
     this.#reading = { logTimeMs: appliedMs, atMs: raft.nowMs };
-    this.#told = this.#reading;
+    this.#received = this.#reading;
     this.raiseToLog();
   }
 
   /** The current log time, in whole ms. */
   get nowMs(): number {
-    return this.#runOn(this.#reading);
+    return this.#extrapolate(this.#reading);
   }
 
   /** Raises the clock to the time of an entry in the log. It never lowers the clock. */
@@ -66,7 +66,7 @@ export class LogClock {
   }
 
   /** Syncs the clock to the log time in the leader's AppendEntries. Call after Raft has handled the message. */
-  hear(message: Message, appliedMs: number): void {
+  handleMessage(message: Message, appliedMs: number): void {
     const { leaderId, currentTerm } = this.#raft;
     if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
     if (message.term === currentTerm) this.follow(message.logTimeMs, appliedMs);
@@ -77,18 +77,19 @@ export class LogClock {
    */
   follow(logTimeMs: number, appliedMs: number): void {
     const { currentTerm, nowMs, log, following } = this.#raft;
-    if (currentTerm !== this.#toldTerm || logTimeMs > this.#told.logTimeMs) {
-      this.#toldTerm = currentTerm;
-      this.#told = { logTimeMs, atMs: nowMs };
+    if (currentTerm !== this.#receivedTerm || logTimeMs > this.#received.logTimeMs) {
+      this.#receivedTerm = currentTerm;
+      this.#received = { logTimeMs, atMs: nowMs };
     }
-    // Do not move forward while this node has entries that the leader lacks: they may still commit and expire early.
+    // Do not advance while holding entries that the leader lacks: if they commit, their keys could expire early.
     const hasOnlyLeadersEntries =
       log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
-    if (hasOnlyLeadersEntries || this.#runOn(this.#told) < this.nowMs) this.#reading = this.#told;
+    if (hasOnlyLeadersEntries || this.#extrapolate(this.#received) < this.nowMs)
+      this.#reading = this.#received;
     this.raise(appliedMs);
   }
 
-  #runOn({ logTimeMs, atMs }: Reading): number {
+  #extrapolate({ logTimeMs, atMs }: Reading): number {
     // Subtract first: adding the fractional times to `logTimeMs` could round down to less than `logTimeMs`.
     return logTimeMs + Math.floor(this.#raft.nowMs - atMs);
   }

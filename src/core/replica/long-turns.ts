@@ -15,11 +15,11 @@ export class LongTurns {
   /** Raft's `announcementCount` when the pending announcement was requested. Null when none is pending. */
   #countBefore: number | null = null;
   /** True when the announcement has been sent, so a slow command may run in this turn. */
-  #isKnown = false;
+  #isAnnounced = false;
   /** The longest estimated run time that the announcement covers, in microseconds. */
   #announcedUs = 0;
   /** The value of `#audience()` when the announcement was made. */
-  #told: readonly unknown[] = [];
+  #announcedTo: readonly unknown[] = [];
 
   constructor(options: Options, raft: Raft) {
     this.#options = options;
@@ -29,9 +29,9 @@ export class LongTurns {
   /** Must be called at the start of each turn, before Raft produces its messages. */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;
-    this.#isKnown = this.#countBefore !== null && announcementCount > this.#countBefore;
+    this.#isAnnounced = this.#countBefore !== null && announcementCount > this.#countBefore;
     // An announcement is valid for one turn only, because this turn's messages reset the peers' timeouts.
-    if (this.#isKnown) this.#countBefore = null;
+    if (this.#isAnnounced) this.#countBefore = null;
   }
 
   /** True when a command with this estimated run time may run now. Otherwise announces it; retry next turn. */
@@ -40,15 +40,16 @@ export class LongTurns {
     if (foreseenUs <= foreseenUsMax) return true;
     const audience = this.#audience();
     const isCovered =
-      foreseenUs <= this.#announcedUs && audience.every((part, at) => part === this.#told[at]);
-    if (isCovered && this.#isKnown) {
-      this.#isKnown = false;
+      foreseenUs <= this.#announcedUs &&
+      audience.every((part, at) => part === this.#announcedTo[at]);
+    if (isCovered && this.#isAnnounced) {
+      this.#isAnnounced = false;
       return true;
     }
     if (!isCovered || this.#countBefore === null) {
       this.#raft.announceLongTurn((foreseenUs * slownessMax) / 1000);
       this.#announcedUs = foreseenUs;
-      this.#told = audience;
+      this.#announcedTo = audience;
       this.#countBefore = this.#raft.state.announcementCount;
     }
     return false;

@@ -17,16 +17,16 @@ import {
 export class MemberAddresses {
   readonly #raft: Raft;
   /** The address announced by each connected peer, and by this node. */
-  readonly #told = new Map<NodeId, string>();
+  readonly #announced = new Map<NodeId, string>();
 
   constructor(raft: Raft) {
     this.#raft = raft;
   }
 
   /** Records a node's address. Pass null when it disconnects, because it may come back at another address. */
-  tell(node: NodeId, address: string | null): void {
-    if (address === null) this.#told.delete(node);
-    else this.#told.set(node, address);
+  announce(node: NodeId, address: string | null): void {
+    if (address === null) this.#announced.delete(node);
+    else this.#announced.set(node, address);
   }
 
   /**
@@ -46,7 +46,7 @@ export class MemberAddresses {
    * another member still holds is ignored.
    */
   #movedMembers(configuration: Configuration, addresses: AddressesById): [NodeId, string][] {
-    let moved = [...this.#told].filter(
+    let moved = [...this.#announced].filter(
       ([id, address]) => isMember(configuration, id) && addresses[id] !== address,
     );
     while (moved.length > 0) {

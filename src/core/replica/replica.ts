@@ -23,6 +23,7 @@ import {
 } from '../raft/index.js';
 import { Calendar } from './calendar.js';
 import { type Effects, joinEffects } from './effects.js';
+import { EntryApplier } from './entry-applier.js';
 import type { Input } from './input.js';
 import { LargeWrites, type PartLog } from './large-writes.js';
 import { LogClock } from './log-clock.js';
@@ -37,7 +38,6 @@ import { RuleSetAgreement } from './rule-set-agreement.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { Snapshots } from './snapshots.js';
 import { TurnAnswers } from './turn-answers.js';
-import { TurnOfEntries } from './turn-of-entries.js';
 
 /**
  * Handles inputs and returns the effects to carry out.
@@ -58,7 +58,7 @@ export class Replica {
   readonly #largeWrites: LargeWrites;
   readonly #reads: PendingReads;
   readonly #readBudget: ReadBudget;
-  readonly #turnOfEntries: TurnOfEntries;
+  readonly #entryApplier: EntryApplier;
   /** How long a read waits for its index before the request is repeated. */
   readonly #retryMs: number;
   #leadership: RaftState['leadership'] = null;
@@ -78,7 +78,7 @@ export class Replica {
     this.#options = options;
     this.#raft = new Raft(options, durable, nowMs);
     this.#readBudget = new ReadBudget(options, this.#raft);
-    this.#turnOfEntries = new TurnOfEntries(options, this.#raft, this.#writes);
+    this.#entryApplier = new EntryApplier(options, this.#raft, this.#writes);
     this.#machine = machine;
     this.#logClock = new LogClock(this.#raft.state, machine.logTimeMs);
     this.#adminRequests = new PendingAdminRequests(this.#raft);
@@ -111,7 +111,7 @@ export class Replica {
 
   /** Digests of the state at recent indexes, oldest first. Nodes compare them to detect divergence. */
   get digests(): ReadonlyMap<LogIndex, number> {
-    return this.#turnOfEntries.digests.upTo(this.raftState.lastApplied, this.machine);
+    return this.#entryApplier.digests.upTo(this.raftState.lastApplied, this.machine);
   }
 
   /**
@@ -144,7 +144,7 @@ export class Replica {
     switch (input.type) {
       case 'clock':
         this.#raft.setClock(input.nowMs);
-        this.#calendar.tell(input.dateMs ?? null);
+        this.#calendar.setDate(input.dateMs ?? null);
         // Refresh now: applied entries may have advanced log time, and the next input may send messages immediately.
         this.#raft.setLogTime(this.logTimeMs);
         break;
@@ -161,7 +161,7 @@ export class Replica {
         break;
       case 'message':
         this.#raft.step(input.message);
-        this.#logClock.hear(input.message, this.machine.logTimeMs);
+        this.#logClock.handleMessage(input.message, this.machine.logTimeMs);
         break;
       case 'persisted':
         this.#raft.persisted();
@@ -173,7 +173,7 @@ export class Replica {
         this.#raft.peerLost(input.peer);
         break;
       case 'nodeAddress':
-        this.#memberAddresses.tell(input.node, input.address);
+        this.#memberAddresses.announce(input.node, input.address);
         break;
       case 'peerRuleSet':
         this.#ruleSets.announce(input.peer, input.ruleSetMax);
@@ -197,7 +197,7 @@ export class Replica {
 
   /** Returns the effects of all inputs since the last call. */
   takeEffects(): Effects {
-    this.#turnOfEntries.beginTurn();
+    this.#entryApplier.beginTurn();
     for (const request of this.#readBudget.beginTurn()) this.#read(request);
     this.#proceedWithLargeWrites();
     this.#requestReads(this.#reads.takeGathered(this.raftState, this.#deadlineMs()));
@@ -208,7 +208,7 @@ export class Replica {
     const settledBefore = settledConfigurationIndex(this.raftState);
     const ready = this.#raft.drainReady();
     // Apply entries before serving reads: reads rely on Raft's `lastApplied`, which already includes these entries.
-    this.#turnOfEntries.apply(ready.committed, this.machine, (entry, reply) =>
+    this.#entryApplier.apply(ready.committed, this.machine, (entry, reply) =>
       this.#applied(entry, reply),
     );
     for (const result of ready.readResults) this.#handleReadResult(result);
@@ -334,7 +334,7 @@ export class Replica {
     if (kind === 'command') {
       const request = this.#writes.take(entry);
       this.#logClock.raise(this.machine.logTimeMs);
-      this.#calendar.hear(this.machine.keyspace.dateAheadMs);
+      this.#calendar.adoptOffset(this.machine.keyspace.dateAheadMs);
       if (request) this.#answers.add(request, reply, index);
     }
     if (this.#reads.isEmpty) return;

@@ -19,11 +19,11 @@ const smallStateBytesMax = 1024 * 1024;
 const stopShare = 1 / 64;
 
 /** On an idle node, a snapshot is due at this fraction of the normal size threshold. */
-const calmShare = 1 / 16;
+const idleShare = 1 / 16;
 /** A node counts as idle while its log grows by less than this fraction of the normal size threshold. */
-const calmGrowthShareMax = 1 / 1024;
+const idleGrowthShareMax = 1 / 1024;
 /** How long log growth must stay low for a node to count as idle, in maximum election timeouts. */
-const calmTimeouts = 5;
+const idleTimeouts = 5;
 
 /** Schedules snapshots by how much log a restart would have to replay. */
 export class SnapshotSchedule {
@@ -31,8 +31,8 @@ export class SnapshotSchedule {
   /** The size of the entries that were applied since the last snapshot began. */
   #appliedBytes = 0;
   /** The start of the current period of low log growth, and `#appliedBytes` at that time. */
-  #calmSinceMs = 0;
-  #calmFromBytes = 0;
+  #idleSinceMs = 0;
+  #idleFromBytes = 0;
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
@@ -45,7 +45,7 @@ export class SnapshotSchedule {
   /** Must be called when a snapshot begins, and when one has been installed. */
   restart(): void {
     this.#appliedBytes = 0;
-    this.#calmFromBytes = 0;
+    this.#idleFromBytes = 0;
   }
 
   /**
@@ -57,8 +57,8 @@ export class SnapshotSchedule {
     { keyspace }: StateMachine,
   ): boolean {
     const bytesMin = this.#bytesMin(keyspace.usedBytes);
-    const isCalm = this.#isCalm(nowMs, bytesMin * calmGrowthShareMax);
-    if (this.#appliedBytes >= (isCalm ? bytesMin * calmShare : bytesMin)) return true;
+    const isIdle = this.#isIdle(nowMs, bytesMin * idleGrowthShareMax);
+    if (this.#appliedBytes >= (isIdle ? bytesMin * idleShare : bytesMin)) return true;
     const entries = lastApplied - snapshot.index;
     return (
       entries >= this.#options.snapshotLogEntriesMin &&
@@ -77,11 +77,11 @@ export class SnapshotSchedule {
     return Math.max(this.#options.snapshotLogBytesMin, stateBytes);
   }
 
-  #isCalm(nowMs: number, growthMax: number): boolean {
-    if (this.#appliedBytes - this.#calmFromBytes > growthMax) {
-      this.#calmFromBytes = this.#appliedBytes;
-      this.#calmSinceMs = nowMs;
+  #isIdle(nowMs: number, growthMax: number): boolean {
+    if (this.#appliedBytes - this.#idleFromBytes > growthMax) {
+      this.#idleFromBytes = this.#appliedBytes;
+      this.#idleSinceMs = nowMs;
     }
-    return nowMs - this.#calmSinceMs >= calmTimeouts * this.#options.electionTimeoutMsMax;
+    return nowMs - this.#idleSinceMs >= idleTimeouts * this.#options.electionTimeoutMsMax;
   }
 }

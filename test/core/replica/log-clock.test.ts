@@ -90,7 +90,7 @@ for (const [name, [options, line]] of Object.entries(logs)) {
 
 test('a leader whose clock is behind the entries that it inherits continues from them', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
-  // Version 0.1.0 could tell and log an earlier time than its log held.
+  // Version 0.1.0 could send and log an earlier time than its log held.
   node.step(appendEntries(1, 200, [timeEntry(1, 30_000), timeEntry(2, 200)]));
   node.run();
   const others = [n1, n3].map((id) => new ReplicaNode({ id, voters: [n1, n2, n3] }));
@@ -195,7 +195,7 @@ test('a message that is repeated or overtaken does not turn the clock back', () 
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000));
   node.setClock(100);
-  for (const toldMs of [1000, 950]) node.step(appendEntries(1, toldMs));
+  for (const sentMs of [1000, 950]) node.step(appendEntries(1, sentMs));
   assert.equal(node.replica.logTimeMs, 1100);
   node.step(appendEntries(1, 1090));
   assert.equal(

@@ -1,4 +1,4 @@
-/** Tests that the others are told of each long command right before it runs, whatever else the node does. */
+/** Tests that each slow command is announced to the peers right before it runs, whatever else the node does. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

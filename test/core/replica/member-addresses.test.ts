@@ -1,4 +1,4 @@
-/** The addresses of members that a leader is told and logs (4.1). */
+/** Tests that a leader logs the addresses that members announce (4.1). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ function threeAtAddresses(): Cluster<ReplicaNode> {
   return cluster;
 }
 
-function tell(node: ReplicaNode, about: NodeId, address: string | null): void {
+function announce(node: ReplicaNode, about: NodeId, address: string | null): void {
   node.replica.handle({ type: 'nodeAddress', node: about, address });
 }
 
@@ -28,7 +28,7 @@ function addressesOf(node: ReplicaNode) {
 
 test('a leader logs the address that a member tells, and every node keeps it (4.1)', () => {
   const cluster = threeAtAddresses();
-  tell(cluster.leader, n3, 'b:3');
+  announce(cluster.leader, n3, 'b:3');
   cluster.advance(200);
   for (const node of cluster.members) {
     assert.deepEqual(addressesOf(node), { ...addresses, n3: 'b:3' });
@@ -41,11 +41,12 @@ test('a leader logs the address that a member tells, and every node keeps it (4.
 test('a leader logs an address once, and none that the configuration has', () => {
   const cluster = threeAtAddresses();
   const { lastIndex } = cluster.leader.state.log;
-  for (const [id, address] of Object.entries(addresses)) tell(cluster.leader, nodeId(id), address);
+  for (const [id, address] of Object.entries(addresses))
+    announce(cluster.leader, nodeId(id), address);
   cluster.advance(200);
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex);
   for (let times = 0; times < 3; times += 1) {
-    tell(cluster.leader, n3, 'b:3');
+    announce(cluster.leader, n3, 'b:3');
     cluster.advance(200);
   }
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex + 1);
@@ -54,8 +55,8 @@ test('a leader logs an address once, and none that the configuration has', () =>
 test('a follower logs nothing; once it leads it logs what it was told, its own address too', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
-  tell(follower, n2, 'b:2');
-  tell(follower, n3, 'b:3');
+  announce(follower, n2, 'b:2');
+  announce(follower, n3, 'b:3');
   cluster.advance(200);
   assert.deepEqual(addressesOf(follower), addresses);
   cluster.elect(n2);
@@ -67,10 +68,10 @@ test('a new address waits until the change before it is committed (4.1)', () => 
   const cluster = threeAtAddresses();
   const { leader } = cluster;
   cluster.isolate(n1);
-  tell(leader, n3, 'b:3');
+  announce(leader, n3, 'b:3');
   leader.run();
   const { lastIndex } = leader.state.log;
-  tell(leader, n3, 'c:3');
+  announce(leader, n3, 'c:3');
   leader.run();
   assert.equal(leader.state.log.lastIndex, lastIndex);
   cluster.heal();
@@ -82,7 +83,7 @@ test('a new leader logs no address before its no-op is committed (4.1, erratum)'
   const cluster = threeAtAddresses();
   const next = cluster.member(n2);
   cluster.isolate(n2);
-  tell(next, n3, 'b:3');
+  announce(next, n3, 'b:3');
   cluster.advance(2000);
   assert.deepEqual(addressesOf(next), addresses);
 });
@@ -90,9 +91,9 @@ test('a new leader logs no address before its no-op is committed (4.1, erratum)'
 test('what a peer told is forgotten when its connection ends', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
-  tell(follower, n3, 'b:3');
-  tell(follower, n3, null);
-  tell(cluster.leader, n3, 'c:3');
+  announce(follower, n3, 'b:3');
+  announce(follower, n3, null);
+  announce(cluster.leader, n3, 'c:3');
   cluster.advance(200);
   cluster.elect(n2);
   cluster.advance(200);
@@ -101,19 +102,19 @@ test('what a peer told is forgotten when its connection ends', () => {
 
 test('two members that swap their addresses move together', () => {
   const cluster = threeAtAddresses();
-  tell(cluster.leader, n2, 'a:3');
+  announce(cluster.leader, n2, 'a:3');
   cluster.advance(200);
   assert.deepEqual(addressesOf(cluster.leader), addresses, 'n3 has it');
-  tell(cluster.leader, n3, 'a:2');
+  announce(cluster.leader, n3, 'a:2');
   cluster.advance(200);
   assert.deepEqual(addressesOf(cluster.leader), { n1: 'a:1', n2: 'a:3', n3: 'a:2' });
 });
 
 test('the mistaken address of one member does not keep the others back', () => {
   const cluster = threeAtAddresses();
-  tell(cluster.leader, n2, 'a:1');
-  tell(cluster.leader, n3, 'b:3');
-  tell(cluster.leader, n4, 'b:4');
+  announce(cluster.leader, n2, 'a:1');
+  announce(cluster.leader, n3, 'b:3');
+  announce(cluster.leader, n4, 'b:4');
   cluster.advance(200);
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'b:3' }, 'n4 is no member');
 });
@@ -121,7 +122,7 @@ test('the mistaken address of one member does not keep the others back', () => {
 test('a cluster whose nodes a supervisor connects logs no addresses', () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
-  tell(cluster.leader, n3, 'b:3');
+  announce(cluster.leader, n3, 'b:3');
   cluster.advance(200);
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex);
 });

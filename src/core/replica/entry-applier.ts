@@ -11,7 +11,7 @@ import { StateDigests } from './state-digests.js';
 /** After this many steps of work (tens of milliseconds), the remaining entries wait for the next turn. */
 const stepsPerTurnMax = 2_000_000;
 
-export class TurnOfEntries {
+export class EntryApplier {
   readonly digests = new StateDigests();
   readonly #raft: Raft;
   readonly #writes: PendingWrites;
