@@ -3,7 +3,6 @@
 import { type ByteString, unreachable } from '../base/index.js';
 import { type CompilerContext, ExpressionCompiler, Label } from './expression-compiler.js';
 import { otherFrame } from './interpreter.js';
-import { countStep, iterateStep, type LoopLabels } from './loops.js';
 import { calleeName, siteOf } from './operand-names.js';
 import { setIndex, toNumber } from './operators.js';
 import { parse } from './parser.js';
@@ -17,7 +16,14 @@ import {
   type Statement,
   type Target,
 } from './syntax.js';
-import { isTrue, type LuaValue, type Prototype, type Registers, SharedCell } from './values.js';
+import {
+  type Instruction,
+  isTrue,
+  type LuaValue,
+  type Prototype,
+  type Registers,
+  SharedCell,
+} from './values.js';
 import { beginVariable, cellAt, type Write, writeVariable } from './variables.js';
 
 /**
@@ -359,4 +365,34 @@ class FunctionCompiler extends ExpressionCompiler {
     });
     this.emit(site, () => () => interpreter.leave(interpreter.results));
   }
+}
+
+/** The jump targets of a loop. */
+interface LoopLabels {
+  readonly body: Label;
+  readonly exit: Label;
+}
+
+/** Advances a numeric `for`. The counter, limit and step are in three registers starting at `control`. */
+function countStep(control: number, begin: Write, { body, exit }: LoopLabels): Instruction {
+  return (registers) => {
+    const by = registers[control + 2] as number;
+    const counter = (registers[control] as number) + by;
+    const limit = registers[control + 1] as number;
+    const continues = by > 0 ? counter <= limit : limit <= counter;
+    if (!continues) return exit.position;
+    registers[control] = counter;
+    begin(registers, counter);
+    return body.position;
+  };
+}
+
+/** Advances a generic `for`: exits if the iterator returned nil, or else binds its results to the loop variables. */
+function iterateStep(control: number, begins: readonly Write[], { body, exit }: LoopLabels) {
+  return (registers: Registers, results: readonly LuaValue[]): number => {
+    if (results[0] === undefined) return exit.position;
+    registers[control + 2] = results[0];
+    for (let at = 0; at < begins.length; at += 1) (begins[at] as Write)(registers, results[at]);
+    return body.position;
+  };
 }
