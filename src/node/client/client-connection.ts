@@ -24,7 +24,7 @@ interface Endpoint extends Address {
 
 /** The connection closed while a reply was due. */
 export class ConnectionClosed extends Error {
-  /** `foreignStart` holds the first bytes of an answer in another protocol; null without one. */
+  /** `foreignStart` holds the first bytes received if the server did not speak RESP, and is null otherwise. */
   constructor(readonly foreignStart: string | null) {
     super('the connection closed');
   }
@@ -35,7 +35,7 @@ const foreignBytesKept = 16;
 /** The sockets that each signal closes. One listener serves them all, however many are open. */
 const socketsBySignal = new WeakMap<AbortSignal, Set<Socket>>();
 
-/** Node's own option `signal` leaves its listener behind when the socket closes. */
+/** Replaces Node's `signal` socket option, which leaks its abort listener when the socket closes. */
 function closeOnAbort(socket: Socket, signal: AbortSignal): void {
   const sockets = socketsBySignal.get(signal) ?? new Set();
   if (!socketsBySignal.has(signal)) {
@@ -73,7 +73,7 @@ export class ClientConnection {
     replyTimeoutMs: number,
     signal?: AbortSignal,
   ): Promise<ClientConnection> {
-    // Loaded on demand: it brings the whole state machine along, which most verbs do not need.
+    // Loaded lazily: the module imports the whole state machine, which most CLI subcommands do not need.
     const resp = await import('../resp/index.js');
     signal?.throwIfAborted();
     const options = { host, port, noDelay: true };
@@ -97,11 +97,11 @@ export class ClientConnection {
   }
 
   /**
-   * Sends at least one command as a pipeline, and resolves with the replies; an error reply is a
-   * reply. Rejects when the connection closes or times out: the commands may have taken effect.
+   * Sends one or more commands as a pipeline, and resolves with the replies, including error replies. Rejects when the
+   * connection closes or times out: the commands may have taken effect.
    */
   askAll(commands: readonly (readonly ByteString[])[]): Promise<readonly RespReply[]> {
-    // A socket that has closed since the last reply reports nothing more.
+    // A closed socket emits no more events, so the promise below would never settle.
     if (this.#socket.closed) return Promise.reject(new ConnectionClosed(this.#foreignStart));
     assert(this.#pipeline === null && commands.length > 0, 'one pipeline at a time');
     return new Promise((resolve, reject) => {

@@ -1,4 +1,4 @@
-/** The project's own Redis client, for everything that talks to a node or to a real Redis as a client does. */
+/** A minimal Redis client, used wherever this project connects to a node or to a real Redis. */
 
 export { ClientConnection, ConnectionClosed, type RespReply } from './client-connection.js';
 export { logIn, type Passwords } from './log-in.js';

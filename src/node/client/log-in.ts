@@ -1,4 +1,4 @@
-/** Logs in at a member with the contents of a password file, which may have two readings. */
+/** Authenticates to a node. A password file may have two decodings, so the second is tried after WRONGPASS. */
 
 import { type ByteString, toUtf8 } from '../../core/base/index.js';
 import type { NodeSettings } from '../../core/control/index.js';

@@ -1,4 +1,4 @@
-/** Takes replies apart for those who poll, and to whom a reply of another form is as good as an empty one. */
+/** Lenient accessors for replies, for code that polls. A missing reply or one of another type reads as empty. */
 
 import type { RespReply } from './client-connection.js';
 

@@ -52,7 +52,7 @@ export class ByteReader {
     return value;
   }
 
-  /** Reads a length and then that many bytes. They are a view, which keeps all bytes of the reader in memory. */
+  /** Reads a length and then that many bytes. The result is a slice that keeps the reader's whole input in memory. */
   bytes(): ByteString {
     const length = this.varint();
     this.#need(length);

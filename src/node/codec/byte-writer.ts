@@ -3,8 +3,8 @@
 import { type ByteString, encodeNumber } from '../../core/base/index.js';
 
 /**
- * Joins bytes piece by piece. After `take` or `takeString` the same writer starts anew. It joins strings, since
- * V8 copies their pieces only once, and a string crosses to another thread faster than a buffer.
+ * Accumulates bytes, and can be reused after `take` or `takeString`. It concatenates strings because V8 copies the
+ * pieces only once, and a string is faster than a buffer to send to another thread.
  * Reasons: docs/internals/design.md#strings-between-threads
  */
 export class ByteWriter {
@@ -33,7 +33,7 @@ export class ByteWriter {
     this.encoded(bytes);
   }
 
-  /** Writes what is in the binary form already. */
+  /** Appends bytes that are already encoded, without a length prefix. */
   encoded(bytes: ByteString): void {
     this.#bytes += bytes;
   }
@@ -50,13 +50,13 @@ export class ByteWriter {
     return bytes;
   }
 
-  /** Returns what `takeString` does, in a buffer of its own. */
+  /** Like `takeString`, but returns a newly allocated buffer. */
   take(): Uint8Array<ArrayBuffer> {
     return toBuffer(this.takeString());
   }
 }
 
-/** Copies bytes to a buffer of their own, which may be transferred to another thread. */
+/** Copies bytes to a new, unpooled buffer, which can be transferred to another thread. */
 export function toBuffer(bytes: ByteString): Uint8Array<ArrayBuffer> {
   const buffer = Buffer.allocUnsafeSlow(bytes.length);
   buffer.write(bytes, 'latin1');

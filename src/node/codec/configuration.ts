@@ -13,7 +13,7 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
   writeTexts(writer, Object.entries(configuration.addresses ?? {}).flat());
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED, for a count above `membersMax` too */
+/** @throws {LetoError} LETO_DATA_DAMAGED when the data is malformed, or a list has more than `membersMax` members */
 export function readConfiguration(reader: ByteReader): Configuration {
   const voters = readTexts(reader, membersMax).map(nodeId);
   const learners = readTexts(reader, membersMax).map(nodeId);

@@ -11,7 +11,7 @@ import { RecentRuns } from './recent-runs.js';
  */
 const kinds: readonly EntryKind[] = ['noop', 'command', 'configuration'];
 
-/** The disk and all links of this thread's node share them. */
+/** A cache of encoded entries, shared by the storage and all peer connections of this thread's node. */
 const recentRuns = new RecentRuns();
 
 /** Writes entries with consecutive indexes: their count, the first index, and each entry. */
@@ -44,8 +44,8 @@ function encodeFrom(entries: readonly Entry[], from: number): ByteString {
 }
 
 /**
- * The data of the entries are views of the reader's bytes. Whoever keeps a part of them for longer than the log
- * does must copy it.
+ * Reads what `writeEntryRun` wrote. Each entry's data is a slice that keeps the reader's whole input in memory, so copy
+ * any part that must outlive the log entry.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 export function readEntryRun(reader: ByteReader): Entry[] {

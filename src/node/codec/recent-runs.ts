@@ -1,12 +1,12 @@
 /**
- * Remembers the bytes of the entries that were encoded or decoded last. So a leader encodes an entry once for its
- * disk and all peers, and a follower writes to its disk the bytes that it received. The format is in entries.ts.
+ * Caches the bytes of recently encoded or decoded runs of consecutive entries. A leader thus encodes an entry once for
+ * its disk and all peers, and a follower stores the bytes that it received. The format is in entries.ts.
  */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { Entry } from '../../core/raft/index.js';
 
-/** The disk asks for a run within a few turns. What is kept for longer only burdens the garbage collector. */
+/** The cache is small: storage reuses a run almost immediately, and older runs only burden the garbage collector. */
 const runsMax = 8;
 
 interface RecentRun {
@@ -20,7 +20,7 @@ export class RecentRuns {
   readonly #runs: RecentRun[] = [];
   #next = 0;
 
-  /** Remembers that `bytes` are the entries from position `from` on, of which there is at least one. */
+  /** Caches `bytes` as the encoding of `entries.slice(from)`, which must not be empty. */
   add(entries: readonly Entry[], from: number, bytes: ByteString): RecentRun {
     const first = entries[from] as Entry;
     const run = { first, last: entries.at(-1) as Entry, count: entries.length - from, bytes };
@@ -30,8 +30,8 @@ export class RecentRuns {
   }
 
   /**
-   * Returns a run that the entries hold from position `from` on. Its ends are the very same objects, and logs that
-   * share an entry are equal up to it (dissertation 3.5).
+   * Returns a cached run that matches `entries` starting at position `from`. Comparing the first and last entry by
+   * identity is enough, because logs that share an entry are equal up to that entry (dissertation 3.5).
    */
   find(entries: readonly Entry[], from: number): RecentRun | undefined {
     return this.#runs.find(

@@ -10,7 +10,7 @@ import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 
-/** A cache holds the functions that have run until it was saved, so one of code that was `used` is the better. */
+/** When a cache was saved. V8 caches only the functions that have run, so `used` is better than just `loaded`. */
 type CacheStage = 'used' | 'loaded';
 
 interface CachedModule<Exports> {
@@ -23,7 +23,7 @@ const digestBytes = 32;
 
 export function loadCachedModule<Exports>(path: string): CachedModule<Exports> {
   const source = readFileSync(path);
-  // V8 itself compares only the length of the source, and may crash on a damaged cache.
+  // Validate the cache with a hash: V8 compares only the length of the source, and may crash on a damaged cache.
   const hash = createHash('sha256').update(`${process.version} ${process.arch}`).update(source);
   const cachedData =
     readCache(cacheOf(path, 'used'), hash) ?? readCache(cacheOf(path, 'loaded'), hash);
@@ -40,12 +40,12 @@ export function loadCachedModule<Exports>(path: string): CachedModule<Exports> {
   return { exports: module.exports, saveCache };
 }
 
-/** The tag stands for the version of V8 and its flags at this moment. */
+/** Returns the path of a cache file. The tag identifies the V8 version and its current flags. */
 function cacheOf(path: string, stage: CacheStage): string {
   return `${path}.${cachedDataVersionTag()}.${stage}.cache`;
 }
 
-/** Deletes a cache that is damaged, or belongs to other code. */
+/** Returns the cached data, or null. Deletes a cache file that is damaged or was made from other source code. */
 function readCache(path: string, hash: Hash): Buffer | null {
   try {
     const file = readFileSync(path);
@@ -53,7 +53,7 @@ function readCache(path: string, hash: Hash): Buffer | null {
     if (hash.copy().update(data).digest().equals(file.subarray(0, digestBytes))) return data;
     unlinkSync(path);
   } catch {
-    // The code runs without it.
+    // The cache is optional.
   }
   return null;
 }
@@ -61,7 +61,7 @@ function readCache(path: string, hash: Hash): Buffer | null {
 function writeCache(path: string, hash: Hash, script: Script): void {
   const temporary = `${path}.${process.pid}-${threadId}`;
   try {
-    // Where nothing can be written, this fails before the work is done.
+    // Create the file first, so that a read-only folder fails before the cost of serializing the cache.
     writeFileSync(temporary, '');
     try {
       const data = script.createCachedData();
@@ -71,6 +71,6 @@ function writeCache(path: string, hash: Hash, script: Script): void {
       unlinkSync(temporary);
     }
   } catch {
-    // The code runs without it.
+    // The cache is optional.
   }
 }

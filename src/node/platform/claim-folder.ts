@@ -1,7 +1,7 @@
 /**
- * An exclusive claim on a folder, which the kernel keeps. It belongs to the folder and not to its name, it excludes
- * other threads and copies of this module as it does other processes, and it ends with its process. It leaves nothing
- * on the disk. Why LevelDB's lock is not enough: docs/internals/design.md#one-owner-per-data-folder
+ * An exclusive lock on a folder, held by the kernel. The lock follows the folder rather than its path, excludes other
+ * processes, threads and copies of this module, and is released when the process exits. It leaves nothing on disk. Why
+ * LevelDB's lock is not enough: docs/internals/design.md#one-owner-per-data-folder
  */
 
 import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
@@ -14,7 +14,7 @@ export interface Lock {
   release(): Promise<void>;
 }
 
-/** A child process holds its parent's descriptors from fork until exec, so a released claim may linger briefly. */
+/** Locking is retried: a child process holds its parent's descriptors until exec, so a released lock can linger. */
 const triesMax = 5;
 const retryIntervalMs = 20;
 
@@ -24,8 +24,8 @@ const flockPlatforms = ['darwin', 'freebsd', 'netbsd', 'openbsd'];
 
 const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
 /**
- * Any other error means that this system has no such lock, and LevelDB's remains: a sandbox may forbid local sockets,
- * and a network file system may refuse `flock` with an error for which Node has no name.
+ * The errors to rethrow. One that is neither here nor in `takenCodes` means that locking is unsupported, which leaves
+ * only LevelDB's lock: a sandbox may forbid local sockets, and a network file system may refuse `flock` with any code.
  */
 const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
 
@@ -33,8 +33,8 @@ const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
 const socketPathBytes = 108;
 
 /**
- * Claims an existing folder. Resolves to null when somebody else has it.
- * @throws the error of the system, when the folder is missing or no descriptor is free
+ * Locks an existing folder. Resolves to null when the folder is already locked.
+ * @throws the system error when the folder is missing or no file descriptor is free
  */
 export async function claimFolder(folder: string): Promise<Lock | null> {
   for (let tries = 1; ; tries += 1) {
@@ -56,14 +56,14 @@ const noRelease: Release = async () => {};
 async function claim(folder: string): Promise<Release> {
   if (isWindows) {
     const stats = statSync(folder, { bigint: true });
-    // Some network drives give every folder the number 0.
+    // Some network drives report inode 0 for every folder, so no unique lock name exists.
     return stats.ino === 0n ? noRelease : listen(`\\\\.\\pipe\\${nameOf(stats)}`);
   }
   if (flockPlatforms.includes(process.platform)) {
     const locked = openSync(folder, constants.O_NONBLOCK | exclusiveLockFlag);
     return async () => closeSync(locked);
   }
-  // While the folder is open, no new one can get its inode number, even if this one is deleted.
+  // Keep the folder open, so that its inode number cannot be reused even if the folder is deleted.
   const descriptor = openSync(folder, 'r');
   try {
     const name = nameOf(fstatSync(descriptor, { bigint: true }));
@@ -75,12 +75,12 @@ async function claim(folder: string): Promise<Release> {
   }
 }
 
-/** Every version must choose the same name. */
+/** Returns the lock's name. It must never change, so that different versions of this package exclude each other. */
 function nameOf({ dev, ino }: BigIntStats): string {
   return `leto-folder-${dev}-${ino}`;
 }
 
-/** Takes the name of a named pipe or of an abstract Unix socket. It serves nothing. */
+/** Holds a lock by listening on a named pipe or an abstract Unix socket. Incoming connections are dropped. */
 function listen(path: string): Promise<Release> {
   const server = createServer((socket) => socket.destroy()).unref();
   const close = () => new Promise<void>((resolve) => server.close(() => resolve()));

@@ -1,4 +1,4 @@
-/** The files that file managers and file systems put into folders unasked. They never count as content. */
+/** Recognizes clutter: files such as .DS_Store that the system creates. A folder with only these counts as empty. */
 
 import { readdir, rmdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -31,7 +31,7 @@ const clutterNames = new Set([
   '@eadir',
 ]);
 
-/** macOS keeps the attributes of `name` in `._name` where the file system has no place for them. */
+/** Matches trash folders, and the `._name` files in which macOS stores attributes that the file system cannot. */
 const clutterPattern = /^\._|^\.trash(-\d+)?$/;
 
 export function isClutter(name: string): boolean {
@@ -39,14 +39,14 @@ export function isClutter(name: string): boolean {
   return clutterNames.has(lowerCase) || clutterPattern.test(lowerCase);
 }
 
-/** Returns the names in a folder, without clutter. @throws the error of the system */
+/** Lists a folder, leaving out system files such as .DS_Store. @throws the system error */
 export async function listContent(folder: string): Promise<string[]> {
   return (await readdir(folder)).filter((name) => !isClutter(name));
 }
 
 /**
- * Deletes a folder that holds nothing but clutter. It stays if it is a mount point, if a program has it open, or if a
- * folder of clutter is not empty: `lost+found` and the trash hold the user's files.
+ * Deletes a folder that holds only system files such as .DS_Store. Keeps the folder if it is a mount point, is open in
+ * a program, or has a non-empty subfolder: `lost+found` and the trash hold the user's files.
  */
 export async function deleteFolderIfEmpty(folder: string): Promise<void> {
   try {

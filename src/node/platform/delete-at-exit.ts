@@ -3,7 +3,7 @@
 import { lstatSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A thread may add a file to a folder while it is being deleted. */
+/** Deletion is retried, because another thread may add a file to a folder while the folder is being deleted. */
 const triesMax = 3;
 
 const paths = new Set<string>();
@@ -13,7 +13,7 @@ export function deleteAtExit(path: string): void {
   paths.add(path);
 }
 
-/** Takes `deleteAtExit` back, because the file stays or has already been deleted. */
+/** Cancels `deleteAtExit`, for a path that should stay or has already been deleted. */
 export function keepAtExit(path: string): void {
   paths.delete(path);
   if (paths.size === 0) process.off('exit', deleteAll);
@@ -26,10 +26,10 @@ function deleteAll(): void {
 }
 
 /**
- * Returns true when it has deleted the path. Links are not followed.
+ * Deletes as much under `path` as possible, without following links. Returns true when everything is gone.
  *
  * Other threads still run at exit. On Windows the files that LevelDB has open cannot be deleted, and waiting would not
- * free them. They must not keep the large files beside them.
+ * help, so they are skipped and the large files next to them are still deleted.
  */
 function deleteWhatIsFree(path: string): boolean {
   try {

@@ -20,7 +20,7 @@ export function readDescriptorsMax(): number {
 }
 
 function askSystem(): number {
-  // Sockets and LevelDB use handles there, of which a process may have millions.
+  // On Windows, sockets and LevelDB use handles, and a process may have millions of those.
   if (isWindows) return Number.POSITIVE_INFINITY;
   try {
     return parseDescriptorsMax(readFileSync('/proc/self/limits', 'latin1'));
@@ -34,7 +34,7 @@ export function parseDescriptorsMax(limits: string): number {
   return toLimit(/^Max open files\s+(\S+)/m.exec(limits)?.[1] ?? '');
 }
 
-/** A child inherits the limit. `process.report` has it too, but crashes when several threads ask at once. */
+/** Reads the limit from a child shell. `process.report` has it too, but crashes when threads call it concurrently. */
 export function askShellForLimit(): number {
   try {
     const options = { encoding: 'latin1', timeout: shellMsMax, env: {} } as const;

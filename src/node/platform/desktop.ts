@@ -9,7 +9,7 @@ export function usesXdgOpen(): boolean {
   return !isMacOs && !isWindows && !/microsoft/i.test(release());
 }
 
-/** A browser that is a snap reads only what is visible in the user's home folder. */
+/** Returns a folder that the browser can read. A snap-packaged browser sees only non-hidden files under home. */
 export function folderForBrowser(): string {
   return existsSync('/snap') ? homedir() : tmpdir();
 }

@@ -3,7 +3,7 @@
 import { isWindows } from './system.js';
 
 /**
- * True where a lock is a handle that shares the file with no other. Opening the file then tests the lock, and holds
- * off its next taker. Elsewhere it is a POSIX lock, which Node cannot take.
+ * True where locking a file means opening it without sharing. There, opening the file tests the lock and also keeps
+ * others from taking it. Other systems use a POSIX lock, which Node cannot take.
  */
 export const locksByOpening = isWindows;

@@ -4,8 +4,8 @@ import type { Stats } from 'node:fs';
 import { isWindows } from './system.js';
 
 /**
- * True when the file is known to be open to users other than its owner. On Windows it never is: access lists decide
- * there, Node cannot read them, and the mode that it reports is the same for private and public files.
+ * True when the file is known to be accessible to users other than its owner. Always false on Windows, where Node
+ * cannot read the ACLs and reports the same mode for private and public files.
  */
 export function isOpenToOthers(
   file: Pick<Stats, 'mode' | 'uid' | 'nlink'>,
@@ -13,7 +13,7 @@ export function isOpenToOthers(
 ): boolean {
   // Nobody can open a file without a name. The pipes of macOS are such files, with mode 660.
   if (isWindows || file.nlink === 0) return false;
-  // Root may lend a file to a service through its group, as Kubernetes mounts secrets.
+  // Allow group read access to a file owned by root, which is how Kubernetes mounts secrets for a service.
   const isLent = file.uid === 0 && ownUid !== 0;
   return (file.mode & (isLent ? 0o037 : 0o077)) !== 0;
 }

@@ -11,8 +11,8 @@ import { codeOf, isWindows } from './system.js';
 const folderMode = 0o700;
 
 /**
- * A folder that this user may write but not read cannot be opened, and some file systems, such as the shared folders
- * of virtual machines, cannot sync one. None of these means that a write was lost.
+ * Errors to ignore when syncing a folder, because they do not mean that a write was lost: a write-only folder cannot be
+ * opened, and some file systems, such as the shared folders of virtual machines, cannot sync folders.
  */
 const cannotSyncCodes = ['EACCES', 'EINVAL', 'ENOTSUP'];
 
@@ -25,8 +25,8 @@ export async function createFolder(folder: string, { isDurable = false } = {}): 
   const path = resolve(folder);
   const parent = dirname(path);
   checkPathNames(path);
-  // Node's own recursive mkdir never returns where a system forbids folders, as in /proc.
-  // A drive that does not exist is its own parent.
+  // Recurse by hand: Node's recursive mkdir never returns where folders cannot be created, as in /proc. The first
+  // condition stops at a missing drive, which is its own parent.
   if (parent !== path && !existsSync(parent)) await createFolder(parent, { isDurable });
   try {
     await mkdir(path, { mode: folderMode });

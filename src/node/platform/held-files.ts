@@ -1,7 +1,7 @@
 /**
- * Renames and deletes files that another program may hold open. Windows refuses both meanwhile, and its virus scanners
- * and indexers open every new file for a moment. Linux passes the same errors on from a Windows drive, as under WSL,
- * so every system retries.
+ * Renames and deletes files, retrying while another program holds them open. Windows refuses both operations on an open
+ * file, and its virus scanners and indexers briefly open every new file. Linux reports the same errors for a Windows
+ * drive, as under WSL, so the retries apply on every system.
  */
 
 import { renameSync, unlinkSync } from 'node:fs';
@@ -18,10 +18,10 @@ const heldCodes = ['EPERM', 'EACCES', 'EBUSY'];
 type ErrorTest = (error: unknown) => boolean;
 
 const isHeld: ErrorTest = (error) => heldCodes.includes(codeOf(error));
-/** A deleted file stays in its folder until its last handle is closed. */
+/** Also retries ENOTEMPTY, because a deleted file stays in its folder until its last handle is closed. */
 const isHeldInside: ErrorTest = (error) => isHeld(error) || codeOf(error) === 'ENOTEMPTY';
 
-/** Repeats `task` for a short time while it fails with an error that `mayPass`. */
+/** Retries `task` for up to 2 s while it fails with a transient error. */
 export async function retryWhileHeld<T>(task: () => Promise<T>, mayPass: ErrorTest): Promise<T> {
   for (const pauseMs of pausesMs) {
     try {

@@ -1,4 +1,4 @@
-/** All that differs between Linux, macOS and Windows. */
+/** Hides the differences between Linux, macOS and Windows. */
 
 export { loadCachedModule } from './cached-module.js';
 export { claimFolder, type Lock } from './claim-folder.js';

@@ -12,7 +12,7 @@ export function isOpenInProcess(path: string): boolean {
       const { dev, ino } = fstatSync(Number(descriptor), { bigint: true });
       return dev === file.dev && ino === file.ino;
     } catch {
-      // It was closed after the listing.
+      // The descriptor was closed after it was listed.
       return false;
     }
   });

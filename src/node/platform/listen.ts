@@ -9,7 +9,7 @@ interface ListenOptions {
   readonly host: string;
   /** The port, or 0 for any free port. */
   readonly port: number;
-  /** The command-line option for the port, which an error suggests to change. */
+  /** The command-line flag that sets the port, for error messages. */
   readonly flag: string;
 }
 
@@ -25,7 +25,7 @@ export async function listen(server: Server, options: ListenOptions): Promise<nu
   } catch (error) {
     throw listenError(error as NodeJS.ErrnoException, options);
   }
-  // When a connection cannot be accepted, for lack of file descriptors, only that one is lost.
+  // Ignore accept errors: running out of file descriptors loses that connection, but the server keeps listening.
   server.on('error', () => {});
   return (server.address() as AddressInfo).port;
 }

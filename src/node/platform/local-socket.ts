@@ -1,6 +1,6 @@
 /**
- * A socket that has a path, and that only this user's programs can use. It is a Unix socket or, on Windows, a
- * pipe that the file at the path leads to (secret-pipe.ts).
+ * A local socket, addressed by path, that only this user's programs can use. It is a Unix socket or, on Windows, a
+ * named pipe whose name is stored in the file at that path (secret-pipe.ts).
  */
 
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.js';
 import { codeOf, isWindows } from './system.js';
 import { isMissing } from './system-errors.js';
 
-/** Every Unix system allows a socket's path this length. */
+/** The longest socket path that works on every Unix system. */
 export const socketPathBytesMax = 103;
 
 export function fitsSocket(path: string): boolean {
@@ -46,7 +46,7 @@ export async function listenLocally(
 export async function connectLocally(path: string): Promise<Socket | null> {
   try {
     return await openSocket(path).catch((error) => {
-      // An owner that is just ending resets the connections that it has not accepted yet.
+      // Retry once: a server that is shutting down resets the connections that it has not accepted yet.
       if (codeOf(error) === 'ECONNRESET') return openSocket(path);
       throw error;
     });

@@ -2,7 +2,7 @@
 
 import { isMacOs, isWindows } from './system.js';
 
-/** LevelDB passes its paths to Windows in the old form, which ends at MAX_PATH. */
+/** On Windows, LevelDB uses legacy paths, which are limited to MAX_PATH. */
 export const nativePathLengthMax: number = isWindows ? 259 : Number.POSITIVE_INFINITY;
 
 /** Names this system as the folders of prebuilt binaries do, such as win32-arm64. */

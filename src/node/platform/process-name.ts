@@ -1,6 +1,6 @@
 /**
- * Names a process in the name of a file or in a record, so that a later process can tell whether it still
- * runs, without a handler of signals.
+ * Gives a process a unique name to store in a file name or a record. A later process can use the name to check whether
+ * the first is still running, so no signal handler is needed.
  */
 
 import { createHash } from 'node:crypto';
@@ -13,7 +13,7 @@ export function ownProcess(): string {
   return `${processSpace()}-${pid}-${startOf(pid) ?? 0}`;
 }
 
-/** Says whether the process of a name runs. Nobody can tell it of a process in another container. */
+/** Returns whether the named process is running, or `unknown` if it belongs to another host or container. */
 export function stateOfProcess(name: string): 'running' | 'gone' | 'unknown' {
   const [space, pid, start] = name.split('-');
   if (space !== processSpace()) return 'unknown';
@@ -29,17 +29,14 @@ function isRunning(pid: number, start: number): boolean {
   return (startOf(pid) ?? start) === start;
 }
 
-/**
- * Returns when a process started, in ticks since the machine did, since a later process may have the
- * same number. Null where the system does not tell.
- */
+/** Returns a process's start time in ticks since boot, to detect a reused pid. Null where it is not available. */
 function startOf(pid: number): number | null {
   const text = readIfThere(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));
-  // The name of the program stands in brackets and may hold anything; the start is the 22nd field.
+  // The start time is field 22. Skip past the program name, which is in parentheses and may contain anything.
   return text === '' ? null : Number(text.slice(text.lastIndexOf(')') + 2).split(' ')[19]);
 }
 
-/** Identifies where numbers of processes mean the same: containers may share a folder, but not these. */
+/** Identifies the host and pid namespace. Containers may share a folder while their pids are unrelated. */
 function processSpace(): string {
   const space = readIfThere(() => readlinkSync('/proc/self/ns/pid'));
   return createHash('sha256').update(`${hostname()} ${space}`).digest('hex').slice(0, 8);

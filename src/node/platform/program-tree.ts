@@ -1,4 +1,4 @@
-/** Starts a user's program so that it ends together with all processes that it starts, and never outlives this one. */
+/** Starts a user's program so that it can be killed with all its descendants, and never outlives this process. */
 
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -23,9 +23,9 @@ export function startProgramTree(command: readonly string[], options: TreeOption
 }
 
 /**
- * The program leads a new process group. A shell beside it waits for the end of a pipe from this process, and then
- * kills the group. That needs no signal handlers in a host program, and also works after SIGKILL. The shell starts
- * first, because this process may be killed during the milliseconds that a start takes.
+ * Starts the program in a new process group. A watchdog shell waits for EOF on a pipe from this process, and then kills
+ * the group. This needs no signal handlers in the host program, and works even after SIGKILL. The watchdog starts
+ * first, because this process could be killed during the milliseconds that spawning takes.
  */
 function startInGroup(program: string, words: string[], options: TreeOptions): ProgramTree {
   const guard = spawn('/bin/sh', ['-c', 'read pid || exit; read line; kill -s KILL -- -$pid'], {
@@ -44,7 +44,7 @@ function startInGroup(program: string, words: string[], options: TreeOptions): P
   if (pid === undefined) return { child, kill: () => {}, unref: () => {} };
   let isKilled = false;
   const kill = () => {
-    // Later, the number may belong to another group.
+    // Kill only once, because the group id may be reused afterwards.
     if (isKilled) return;
     isKilled = true;
     try {
@@ -70,7 +70,7 @@ function killAllOnWindows(): void {
   for (const kill of windowsKills) kill();
 }
 
-/** Windows ends the children of Node with it, but not their children. Ctrl-C reaches all through the console. */
+/** Uses taskkill, as Windows ends only Node's direct children when Node exits. Ctrl-C reaches the whole tree. */
 function startOnWindows(program: string, words: string[], options: TreeOptions): ProgramTree {
   const batchFile = batchFileNamed(program, options.cwd);
   const child = batchFile
@@ -121,7 +121,7 @@ function isFile(path: string): boolean {
   }
 }
 
-/** Within quotes, cmd.exe gives a meaning only to the quote and the percent sign. */
+/** Builds a command line for cmd.exe. Inside quotes, only `"` and `%` need escaping. */
 function batchLine(words: readonly string[]): string {
   const quoted = words.map((word) =>
     /^[\w./:\\-]+$/.test(word) ? word : `"${word.replaceAll('"', '""').replaceAll('%', '"^%"')}"`,

@@ -19,7 +19,7 @@ export function newPipeName(): string {
   return `\\\\.\\pipe\\leto-cluster-${randomBytes(16).toString('hex')}`;
 }
 
-/** Works as `listenLocally` does. */
+/** The Windows implementation of `listenLocally`, with the same contract. */
 export async function listenOnPipe(
   server: Server,
   { path, pipe }: { readonly path: string; readonly pipe: string },
@@ -40,7 +40,7 @@ export async function listenOnPipe(
     try {
       unlinkSync(path);
     } catch {
-      // The next owner finds that the file leads nowhere, and deletes it.
+      // The next server to use this path will find the file stale, and delete it.
     }
   };
 }

@@ -8,8 +8,8 @@ import { isWindows } from './system.js';
 type Device = 'null' | 'stdout' | 'stderr';
 
 /**
- * Scripts pass these on every system. Windows has no such files, and elsewhere opening /dev/stdout fails when it is a
- * socket and truncates it when it is a file.
+ * Device paths that are emulated, because scripts pass them on every system. Windows has no such files, and elsewhere
+ * opening /dev/stdout fails when it is a socket and truncates it when it is a file.
  */
 const devices = new Map<string, Device>([
   ['/dev/null', 'null'],
@@ -19,7 +19,7 @@ const devices = new Map<string, Device>([
   ['/dev/fd/2', 'stderr'],
 ]);
 
-/** Node would create files with these names, which Explorer cannot delete. */
+/** Windows device names. Node would create real files with these names, which Explorer cannot delete. */
 const windowsDevices = new Map<string, Device>([
   ['nul', 'null'],
   ['\\\\.\\nul', 'null'],
@@ -37,7 +37,7 @@ export function isDevice(path: string): boolean {
     const stats = statSync(path);
     return !stats.isFile() && !stats.isDirectory();
   } catch {
-    // The write that follows reports why.
+    // Treat the path as a regular file. Writing to it will report any real error.
     return false;
   }
 }
@@ -49,12 +49,12 @@ export async function writeToDevice(path: string, text: string): Promise<void> {
   else if (device !== 'null') await new Promise((resolve) => process[device].write(text, resolve));
 }
 
-/** Windows drops a dot or a space at the end of a name, and a colon names a hidden stream of another file. */
+/** Names that Windows reserves or misreads: it drops a trailing dot or space, and a colon selects a data stream. */
 const forbiddenOnWindows = /^(con|prn|aux|nul|com[1-9]|lpt[1-9])(\.|$)|[<>:"|?*]|[. ]$/i;
 
 /**
- * Checks a path before it is created. Node bypasses Windows' rules for names, but LevelDB and Explorer do not, so they
- * would look in another place.
+ * Rejects a path with a name that Windows forbids. Node bypasses Windows' naming rules, but LevelDB and Explorer do
+ * not, so they would resolve the path differently.
  * @throws an error with the code EINVAL, whose message is the reason
  */
 export function checkPathNames(path: string, onWindows = isWindows): void {

@@ -1,10 +1,10 @@
-/** Tells the errors of the system apart, so that none is taken for another. */
+/** Classifies system errors consistently across platforms. */
 
 import { statSync } from 'node:fs';
 import { thrownMessage } from '../../core/base/index.js';
 import { codeOf } from './system.js';
 
-/** True when a path names nothing. Where a file stands in for a folder, Windows says ENOENT and the others ENOTDIR. */
+/** True when a path does not exist. If a parent is a file, Windows reports ENOENT and other systems ENOTDIR. */
 export function isMissing(error: unknown): boolean {
   return codeOf(error) === 'ENOENT' || codeOf(error) === 'ENOTDIR';
 }
@@ -15,8 +15,8 @@ export function isDenied(error: unknown): boolean {
 }
 
 /**
- * Unlike `existsSync`, this does not take a file that it may not see for a missing one.
- * @throws the error of the system
+ * Like `existsSync`, but does not mistake an inaccessible file for a missing one.
+ * @throws any other system error, such as EACCES
  */
 export function pathExists(path: string): boolean {
   try {
@@ -28,7 +28,7 @@ export function pathExists(path: string): boolean {
   }
 }
 
-/** LevelDB has a single code for all errors of the system, and threads pass on only a message. */
+/** Matches the message, because LevelDB has one code for all system errors, and threads pass on only the message. */
 const shortage = /\b(EMFILE|ENFILE)\b|too many open files/i;
 
 /** True when `error`, or what caused it, is a lack of file descriptors. */

@@ -1,4 +1,4 @@
-/** The operating system. Only this folder asks which one it is; the others ask it for what they need. */
+/** Detects the operating system. Code outside this folder uses the folder's helpers instead of these flags. */
 
 export const isWindows = process.platform === 'win32';
 export const isMacOs = process.platform === 'darwin';

@@ -1,6 +1,6 @@
 /**
- * Reads the text files that users write or carry, up to a limit. They may be pipes or devices, whose size is unknown.
- * The decoding is in src/core/base.
+ * Reads user-supplied text files, up to a size limit. They may be pipes or devices, whose size is unknown. The decoding
+ * is in src/core/base.
  */
 
 import { closeSync, existsSync, fstatSync, openSync, readSync, type Stats } from 'node:fs';
@@ -13,16 +13,16 @@ import {
 } from '../../core/base/index.js';
 import { codeOf } from './system.js';
 
-/** What a file is for. */
+/** The size limit for a kind of file, and how to report errors about it. */
 export interface FileKind {
   /** Precedes the path in messages, such as `-config` or `the lesson`. */
   readonly label: string;
   readonly bytesMax: number;
-  /** The code of all errors. */
+  /** The code of every error thrown about such a file. */
   readonly code: ErrorCode;
 }
 
-/** The limit of the files that people type: settings, passwords, secrets, lessons and cluster.json. */
+/** The size limit for hand-written files: settings, passwords, secrets, lessons and cluster.json. */
 export const typedFileBytesMax = 1024 ** 2;
 
 const chunkBytes = 64 * 1024;
@@ -109,7 +109,7 @@ export function unreadableError(path: string, kind: FileKind, error: unknown): L
 function adviceFor(path: string, code: string): string {
   if (code === 'EISDIR') return ': it is a folder; give a file';
   if (code !== 'ENOENT') return '';
-  // Notepad and TextEdit add these endings, and Explorer and Finder hide them.
+  // Notepad and TextEdit add these extensions, and Explorer and Finder hide them.
   const saved = [`${path}.txt`, `${path}.rtf`].find((name) => existsSync(name));
   return `: no such file${saved === undefined ? '' : `, but there is ${saved}`}`;
 }

@@ -1,4 +1,4 @@
-/** How a command that we print for the user to type is spelled on this system. */
+/** Formats the shell commands that we suggest to the user, for the current platform. */
 
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -10,14 +10,14 @@ export function shellWord(word: string, onWindows = isWindows): string {
   return /^[\p{L}\p{N}_.:/-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** The folders that npm and npx add do not count, because the user's shell does not have them. */
+/** Searches PATH, skipping the folders that npm and npx add, because the user's shell does not have them. */
 export function isOnPath(file: string): boolean {
   return (process.env.PATH ?? '')
     .split(delimiter)
     .some((folder) => !folder.includes('node_modules') && existsSync(join(folder, file)));
 }
 
-/** Without the ending, PowerShell takes npm's script for it, which may be forbidden and loses `--`. */
+/** Adds `.cmd` on Windows. Otherwise PowerShell runs npm's .ps1 shim, which may be blocked and drops `--`. */
 export function npmProgramName(name: string): string {
   return isWindows ? `${name}.cmd` : name;
 }

@@ -1,6 +1,6 @@
 /**
- * Paths as users type them. A Unix shell expands `~`, but cmd.exe, Windows PowerShell, `-raftdir=~/x`, settings files
- * and programs pass it on unchanged.
+ * Expands `~` in user-supplied paths. A Unix shell does that itself, but cmd.exe, Windows PowerShell, `-raftdir=~/x`,
+ * settings files and programs pass `~` on unchanged.
  */
 
 import { readdirSync, statSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { badOption } from '../../core/base/index.js';
 import { isClutter } from './clutter.js';
 
 export interface PathCare {
-  /** Receives the warning when the literal path is kept. The default is a warning of the process. */
+  /** Receives the warning when the unexpanded path is kept. Defaults to `process.emitWarning`. */
   readonly warn?: (message: string) => void;
   /** True when a path holds something worth keeping. The default is a file, or a folder that is not empty. */
   readonly isInUse?: (path: string) => boolean;
@@ -47,8 +47,8 @@ export function homeOfUser(): string | null {
 }
 
 /**
- * Chooses between the literal and the intended reading of a path. Releases took every path literally, so data may
- * live in a folder named `~`. Leaving it silently would start a new, empty cluster.
+ * Chooses between the literal and the expanded form of a path. Earlier releases did not expand paths, so data may live
+ * in a folder named `~`. Ignoring that folder would silently start a new, empty cluster.
  * @throws {LetoError} LETO_BAD_OPTION when both are in use
  */
 export function choosePath(literal: string, intended: string, care: PathCare = {}): string {
@@ -65,7 +65,7 @@ export function choosePath(literal: string, intended: string, care: PathCare = {
   );
 }
 
-/** Returns the full form of a literal path, after a warning that ends with `advice`. Null when it is not in use. */
+/** If the unexpanded path is in use, warns with `advice` and returns it as an absolute path. Otherwise null. */
 export function keepIfInUse(literal: string, advice: string, care: PathCare): string | null {
   const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
   const kept = resolve(literal);
@@ -78,7 +78,7 @@ function holdsAnything(path: string): boolean {
   try {
     return !statSync(path).isDirectory() || !readdirSync(path).every(isClutter);
   } catch (error) {
-    // What this user may not look into may well hold data.
+    // A path that this user cannot read may still hold data.
     return (error as NodeJS.ErrnoException).code === 'EACCES';
   }
 }

@@ -1,4 +1,4 @@
-/** Replaces a file in one step. */
+/** Replaces a file atomically. */
 
 import { existsSync, statSync } from 'node:fs';
 import { realpath, writeFile } from 'node:fs/promises';
@@ -13,7 +13,7 @@ export async function writeWhole(path: string, text: string): Promise<void> {
   if (isDevice(path)) return writeToDevice(path, text);
   checkPathNames(path);
   const target = existsSync(path) ? await realpath(path) : path;
-  // This fails immediately, and with EISDIR. A rename would say EPERM on Windows.
+  // Write to a folder directly, to fail immediately with EISDIR. A rename would report EPERM on Windows.
   if (existsSync(target) && statSync(target).isDirectory()) return writeFile(target, text);
   const unfinished = `${target}.new`;
   try {

@@ -2,7 +2,7 @@
 
 import { carriageReturn, findLineBreak, invalid, lineFeed } from './lines.js';
 
-/** The result for every number below zero, since all of them mean the same. */
+/** Returned for any negative number in a header; callers treat all negative numbers alike. */
 export const negative = -4;
 
 const zero = 48;

@@ -1,4 +1,4 @@
-/** Buffers the part of a value that has arrived. It knows nothing of the protocol. */
+/** Buffers an incomplete value between chunks. Independent of the protocol. */
 
 const emptyBuffer: Buffer = Buffer.alloc(0);
 
@@ -10,7 +10,7 @@ export class PendingBytes {
   #buffer = emptyBuffer;
   #length = 0;
 
-  /** The memory that is allocated. */
+  /** The allocated size in bytes. */
   get capacity(): number {
     return this.#buffer.length;
   }
@@ -37,9 +37,7 @@ export class PendingBytes {
   }
 }
 
-/**
- * Copies to memory of its own, because a slice of a shared pool would keep the whole pool alive.
- */
+/** Copies to an unpooled buffer, because a slice of Node's shared pool would keep the whole pool alive. */
 function copyOf(bytes: Buffer, capacity: number): Buffer {
   const copy = Buffer.allocUnsafeSlow(capacity);
   copy.set(bytes);

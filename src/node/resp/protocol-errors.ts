@@ -4,7 +4,7 @@ import { printable } from '../../core/base/index.js';
 
 const prefix = 'ERR Protocol error: ';
 
-/** These texts are those of Redis 7.0. */
+/** These messages match Redis 7.0. */
 export const badCount = `${prefix}invalid multibulk length`;
 export const badLength = `${prefix}invalid bulk length`;
 export const countLineTooLong = `${prefix}too big mbulk count string`;
@@ -18,9 +18,7 @@ export function expectedBulk(got: number): string {
   return `${prefix}expected '$', got '${printable(String.fromCharCode(got), 1)}'`;
 }
 
-/**
- * These texts are for requests that Redis accepts, or answers by closing the connection silently.
- */
+/** These messages have no Redis equivalent: Redis accepts such requests, or closes the connection silently. */
 export const missingBulkCrlf = `${prefix}expected CRLF after a bulk string`;
 export const commandTooLong = `${prefix}too big multibulk request`;
 export const crossProtocolAttack = `${prefix}possible cross-protocol attack (POST or Host:)`;

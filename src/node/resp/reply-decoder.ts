@@ -1,4 +1,4 @@
-/** Decodes the replies of a server, for the clients of this project. RESP3 may contain RESP2. */
+/** Decodes a server's RESP2 and RESP3 replies, for this project's own clients. */
 
 import { LetoError, printable, type Reply } from '../../core/base/index.js';
 import { incomplete, invalid } from './lines.js';

@@ -14,13 +14,13 @@ import { replyBytesMax } from './reply-limits.js';
 
 /** The longest simple string or error, in chars. A longer one is truncated. */
 const lineLengthMax = 1024;
-/** Control characters, and chars that are no byte. */
+/** Control characters and code points above 0xFF. */
 const unsafe = /[^ -~\x80-\xff]/;
 const allUnsafe = /[^ -~\x80-\xff]/g;
 /** Values beyond this size are encoded in pieces of this size. */
 const pieceBytesMax = 64 * 1024;
 
-/** The approximate size of an item's header and end in an array. */
+/** The approximate framing overhead of one array item: its header and CR LF. */
 const itemBytes = 10;
 
 const tooLargeReply = '-ERR the reply is too large: ask for less at once\r\n';
@@ -65,10 +65,7 @@ function sizeOfAll(replies: readonly Reply[]): number {
   return replies.reduce((sum, reply) => sum + itemBytes + sizeOfReply(reply), 0);
 }
 
-/**
- * Encodes a large reply as `encodeReply` does, but only as far as the caller asks for more. So it
- * takes neither one long turn nor a second copy of its values.
- */
+/** Like `encodeReply`, but lazy, so that a large reply neither blocks the event loop nor is copied as a whole. */
 export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<ByteString, void> {
   if (sizeOfReply(reply) > replyBytesMax) {
     yield tooLargeReply;
@@ -156,8 +153,8 @@ function encodeInteger(value: number | bigint): ByteString {
 }
 
 /**
- * RESP has integers of 64 bits. Beyond them a counter of a stream wraps around, and the estimate of a forged HyperLogLog
- * becomes the lowest integer, as in Redis.
+ * Fits a value into RESP's 64-bit integers. As in Redis, an overflowing bigint (a stream counter) wraps around, and an
+ * overflowing number (the estimate of a forged HyperLogLog) becomes the lowest integer.
  */
 function toInt64(value: number | bigint): bigint {
   if (typeof value === 'bigint') return BigInt.asIntN(64, value);
@@ -166,12 +163,12 @@ function toInt64(value: number | bigint): bigint {
 }
 
 /**
- * A line may echo bytes from a client; a CR LF among them would start a reply of its own. They become blanks, as
- * in Redis, and other control characters dots, since terminals would obey them.
+ * Sanitizes a line that may echo client input. CR and LF would inject another reply, so they become spaces, as in
+ * Redis. Other control characters become dots, because terminals would interpret them.
  */
 function escapeLine(text: string): string {
   const line = text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)}...` : text;
-  // One search is cheap; few texts have anything to replace.
+  // Fast path: few lines have anything to replace.
   if (!unsafe.test(line)) return line;
   return line.replace(allUnsafe, (char) => (char === '\r' || char === '\n' ? ' ' : '.'));
 }

@@ -1,6 +1,6 @@
 /**
- * Makes replies of bytes that are whole and valid; reply-scanner.ts checks that before. redis-parser
- * serves for requests alone, since it knows neither the types of RESP3 nor simple strings.
+ * Parses replies that reply-scanner.ts has already found to be complete and valid. redis-parser is used only for
+ * requests, because it does not support RESP3 types or distinguish simple strings.
  */
 
 import {
@@ -54,7 +54,7 @@ export class ReplyReader {
     }
   }
 
-  /** Returns the line after its type. */
+  /** Returns the current line without its leading type byte. */
   #readLine(): ByteString {
     const end = this.#bytes.indexOf(carriageReturn, this.#at);
     const line = this.#bytes.toString('latin1', this.#at + 1, end);

@@ -8,7 +8,7 @@ import { HeaderReader, negative } from './header.js';
 import { findLineBreak, incomplete, invalid, lineBreakEnd } from './lines.js';
 import { replyBytesMax } from './reply-limits.js';
 
-/** Beyond what a script may return, and the transaction around it. */
+/** The deepest nesting accepted. It exceeds the deepest reply that a script inside a transaction can return. */
 const nestingMax = 256;
 
 const plus = 43;
@@ -21,7 +21,7 @@ const percent = 37;
 const comma = 44;
 const underscore = 95;
 
-/** Returns how many items each element has that a header counts; 0 for types without elements. */
+/** Returns the items per counted element: 2 for a map, 1 for an array or a set, and 0 for other types. */
 function itemsOf(type: number | undefined): number {
   if (type === percent) return 2;
   return type === star || type === tilde ? 1 : 0;

@@ -15,7 +15,7 @@ import { RequestScanner } from './request-scanner.js';
 export type RawRequest = readonly ByteString[];
 
 export interface DecodedRequests {
-  /** The valid commands, all of them before the error. They are to be run and answered. */
+  /** The valid commands that precede any protocol error. They must still be run and answered. */
   readonly requests: readonly RawRequest[];
   /** The text of the error reply after which the connection is closed. Null when there is none. */
   readonly error: string | null;
@@ -90,7 +90,7 @@ export class RequestDecoder {
   }
 
   #decodeInline(bytes: Buffer, start: number): number {
-    // Millions of empty lines must cost little.
+    // Fast path, so that a flood of empty lines stays cheap.
     if (bytes[start] === lineFeed) return start + 1;
     if (bytes[start] === carriageReturn && bytes[start + 1] === lineFeed) return start + 2;
     const end = findLineFeed(bytes, start);

@@ -11,8 +11,8 @@ export interface RequestLimits {
 }
 
 /**
- * The limits for every client. A command is decoded, applied and answered in one turn each, so its
- * arguments must be so few that no turn delays heartbeats; Redis takes 16 times as many.
+ * The limits for every client. Decoding, applying and answering a command each block the event loop, so the number of
+ * arguments is kept low enough not to delay heartbeats. Redis allows 16 times as many.
  */
 export const requestLimits: RequestLimits = {
   argumentCountMax: 64 * 1024,

@@ -54,7 +54,7 @@ export class RequestScanner {
     return at;
   }
 
-  /** Returns the number of arguments. A negative count is taken for zero, as in Redis. */
+  /** Returns the number of arguments. A negative count is treated as zero, as in Redis. */
   #readCount(bytes: Buffer, at: number): number {
     const count = this.#header.read(bytes, at);
     if (count === incomplete) return incomplete;

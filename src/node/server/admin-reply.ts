@@ -1,7 +1,4 @@
-/**
- * Submits admin commands and returns the reply to each outcome. outcome-reply.ts does the same for
- * all other commands.
- */
+/** Submits admin commands (membership changes, leadership transfer, snapshot) and turns outcomes into replies. */
 
 import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.js';
 import type { AdminCommand, AdminOutcome, AdminRefusal } from '../../core/raft/index.js';
@@ -22,7 +19,7 @@ const refusals = {
   busy: errorReply('BUSY too many admin commands are in progress; try again'),
 } as const satisfies Readonly<Record<AdminRefusal, Reply>>;
 
-/** Submits the command and reserves the place of its reply; returns null, as `run` then must. */
+/** Submits the command and reserves a slot for its reply. Returns null, a handler's result for "reply later". */
 export function submitAdminCommand(
   connection: Connection,
   node: NodeContext,

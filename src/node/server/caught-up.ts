@@ -1,6 +1,6 @@
 import type { RaftState } from '../../core/raft/index.js';
 
-/** True when a node has applied an entry of the present term, and all that it knows to be committed. */
+/** True when a node has applied an entry of the current term, and every entry that it knows to be committed. */
 export function isCaughtUp({
   leaderId,
   log,

@@ -1,6 +1,6 @@
 /**
- * The context that the RESP port and the HTTP port of a node share: the connections, their commands' way to the replica,
- * and the state that commands read. The ports themselves only listen (resp-server.ts, http/http-server.ts).
+ * The state shared by a node's RESP and HTTP ports: the connections, the routing of commands to the replica, and
+ * everything that commands read. The ports themselves only listen (resp-server.ts, http/http-server.ts).
  */
 
 import type { Socket } from 'node:net';
@@ -45,7 +45,7 @@ interface ClientServiceOptions {
   readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly submit: NodeContext['submit'];
-  /** Calls `submitAll`, and may let the replica handle its requests before it returns. */
+  /** Calls `submitAll`, and may process the submitted requests synchronously instead of batching them. */
   promptly(submitAll: () => void): void;
   admin(request: NodeAdminRequest): void;
   readonly readSnapshotChunk: ReadSnapshotChunk;
@@ -56,7 +56,7 @@ interface ClientServiceOptions {
   sendToPeers(publications: readonly Publication[]): void;
 }
 
-/** The interval between warnings; repeated attacks of a web page would push out other events. */
+/** The minimum time between attack warnings, so that repeated attacks do not crowd out other events. */
 const warningIntervalMs = 60_000;
 
 export class ClientService implements NodeContext, ConnectionHandlers {
@@ -91,7 +91,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   readonly #router: CommandRouter;
   readonly #sentinelEvents = new SentinelEvents();
   readonly turns = new ConnectionTurns(() => performance.now());
-  /** One closure for all requests. */
+  /** Bound once, to avoid allocating a closure per request. */
   readonly #submitCommand = (command: PendingCommand) => this.#router.submit(command);
   #latestSenderId = 0;
   #nextWarningMs = 0;
@@ -135,8 +135,8 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 
   /**
-   * Must be called when this node leads no more. Clients that take it for a Redis server with replicas
-   * look for the new leader only when their connection closes. The answers of this turn come first.
+   * Call when this node stops being the leader. Disconnects clients in `readonly` mode, after sending the replies that
+   * are due, because Sentinel-style clients look for the new leader only when their connection closes.
    */
   leadershipLost(): void {
     this.waitingClients.tryAll();
@@ -149,7 +149,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     });
   }
 
-  /** Must be called after each turn of the replica. */
+  /** Call after the replica has processed each batch of inputs. */
   turnEnded(): void {
     if (this.health.followLeader()) this.#publishSentinelEvents();
     this.statistics.slowLog.settle();
@@ -162,12 +162,12 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     const { published } = machine.keyspace.scripts;
     this.keyNotifications.follow(machine.keyspace);
     for (const message of published.take()) this.subscriptions.deliver(message);
-    // What a node reads again after its start was published before its clients came.
+    // Do not deliver messages from entries replayed after a restart: they predate the current subscribers.
     this.#hasCaughtUp ||= isCaughtUp(raftState);
     published.isHeard = this.#hasCaughtUp;
   }
 
-  /** Must be called as `MemberHealth.check` must. */
+  /** Call periodically. Runs `MemberHealth.check` and publishes the resulting Sentinel events. */
   checkHealth(isLinkedToOlder: (peer: NodeId) => boolean): void {
     this.health.check(isLinkedToOlder);
     this.#publishSentinelEvents();
@@ -181,7 +181,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     }
   }
 
-  /** A client that is the only one to send need not wait for requests of others that could share its turn. */
+  /** If the same client sends twice in a row, it is probably alone, so its requests skip the wait for a batch. */
   onBytes(connection: Connection): void {
     const isAlone = connection.client.id === this.#latestSenderId;
     this.#latestSenderId = connection.client.id;

@@ -1,26 +1,25 @@
 /**
- * Whether a client may take one more descriptor. All nodes of a process share its descriptors, and a disk or a
- * peer must never lack one because of clients.
+ * Limits the file descriptors that clients may use. All nodes in a process share one limit, and clients must never
+ * starve storage or peer connections of descriptors.
  */
 
 import type { Server, Socket } from 'node:net';
 import { clientsMax } from './server-limits.js';
 
-/** The most descriptors that are kept for disks, peers, control and HTTP. */
+/** The most file descriptors reserved for storage, peers, the control socket and HTTP. */
 const reservedMax = 256;
 
 type Admission = 'accept' | 'refuse' | 'hangUp';
 
-/** Returns how many descriptors clients may not take: a quarter of a low limit. */
+/** Returns how many file descriptors clients may not use: 25 % of the limit, up to `reservedMax`. */
 export function reservedDescriptors(descriptorsMax: number): number {
   return Math.min(reservedMax, Math.ceil(descriptorsMax / 4));
 }
 
 /**
- * Decides about a new client by the number of its descriptor. The system gives the lowest free
- * number, so all lower ones are in use, whichever node or disk of this process uses them. A refused
- * client keeps its descriptor until it has read why; with half of the reserve gone there is none
- * for that.
+ * Decides whether to admit a client. Its descriptor number measures usage across the whole process, because the system
+ * assigns the lowest free number. A refused client holds its descriptor until it has read the error, so once half of
+ * the reserve is used, new clients are dropped without an error.
  */
 export function admit(descriptor: number, descriptorsMax: number): Admission {
   const reserved = reservedDescriptors(descriptorsMax);
@@ -29,8 +28,8 @@ export function admit(descriptor: number, descriptorsMax: number): Admission {
 }
 
 /**
- * Hangs up on connections to a server that nothing but a disk or a peer may have. Those in a TLS handshake count too,
- * though the server tells of them later or never.
+ * Drops new connections that would use the descriptors reserved for storage and peers. Hooks the raw `connection`
+ * event, so that sockets that have not finished a TLS handshake are covered too.
  */
 export function keepReserve(server: Server, descriptorsMax: number): void {
   server.on('connection', (socket: Socket) => {
@@ -38,16 +37,13 @@ export function keepReserve(server: Server, descriptorsMax: number): void {
   });
 }
 
-/**
- * Returns how many clients fit. `listener` is the descriptor of the port that they come to; all
- * lower ones are in use.
- */
+/** Returns how many clients fit. `listener` is the listening socket's descriptor; all lower ones are in use. */
 export function clientsWithin(descriptorsMax: number, listener: number): number {
   const free = descriptorsMax - reservedDescriptors(descriptorsMax) - listener - 1;
   return Math.max(0, Math.min(clientsMax, free));
 }
 
-/** Returns the number of a socket's descriptor, or -1 where it has none that Node tells. */
+/** Returns a socket's file descriptor, or -1 if Node does not expose one. */
 export function descriptorOf(socket: Socket | Server): number {
   const { _handle: handle } = socket as typeof socket & { _handle?: { fd?: number } | null };
   return handle?.fd ?? -1;

@@ -36,7 +36,7 @@ const sessionRefused = errorReply(
   'ERR RAFT SESSION was refused, so this command did not run; it could run twice when it is sent again',
 );
 
-/** Answers a request at once, or reserves its place in the connection and calls `submit`. */
+/** Answers a request immediately, or reserves a slot for its reply and calls `submit`. */
 export function dispatch(
   node: NodeContext,
   connection: Connection,
@@ -48,7 +48,7 @@ export function dispatch(
   const args = request.slice(1);
   // A session is for the next command only, even when that is refused.
   const session = client.takeSession();
-  // Another RAFT SESSION may be right.
+  // After a failed RAFT SESSION, reject the next command, except RAFT, so the client can retry the session.
   const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
   const refusal = isRefused ? sessionRefused : run(context, name, args);
@@ -93,13 +93,13 @@ function submitCommand(
   return null;
 }
 
-/** `allowed` is the command as the client's user may run it. */
+/** Submits a command outside MULTI. `allowed` is the authorized form of `command`; see `AccessControl.prepare`. */
 function submitAlone(
   { node, connection, session, submit }: CommandContext,
   command: Command,
   allowed: Command,
 ): void {
-  // A resent command with a session must get its stored reply, which only the log has.
+  // A command with a session always goes through the log, so that a retry gets the stored reply.
   const service = session ? null : followerServiceOf(node, connection.client, command);
   if (service === 'atLeader') {
     const reply = new PendingReply(connection);
@@ -140,7 +140,7 @@ function runServerCommand(
   return null;
 }
 
-/** Runs a command of the node, which answers at once or reserves a place for its answer. */
+/** Runs a server command, which replies immediately or reserves a slot to reply later. */
 function runNow(context: CommandContext, command: NodeCommand, args: readonly ByteString[]): void {
   const { connection, node } = context;
   const reply = command.run(context, args);
@@ -151,7 +151,7 @@ function runNow(context: CommandContext, command: NodeCommand, args: readonly By
     node.statistics.slowLog.add({ words: [command.name, ...args], origin: connection }, tookMs);
 }
 
-/** Leaves a command of the node to EXEC, or returns the reply with which it is refused. */
+/** Queues a server command for EXEC. Returns an error reply if the command is not allowed in a transaction. */
 function queue(
   transaction: TransactionQueue,
   command: NodeCommand,
@@ -168,8 +168,8 @@ function queue(
 }
 
 /**
- * Answers with an error. What depends on a refused command must not run: neither the others of its transaction, nor
- * those that were to be one after MULTI, nor a transaction whose keys nobody watches.
+ * Replies with an error, and blocks whatever depends on the rejected command: the rest of its transaction, the commands
+ * after a rejected MULTI or RAFT SESSION, and the EXEC after a rejected WATCH.
  */
 function refuse(
   node: NodeContext,

@@ -26,12 +26,12 @@ export interface NodeContext {
   readonly addresses: ReadonlyMap<NodeId, Address>;
   readonly health: MemberHealth;
   readonly connections: ReadonlySet<Connection>;
-  /** How many clients this node serves at once. */
+  /** The most concurrent client connections. */
   readonly connectionsMax: number;
   readonly clientMemory: ClientMemory;
   readonly access: AccessControl;
   readonly startedAtMs: number;
-  /** It does not follow the calendar, which an administrator may set back. */
+  /** Measured with a monotonic clock, so changes to the system time do not affect it. */
   readonly uptimeMs: number;
   readonly counters: Counters;
   readonly statistics: Statistics;
@@ -57,17 +57,14 @@ export interface NodeAdminRequest extends AdminRequest {
   settle(outcome: AdminOutcome): void;
 }
 
-/** Counts since this life began. */
+/** Counters since the node last started. */
 export interface Counters extends CommandCounters {
   /** The bytes that closed connections had received and sent. */
   closedInputBytes: number;
   closedOutputBytes: number;
 }
 
-/**
- * Counts of this node's work for the cluster since this life began. Compared with the number of
- * writes, they show how many of them shared a sync or a message.
- */
+/** Raft I/O counters since the node last started. Compared with the write count, they show the effect of batching. */
 export interface RaftCounters {
   readonly syncedWrites: number;
   readonly messagesSent: number;

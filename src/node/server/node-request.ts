@@ -8,7 +8,7 @@ export interface RequestOrigin {
   proceed(): void;
 }
 
-/** The client of a request, as the ledger of a node names it. */
+/** The client that sent a request, as identified in the node's record of recent entries. */
 export interface NodeClient extends RequestClient {
   /** The port from which the client is connected. */
   readonly port: number;

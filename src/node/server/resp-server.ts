@@ -10,7 +10,7 @@ import { admit, clientsWithin, descriptorOf, keepReserve } from './descriptors.j
 import { clientsMax, handshakesMax, tooManyClients } from './server-limits.js';
 import { ServerShutdown } from './server-shutdown.js';
 
-/** TCP probes a silent client after this time, as Redis does, so that a lost one is noticed. */
+/** The idle time before TCP keep-alive probes start to detect a dead client, as in Redis. */
 const keepAliveDelayMs = 300_000;
 
 /** How long a node that stops waits for the replies to forwarded commands, which may need an election first. */
@@ -41,8 +41,8 @@ export class RespServer {
   }
 
   /**
-   * Opens the port and returns it.
-   * @throws {LetoError} as `listen` in `transport` does
+   * Starts listening, and returns the port number.
+   * @throws {LetoError} LETO_PORT_TAKEN, or LETO_BAD_OPTION when the address cannot be listened on
    */
   async listen(): Promise<number> {
     const { host, respPort, id, portFlags, advertised } = this.#service.settings;
@@ -70,7 +70,7 @@ export class RespServer {
   finishRequests(): Promise<void> {
     const connections = [...this.#service.connections];
     for (const connection of connections) connection.finish();
-    // A write that the replica still owes is forwarded if this node stops leading.
+    // Pending local writes count too, because they are forwarded if this node loses its leadership.
     const mayForward = connections.some(
       ({ client, routes, writesPending }) =>
         routes.isBusy || (client.followerMode === 'proxy' && writesPending > 0),

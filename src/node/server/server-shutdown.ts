@@ -1,6 +1,4 @@
-/**
- * The shutdown of a server in steps: stop accepting, wait for clients to leave, wait for the end.
- */
+/** Graceful server shutdown: stop accepting, wait for clients to disconnect, then wait for the port to close. */
 
 import { once } from 'node:events';
 import type { Server } from 'node:net';
@@ -25,8 +23,8 @@ export class ServerShutdown {
   }
 
   /**
-   * Resolves when all clients have disconnected, or after a timeout. Until then a client learns
-   * from a reply that another node leads; a closed connection would not tell it.
+   * Resolves when all clients have disconnected, or after a timeout. Keeping connections open meanwhile lets clients
+   * learn the new leader from a reply.
    */
   async untilClientsLeave(waitMsMax = clientsLeaveMsMax): Promise<void> {
     const timeout = new AbortController();

@@ -1,6 +1,6 @@
 /**
- * Simulates faults of the links from this node in front of any transport: lost and delayed
- * messages. The opposite direction of a link is up to the transport of the peer.
+ * Wraps any transport to inject message loss and delay into this node's outgoing links. Faults in the opposite
+ * direction are injected by the peer's transport.
  */
 
 import type { Prng } from '../../core/base/index.js';
@@ -9,13 +9,13 @@ import type { NodeId } from '../../core/raft/index.js';
 import type { PeerMessage } from './peer-message.js';
 import type { Transport } from './transport.js';
 
-/** Called once for each message: when it is sent on, or when a fault loses it. */
+/** Called once per message, when it is passed to the underlying transport or dropped. */
 type MessageListener = (message: PeerMessage, isLost: boolean) => void;
 
 interface Clock {
   /** Virtual milliseconds. */
   readonly nowMs: number;
-  /** Virtual milliseconds in a real one. At 0 nothing becomes due by itself. */
+  /** Virtual milliseconds per real millisecond. At 0, time is stopped and delayed messages stay queued. */
   readonly speed: number;
 }
 
@@ -28,7 +28,7 @@ interface DelayedMessage {
 export const delayedMessagesMax = 10_000;
 /** The largest size of entries and snapshots in delayed messages; messages beyond it are lost. */
 export const delayedBytesMax = 128 * 1024 * 1024;
-/** The longest real time until the next look at the delayed messages. */
+/** The longest real time between checks for delayed messages that are due. */
 const timerMsMax = 1000;
 
 /** Passes messages on to another transport, with the faults that are set. */
@@ -87,7 +87,10 @@ export class FaultyTransport implements Transport {
     this.#forward(passing);
   }
 
-  /** Sends messages that only a cut or total loss stops. Nobody sees them, so they must not be steps of a stopped clock. */
+  /**
+   * Sends background messages, which only a cut link or 100 % loss can drop. They are never delayed, because they are
+   * hidden from the user and must not show up as steps while time is stopped.
+   */
   sendAside(messages: readonly PeerMessage[]): void {
     this.#transport.send(
       messages.filter(({ to }) => !this.isCut(to) && this.#faults.get(to)?.drop !== 1),

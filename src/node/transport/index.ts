@@ -1,4 +1,4 @@
-/** The network between nodes, over ports in one process or over TCP. */
+/** The network between nodes: MessagePorts within one process, or TCP. */
 
 export { FaultyTransport, payloadBytesOf } from './faults.js';
 export { withLeanReads } from './lean-reads.js';

@@ -1,20 +1,20 @@
 /**
- * Hands over what arrives on an accepted socket with less work than its stream does. The stream allocates 64 KiB
- * for each read, and a buffer of its own for each chunk: a tenth of the time of a command that comes alone.
+ * Reads from accepted sockets with less overhead than Node's streams. A stream allocates 64 KiB per read and a separate
+ * buffer per chunk, which is 10 % of the time of an unpipelined command.
  */
 
 import { Socket, type SocketConstructorOpts } from 'node:net';
 import { TLSSocket } from 'node:tls';
 
-/** All sockets of a thread read into it, one at a time. */
+/** The read buffer shared by all sockets on this thread. */
 const readBuffer = Buffer.allocUnsafeSlow(64 * 1024);
 
 /**
- * Returns the socket that takes the place of one that was just accepted. It emits the same events, but while it
- * is paused it reads nothing, and so notices no end.
+ * Returns a replacement for a newly accepted socket, which reads into the shared buffer. It emits the same events, but
+ * while paused it reads nothing, and so does not notice a disconnect.
  *
- * Node has the option `onread` only for a socket that the program makes. So a new one takes over the handle, in
- * the way of Node's own `child_process`. A socket with TLS, or without such a handle, stays as it is.
+ * Node's `onread` option cannot be set on accepted sockets, so a new socket takes over the handle, as Node's own
+ * `child_process` does. A TLS socket, or one without a suitable handle, is returned unchanged.
  */
 export function withLeanReads(accepted: Socket): Socket {
   const owner = accepted as Socket & { _handle?: { useUserBuffer?: unknown } | null };
@@ -29,7 +29,7 @@ export function withLeanReads(accepted: Socket): Socket {
   const options = { handle, allowHalfOpen, onread: { buffer: readBuffer, callback } };
   const socket = new Socket(options as SocketConstructorOpts);
   owner._handle = null;
-  // The server counts the accepted one among its connections.
+  // Destroy the original socket too, because the server still counts it as an open connection.
   socket.once('close', () => accepted.destroy());
   return socket;
 }

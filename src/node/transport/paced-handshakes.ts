@@ -1,23 +1,20 @@
 /**
- * Lets a server begin a few TLS handshakes at a time. Each takes a ms or two of computing, and by itself Node answers
- * all that have arrived at once: a thousand clients that come back after a failover would cost the new leader its term.
+ * Limits how many TLS handshakes a server starts at a time. Each takes 1-2 ms of CPU time, and Node would run all
+ * pending ones back to back: 1,000 clients reconnecting after a failover would stall the new leader into an election.
  */
 
 import type { Server, Socket } from 'node:net';
 
 /** How long a client may take for its first message, and then for the rest of its handshake. */
 export const handshakeMsMax = 5000;
-/** How many handshakes begin before the event loop goes round. */
+/** How many handshakes start per event loop iteration. */
 const begunPerTurn = 4;
 /** The first byte of a TLS client. */
 const handshakeType = 0x16;
 /** The type, the version and the length of a TLS record. */
 const headerBytes = 5;
 
-/**
- * Changes a server of `node:tls` or `node:https`, and returns it. It must have no listeners of `connection` but its own
- * yet.
- */
+/** Adds handshake pacing to a TLS or HTTPS server, in place. Call before adding any `connection` listener. */
 export function paceHandshakes<T extends Server>(server: T): T {
   const [begin] = server.listeners('connection') as ((socket: Socket) => void)[];
   server.removeAllListeners('connection');
@@ -33,12 +30,12 @@ export function paceHandshakes<T extends Server>(server: T): T {
       if (arrived.length === 1) setImmediate(takeTurn);
     });
   });
-  // Node only reports a handshake that has timed out. Its socket would stay, and keep the server from closing.
+  // Node reports a handshake timeout but leaves the socket open, which would keep the server from closing.
   server.on('tlsClientError', (_error, socket: Socket) => socket.destroy());
   return server;
 }
 
-/** Calls `onArrived` when a first TLS record, or anything else, can be read from the socket, which is paused then. */
+/** Waits for a complete first TLS record or any non-TLS data, then pauses the socket and calls `onArrived`. */
 function untilFirstRecord(socket: Socket, onArrived: () => void): void {
   let bytes: Buffer = Buffer.alloc(0);
   const timer = setTimeout(() => socket.destroy(), handshakeMsMax);

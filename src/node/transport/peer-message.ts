@@ -1,12 +1,9 @@
-/** What one node sends to another: Raft's messages, what clients publish for clients of the other, and digests. */
+/** The messages between nodes: Raft messages, pub/sub messages, and state digests. */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { LogIndex, Message, NodeId, Term } from '../../core/raft/index.js';
 
-/**
- * A message of PUBLISH or SPUBLISH on its way to the subscribers at another node. Raft never sees it, and
- * it is lost where the network loses it, as in Redis.
- */
+/** A PUBLISH or SPUBLISH message for another node's subscribers. It bypasses Raft and may be lost, as in Redis. */
 export interface Publication {
   readonly type: 'Publish';
   readonly from: NodeId;

@@ -16,12 +16,12 @@ import { encodeFrames, readMessages } from './wire.js';
 const queueBytesMax = 128 * 1024 * 1024;
 /** The memory that a frame in a port's queue takes in addition to its bytes. */
 const frameOverheadBytes = 256;
-/** An end acknowledges received frames once they add up to this size. */
+/** The receiver sends an acknowledgement once this many bytes are unacknowledged. */
 const ackBytesMin = 1024 * 1024;
 
 /**
- * A link to one peer. A port does not tell the length of its queue, so each end counts the bytes
- * that it sends, and acknowledges those that it receives.
+ * A link to one peer. A MessagePort does not expose its queue length, so each end counts the bytes that it sends and
+ * acknowledges the bytes that it receives.
  */
 interface Link {
   readonly peer: NodeId;
@@ -46,7 +46,7 @@ export class PortTransport implements Transport {
     this.#handlers = handlers;
   }
 
-  /** Links a peer by a port, which replaces the port to the peer's last life. */
+  /** Connects a peer through `port`, closing any port left from before the peer restarted. */
   link(peer: NodeId, port: MessagePort): void {
     this.#links.get(peer)?.port.close();
     const link: Link = { peer, port, unackedBytes: 0, bytesToAck: 0 };

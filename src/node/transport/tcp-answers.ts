@@ -1,6 +1,6 @@
 /**
- * The frames that the accepting end of a connection sends back: the steps of a handshake,
- * refusals, and pulses. The other direction is in tcp-hello.ts.
+ * The frames that the accepting end of a peer connection sends back: handshake steps, refusals, and keep-alives
+ * (pulses). The other direction is in tcp-hello.ts.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -50,7 +50,7 @@ export function encodeHelloAnswer(answer: HelloAnswer): Buffer {
 /** @throws {LetoError} LETO_DATA_DAMAGED */
 export function readHelloAnswer(frame: Uint8Array): HelloAnswer {
   const type = answerTypes[frame[0] ?? answerTypes.length];
-  // An answer may be kept, but the frame is valid only until the next one.
+  // Copy the bytes, because the frame's buffer is valid only until the next frame.
   const bytes = Uint8Array.from(frame.subarray(1));
   if (type === 'pulse' && bytes.length === 0) return { type };
   if (type === 'nonce' && bytes.length === nonceBytes) return { type, bytes };

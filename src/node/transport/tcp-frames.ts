@@ -9,12 +9,12 @@ import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/
 const headerBytes = 8;
 
 /**
- * The largest payload. It has room for two messages, one of them with the largest entry, of which
- * up to 2 MiB are the lengths of the arguments of its command.
+ * The largest payload: room for two messages, one of which carries the largest possible entry. That entry has up to 2
+ * MiB of argument length prefixes on top of `commandBytesMax`.
  */
 export const frameBytesMax = commandBytesMax + 4 * 1024 * 1024;
 
-/** Returns a payload after its header, so that one write sends both. */
+/** Returns the header and the payload in one buffer, so that a single write sends both. */
 export function encodeFrame(payload: ByteString | Uint8Array): Buffer {
   const frame = Buffer.allocUnsafe(headerBytes + payload.length);
   if (typeof payload === 'string') frame.write(payload, headerBytes, 'latin1');

@@ -24,7 +24,7 @@ export interface AdvertisedAddresses {
   readonly http: Address | null;
 }
 
-/** The claim of a node about its history, which the first start of a member relies on. */
+/** Whether a node has any Raft state yet. A member asks this of its peers when it starts for the first time. */
 export interface HistoryClaim {
   /** True while the node has neither a term nor a log. */
   readonly isBlank: boolean;
@@ -39,7 +39,7 @@ export interface Hello extends HistoryClaim {
   readonly to: NodeId;
   /** The addresses of the sender; null when a supervisor distributes them. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
-  /** The latest rule set of the state machine that the sender supports. */
+  /** The newest rule set (version of the state machine's limits and costs) that the sender supports. */
   readonly ruleSetMax: number;
 }
 
@@ -55,7 +55,7 @@ const versionMin = 6;
 const versionMax = 7;
 const portMax = 65_535;
 export const helloBytesMax = 1024;
-/** Hosts are passed on to clients in RESP lines and HTTP headers, so they must not break those. */
+/** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;
 
 /** Encodes a hello. The nonce must be fresh for each connection, and null without a secret. */
@@ -82,7 +82,7 @@ function writeAddress(writer: ByteWriter, address: Address | null): void {
 
 /**
  * Decodes and checks the hello that node `self` of cluster `clusterId` has received.
- * @throws {Refusal} for a Raft node that may be told why it is refused
+ * @throws {Refusal} when the sender is a Raft node, which should be sent the reason
  * @throws {LetoError} LETO_DATA_FOREIGN or LETO_DATA_DAMAGED for anything else
  */
 export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId): ReceivedHello {
@@ -91,7 +91,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
-  // A hello that opens with a version before 6 has no range: its sender speaks that version alone.
+  // Hellos before version 6 carry no version range, so their sender speaks only `peerVersion`.
   if (peerVersion < versionMin || peerVersion > versionMax) {
     const spoken = `${versionMin} to ${versionMax}`;
     throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
@@ -111,10 +111,10 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   return hello;
 }
 
-/** A hello of version 6 ends before it, and such a node supports only the first rule set. */
+/** Reads the hello's last field. Protocol version 6 lacks the field, and supports only rule set 1. */
 function readRuleSetMax(reader: ByteReader): number {
   if (reader.isAtEnd) return 1;
-  // The sender's latest version. Nothing depends on it: the one message that version 7 adds came with rule set 2.
+  // Skip the sender's newest protocol version: version 7's only new message is already implied by rule set 2.
   reader.varint();
   return reader.varint();
 }

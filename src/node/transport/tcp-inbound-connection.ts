@@ -15,14 +15,14 @@ import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from '
 import type { Protection } from './tls.js';
 import { readMessages } from './wire.js';
 
-/** The time between pulses, without which the peer would not notice that a connection is dead. */
+/** The interval between keep-alive frames, which let the peer detect a dead connection. */
 const pulseIntervalMs = 1000;
 
 /** The node that accepts the connection. */
 interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
   readonly id: NodeId;
   readonly clusterId: string;
-  /** Returns the rule set by which the node applies its log. */
+  /** Returns the rule set (version of the state machine's limits and costs) that this node currently applies. */
   currentRuleSet(): number;
 }
 
@@ -65,7 +65,7 @@ export class TcpInboundConnection {
     }
     const messages = this.#messages;
     this.#messages = [];
-    // They are handled outside the `try`, since an error of this node is no fault of the peer.
+    // Handle the messages outside the `try`, so that a local error is not blamed on the peer.
     for (const message of messages) this.#handlers.onMessage(message);
   }
 
@@ -100,7 +100,7 @@ export class TcpInboundConnection {
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
     this.#handleFrame = (frame) => {
-      // New rules may have started since the hello, while the peer was no member.
+      // Check on every frame: the cluster may have upgraded its rule set while this peer was not a member.
       this.#checkRuleSet(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
       for (const message of readMessages(reader, hello.from, this.#local.id))
@@ -112,13 +112,13 @@ export class TcpInboundConnection {
     this.#handlers.onAdmitted(hello);
   }
 
-  /** A node without the current rules could store the log, and so become a voter, but would stop when it applies it. */
+  /** Refuses a peer too old for the current state machine rules: it could become a voter, but not apply the log. */
   #checkRuleSet({ ruleSetMax }: ReceivedHello): void {
     const ruleSet = this.#local.currentRuleSet();
     if (ruleSetMax < ruleSet) throw new Refusal('version', `a node without rule set ${ruleSet}`);
   }
 
-  /** Pulses must not pile up for a peer that does not read. */
+  /** Sends a keep-alive, unless earlier output is still buffered because the peer is not reading. */
   #pulse(): void {
     if (this.#socket.writable && this.#socket.writableLength === 0)
       this.#sendAnswer({ type: 'pulse' });

@@ -24,7 +24,7 @@ export class TcpLink {
   readonly #hello: Hello;
   readonly #protection: Protection;
   readonly #handlers: LinkHandlers;
-  /** Where the peer may be; each attempt takes the next one, and begins with the newest. */
+  /** The peer's candidate addresses, newest first. Each connection attempt uses the next one. */
   #addresses: readonly Address[];
   #attempts = 0;
   #connection: TcpOutboundConnection | null = null;
@@ -49,7 +49,7 @@ export class TcpLink {
     this.#dial();
   }
 
-  /** Dials at once, because the peer has restarted, perhaps at another address. */
+  /** Sets the peer's addresses after it has restarted, and dials immediately unless already connected. */
   redirect(addresses: readonly Address[]): void {
     this.#addresses = addresses;
     this.#attempts = 0;
@@ -120,7 +120,7 @@ export class TcpLink {
     this.#connection = null;
     if (reason === refusals.secretMismatch && this.#protection.secretAlias) {
       this.#offersAlias = !this.#offersAlias;
-      // The other reading must reach the same address.
+      // Retry the same address with `secretAlias`, instead of moving on to the next address.
       if (this.#offersAlias) this.#attempts = Math.max(0, this.#attempts - 1);
     }
     this.#maybeReportUnreachable(reason);

@@ -16,7 +16,7 @@ import { dial, onceReady, type Protection } from './tls.js';
 const queueBytesMax = 64 * 1024 * 1024;
 /** How long a connection may take to open, proofs included, before it is given up. */
 const openMsMax = 5000;
-/** How long a peer may send no pulse before it is given up; detection takes up to twice as long. */
+/** The keep-alive timeout, after which the connection is dropped. Detection takes up to twice as long. */
 const silenceMsMax = 10_000;
 
 interface OutboundHandlers {
@@ -40,7 +40,7 @@ const hungUpReason =
   'it closes the connection; check that both nodes use TLS with certificates of the same CA, ' +
   'or that neither uses TLS';
 
-/** Dials one peer, makes the handshake, sends messages, and watches the pulse of the peer. */
+/** Dials one peer, performs the handshake, sends messages, and monitors the peer's keep-alives. */
 export class TcpOutboundConnection {
   readonly #socket: Socket;
   readonly #hello: Uint8Array;
@@ -53,7 +53,7 @@ export class TcpOutboundConnection {
   #openedAtMs: number | null = null;
   #transcript: Transcript | null = null;
   #seal: FrameSeal | null = null;
-  /** The deadline for opening; once open, the interval that checks the pulse. */
+  /** The connect timeout; once the connection is open, the interval that checks for keep-alives. */
   #timer: NodeJS.Timeout | null;
   /** True when the peer has sent anything since the last check. */
   #hasPulse = false;
@@ -86,7 +86,7 @@ export class TcpOutboundConnection {
     return this.#openedAtMs !== null && !this.#isGivenUp;
   }
 
-  /** True while too much waits for a slow peer; messages must be dropped then. */
+  /** True while the send queue is over its limit. The caller must then drop messages. */
   get isFull(): boolean {
     return this.#unsentBytes + this.#socket.writableLength > queueBytesMax;
   }
@@ -174,7 +174,7 @@ export class TcpOutboundConnection {
     }
   }
 
-  /** Waits for one turn of the event loop, so that a resumed node reads pending pulses first. */
+  /** Drops a silent connection. Defers the check, so that a node that was suspended first reads queued keep-alives. */
   #giveUpIfSilent(): void {
     const hadPulse = this.#hasPulse;
     this.#hasPulse = false;
@@ -215,7 +215,7 @@ export class TcpOutboundConnection {
   }
 }
 
-/** A network error names a system call, or is Node's ECONNRESET for an interrupted handshake. */
+/** Distinguishes TLS errors from network errors, which have a `syscall` or are ECONNRESET during the handshake. */
 function isTlsError({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'EPROTO' || (syscall === undefined && code !== 'ECONNRESET');
 }

@@ -1,13 +1,10 @@
-/**
- * Limits on the connections that are not admitted yet. They may come from any program, so they are
- * few and closed soon.
- */
+/** Limits the number and lifetime of Raft port connections that are still in the handshake, and so untrusted. */
 
 import type { Socket } from 'node:net';
 
-/** How long a connection may take to be admitted, proofs included, before it is closed. */
+/** How long a connection may take to finish the handshake, including authentication, before it is closed. */
 export const helloTimeoutMs = 5000;
-/** The largest number of connections that are not admitted; when there are more, one is closed. */
+/** The most connections that may be in the handshake. Beyond this, one is evicted. */
 export const pendingHandshakesMax = 64;
 
 interface PendingHandshake {
@@ -16,7 +13,7 @@ interface PendingHandshake {
   readonly timer: NodeJS.Timeout;
 }
 
-/** Tracks the connections that are not admitted, and closes those that take too long. */
+/** Tracks the connections that have not finished the handshake, and closes those that take too long. */
 export class PendingHandshakes {
   /**
    * The pending connections, oldest first. The key is the remote address and port, because TLS

@@ -9,7 +9,7 @@ import { dial } from './tls.js';
 
 const answerMsMax = 2000;
 
-/** Belongs to no cluster, so every Raft port refuses it. Only a Raft port can do that in a valid frame. */
+/** A hello with no cluster id. Every Raft port rejects it with a well-formed refusal, which identifies the port. */
 const strangerHello = {
   clusterId: '',
   from: nodeId('probe'),
@@ -20,7 +20,7 @@ const strangerHello = {
   ruleSetMax: 1,
 };
 
-/** Resolves with false when the address gives any other answer, or none. */
+/** Resolves to true if the address answers the probe with a Raft refusal; false for any other answer or none. */
 export async function isRaftPort(address: Address, tls: TlsSettings | null): Promise<boolean> {
   const socket = dial(address, tls);
   const timer = setTimeout(() => socket.destroy(), answerMsMax);

@@ -1,6 +1,6 @@
 /**
- * The cryptography between peers that share a secret: proofs that both know it, and seals on the
- * frames that follow. The order of the steps is in tcp-inbound-connection.ts.
+ * The cryptography between peers that share a secret: proofs that both know it, and a MAC (the seal) on each frame that
+ * follows. The order of the steps is in tcp-inbound-connection.ts.
  */
 
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';

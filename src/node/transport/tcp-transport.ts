@@ -26,16 +26,16 @@ export interface TcpTransportOptions {
   readonly host: string;
   /** The port, or 0 for any free port. */
   readonly port: number;
-  /** The command-line option for the port, which an error suggests to change. */
+  /** The command-line flag that sets the port, for error messages. */
   readonly flag: string;
-  /** The addresses that the node tells its peers; null when a supervisor distributes them. */
+  /** The addresses that the node announces to its peers; null when a supervisor distributes them. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
   readonly protection: Protection;
   /** Called for each hello, that is, each time the node dials `peer`. */
   historyClaim(peer: NodeId): HistoryClaim;
-  /** The latest rule set that this node supports, which it announces. */
+  /** The newest rule set (version of the state machine's limits and costs) that this node supports. */
   readonly ruleSetMax: number;
-  /** Returns the rule set by which it applies its log. A peer that does not support it is refused. */
+  /** Returns the state machine rule set that this node currently applies. Peers that lack it are refused. */
   currentRuleSet(): number;
 }
 
@@ -47,7 +47,7 @@ export interface TcpHandlers extends TransportHandlers {
     claim: HistoryClaim,
     ruleSetMax: number,
   ): void;
-  /** Called when the connection of such a peer to this node has ended. */
+  /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
   onPeerUnreachable?(reason: string): void;
@@ -56,7 +56,7 @@ export interface TcpHandlers extends TransportHandlers {
 /** TCP probes a connection that is silent for this long, and closes it 10 s later. */
 const keepAliveDelayMs = 5000;
 
-/** Sends to peers on links of its own, and receives on connections that peers have made. */
+/** Sends to peers over outbound connections, and receives over the inbound connections that peers open. */
 export class TcpTransport implements Transport {
   readonly #options: TcpTransportOptions;
   readonly #handlers: TcpHandlers;
@@ -82,7 +82,7 @@ export class TcpTransport implements Transport {
       if (!tls) this.#pendingHandshakes.add(socket);
       this.#accept(socket);
     });
-    // This event comes before the TLS handshake, which is limited too.
+    // With TLS, track the raw connection, so that the limits also cover the TLS handshake.
     if (tls) this.#server.on('connection', (socket) => this.#pendingHandshakes.add(socket));
   }
 
@@ -178,7 +178,7 @@ export class TcpTransport implements Transport {
     );
   }
 
-  /** Replaces the last connection of the peer, which must be dead even if it seems open here. */
+  /** Registers a peer's inbound connection. Its previous one is closed: a peer redials only after losing it. */
   #admit(socket: Socket, hello: ReceivedHello): void {
     const { from, advertisedAddresses, isBlank, isAwaitingClaim, ruleSetMax } = hello;
     this.#pendingHandshakes.release(socket);

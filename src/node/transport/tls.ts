@@ -20,11 +20,11 @@ import {
 import type { Address, TlsSettings } from '../../core/control/index.js';
 import { handshakeMsMax, paceHandshakes } from './paced-handshakes.js';
 
-/** The protection of the ports of a node; there is none when both are null. */
+/** The security settings for a node's ports. With `secret` and `tls` both null, the ports are unprotected. */
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
-  /** A second reading of the secret's file. It is accepted too, and offered to a peer that refuses `secret`. */
+  /** An alternative decoding of the secret file. It is also accepted, and is tried when a peer rejects `secret`. */
   readonly secretAlias?: string | null;
   /** The TLS settings; null for plain TCP. */
   readonly tls: TlsSettings | null;

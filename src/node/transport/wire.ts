@@ -21,8 +21,8 @@ type Type = PeerMessage['type'];
 type OfType<T extends Type> = Extract<PeerMessage, { type: T }>;
 
 /**
- * Writes and reads what follows the type and the term. The frequent messages name every field in `read`, since V8
- * makes such an object many times faster than one with a spread.
+ * Encodes and decodes a message's fields after its type and term. For frequent messages, `read` lists every field
+ * instead of using a spread, because V8 builds such objects many times faster.
  */
 interface Codec<T extends Type> {
   write(writer: ByteWriter, message: OfType<T>): void;
@@ -247,7 +247,7 @@ export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): Peer
   return messages;
 }
 
-/** A frame that reaches this size is complete. V8 would map pages of its own for a string of 128 KiB. */
+/** A frame is ended once it reaches this size, well below the 128 KiB at which V8 maps separate pages per string. */
 const frameBytesTarget = 16 * 1024;
 
 /** Encodes the messages that are for one peer, in their order. Small ones share a frame. */

@@ -1,6 +1,6 @@
 /**
- * Decides who a client is and what it may do, by the users that all nodes agree on. Without any, clients are
- * judged by the password of this node alone. ACL, which changes users, is in commands/acl-commands.ts.
+ * Authenticates and authorizes clients against the replicated ACL users. Until a user is defined, only this node's
+ * configured password applies. The ACL command, which changes users, is in commands/acl-commands.ts.
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto';
@@ -37,7 +37,7 @@ const deniedTexts = {
   channel: 'NOPERM this user has no permissions to access one of the channels used as arguments',
 };
 
-/** The connection of a deleted user is about to be closed. */
+/** The reply to a client whose user was deleted. Its connection is about to be closed. */
 const userIsGone = errorReply('NOAUTH Authentication required.');
 
 const changedSinceMulti = errorReply(
@@ -53,7 +53,7 @@ export function sha256(bytes: ByteString): string {
   return createHash('sha256').update(bytes, 'latin1').digest('hex');
 }
 
-/** How a node logs in at others, and by what it knows that. */
+/** The cached AUTH command that this node sends to other nodes, and the credentials it was built from. */
 interface Login {
   readonly secret: ByteString;
   readonly password: string | null;
@@ -70,7 +70,7 @@ export class AccessControl {
   readonly #submit: (request: NodeRequest) => void;
   #seenVersion = 0;
   #login: Login = { secret: '', password: null, words: null };
-  /** True when the last leader that refused a password refused the first reading. */
+  /** True when the leader rejected `password`, so the next login uses `passwordAlias`. */
   #offersAlias = false;
 
   /** The password in `settings` may change. `submit` hands a request to the replica. */
@@ -80,23 +80,20 @@ export class AccessControl {
     this.#submit = submit;
   }
 
-  /**
-   * Calls `then` once this node judges by all changes of users that were committed before the call, or
-   * cannot find out which these are.
-   */
+  /** Calls `then` once this node has applied every ACL change committed before the call, or has failed to sync. */
   whenUpToDate(origin: RequestOrigin, then: () => void): void {
-    // A linearizable read is answered when all that is committed has been applied.
+    // Use a linearizable read as a barrier: it is answered only after all committed entries have been applied.
     const client = { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' } as const;
     const command = { spec: assertPresent(findCommand('dbsize'), 'no command reads'), args: [] };
     this.#submit({ command, client, session: null, origin, handleOutcome: then });
   }
 
-  /** The rules for the password with which the default user begins. */
+  /** The ACL rules that give the default user its initial password. */
   get firstPassword(): string {
     return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
   }
 
-  /** The password of this node in each of its readings; empty when there is none. */
+  /** The configured password, and its alias if the password file has two decodings. Empty without a password. */
   get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
     if (password === null) return [];
@@ -104,8 +101,8 @@ export class AccessControl {
   }
 
   /**
-   * Extends rules that remove one reading of the default user's first password, so that the other one goes too. Rules
-   * that name both are meant as they are.
+   * The configured password may have two decodings. If `rules` remove one from the default user, this adds rules that
+   * remove the other too. Rules that name both are left unchanged.
    */
   withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
     const readings = this.#readings;
@@ -116,7 +113,7 @@ export class AccessControl {
     const other = readings.find((reading) => !isNamed(reading));
     if (name !== defaultUserName || other === undefined) return rules;
     const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
-    // It is added first, because removing a password that the user lacks is an error.
+    // Add the other password before removing it, because removing a password that the user lacks is an error.
     return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
   }
 
@@ -124,7 +121,7 @@ export class AccessControl {
     return this.#users();
   }
 
-  /** Returns a user; the default one exists also when nobody has ever changed it. */
+  /** Looks up a user. The default user always exists, even if it has never been stored. */
   userOf(name: ByteString): User | undefined {
     const user = this.users.get(name);
     if (user || name !== defaultUserName) return user;
@@ -152,15 +149,15 @@ export class AccessControl {
     return user?.isOn && isRight ? user : null;
   }
 
-  /** True when another node has logged in, which has judged what it forwards. */
+  /** True when these are the credentials of another node, which authorizes commands before forwarding them. */
   isNode(name: ByteString, password: ByteString): boolean {
     const { secret } = this.users;
     return name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
   }
 
   /**
-   * Returns the command by which this node logs in at another one, the same array until another one is needed.
-   * Null when it needs none.
+   * Returns the AUTH command for logging in to another node, or null if none is needed. The same array is returned
+   * until the credentials change.
    */
   login(): Login['words'] {
     const { secret } = this.users;
@@ -170,7 +167,7 @@ export class AccessControl {
     return this.#login.words;
   }
 
-  /** Must be called when another node has refused a login. Returns true when the alias is still to be tried. */
+  /** Call when another node rejects a login. Returns true when the login should be retried with `passwordAlias`. */
   handleRefusedLogin(words: Login['words']): boolean {
     const { passwordAlias } = this.#settings;
     if (!passwordAlias || this.users.secret !== '') return false;
@@ -179,8 +176,8 @@ export class AccessControl {
   }
 
   /**
-   * Returns the user of a client. Null for one that may do all: another node, or the default user as long as
-   * nobody has changed it. Undefined when the user was deleted.
+   * Returns a client's user, or undefined if that user was deleted. Returns null for an unrestricted client: another
+   * node, or the default user while it is unmodified.
    */
   userBehind({ client }: Connection): User | null | undefined {
     if (client.userName === nodeUserName) return null;
@@ -189,14 +186,14 @@ export class AccessControl {
     return user?.birth === client.userBirth ? user : undefined;
   }
 
-  /** True once anybody has changed a user: before, whoever has logged in may do all. */
+  /** True once any ACL user has been set. Until then, every authenticated client may run every command. */
   get isUsed(): boolean {
     return this.users.births > 0;
   }
 
   /**
-   * Returns a command of the state machine as the user of a client may run it, or the error reply. A script
-   * runs on behalf of the user, since it shows only then what it does.
+   * Authorizes a state machine command, and returns the command to submit or an error reply. A restricted user's script
+   * is wrapped to run as that user, because the commands that it calls are known only when it runs.
    */
   prepare(connection: Connection, command: Command): Command | Reply {
     const refusal = this.refuse(connection, command.spec, command.args);
@@ -206,7 +203,7 @@ export class AccessControl {
     return onBehalfOf(user, command, findCommand);
   }
 
-  /** Does what `prepare` does for a command since MULTI, which was allowed when it arrived. */
+  /** Authorizes a queued command again at EXEC, because the ACL rules may have changed after it was queued. */
   prepareAtExec(connection: Connection, command: Command): Command | Reply {
     const prepared = this.prepare(connection, command);
     return 'type' in prepared ? changedSinceMulti : prepared;
@@ -239,10 +236,7 @@ export class AccessControl {
     this.log.add({ reason: 'auth', context: 'toplevel', object, username, clientInfo });
   }
 
-  /**
-   * Must be called after entries were applied. Closes the connections of users who were deleted, and of
-   * those that listen to what their user may not hear any more.
-   */
+  /** Call after applying entries. Disconnects deleted users, and subscribers that have lost access to a channel. */
   closeForbidden(connections: Iterable<Connection>): void {
     const { version } = this.users;
     if (version === this.#seenVersion) return;

@@ -1,4 +1,4 @@
-/** What ACL LOG shows: the latest refusals at this node. It is not shared with other nodes. */
+/** The log behind ACL LOG: recently denied commands and logins. Each node keeps its own. */
 
 import {
   arrayReply,
@@ -29,7 +29,7 @@ interface LoggedRefusal extends Refused {
   count: number;
   latestMs: number;
   readonly id: number;
-  /** Dates, unlike `latestMs`. */
+  /** Wall-clock timestamps, unlike `latestMs`, which is monotonic. */
   readonly createdAtMs: number;
   readonly updatedAtMs: number;
 }

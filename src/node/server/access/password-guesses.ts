@@ -1,30 +1,30 @@
 /**
- * Slows down who guesses passwords, by address. Each wrong password costs its address a try, and tries
- * come back slowly. Without any left, the next password from there is looked at when one has come back: the
- * right one as well, since a reply that comes sooner would tell which one is right.
+ * Rate-limits password guessing with a token bucket per address. Each wrong password uses up one try, and tries refill
+ * slowly. With none left, the next password check waits for a refill. Correct passwords wait too, because a faster
+ * reply would reveal them.
  */
 
 import { isIPv6 } from 'node:net';
 
-/** How many wrong passwords an address may send at once. */
+/** The burst size: how many wrong passwords an address may send before it is throttled. */
 export const triesMax = 20;
-/** The time after which a try comes back. */
+/** An address regains one password attempt per interval. */
 export const tryIntervalMs = 100;
-/** How many passwords of one address may wait. */
+/** How many password checks may be queued for one address. */
 export const waitingMax = 64;
-/** How many addresses are remembered; beyond it, the one that has been known for longest is forgotten. */
+/** How many addresses are tracked. Beyond this, the oldest is evicted. */
 const addressesMax = 10_000;
 
-/** A password that waits to be looked at. */
+/** A queued password check. */
 interface Guess {
-  /** Looks at the password, and calls `wrongFrom` when it is wrong. */
+  /** Checks the password, and calls `wrongFrom` if it is wrong. */
   look(): void;
-  /** True when nobody waits for the answer any more. */
+  /** True when the client has disconnected. */
   isGone(): boolean;
 }
 
 interface Guesser {
-  /** When all tries will have come back. */
+  /** When this address's token bucket will be full again. */
   fullAtMs: number;
   waiting: Guess[];
   timer: NodeJS.Timeout | null;
@@ -32,17 +32,14 @@ interface Guesser {
 
 export class PasswordGuesses {
   readonly #nowMs: () => number;
-  /** Those who have sent wrong passwords, by their address. */
+  /** The rate limit state of each address that has sent a wrong password. */
   readonly #guessers = new Map<string, Guesser>();
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }
 
-  /**
-   * Returns when a password from this address may be looked at: `now`, `later` when `wait` says so, or
-   * `never` when too many wait already.
-   */
+  /** Returns when a password from `address` may be checked: `now`, `later` (see `wait`), or `never` (queue full). */
   turnOf(address: string): 'now' | 'later' | 'never' {
     const guesser = this.#guessers.get(networkOf(address));
     if (!guesser) return 'now';
@@ -52,7 +49,7 @@ export class PasswordGuesses {
     return waitingCount < waitingMax ? 'later' : 'never';
   }
 
-  /** Must be called only when `turnOf` has said `later`. */
+  /** Queues a password check. Call only after `turnOf` has returned `later`. */
   wait(address: string, guess: Guess): void {
     const guesser = this.#guesserAt(networkOf(address));
     guesser.waiting.push(guess);
@@ -69,14 +66,14 @@ export class PasswordGuesses {
     const known = this.#guessers.get(network);
     if (known) return known;
     const [oldest] = this.#guessers.keys();
-    // Its timer still looks at the passwords that wait.
+    // Evicting is safe: the evicted entry's timer still runs its queued checks.
     if (oldest !== undefined && this.#guessers.size >= addressesMax) this.#guessers.delete(oldest);
     const guesser = { fullAtMs: 0, waiting: [], timer: null };
     this.#guessers.set(network, guesser);
     return guesser;
   }
 
-  /** Returns the time until a try has come back; not positive when there is one. */
+  /** Returns the time until the next attempt is allowed; zero or less if it is allowed now. */
   #waitMs({ fullAtMs }: Guesser): number {
     return fullAtMs - (triesMax - 1) * tryIntervalMs - this.#nowMs();
   }
@@ -94,7 +91,7 @@ export class PasswordGuesses {
   }
 }
 
-/** Who has one IPv6 address usually has all that begin with the same 64 bits. */
+/** Reduces an IPv6 address to its /64 prefix, because one client usually controls the whole prefix. */
 function networkOf(address: string): string {
   if (!isIPv6(address) || address.includes('.')) return address;
   const [head = '', tail] = address.split('::');

@@ -1,7 +1,6 @@
 /**
- * The answers that one connection owes. They are sent in the order of the requests, in whatever
- * order they become known. Answers that a slow client does not read wait here as references to
- * values, not as copies.
+ * The pending replies of one connection. They are sent in request order, even if they complete out of order. Replies
+ * that a slow client has not read wait here as references to values, not as copies.
  */
 
 import type { Socket } from 'node:net';
@@ -9,9 +8,9 @@ import { type ByteString, Fifo, type Reply } from '../../../core/base/index.js';
 import { encodeReply, encodeReplyPieces, sizeOfReply } from '../../resp/index.js';
 import type { Protocol } from './client-state.js';
 
-/** How many answers one connection may owe; beyond that its socket is not read. */
+/** The most pending replies per connection. At the limit, no more requests are read (backpressure). */
 export const pipelineMax = 1024;
-/** How many bytes of arguments the open requests may have; a larger request is served alone. */
+/** The byte limit for a connection's pending requests and replies. A single larger request is still served. */
 const pipelineBytesMax = 8 * 1024 * 1024;
 /**
  * The approximate size up to which answers are gathered for one write to the socket. A larger
@@ -19,14 +18,14 @@ const pipelineBytesMax = 8 * 1024 * 1024;
  */
 const writeBytesMax = 64 * 1024;
 
-/** A place in the order of answers. */
+/** A request's position in the reply queue. */
 export interface AnswerSlot {
   /** Null until the reply is known. */
   readonly reply: Reply | null;
   /** The protocol that the client spoke when its request arrived. */
   readonly protocol: Protocol;
   readonly requestBytes: number;
-  /** The size of a reply that was made for this client. 0 for one that refers to a stored value. */
+  /** The size of a reply allocated for this client; 0 if the reply only references a stored value. */
   readonly replyBytes: number;
 }
 
@@ -38,7 +37,7 @@ export class AnswerQueue {
   #replyBytes = 0;
   /** What is left of a large answer that is being written. */
   #pieces: Iterator<ByteString, void> | null = null;
-  /** The share of that answer in `#replyBytes`. */
+  /** How much of `#replyBytes` belongs to the large reply that is being written. */
   #piecesBytes = 0;
 
   get isEmpty(): boolean {
@@ -50,7 +49,7 @@ export class AnswerQueue {
     return this.#slots.length >= pipelineMax || bytes >= pipelineBytesMax;
   }
 
-  /** The size of the arguments of the open requests. */
+  /** The total argument size of the unanswered requests. */
   get requestBytes(): number {
     return this.#requestBytes;
   }
@@ -67,7 +66,7 @@ export class AnswerQueue {
     this.#replyBytes += slot.replyBytes;
   }
 
-  /** Must be called when the `replyBytes` of a slot have changed from 0. */
+  /** Accounts for a reply that arrived after its slot was added. Call once `replyBytes` is set. */
   replyArrived({ replyBytes }: AnswerSlot): void {
     this.#replyBytes += replyBytes;
   }

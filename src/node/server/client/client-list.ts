@@ -3,7 +3,7 @@
 import { descriptorOf } from '../descriptors.js';
 import type { Connection } from './connection.js';
 
-/** Returns the line of one connection. It has all fields of Redis, because clients expect them: 0 for buffers that we lack. */
+/** Returns a connection's CLIENT LIST line. Clients expect all of Redis's fields, so unused ones are 0. */
 export function describeClient(connection: Connection): string {
   const { address, socket, client } = connection;
   const nowMs = performance.now();

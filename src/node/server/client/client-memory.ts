@@ -1,10 +1,9 @@
 /**
- * The memory that all clients of a node take for what they have sent and not yet read: requests that
- * are incomplete or unanswered, answers that were made for one client, such as a CLIENT LIST, and what
- * is in the buffers of sockets. The values and the log are counted where they are kept.
+ * Tracks the memory used by all of a node's clients: incomplete or unanswered requests, replies allocated for one
+ * client (such as CLIENT LIST), and socket buffers. Stored values and the log are accounted for elsewhere.
  */
 
-/** A connection that takes no more than this is never refused or closed. */
+/** A connection that uses at most this much memory is never refused or closed to free memory. */
 export const smallBytesMax = 64 * 1024;
 
 export class ClientMemory {
@@ -12,7 +11,7 @@ export class ClientMemory {
   readonly #onExceeded: () => void;
   #bytes = 0;
 
-  /** `onExceeded` is called whenever clients take more than `bytesMax`. It may free some of it. */
+  /** `onExceeded` is called whenever usage grows beyond `bytesMax`, and may free memory. */
   constructor(bytesMax: number, onExceeded = () => {}) {
     this.#bytesMax = bytesMax;
     this.#onExceeded = onExceeded;
@@ -22,13 +21,13 @@ export class ClientMemory {
     return this.#bytes;
   }
 
-  /** Records that a connection, which took `before` bytes, takes `now` bytes. */
+  /** Records that a connection's memory usage changed from `before` to `now` bytes. */
   replace(before: number, now: number): void {
     this.#bytes += now - before;
     if (now > before && this.#bytes > this.#bytesMax) this.#onExceeded();
   }
 
-  /** False when a connection that takes so much must not send more. */
+  /** Whether a connection that already uses `ownBytes` may send more. */
   mayGrow(ownBytes: number): boolean {
     return ownBytes <= smallBytesMax || this.#bytes < this.#bytesMax;
   }

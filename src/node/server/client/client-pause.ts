@@ -1,6 +1,6 @@
 /**
- * CLIENT PAUSE: the commands that the clients of this node must wait with, and for how long. Each connection keeps what
- * waits. Only clients are paused: the node votes, and stores what the leader sends.
+ * Implements CLIENT PAUSE: decides which commands are postponed, and until when. Postponed commands stay queued in
+ * their connections. Only clients are paused: the node still votes and stores what the leader sends.
  */
 
 import type { Socket } from 'node:net';
@@ -27,7 +27,7 @@ interface PausedNode {
   readonly replica: Replica;
 }
 
-/** Finds a command of the node, which the state machine does not know. */
+/** Looks up a command that the server handles itself, outside the state machine. */
 type FindServerCommand = (
   name: string,
 ) => Pick<CommandSpec, 'name' | 'arity' | 'isPausedWithWrites'> | undefined;
@@ -38,9 +38,9 @@ export class ClientPause {
   #scope: PauseScope | null = null;
   #endMs = 0;
   #timer: NodeJS.Timeout | undefined;
-  /** The replies to CLIENT PAUSE that wait for the writes before it. */
+  /** The CLIENT PAUSE replies that are waiting for earlier writes to finish. */
   readonly #owed = new Set<PendingReply>();
-  /** What lets the HTTP requests that wait go on. */
+  /** Callbacks that resume the paused HTTP requests. */
   readonly #waiting = new Set<() => void>();
   #httpWritesPending = 0;
 
@@ -49,13 +49,13 @@ export class ClientPause {
     this.#findServerCommand = findServerCommand;
   }
 
-  /** How many clients wait with a command. */
+  /** The number of clients whose next command is postponed by the pause. */
   get postponedCount(): number {
     if (this.#scope === null) return 0;
     return [...this.#node.connections].filter(({ isPostponed }) => isPostponed).length;
   }
 
-  /** Begins a pause. One that lasts already becomes neither shorter nor narrower. */
+  /** Starts or extends a pause. An active pause is never shortened, or reduced from `all` to `write`. */
   begin(scope: PauseScope, durationMs: number): void {
     if (durationMs === 0) return;
     if (this.#scope !== 'all') this.#scope = scope;
@@ -75,16 +75,16 @@ export class ClientPause {
     for (const connection of this.#node.connections) connection.proceed();
   }
 
-  /** Answers with OK when no write is under way that began before the pause, or when the pause is over. */
+  /** Replies OK once the writes that began before the pause have finished, or the pause has ended. */
   settleAfterWrites(reply: PendingReply): void {
     this.#owed.add(reply);
     this.turnEnded();
   }
 
-  /** Must be called after each turn of the replica. */
+  /** Call after the replica has processed each batch of inputs. Sends the CLIENT PAUSE replies that are due. */
   turnEnded(): void {
     if (this.#owed.size === 0) return;
-    // Without a pause other writes begin all the time, so that the answer might never come.
+    // Wait only while paused. Afterwards new writes keep arriving, and could delay the reply forever.
     if (this.#scope !== null && this.#hasWritesPending()) return;
     for (const reply of this.#owed) reply.settle(okReply);
     this.#owed.clear();
@@ -96,9 +96,9 @@ export class ClientPause {
     return false;
   }
 
-  /** Returns whether a client must wait with a request. One that is refused anyway need not. */
+  /** Returns whether the pause postpones a request. Unknown commands and arity errors are never postponed. */
   holds(client: ClientState, request: RawRequest): boolean {
-    // Nearly always, and for each request: so nothing is allocated before.
+    // This runs for every request, so return before allocating anything when there is no pause.
     if (this.#scope === null) return false;
     const [name = '', ...args] = request;
     const spec = findCommand(name);
@@ -114,7 +114,7 @@ export class ClientPause {
     return mayChangeKeys(command, this.#node.replica.machine.keyspace.scripts);
   }
 
-  /** Runs a command of an HTTP client as soon as it may run. Resolves with null when the client has left. */
+  /** Runs an HTTP client's command once no pause blocks it. Resolves to null if the client disconnects first. */
   async run<T>(command: Command, socket: Socket, run: () => Promise<T>): Promise<T | null> {
     const isWrite = this.#isWrite(command);
     while (this.#scope === 'all' || (this.#scope !== null && isWrite)) {

@@ -11,7 +11,7 @@ import type { NodeClient } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';
 import { type TransactionQueue, Watch } from './transaction-queue.js';
 
-/** The reply to what would run on a database that was refused. */
+/** The reply to data commands that follow a failed SELECT. */
 export const noDatabaseReply = errorReply(
   `ERR no database is selected, because SELECT was refused; there are ${databaseCount}, from 0 on`,
 );
@@ -22,10 +22,10 @@ export const nodeUserName = ' node';
 /** The version of RESP that a connection speaks. */
 export type Protocol = 2 | 3;
 
-/** What decides how a new connection begins. */
+/** The settings that determine a new connection's initial state. */
 type ClientSettings = Pick<NodeSettings, 'reads' | 'follower'>;
 
-/** Only in mode `proxy` does this node itself send again what a leader has refused. */
+/** Returns the initial `writeOrder`. Order is tracked only in `proxy` mode, where the node resends rejected writes. */
 export function writeOrderIn(mode: FollowerMode): 'kept' | null {
   return mode === 'proxy' ? 'kept' : null;
 }
@@ -37,30 +37,30 @@ export class ClientState implements NodeClient {
   writeOrder: 'kept' | 'broken' | null;
   isAuthenticated: boolean;
   userName: ByteString = defaultUserName;
-  /** Tells the user from a later one of the same name; 0 for the default user. */
+  /** Distinguishes this user from one recreated later under the same name; 0 for the default user. */
   userBirth = 0;
   protocol: Protocol = 2;
   name = '';
   libName = '';
   libVersion = '';
   lastCommand = '';
-  /** What CLIENT NO-EVICT and CLIENT NO-TOUCH have set. Only CLIENT LIST shows it. */
+  /** The CLIENT NO-EVICT and CLIENT NO-TOUCH flags. They have no effect beyond appearing in CLIENT LIST. */
   readonly switches = { noEvict: false, noTouch: false };
-  /** By `performance.now()`, like `openedAtMs`: a change of the date leaves both alone. */
+  /** From `performance.now()`, like `openedAtMs`, so changes to the system clock do not affect it. */
   lastActiveMs: number;
   /**
-   * The session and serial of the next command, set by RAFT SESSION; null for none (6.3). Refused when RAFT SESSION
-   * was: then that command must not run, since its client may send it again.
+   * The session and serial of the next command, set by RAFT SESSION; null for none (6.3). `refused` means that RAFT
+   * SESSION failed: the next command must not run, because the client assumes that it is safe to retry.
    */
   session: SessionSerial | 'refused' | null = null;
 
-  /** Which answers the client wants: all, none, none to this request, or none to the next one. */
+  /** The CLIENT REPLY mode. `skip` drops the reply to the current request, and `skipNext` to the next request. */
   replies: 'on' | 'off' | 'skip' | 'skipNext' = 'on';
   /** The number of the selected database. Null after a SELECT that was refused. */
   database: number | null = 0;
   /** The commands since MULTI; null outside a transaction. */
   transaction: TransactionQueue | null = null;
-  /** What the next EXEC depends on. */
+  /** The keys watched for the next EXEC. */
   watch = new Watch();
   readonly subscribed = new SubscribedNames();
 
@@ -96,7 +96,7 @@ export class ClientState implements NodeClient {
     this.watch = new Watch();
   }
 
-  /** The name of the user in replies, which has no blank. Redis has this one for a connection that may do all. */
+  /** The user name to show in replies. A peer node appears as `(superuser)`, Redis's name for unrestricted clients. */
   get shownUserName(): ByteString {
     return this.userName === nodeUserName ? '(superuser)' : this.userName;
   }
@@ -117,7 +117,7 @@ export class ClientState implements NodeClient {
     else if (this.replies === 'skipNext') this.replies = 'skip';
   }
 
-  /** Must be called when EXEC or DISCARD ends a transaction, with what it watched. */
+  /** Clears the transaction and the watched keys. Call on EXEC and DISCARD. */
   endTransaction(): void {
     this.transaction = null;
     this.watch = new Watch();

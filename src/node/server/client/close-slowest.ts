@@ -3,7 +3,7 @@
 import { smallBytesMax } from './client-memory.js';
 import type { Connection } from './connection.js';
 
-/** Closes the client that is owed the most, as Redis does beyond its `maxmemory-clients`. */
+/** Closes the client with the most unsent reply bytes, as Redis does beyond `maxmemory-clients`. */
 export function closeSlowest(connections: Iterable<Connection>): void {
   let slowest: Connection | null = null;
   let owedBytes = smallBytesMax;

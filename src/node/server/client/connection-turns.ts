@@ -1,19 +1,18 @@
 /**
- * Shares the time of a node's thread among its clients. All that is done for them, from decoding
- * their bytes to writing their answers, has one time budget a turn, so that no number of greedy
- * clients can hold up heartbeats and votes. It knows nothing of bytes and commands; connection.ts
- * does.
+ * Schedules client work fairly on the node's thread. All client work, from decoding to writing replies, shares one time
+ * budget per turn of the event loop, so that busy clients cannot delay heartbeats and votes. Each connection works in
+ * small slices; see connection.ts.
  */
 
 /** How long all connections together are served before they yield to the event loop. */
 export const turnMsMax = 5;
-/** A turn that has taken less is not worth a call from the event loop, so the next one shares its budget. */
+/** Below this much work, scheduling a budget reset is not worth the cost, so the time spent carries over. */
 const turnMsMin = 1;
-/** So many new clients are let in between two turns at most. That takes about as long as a turn. */
+/** How many new clients are accepted before existing ones are served again. Accepting them takes about `turnMsMax`. */
 export const newClientsPerTurnMax = 64;
 
 export interface TurnTaker {
-  /** Does a little of what waits. Returns true when more could be done at once. */
+  /** Does a small amount of pending work. Returns true if more work is ready. */
   takeSlice(): boolean;
 }
 
@@ -25,7 +24,7 @@ export class ConnectionTurns {
   #isServing = false;
   #spentMs = 0;
   #latestMs = 0;
-  /** The clients that have come since the last turn, and whether one has in this round of the event loop. */
+  /** The number of clients accepted since connections were last served; the flag covers this loop iteration only. */
   #newClientCount = 0;
   #hasNewClient = false;
 
@@ -33,18 +32,18 @@ export class ConnectionTurns {
     this.#nowMs = nowMs;
   }
 
-  /** What the clock showed when the slice began, or when `isOver` was asked since. */
+  /** The cached time, refreshed around each slice of work and by `isOver`. */
   get latestMs(): number {
     return this.#latestMs;
   }
 
-  /** True when the connection that is being served must leave the rest for a later turn. */
+  /** True when the time budget is used up, so the current connection must yield to the event loop. */
   get isOver(): boolean {
     this.#readClock();
     return this.#spentMs >= turnMsMax;
   }
 
-  /** Serves a connection now, or in a later turn. */
+  /** Serves a connection now if the time budget allows and nobody is ahead of it, and otherwise queues it. */
   serve(connection: TurnTaker): void {
     if (this.#waiting.size > 0 || this.#newClientCount > 0 || this.isOver)
       this.#waiting.add(connection);
@@ -53,8 +52,8 @@ export class ConnectionTurns {
   }
 
   /**
-   * Must be called for each new client. Node accepts only one in a round of the event loop, so a crowd would take
-   * minutes to get in between busy turns. The rounds stay empty while clients come.
+   * Call for each new client. Defers other client work while connections keep arriving: Node accepts only one per event
+   * loop iteration, so under load a burst of them would take minutes to accept.
    */
   yieldToNewClients(): void {
     this.#newClientCount += 1;
@@ -62,7 +61,7 @@ export class ConnectionTurns {
     this.#maybeEndTurnSoon();
   }
 
-  /** A slice may serve another connection in its midst. */
+  /** Runs one slice of a connection's work. Reentrant, because that work may serve another connection. */
   #giveSlice(connection: TurnTaker): void {
     const wasServing = this.#isServing;
     this.#isServing = true;
@@ -93,7 +92,7 @@ export class ConnectionTurns {
     this.#maybeEndTurnSoon();
   }
 
-  /** Goes round the connections; one that has more to do comes again after all others. */
+  /** Serves the waiting connections round-robin until the time budget is used up. */
   #takeTurn(): void {
     this.#spentMs = 0;
     this.#newClientCount = 0;

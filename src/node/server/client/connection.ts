@@ -1,6 +1,6 @@
 /**
- * One client's connection to the RESP port: bytes become requests, which are handed over one by
- * one, and the answers go back in order. It knows no commands; dispatch.ts does.
+ * One client's connection to the RESP port. It decodes requests, passes them on one by one, and writes the replies in
+ * order. Commands are interpreted in dispatch.ts.
  */
 
 import type { Socket } from 'node:net';
@@ -26,19 +26,19 @@ import { UndecodedBytes } from './undecoded-bytes.js';
 
 /** How many requests one connection takes before the next connection has its turn. */
 export const requestsPerSlice = 64;
-/** A request with more words than this may take long, so the clock is looked at after it. */
+/** A request with more words than this may be slow, so the time budget is checked after it. */
 const quickWordsMax = 32;
 /** The memory that an unsent push takes beyond its content. */
 const pushOverheadBytes = 200;
-/** A subscriber that reads so slowly that it is owed more than this is disconnected, as by Redis. */
+/** A slow subscriber is disconnected when its unsent output exceeds this, as in Redis. */
 export const pushedBytesMax = 32 * 1024 * 1024;
 
 export interface ConnectionHandlers {
-  /** Called when bytes have arrived. It must let the connection proceed. */
+  /** Called when bytes arrive. The handler must call `connection.proceed()`. */
   onBytes(connection: Connection): void;
   /** Answers the request, or reserves a place for its answer, before it returns. */
   onRequest(connection: Connection, request: RawRequest): void;
-  /** What this client must wait with at the moment. */
+  /** Decides whether CLIENT PAUSE currently postpones a request. */
   readonly clientPause: { holds(client: ClientState, request: RawRequest): boolean };
   /** Returns whether a request reports or saves what earlier commands have changed, and so must wait for them. */
   readsState(request: RawRequest): boolean;
@@ -47,22 +47,19 @@ export interface ConnectionHandlers {
   onClose(connection: Connection): void;
 }
 
-/** An answer for which the client's next commands wait. */
+/** A pending reply that blocks the client's later commands. */
 interface HoldingSlot extends AnswerSlot {
   readonly mayWait: boolean;
 }
 
 export class Connection implements CommandOrigin, TurnTaker, Subscriber {
-  /**
-   * The number of unanswered reads. The next write waits for these reads, which must not see its
-   * effect.
-   */
+  /** The number of unanswered reads. The next write waits for these reads, which must not see its effect. */
   readsPending = 0;
-  /** The number of unanswered writes, without those that may wait for long. */
+  /** The number of unanswered writes, excluding blocking commands such as BLPOP. */
   writesPending = 0;
-  /** The number of commands whose outcome this node's replica owes, so without those that the leader has. */
+  /** The number of commands in flight at the local replica. Commands forwarded to the leader do not count. */
   submittedCount = 0;
-  /** How many of these are writes. */
+  /** How many of the `submittedCount` commands are writes. */
   submittedWrites = 0;
   readonly routes: LeaderRoutes;
   readonly #handlers: ConnectionHandlers;
@@ -74,17 +71,17 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   readonly #answers = new AnswerQueue();
   #ownBytes = 0;
   #protocolError: string | null = null;
-  /** Null until somebody asks for it. A closed socket knows it no more. */
+  /** The remote address, cached on first use because a closed socket no longer reports it. */
   #address: string | null = null;
-  /** The latest answer for which what follows must wait. */
+  /** The latest reply slot that blocks later commands until it is filled. */
   #holding: HoldingSlot | null = null;
-  /** True when the latest request has been answered at once. */
+  /** True when the latest request was answered synchronously. */
   #hasAnswered = false;
   /** True when the client has closed its half of the connection. */
   #hasEnded = false;
-  /** True when no more requests are read; the socket closes after the last owed answer. */
+  /** True when no more requests are read; the socket closes after the last pending reply. */
   #isClosing = false;
-  /** True until the messages pushed in this turn are written. */
+  /** True while a flush of pushed messages is scheduled. */
   #hasPushed = false;
 
   constructor(
@@ -132,7 +129,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#answers.add(slot, this.client.wantsReply);
   }
 
-  /** Reserves a place for the answer of a command, which `resolve` and then `proceed` deliver. */
+  /** Reserves a slot for a command's reply. `command.resolve()` fills the slot, and `proceed()` sends it. */
   awaitOutcome(command: PendingCommand): void {
     if (command.command.spec.kind === 'read') this.readsPending += 1;
     else if (!command.mayWait) this.writesPending += 1;
@@ -160,7 +157,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#answers.add(slot, this.client.wantsReply);
   }
 
-  /** Runs nothing that follows before this answer, for which there is a place already, is known. */
+  /** Blocks later commands until `slot`, which must already be queued, has its reply. */
   waitFor(slot: HoldingSlot): void {
     this.#holding = slot;
   }
@@ -174,24 +171,24 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     return this.#address;
   }
 
-  /** The memory of the answers that this client does not read, or that are on their way to it. */
+  /** The size of the replies that are queued for this client or still arriving from the leader. */
   get owedBytes(): number {
     return this.#answers.replyBytes + this.routes.incomingBytes;
   }
 
-  /** The memory that this connection takes, as the node knows it. */
+  /** This connection's memory usage, as last reported to `ClientMemory`. */
   get ownBytes(): number {
     return this.#ownBytes;
   }
 
-  /** Closes the connection without the owed answers, and frees their memory. */
+  /** Closes the connection immediately, dropping the pending replies and freeing their memory. */
   closeNow(): void {
     this.socket.destroy();
     this.routes.close();
     this.#recordMemory(0);
   }
 
-  /** Reads no more requests, and closes the connection after the last owed answer. */
+  /** Stops reading requests, and closes the connection after the last pending reply. */
   closeSoon(): void {
     this.#isClosing = true;
     this.#input.clear();
@@ -199,7 +196,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#protocolError = null;
   }
 
-  /** Runs nothing more, and closes the connection after the answers to what runs. BLPOP might take for ever. */
+  /** Closes after replying to the commands in flight, or immediately if the client is blocked, as in BLPOP. */
   finish(): void {
     const isOwed = !this.#answers.isEmpty || this.socket.writableLength > 0;
     if (!isOwed || this.isWaiting) {
@@ -210,7 +207,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.proceed();
   }
 
-  /** Writes the known answers and continues with the waiting requests, now or in a later turn. */
+  /** Sends the replies that are ready and runs queued requests, as soon as the scheduler allows. */
   proceed(): void {
     if (!this.socket.destroyed) this.#turns.serve(this);
   }
@@ -224,7 +221,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
       this.#hasAnswered = false;
       this.client.requestBegins();
       this.#handlers.onRequest(this, request);
-      // What is answered at once was run at once, such as a CLIENT LIST of ten thousand clients.
+      // Check the time budget after a synchronous command, which may be slow: CLIENT LIST with 10,000 clients.
       if ((this.#hasAnswered || request.length > quickWordsMax) && this.#turns.isOver) break;
     }
     if (!this.#hasUnserved) this.#maybeCloseSoon();
@@ -248,12 +245,12 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#memory.replace(before, bytes);
   }
 
-  /** True when the latest command waits, and not merely for this node's replica, which may find something at once. */
+  /** True when the client is blocked, as in BLPOP, and has no attempt in flight at the local replica. */
   get #isParked(): boolean {
     return this.isWaiting && this.submittedCount === 0;
   }
 
-  /** True when nobody is there any more for whom an element could be taken, or who remembers what was paused. */
+  /** True when the client hung up while blocked or paused, so its command must not pop an element or run later. */
   get #isDeserted(): boolean {
     if (!this.#hasEnded) return false;
     return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);
@@ -291,7 +288,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   }
 
   #maybeCloseSoon(): void {
-    // An AUTH that waits may lift the limit that a request has exceeded.
+    // Do not report a protocol error yet: a pending AUTH may lift the size limit that caused it.
     if (this.#isHeld) return;
     if (this.#protocolError !== null) this.answer(errorReply(this.#protocolError));
     if (this.#protocolError !== null || this.#hasEnded) this.closeSoon();
@@ -301,7 +298,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     const next = this.#requests.first;
     if (!next || this.#isClosing || this.#isHeld) return false;
     if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
-    // The replica may yet refuse what came earlier, and that must reach the leader first.
+    // Preserve order: the local replica may still reject an earlier command, which must then be forwarded first.
     if (this.submittedCount > 0 && this.routes.isBusy) return false;
     if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
     if (this.#handlers.clientPause.holds(this.client, next)) return false;
@@ -312,12 +309,12 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     return this.#holding?.reply === null;
   }
 
-  /** True when the latest command may wait for long, such as BLPOP or WAIT, and has no reply. */
+  /** True while a blocking command, such as BLPOP or WAIT, has no reply. */
   get isWaiting(): boolean {
     return this.#isHeld && this.#holding?.mayWait === true;
   }
 
-  /** False while the client is owed as much as it may be, or reads too slowly. */
+  /** Backpressure: false while the reply queue or the socket's write buffer is full. */
   get #mayAnswerMore(): boolean {
     return !this.#answers.isFull && !this.socket.writableNeedDrain;
   }

@@ -1,7 +1,6 @@
 /**
- * Gives what arrives on a connection to its parser a little at a time. By itself Node's HTTP parser
- * takes all that has arrived, which may be thousands of requests, while heartbeats wait. So do many
- * connections to the leader on which large replies arrive.
+ * Feeds a socket's data to its parser in small pieces, so that parsing does not delay heartbeats. Otherwise Node's HTTP
+ * parser could handle thousands of requests in one go. Large replies from the leader pose the same risk.
  */
 
 import type { Socket } from 'node:net';
@@ -39,14 +38,14 @@ export class PacedInput implements TurnTaker {
     return false;
   }
 
-  /** Parses the rest of the latest chunk at once. A socket that has ended closes before its next turn. */
+  /** Parses all buffered input now. Needed when the socket ends, because it closes before it is scheduled again. */
   flush(): void {
     while (this.takeSlice());
   }
 
   #read(chunk: Buffer): void {
     if (this.#chunks.length > 0) {
-      // Node's HTTP server resumes a paused socket whenever it wants more of a body.
+      // Push the chunk back: Node's HTTP server resumes a paused socket whenever it wants more of a body.
       this.#socket.pause();
       this.#socket.unshift(chunk);
       return;

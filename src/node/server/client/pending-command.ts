@@ -15,7 +15,7 @@ import type { NodeRequest, RequestOrigin } from '../node-request.js';
 import type { AnswerSlot } from './answer-queue.js';
 import type { ClientState, Protocol } from './client-state.js';
 
-/** The memory of a word beyond its bytes: its string, and in the reply a copy of a short value that it may name. */
+/** Estimated overhead per argument: the string object, plus a short value that the reply may copy for that key. */
 const wordOverheadBytes = 192;
 
 /** The part of CommandRouter that a connection and its commands use. */
@@ -38,7 +38,7 @@ export interface CommandOrigin extends RequestOrigin {
   submittedCount: number;
   submittedWrites: number;
   awaitReply(slot: AnswerSlot): void;
-  /** Must be called when the `replyBytes` of a slot have changed from 0. */
+  /** Accounts for a reply that arrived after its slot was added. Call once `replyBytes` is set. */
   replyArrived(slot: AnswerSlot): void;
 }
 
@@ -47,7 +47,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   readonly client: ClientState;
   readonly protocol: Protocol;
   readonly requestBytes: number;
-  /** When it arrived, by `performance.now()`. */
+  /** When the command arrived, from `performance.now()`. */
   readonly arrivedMs: number;
   readonly #forwardedBefore: number;
   #command: Command;
@@ -59,7 +59,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   constructor(
     command: Command,
     readonly origin: CommandOrigin,
-    /** The client's own, or one of `ForwardingSessions` with which the next leader can run it again. */
+    /** The client's session, or one from `ForwardingSessions` that makes a retry on the next leader safe. */
     public session: SessionSerial | null,
   ) {
     this.#command = command;
@@ -70,12 +70,12 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     this.#forwardedBefore = origin.routes.forwardedCount;
   }
 
-  /** The name under which a client knows the command. */
+  /** The command's name as the client sent it, which subclasses keep when they run an internal command. */
   get name(): string {
     return this.#command.spec.name;
   }
 
-  /** The commands that it runs as one, in the order of the replies in its array. None but for EXEC. */
+  /** For EXEC, the commands of the transaction, in reply order. Empty for other commands. */
   get parts(): readonly Command[] {
     return [];
   }
@@ -84,7 +84,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     return this.#command;
   }
 
-  /** Changes the arguments for the next run of a command that waits. */
+  /** Replaces the arguments for the next attempt of a blocked command. */
   repeatWith(args: readonly ByteString[]): void {
     this.#command = { ...this.#command, args };
   }
@@ -115,7 +115,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     const { origin, client } = this;
     origin.submittedCount -= 1;
     if (!this.isRepeatable) origin.submittedWrites -= 1;
-    // The refusal may get lost, and the write be sent again, so nothing may overtake it.
+    // The forwarder may miss this rejection and resend the write, so reject later writes to keep the order.
     const lacksRoom = outcome.type === 'overloaded' || outcome.type === 'outOfMemory';
     if (lacksRoom && client.isForwarder && !this.isRepeatable) client.writeOrder = 'broken';
     origin.router.handleOutcome(this, outcome, nowMs);
@@ -124,7 +124,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     origin.routes.sendRefused();
   }
 
-  /** A leader that gets the command after another one has kept it waiting keeps it for the rest of its time. */
+  /** The command to forward to the leader. A blocking command's timeout is reduced by the time already waited. */
   get words(): readonly ByteString[] {
     const waitedMs = this.mayWait ? performance.now() - this.arrivedMs : 0;
     return [this.command.spec.name, ...argsAfterWait(this.command, waitedMs)];
@@ -136,7 +136,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    // The replica takes all that waits behind a large write in one turn, in which a refusal could hold nothing back.
+    // Writes queued behind a large forwarded write would run in its batch, and overtake it if it were rejected.
     const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
     return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }
@@ -155,7 +155,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     else if (!this.mayWait) this.origin.writesPending -= 1;
   }
 
-  /** Takes the reply of the leader, which is a copy for this client alone. */
+  /** Delivers the leader's reply. It is a private copy, so it counts toward this client's memory. */
   settle(reply: Reply): void {
     this.resolve(reply);
     this.#replyBytes = sizeOfReply(reply);
@@ -164,7 +164,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   }
 }
 
-/** A reply that will come from elsewhere, such as an admin command; takes its place at once. */
+/** An asynchronous reply, such as to an admin command. The constructor reserves its slot in the reply queue. */
 export class PendingReply implements AnswerSlot {
   readonly protocol: Protocol;
   readonly requestBytes = 0;
@@ -172,7 +172,7 @@ export class PendingReply implements AnswerSlot {
   readonly #origin: CommandOrigin;
   #reply: Reply | null = null;
 
-  /** @param mayWait True when the client may have to wait for long, as in WAIT. */
+  /** @param mayWait True for a blocking command, such as WAIT. */
   constructor(
     origin: CommandOrigin,
     readonly mayWait = false,

@@ -1,6 +1,6 @@
 /**
- * The answers to WATCH, EXEC, and the reads between them, which all need the state machine. What they are about
- * is gathered in transaction-queue.ts.
+ * The pending commands for WATCH, EXEC and the reads between them, all of which run on the state machine. The watched
+ * keys and queued commands are kept in transaction-queue.ts.
  */
 
 import {
@@ -24,7 +24,7 @@ import type { TransactionQueue, Watch } from './transaction-queue.js';
 
 const fingerprint = assertPresent(findCommand('fingerprint'), 'no command reads fingerprints');
 
-/** The answer to EXEC. An error means that no command happened, or that this is uncertain. */
+/** A pending EXEC. An error reply means either that no command ran or that the outcome is unknown. */
 export class PendingExec extends PendingCommand {
   readonly #queue: TransactionQueue;
 
@@ -46,7 +46,7 @@ export class PendingExec extends PendingCommand {
     return this.#queue.commands;
   }
 
-  /** What follows runs on the database that the transaction selects, if it runs. */
+  /** If the transaction has a SELECT, later commands must wait, because their database depends on the outcome. */
   override get holdsNext(): boolean {
     return this.#queue.hasSelected;
   }
@@ -57,13 +57,12 @@ export class PendingExec extends PendingCommand {
   }
 }
 
-/** How many WATCHes a read between WATCH and EXEC looks after, since it reads all their keys again. */
+/** The most WATCH calls that a read before EXEC rechecks, because each such read rereads all watched keys. */
 const questionsMax = 16;
 
 /**
- * The answer to a read between WATCH and EXEC. A string has no version, so it looks untouched to EXEC when it has its
- * old value again, though the client may have read another one between. So the read also tells whether the watched
- * keys were as at WATCH when it ran.
+ * A read between WATCH and EXEC, which also checks that the watched keys are unchanged. This guards against the ABA
+ * problem: strings have no version, so EXEC alone cannot detect a value that changed, was read, and changed back.
  */
 class PendingWatchedRead extends PendingCommand {
   readonly #read: Command;
@@ -93,7 +92,7 @@ class PendingWatchedRead extends PendingCommand {
   }
 }
 
-/** Returns what will answer a command that runs alone. */
+/** Creates the pending command for a command outside MULTI. */
 export function pendingAlone(
   command: Command,
   origin: CommandOrigin,
@@ -104,11 +103,11 @@ export function pendingAlone(
   return new Pending(command, origin, session);
 }
 
-/** Returns whether a command can also tell how the watched keys are. Most clients watch none. */
+/** Returns whether a check of the watched keys can be attached to this command. */
 function mayTell(questions: readonly Command[], { spec, args }: Command): boolean {
   if (questions.length === 0 || questions.length > questionsMax) return false;
   if (spec.kind !== 'read' || mayWait({ spec, args })) return false;
-  // Each command of a transaction has words of its own: its name, their number, and a database.
+  // Allow 5 extra words per command for the transaction's framing: name, argument count and database.
   const words = questions.reduce(
     (sum, question) => sum + question.args.length + 5,
     args.length + 5,
@@ -116,13 +115,13 @@ function mayTell(questions: readonly Command[], { spec, args }: Command): boolea
   return words <= transactionWordsMax;
 }
 
-/** Returns null when the keys are too large by now. */
+/** Extracts the key fingerprints from a reply. Returns null for an error, as when the keys have grown too large. */
 function fingerprintsIn(answer: Reply): ByteString[] | null {
   if (answer.type !== 'array') return null;
   return answer.items.map((item) => (item.type === 'bulk' ? item.bytes : ''));
 }
 
-/** The answer to WATCH, which reads how the keys are now. */
+/** A pending WATCH. It records the keys' current fingerprints, for EXEC to compare. */
 export class PendingWatch extends PendingCommand {
   readonly #keys: readonly ByteString[];
   readonly #watch: Watch;

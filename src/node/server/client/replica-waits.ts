@@ -1,5 +1,5 @@
 /**
- * The clients that wait in WAIT or WAITAOF until enough nodes have stored what they wrote. Only a leader knows that. For
+ * Tracks clients blocked in WAIT or WAITAOF until enough nodes have stored their writes. Works only on the leader. For
  * clients that wait for data, as in BLPOP, see waiting-clients.ts.
  */
 
@@ -12,31 +12,31 @@ import type { CommandOrigin, PendingReply } from './pending-command.js';
 const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 
 interface StoredGoal {
-  /** What the client wrote last. */
+  /** The log index of the client's last write. */
   readonly index: LogIndex;
   readonly followersMin: number;
-  /** 1 when the leader's own disk must have it too, which a majority need not include. Null for WAIT, which does not ask. */
+  /** WAITAOF's `numlocal`: 1 requires the leader's own disk, which a commit does not imply. Null for WAIT. */
   readonly localMin: number | null;
 }
 
 interface ReplicaWait extends StoredGoal {
   readonly pending: PendingReply;
-  /** Null when the client waits as long as it takes. */
+  /** Null when there is no timeout. */
   readonly timer: NodeJS.Timeout | null;
-  /** Called when this node leads no more. */
+  /** Called when this node stops being the leader. */
   readonly onLost: () => void;
 }
 
 interface WaitOptions extends Omit<ReplicaWait, 'timer'> {
-  /** 0 forever. */
+  /** 0 means no timeout. */
   readonly timeoutMs: number;
 }
 
-/** Each client waits once at most, since nothing of it runs meanwhile. */
+/** Holds at most one wait per client, because a blocked client runs no other commands. */
 export class ReplicaWaits {
   readonly #replica: Replica;
   readonly #waits = new Map<CommandOrigin, ReplicaWait>();
-  /** What this node and the followers had stored when the waits were last looked at. */
+  /** The last stored index of this node and of each follower, as of the previous check. */
   #matched: readonly LogIndex[] = [];
 
   constructor(replica: Replica) {
@@ -59,7 +59,7 @@ export class ReplicaWaits {
     this.#waits.set(origin, { ...wait, timer });
   }
 
-  /** Must be called after each turn, in which followers may have stored more. */
+  /** Call after the replica has processed each batch of inputs. Completes the waits that are now satisfied. */
   turnEnded(): void {
     if (this.size === 0) return;
     if (!this.#replica.raftState.leadership) {
@@ -98,7 +98,7 @@ export class ReplicaWaits {
     pending?.settle(reply);
   }
 
-  /** Returns up to where this node, and then each follower, is known to have stored the log. */
+  /** Returns this node's last durable index, followed by each follower's matchIndex. */
   #matchedByNow(): readonly LogIndex[] {
     const { leadership, id, durable } = this.#replica.raftState;
     const followers = [...(leadership?.progress ?? [])].filter(([peer]) => peer !== id);

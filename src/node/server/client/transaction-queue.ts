@@ -1,6 +1,6 @@
 /**
- * What a connection gathers for its next EXEC: the keys since WATCH and the commands since MULTI. The
- * commands themselves are in commands/transaction-commands.ts; src/core/kv/commands/transaction.ts runs them as one.
+ * A connection's state for its next EXEC: the watched keys and the queued commands. The command handlers are in
+ * commands/transaction-commands.ts; src/core/kv/commands/transaction.ts runs a transaction atomically.
  */
 
 import { arrayReply, type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
@@ -11,10 +11,10 @@ import {
   type WatchedKey,
 } from '../../../core/kv/index.js';
 
-/** How many bytes of arguments a transaction may gather, as many as the largest value has. */
+/** The limit on a transaction's total argument size, equal to the largest value size. */
 export const transactionBytesMax = 64 * 1024 * 1024;
 
-/** How many commands of the node itself a transaction may hold, since they all run in one turn. */
+/** The most local commands, such as PING, per transaction. They all run without yielding to the event loop. */
 const nodeStepsMax = 64;
 
 const tooLong = errorReply('ERR the transaction is too long; send EXEC sooner');
@@ -26,18 +26,18 @@ type Step = { readonly command: Command } | { readonly run: () => Reply };
 
 /** The keys that a client watches. */
 export class Watch {
-  /** The reads that ask how the keys are, one for each WATCH. */
+  /** The commands that read the watched keys' fingerprints, one per WATCH. */
   readonly questions: Command[] = [];
-  /** The answers to these, in the same order. */
+  /** Each watched key with its fingerprint at the time of WATCH, in the order watched. */
   readonly keys: WatchedKey[] = [];
-  /** True when the client has read something while a key was not as it was at WATCH. */
+  /** True when a read after WATCH found that a watched key had changed. */
   isChanged = false;
   /** True when a WATCH was refused: then EXEC must not run anything, as if a key had changed. */
   isRefused = false;
 }
 
 export class TransactionQueue {
-  /** Returns what stands for a transaction whose MULTI was refused. */
+  /** Returns an already aborted transaction, as a placeholder after a rejected MULTI. */
   static refused(): TransactionQueue {
     const queue = new TransactionQueue(null, null);
     queue.isRefused = true;
@@ -54,12 +54,12 @@ export class TransactionQueue {
   #nodeSteps = 0;
   #bytes = 0;
 
-  /** True when EXEC selects another database for the commands behind it. */
+  /** True when the transaction contains a SELECT, which also affects the commands after EXEC. */
   hasSelected = false;
 
   /**
-   * `session` makes the whole transaction run once. `database` is that of the next command, or null after
-   * a refused SELECT.
+   * `session` deduplicates retries of the whole transaction. `database` is the database for the next queued command, or
+   * null after a failed SELECT.
    */
   constructor(
     readonly session: SessionSerial | null,
@@ -90,21 +90,21 @@ export class TransactionQueue {
     return null;
   }
 
-  /** Adds the selection of a database, which `run` makes that of the client. */
+  /** Queues a SELECT. At EXEC, `run` switches the client to that database. */
   select(database: number, run: () => Reply): Reply {
     this.database = database;
     this.hasSelected = true;
     return this.add({ run }, []) ?? queuedReply;
   }
 
-  /** Lets EXEC refuse the transaction, and releases what was gathered. */
+  /** Makes EXEC reject the transaction, and frees the queued commands. */
   abort(): void {
     this.isAborted = true;
     this.#steps.length = 0;
     this.#bytes = 0;
   }
 
-  /** Lets `prepare` change each command of the state machine, or answer it in place of running it. */
+  /** Maps each queued state machine command through `prepare`. If that returns a reply, the command is not run. */
   prepare(prepare: (command: Command) => Command | Reply): void {
     this.#steps = this.#steps.map((step) => {
       if (!('command' in step)) return step;
@@ -118,7 +118,7 @@ export class TransactionQueue {
     return this.#steps.flatMap((step) => ('command' in step ? [step.command] : []));
   }
 
-  /** Returns the replies of all steps in their order; `replies` are those of the state machine. */
+  /** Builds the EXEC reply: runs the local commands, and merges their replies with the state machine's `replies`. */
   answer(replies: readonly Reply[]): Reply {
     const rest = replies.values();
     return arrayReply(

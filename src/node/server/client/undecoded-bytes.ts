@@ -1,6 +1,6 @@
 /**
- * The bytes that a client has sent and its connection has not decoded yet. The socket is paused while they are
- * many. Otherwise it is read, so that the end of a client that waits is noticed.
+ * Buffers a client's input until it is decoded. The socket is paused only when the buffer is full, so that a disconnect
+ * is noticed even while the client is blocked.
  */
 
 import type { Socket } from 'node:net';
@@ -8,7 +8,7 @@ import { assertPresent } from '../../../core/base/index.js';
 
 /** The socket is paused beyond this. */
 export const undecodedBytesMax = 64 * 1024;
-/** More chunks are joined, since a small one may keep 8 KiB of Node's pool in memory. */
+/** Beyond this count the chunks are concatenated, because each small chunk may pin 8 KiB of Node's buffer pool. */
 const chunksMax = 8;
 /** How many bytes are decoded at a time; the smallest command has two bytes. */
 const decodedBytesMax = 16 * 1024;

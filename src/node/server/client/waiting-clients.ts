@@ -1,7 +1,7 @@
 /**
- * The clients that wait in BLPOP, XREAD with BLOCK and their relatives. Their commands have run and found
- * nothing; they run again, in the order in which they came, when a key that they named has something. Until
- * then the log holds nothing that matters of them, so a change of leaders neither loses nor repeats anything.
+ * Tracks clients blocked in BLPOP, XREAD BLOCK and similar commands. Each command has run and found nothing, and is
+ * retried, in arrival order, when one of its keys gets data. Blocking leaves no replicated state, so a leader change
+ * neither loses nor repeats anything.
  */
 
 import {
@@ -21,14 +21,14 @@ interface WaitingClient {
   readonly command: PendingCommand;
   wait: Wait;
   readonly timer: NodeJS.Timeout | null;
-  /** True while its command runs again. */
+  /** True while a retry of the command is in flight. */
   isTrying: boolean;
-  /** The reply with which the wait is to end, if the command finds nothing again. */
+  /** Set by a timeout or CLIENT UNBLOCK during a retry: the reply to send if that retry finds nothing. */
   lastReply: Reply | null;
 }
 
 interface Handlers {
-  /** Returns the databases by now; a snapshot from the leader replaces them. */
+  /** Returns the current keyspace. Installing a snapshot from the leader replaces the object. */
   keyspace(): Keyspace;
   /** Runs a command again. */
   submit(command: PendingCommand): void;
@@ -37,7 +37,7 @@ interface Handlers {
 export class WaitingClients {
   readonly #handlers: Handlers;
   readonly #clients = new Map<CommandOrigin, WaitingClient>();
-  /** Those that wait for a key, the first one first, by the number of the database and by the key. */
+  /** The blocked clients in arrival order, indexed by database number and then by key. */
   readonly #byKey: Map<ByteString, Set<WaitingClient>>[] = Array.from(
     { length: databaseCount },
     () => new Map(),
@@ -57,14 +57,14 @@ export class WaitingClients {
     return this.#clients.has(origin);
   }
 
-  /** Must be called when a command has found nothing for which it waits. */
+  /** Blocks the client. Call whenever a blocking command has run and found no data. */
   foundNothing(command: PendingCommand, wait: Wait): void {
     const client = this.#clients.get(command.origin) ?? this.#add(command, wait);
     client.wait = wait;
     client.isTrying = false;
     command.repeatWith(wait.args);
     if (client.lastReply) this.#finish(client, client.lastReply);
-    // What came between its run and now woke nobody up.
+    // Retry now if data arrived after the command ran, because that change did not wake this client.
     else if (wait.keys.some((key) => this.#hasNews(this.#storeOf(client), key, wait)))
       this.#try(client);
   }
@@ -93,7 +93,7 @@ export class WaitingClients {
     return client !== undefined;
   }
 
-  /** Must be called after each turn: wakes up the clients whose keys have changed. */
+  /** Call after the replica has processed each batch of inputs. Wakes the clients whose keys have changed. */
   turnEnded(): void {
     const keyspace = this.#handlers.keyspace();
     if (keyspace !== this.#keyspace) {
@@ -109,7 +109,7 @@ export class WaitingClients {
     }
   }
 
-  /** Runs all commands again. A node that does not lead refuses them, or forwards them to the leader. */
+  /** Retries every blocked command. A node that is not the leader rejects or forwards them. */
   tryAll(): void {
     for (const client of this.#clients.values()) if (!client.isTrying) this.#try(client);
   }
@@ -136,7 +136,7 @@ export class WaitingClients {
     return this.#keyspace.database(command.database);
   }
 
-  /** Lets as many clients try as there are elements. All that read a stream may have its entries. */
+  /** Retries one blocked client per element in `key`. For a stream, retries all, because readers share entries. */
   #wake(store: Store, key: ByteString): void {
     const value = store.value(key);
     const isCollection = typeof value === 'object';

@@ -1,6 +1,6 @@
 /**
- * ACL, in Redis's words. What changes users goes through the log, so that all nodes judge alike; the rest is
- * answered by this node from what it has applied. The rules themselves are in src/core/kv/commands/users.
+ * The ACL command. Changes to users go through the log, so that all nodes enforce the same rules. Other subcommands are
+ * answered from this node's applied state. The rules themselves are in src/core/kv/commands/users.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -40,11 +40,11 @@ import { type Subcommand, withSubcommands } from './subcommands.js';
 
 type Args = readonly ByteString[];
 
-/** The bits of the secret by which nodes know each other. */
+/** The size of the secret with which nodes authenticate to each other. */
 const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
-/** Each word of a rule is compared with those before it. A user has no room for more anyway. */
+/** Bounds the quadratic cost of comparing rule words with each other. A user cannot store more anyway. */
 const ruleWordsMax = 16 * 1024;
 
 const badBits = errorReply(
@@ -57,7 +57,7 @@ const noFile = errorReply(
   'ERR there is no ACL file to load: users are kept in the log of the cluster; change them with ACL SETUSER',
 );
 
-/** A change of users, which is answered when this node judges by it, also when the leader has made it. */
+/** A pending ACL change. If it was forwarded to the leader, the reply waits until this node has applied it too. */
 class UserChange extends PendingCommand {
   readonly #access: AccessControl;
 
@@ -71,19 +71,19 @@ class UserChange extends PendingCommand {
   }
 }
 
-/** Submits a command of the log, whose reply is that of the client. */
+/** Submits an internal command that changes users, and passes its reply to the client. */
 function change(context: CommandContext, name: string, args: Args): null {
   const { connection, submit } = context;
   const spec = assertPresent(findCommand(name), 'no command changes users');
   const pending = new UserChange(context, { spec, args });
   connection.awaitOutcome(pending);
-  // What follows may be an AUTH as the new user.
+  // Block later commands, because the next one may be an AUTH as the new user.
   connection.waitFor(pending);
   submit(pending);
   return null;
 }
 
-/** Joins the words of a selector, which clients may split at blanks; null when a bracket is open. */
+/** Rejoins selectors that the client split at spaces. Returns `{ open }` for an unclosed parenthesis. */
 function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString } {
   const rules: ByteString[] = [];
   let open: ByteString | null = null;
@@ -98,7 +98,7 @@ function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString 
   return open === null ? rules : { open };
 }
 
-/** No password may be in the log, only its hash. */
+/** Replaces a plaintext password in a rule with its hash, so that passwords never reach the log. */
 function hashed(rule: ByteString): ByteString {
   if (rule.startsWith('>')) return `#${sha256(rule.slice(1))}`;
   return rule.startsWith('<') ? `!${sha256(rule.slice(1))}` : rule;
@@ -130,7 +130,7 @@ function setUser(
   return change(context, 'user_set', [secret, access.firstPassword, name, ...rules]);
 }
 
-/** Names in an error the rule that the client sent in place of its hashed form. */
+/** Rewrites an error to quote the rule as the client sent it, instead of its hashed form. */
 function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   const at = rules.findIndex(
     (rule) => refusal.type === 'error' && refusal.text.includes(`'${rule}'`),
@@ -139,7 +139,7 @@ function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   return errorReply(refusal.text.replace(`'${rules[at]}'`, () => `'${words[at]}'`));
 }
 
-/** Only nodes know all commands, so that the state machine takes the names in rules as they are. */
+/** Validates the names in a rule here, because the state machine does not know the server's own commands. */
 function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean {
   const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
   return rules.some((each) => {
@@ -285,7 +285,7 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
     help: ['[<count> | RESET]', 'Show what this node has refused recently, or clear that log.'],
     run: showLog,
   },
-  // Whatever changed a user was answered when a majority had it on disk.
+  // A no-op: every ACL change is on a majority's disks before it is acknowledged.
   save: {
     isAdmin: true,
     argCount: 0,

@@ -1,7 +1,4 @@
-/**
- * RAFT CHUNK, by which a backup reads the snapshot in force, a chunk at a time. The client that asks
- * for them is `backupMember` in src/programs/cli.
- */
+/** RAFT CHUNK, which lets a backup (`backupMember` in src/programs/cli) read the current snapshot in chunks. */
 
 import {
   arrayReply,
@@ -20,8 +17,8 @@ const busyReply = errorReply('BUSY other backups are in progress; try again');
 const badChunkReply = errorReply('ERR RAFT CHUNK takes the index of a snapshot and a number');
 
 /**
- * RAFT CHUNK snapshotIndex number: returns the bytes of a chunk, the checksum of the snapshot up to its
- * end, and 1 if it is the last. Null when another snapshot is in force by now.
+ * RAFT CHUNK snapshotIndex number: replies with the chunk's bytes, the snapshot's running checksum, and 1 for the last
+ * chunk. Replies with nil if that snapshot has been replaced.
  */
 export function readChunk(
   { connection, node }: CommandContext,

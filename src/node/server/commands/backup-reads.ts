@@ -1,12 +1,12 @@
-/** Reads the snapshot in force for backups, a few chunks at a time, since peers need the disk too. */
+/** Reads the current snapshot for backups. Concurrent reads are limited, because replication needs the disk too. */
 
 import type { LogIndex, SnapshotChunk } from '../../../core/raft/index.js';
 
 const readsMax = 4;
 
 /**
- * Reads a chunk. Resolves with null when the snapshot in force does not end at `snapshotIndex`, or has
- * no chunk of this number. Rejects when the disk has failed, which ends the node.
+ * Reads a chunk. Resolves to null if the current snapshot does not end at `snapshotIndex`, or has no such chunk.
+ * Rejects on a disk failure, which stops the node.
  */
 export type ReadSnapshotChunk = (
   snapshotIndex: LogIndex,
@@ -25,7 +25,7 @@ export class BackupReads {
     return this.#count >= readsMax;
   }
 
-  /** Calls back with the chunk; never when the disk fails, because the node ends then. */
+  /** Passes the chunk to `onRead`. On a disk failure `onRead` is not called, because the node stops. */
   read(
     snapshotIndex: LogIndex,
     number: number,

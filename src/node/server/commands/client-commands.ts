@@ -35,7 +35,7 @@ const notTracking = errorReply(
 );
 const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
 
-/** Returns the error reply to a name that a connection cannot have, or null. */
+/** Returns an error reply if `name` is not a valid client name, or null. */
 export function refuseName(name: ByteString): Reply | null {
   if (/[^!-~]/.test(name)) {
     return errorReply('ERR Client names cannot contain spaces, newlines or special characters.');
@@ -67,10 +67,10 @@ function setInfo({ connection }: CommandContext, args: readonly ByteString[]): R
   return okReply;
 }
 
-/** Returns whether a connection is one of those that a command names. */
+/** Selects connections for CLIENT LIST and CLIENT KILL. */
 type Filter = (connection: Connection) => boolean;
 
-/** The filters of CLIENT KILL by their word; each returns an error reply for a value that it does not know. */
+/** The filter factories of CLIENT KILL, by keyword. Each returns an error reply for an invalid value. */
 const filters: ReadonlyMap<string, (value: ByteString, node: NodeContext) => Filter | Reply> =
   new Map([
     ['id', (value: ByteString) => (isId(value) ? byId(value) : badClientId)],
@@ -108,7 +108,7 @@ function isId(text: ByteString): boolean {
   return /^[1-9][0-9]{0,14}$/.test(text);
 }
 
-/** Other nodes are no clients of the RESP port, so that there are no masters and no replicas. */
+/** The types `master` and `replica` match nothing, because replication does not use the RESP port. */
 function typeFilter(type: ByteString): Filter | null {
   switch (type.toLowerCase()) {
     case 'normal':
@@ -145,7 +145,7 @@ function listClients({ node }: CommandContext, [word = '', ...values]: readonly 
   return list(({ client }) => ids.has(client.id));
 }
 
-/** Closes the connections that all filters name. The old form takes one address only. */
+/** Closes the connections that match all filters. Redis's legacy form takes a single address instead. */
 function killClients(context: CommandContext, args: readonly ByteString[]): Reply {
   const [first = ''] = args;
   if (args.length === 1) {
@@ -167,7 +167,7 @@ function killClients(context: CommandContext, args: readonly ByteString[]): Repl
   return integerReply(kill(context, chosen, skipsMe));
 }
 
-/** Returns how many connections were closed. That of this command gets its reply before. */
+/** Closes the matching connections and returns their count. The caller's own connection gets its reply first. */
 function kill(
   { node, connection: own }: CommandContext,
   chosen: readonly Filter[],
@@ -211,7 +211,7 @@ function setSwitch(name: 'noEvict' | 'noTouch'): Subcommand['run'] {
   };
 }
 
-/** Only ON is answered: the client does not expect anything else. */
+/** CLIENT REPLY. Only ON is acknowledged; clients expect no reply to OFF and SKIP. */
 function chooseReplies(
   { connection: { client } }: CommandContext,
   [word = '']: readonly ByteString[],
@@ -231,7 +231,7 @@ function chooseReplies(
   }
 }
 
-/** CLIENT PAUSE timeout [WRITE|ALL]. The writes of this node's clients that are under way are done before OK. */
+/** CLIENT PAUSE timeout [WRITE|ALL]. Replies OK once the in-flight writes of this node's clients have finished. */
 function pauseClients(
   { connection, node: { clientPause }, isInExec }: CommandContext,
   [duration = '', word = 'all']: readonly ByteString[],
@@ -370,7 +370,7 @@ export const clientCommand: ServerCommand = {
   arity: -2,
   group: 'connection',
   inTransaction: 'queued',
-  // A list may be long, and a transaction could hold many; its replies are one.
+  // Not allowed in MULTI: many LISTs would make a huge reply, and REPLY cannot skip part of EXEC's single reply.
   check: ([word = '']) => (/^(list|reply)$/i.test(word) ? notInTransaction : null),
   summary: 'Lists, names, closes and pauses connections.',
   ...clientSubcommands,

@@ -21,7 +21,7 @@ import type { CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
 const lastSlot = slotCount - 1;
-/** Keys are counted one by one, so that a larger store would hold up heartbeats. */
+/** COUNTKEYSINSLOT scans every key, so it is refused above this count to avoid delaying heartbeats. */
 const countedKeysMax = 100_000;
 
 const disabled = errorReply('ERR This instance has cluster support disabled');
@@ -30,14 +30,14 @@ const tooManyKeys = errorReply(
 );
 
 /**
- * As in Redis Cluster, a node in a minority only suspects the others, and goes on offering them: its clients
- * need them to find the majority.
+ * Whether to report a member as failed. As in Redis Cluster, a node in a minority partition only suspects the others
+ * and keeps listing them, because its clients need them to find the majority.
  */
 function hasFailed({ isInMinority }: Topology, { isDown }: RedisNode): boolean {
   return isDown && !isInMinority;
 }
 
-/** The master is named even when it has failed, but a replica is not. */
+/** CLUSTER SLOTS. Failed replicas are omitted, but the master is listed even if it has failed. */
 function slots({ node }: CommandContext): Reply {
   const topology = topologyOf(node);
   const { master, replicas } = topology;
@@ -70,7 +70,7 @@ function shards({ node }: CommandContext): Reply {
   return arrayReply([shard]);
 }
 
-/** One line a node, as in the file nodes.conf of Redis Cluster. */
+/** Formats one member's line of CLUSTER NODES, as in Redis Cluster's nodes.conf. */
 function lineOf(node: NodeContext, topology: Topology, member: RedisNode): string {
   const { hexId, address, isSelf, isDown } = member;
   const isMaster = member === topology.master;
@@ -183,7 +183,7 @@ const clusterSubcommands = withSubcommands('cluster', {
   slaves: replicasCommand,
 });
 
-/** Runs a command only for the clients that are redirected as those of Redis Cluster. */
+/** Restricts a command to connections in `moved` follower mode, which emulates Redis Cluster. */
 function whenEnabled(run: Subcommand['run']): Subcommand['run'] {
   return (context, args) =>
     context.connection.client.followerMode === 'moved' ? run(context, args) : disabled;

@@ -27,7 +27,7 @@ import type { CommandTable, NodeCommand } from './server-command.js';
 
 const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
 
-/** The version of leto-cluster that had the commands first which Redis lacks. */
+/** The `since` version reported for commands that Redis does not have. */
 const ownSince = '0.1.0';
 
 const helpLines = [
@@ -52,7 +52,7 @@ const helpLines = [
 
 /** The facts about a command or a subcommand from which all COMMAND replies are built. */
 interface Description {
-  /** As in `client|list` for a subcommand. */
+  /** For a subcommand, the name has the form `client|list`. */
   readonly name: string;
   readonly arity: number;
   readonly flags: readonly string[];
@@ -64,12 +64,12 @@ interface Description {
   readonly subcommands: readonly Description[];
 }
 
-/** The key of all subcommands that name one, as in OBJECT ENCODING. */
+/** The key position for every subcommand that takes a key, such as OBJECT ENCODING. */
 const keyOfSubcommand = { first: 2, last: 2, step: 1 };
 
 /**
- * The categories that are flags too. Some clients of a Redis Cluster, such as redis-py's, cannot publish without
- * the flag `pubsub`, since they then look for a key.
+ * The ACL categories that are also reported as command flags. Without the `pubsub` flag, cluster clients such as
+ * redis-py look for a key in PUBLISH and fail.
  */
 const flaggedCategories = ['admin', 'pubsub', 'blocking', 'fast'];
 
@@ -85,7 +85,7 @@ function flagsOf(command: CommandSpec | NodeCommand): string[] {
 function describe(command: CommandSpec | NodeCommand): Description {
   const { name, arity, group, summary, since = ownSince } = command;
   const flags = flagsOf(command);
-  // Clients find keys by these positions only when no count comes before them.
+  // Report key positions only if no `numkeys` argument precedes the keys; otherwise clients cannot use them.
   const keys =
     command.keys && (command.keys.countAt ?? Infinity) > command.keys.first ? command.keys : null;
   const categories = categoriesOf(command);
@@ -93,7 +93,7 @@ function describe(command: CommandSpec | NodeCommand): Description {
   return { ...parts, subcommands: describeSubcommands(command, flags, since) };
 }
 
-/** Reads the subcommands from what HELP shows: a line with the arguments of each, and indented what it does. */
+/** Parses the subcommands from the HELP text, where each has a usage line followed by an indented summary. */
 function describeSubcommands(
   command: CommandSpec | NodeCommand,
   flags: readonly string[],
@@ -123,7 +123,7 @@ function describeSubcommands(
 
 export class CommandDocs {
   readonly #commands: readonly Description[];
-  /** Subcommands have names of their own. */
+  /** All commands and subcommands, the latter under names such as `client|list`. */
   readonly #byName: ReadonlyMap<string, Description>;
 
   readonly #table: CommandTable;
@@ -209,7 +209,7 @@ function findKeys(
   if (!hasRightArity(command.arity, args.length))
     return errorReply('ERR Invalid number of arguments specified for command');
   const keys = keysOf(command, args);
-  // Scripts need no keys.
+  // For a script, having no keys is not an error.
   return keys.length > 0 || command.group === 'scripting'
     ? arrayReply(keys.map(show))
     : errorReply('ERR The command has no key arguments');

@@ -18,9 +18,9 @@ import { withSubcommands } from './subcommands.js';
 
 interface Parameter {
   readonly read: (node: NodeContext) => string | number;
-  /** Checks a new value, and returns what sets it, or a text that says what is wrong. */
+  /** Validates a new value. Returns a function that applies it, or an error message. */
   readonly parse?: (text: string) => string | ((node: NodeContext) => void);
-  /** Returns a value in the form in which `read` has it. */
+  /** Converts a value to the form that `read` returns, for comparison. */
   readonly normalize?: (text: string) => string;
 }
 
@@ -128,7 +128,7 @@ function runGet({ node }: CommandContext, patterns: readonly ByteString[]): Repl
   );
 }
 
-/** Changes all of the named parameters or none. A fixed one may be set to what it is. */
+/** CONFIG SET: changes all the given parameters or none. An immutable one accepts only its current value. */
 function runSet({ node }: CommandContext, words: readonly ByteString[]): Reply {
   if (words.length % 2 === 1)
     return errorReply("ERR wrong number of arguments for 'config|set' command");

@@ -52,13 +52,13 @@ function authenticate(
   return wrongPassword;
 }
 
-/** Returns the reply to a login that is refused. What follows must not run as the earlier user. */
+/** Logs the client out and returns `refusal`, so that later commands do not run as the previous user. */
 function refuseLogin({ connection }: CommandContext, refusal: Reply): Reply {
   connection.client.isAuthenticated = false;
   return refusal;
 }
 
-/** Runs what looks at a password, as soon as the client's address may send one. */
+/** Runs `logIn` as soon as the password rate limit for the client's address allows. */
 function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null {
   const { node, connection } = context;
   const run = () => {
@@ -151,8 +151,8 @@ function helloReply({ connection, node }: CommandContext): Reply {
 }
 
 /**
- * Selects a database. What follows a refused SELECT must not run on the one that was selected before, and a
- * transaction with a refused SELECT runs nothing.
+ * SELECT. After a failure no database is selected, so later commands cannot hit the wrong one. Inside MULTI, a failure
+ * aborts the transaction.
  */
 function runSelect({ connection: { client } }: CommandContext, args: readonly ByteString[]): Reply {
   const { transaction } = client;
@@ -169,7 +169,7 @@ function runSelect({ connection: { client } }: CommandContext, args: readonly By
   return transaction ? transaction.select(found, select) : select();
 }
 
-/** A client that is sent on begins on database 0 at the next node, so it must not leave that. */
+/** Parses SELECT's argument. `moved` mode allows only 0, because a redirected client starts on database 0. */
 function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
   const found = findDatabase(text);
   const isLeft = followerMode === 'moved' && typeof found === 'number' && found !== 0;

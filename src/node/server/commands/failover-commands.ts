@@ -1,6 +1,6 @@
 /**
- * SENTINEL FAILOVER and CLUSTER FAILOVER. Both transfer the leadership (3.10), so they lose no write. Redis says OK
- * when a failover begins; these say it when it is done.
+ * SENTINEL FAILOVER and CLUSTER FAILOVER. Both use leadership transfer (3.10), so no write is lost. Redis replies OK
+ * when a failover begins; these commands reply when it is done.
  */
 
 import {
@@ -25,7 +25,7 @@ const noMajority = errorReply(
   'NOQUORUM No node can lead without a majority, not even with FORCE or TAKEOVER; bring back more nodes',
 );
 
-/** A follower asks the leader, or the next one that is elected. */
+/** Transfers leadership to `target`. A follower forwards the request to the current or next leader. */
 function transferTo({ connection, node }: CommandContext, target: NodeId): null {
   if (node.replica.raftState.leadership)
     return submitAdminCommand(connection, node, { type: 'transfer', target });
@@ -33,7 +33,7 @@ function transferTo({ connection, node }: CommandContext, target: NodeId): null 
   return null;
 }
 
-/** Unlike the questions of SENTINEL, which take any name, it must not act on a cluster that was not meant. */
+/** SENTINEL queries accept any master name, but FAILOVER checks it, to avoid acting on the wrong cluster. */
 export function sentinelFailover(
   context: CommandContext,
   [name = '']: readonly ByteString[],

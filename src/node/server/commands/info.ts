@@ -1,6 +1,6 @@
 /**
- * INFO: the state and the counters of this node, as text in sections. The fields have the names that Redis
- * gives them where Redis has such a field; what it would show of things that we lack is left out.
+ * INFO: this node's state and counters, as text in sections. Fields use Redis's names where Redis has them. Fields
+ * about Redis features that we lack are omitted.
  */
 
 import { createHash } from 'node:crypto';
@@ -33,7 +33,7 @@ const sections: ReadonlyMap<string, Section> = new Map<string, Section>([
   ['Keyspace', keyspaceSection],
 ]);
 
-/** The sections that are only shown when they are asked for, or all are. */
+/** The sections that plain INFO omits. They are shown when requested by name, or with `all` or `everything`. */
 const extraSections = new Set(['commandstats']);
 
 /** Returns the named sections, or those that Redis shows by default when there are no names. */
@@ -55,7 +55,7 @@ function sectionText(name: string, fields: Fields): string {
   return `# ${name}\r\n${lines.join('')}`;
 }
 
-/** Clients of Redis Cluster look for their mode before they ask for slots. */
+/** Returns the mode that INFO and HELLO report. Redis Cluster clients check it before asking for slots. */
 export function modeOf({ follower }: NodeContext['settings']): string {
   return follower === 'moved' ? 'cluster' : 'standalone';
 }
@@ -77,7 +77,7 @@ function serverSection({ settings, startedAtMs, uptimeMs, addresses }: NodeConte
   };
 }
 
-/** Returns an id of this life. It is hashed, since the clusterId admits peers to the Raft port. */
+/** Returns INFO's `run_id`. It is a hash because the clusterId grants access to the Raft port and must not leak. */
 function runIdOf({ clusterId, id }: NodeContext['settings'], startedAtMs: number): string {
   return createHash('sha1').update(`${clusterId} ${id} ${startedAtMs}`).digest('hex');
 }
@@ -101,12 +101,12 @@ interface NodeMemory {
   readonly keyCount: number;
   readonly logBytes: number;
   readonly clientBytes: number;
-  /** What the whole process takes, with its other nodes. */
+  /** The resident size of the whole process, including any other nodes that run in it. */
   readonly processBytes: number;
   readonly budget: ReturnType<typeof memoryBudget>;
 }
 
-/** What counts for `maxmemory` are the values. The log and the clients have shares of their own. */
+/** Returns the memory usage. Only keys and values count toward `maxmemory`; log and clients have separate budgets. */
 export function memoryOf({ replica, settings, clientMemory }: NodeContext): NodeMemory {
   const { usedBytes, size } = replica.machine.keyspace;
   return {
@@ -119,7 +119,7 @@ export function memoryOf({ replica, settings, clientMemory }: NodeContext): Node
   };
 }
 
-/** On Linux it is read from a file. While no descriptor is free, the peak stands in for it. */
+/** Returns the RSS. Linux reads it from a file, so fall back to the peak RSS when no file descriptor is free. */
 function residentBytes(): number {
   try {
     return process.memoryUsage.rss();
@@ -198,7 +198,7 @@ function cpuSection(): Fields {
   return { used_cpu_sys: inSeconds(system), used_cpu_user: inSeconds(user) };
 }
 
-/** The time of a command is that which its client waited for the cluster, with the commit of a write. */
+/** Command time is the latency that the client saw, which for a write includes the commit. */
 function commandSection({ statistics }: NodeContext): Fields {
   return Object.fromEntries(
     [...statistics.commands.commands()].map(([name, { calls, tookMs, rejected, failed }]) => {
@@ -239,7 +239,7 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_synced_writes: syncedWrites,
     raft_messages_sent: messagesSent,
     raft_messages_received: messagesReceived,
-    // The date of log time 0, by which the latest read or write has converted dates. An export needs it.
+    // The Unix time at which the log's clock read 0, as the latest command saw it. Exports need it to convert times.
     raft_log_start_ms: machine.keyspace.dateAheadMs ?? Date.now() - context.replica.logTimeMs,
     raft_rule_set: machine.keyspace.rules.number,
     raft_rule_set_max: machine.ruleSets.length,

@@ -1,4 +1,4 @@
-/** MONITOR, SLOWLOG and LATENCY, which show what this node does, and what took long. */
+/** MONITOR, SLOWLOG and LATENCY, which show the commands that this node receives and which of them were slow. */
 
 import {
   arrayReply,
@@ -59,7 +59,7 @@ function showHistory(
   );
 }
 
-/** Shows for each command how many calls took no longer than a time, in steps of twice that time. */
+/** LATENCY HISTOGRAM: each command's cumulative call counts, in buckets of power-of-two microseconds. */
 function showHistogram(
   { node: { statistics } }: CommandContext,
   names: readonly ByteString[],

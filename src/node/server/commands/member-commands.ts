@@ -23,8 +23,8 @@ type ParseAdminCommand = (node: NodeContext, args: readonly ByteString[]) => Adm
 const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
 
 /**
- * JOIN raftAddr id: adds a voter, or changes the address of a member. Where a supervisor manages the nodes, only
- * it adds any: then JOIN makes a learner a voter, and changes nothing for a voter.
+ * JOIN raftAddr id: adds a voter, or changes a member's address. In a supervised cluster only the supervisor adds
+ * nodes, so there JOIN just promotes a learner, and does nothing for a voter.
  */
 function joinCommand({ replica }: NodeContext, [text = '', id = '']: readonly ByteString[]) {
   const { voters, learners, addresses } = replica.raftState.configuration;
@@ -65,7 +65,7 @@ function onAnyNode(name: string, parse: ParseAdminCommand): Run {
   };
 }
 
-/** Returns a command that is never forwarded, so that it cannot go round in circles. */
+/** Returns a handler that only the leader accepts. It never forwards, which prevents forwarding loops. */
 function onLeader(parse: ParseAdminCommand): Run {
   return ({ connection, node }, args) => {
     const command = parse(node, args);

@@ -1,4 +1,4 @@
-/** MEMORY, which estimates what keys take, and shows what this node takes. */
+/** MEMORY, which reports the estimated memory usage of a key and of this node. */
 
 import {
   assertPresent,
@@ -21,7 +21,7 @@ import { withSubcommands } from './subcommands.js';
 
 const memoryUsage = assertPresent(findCommand('memory_usage'), 'no command estimates memory');
 
-/** The memory of a value is known, so nothing is sampled. */
+/** MEMORY USAGE. SAMPLES is validated but ignored, because the size of each value is already tracked. */
 function showUsage(
   { connection, submit }: CommandContext,
   [key = '', word, count]: readonly ByteString[],
@@ -63,7 +63,7 @@ function showStats({ node }: CommandContext): Reply {
   ]);
 }
 
-/** The share of its budget beyond which a part of the memory is worth a word. */
+/** MEMORY DOCTOR warns about any part of memory that uses more than this fraction of its budget. */
 const highShare = 0.8;
 
 function diagnose({ node }: CommandContext): Reply {

@@ -14,7 +14,7 @@ import { redisVersion } from './info.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
-/** The calendar of this node; those of other nodes may differ. */
+/** TIME: this node's wall-clock time, which may differ from that of other nodes. */
 function showTime(): Reply {
   const nowMs = performance.timeOrigin + performance.now();
   const [seconds, microseconds] = [Math.floor(nowMs / 1000), Math.floor((nowMs % 1000) * 1000)];
@@ -42,8 +42,8 @@ function lolwut(
 const sleepSecondsMax = 60;
 
 /**
- * Blocks the node's thread, as Redis blocks its own, so a leader that sleeps for an election timeout is replaced.
- * It begins in a task of its own, because a turn that had read the clock before would trust an expired lease.
+ * DEBUG SLEEP blocks the node's thread, as in Redis, so a leader that sleeps for an election timeout is replaced. The
+ * sleep runs in a separate task, because code that had already read the clock would then trust an expired lease.
  */
 function sleep({ connection }: CommandContext, [text = '']: readonly ByteString[]): Reply | null {
   const seconds = Number(text);

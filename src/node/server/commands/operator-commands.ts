@@ -1,6 +1,6 @@
 /**
- * What operators of Redis are used to: SAVE and its kin write a snapshot, and what the cluster does by other means
- * says by which.
+ * Redis's operator commands. SAVE, BGSAVE and BGREWRITEAOF write a snapshot. Commands that do not apply here, such as
+ * SHUTDOWN and REPLICAOF, reply with an error that names the alternative.
  */
 
 import {
@@ -17,7 +17,7 @@ import type { NodeContext } from '../node-context.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
-/** Writes a snapshot; `onDone` gets OK when the latest one has everything already. */
+/** Writes a snapshot. `onDone` also gets OK if the latest snapshot is already up to date. */
 function save(node: NodeContext, onDone: (reply: Reply) => void): void {
   node.admin({
     command: { type: 'snapshot' },
@@ -51,13 +51,13 @@ const noReplicaOf = errorReply(
 );
 const noModules = errorReply('ERR modules are not supported');
 
-/** Returns the error for a command that needs Redis's RDB format. It stays unknown, since tools look for that word. */
+/** Rejects commands that need Redis's RDB format. The error says "unknown command" because tools match on that. */
 export function refuseRdbCommand(name: string): Reply | null {
   if (!/^(dump|restore|restore-asking|migrate|sync|psync|replconf)$/i.test(name)) return null;
   return errorReply(`ERR unknown command '${name}'; ${moveAdvice}`);
 }
 
-/** Only what is so already is possible. */
+/** Accepts only REPLICAOF NO ONE on the leader, where it changes nothing. */
 function runReplicaOf({ node }: CommandContext, [host = '', port = '']: readonly string[]): Reply {
   const isLeader = node.replica.raftState.role === 'leader';
   return isLeader && /^no one$/i.test(`${host} ${port}`) ? okReply : noReplicaOf;

@@ -1,6 +1,6 @@
 /**
- * SUBSCRIBE, PUBLISH and their relatives, and RESET. A message reaches the subscribers at all nodes that
- * the network reaches; node/server/pubsub/subscriptions.ts gives it to those at this node.
+ * SUBSCRIBE, PUBLISH and related commands. A published message is sent to every reachable node, and
+ * pubsub/subscriptions.ts delivers it to each node's own subscribers.
  */
 
 import {

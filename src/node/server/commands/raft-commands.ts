@@ -32,13 +32,13 @@ const logEntriesDefault = 20;
 const sessionIdBytesMax = 256;
 const readModes: readonly ReadMode[] = ['linearizable', 'lease', 'local'];
 
-/** RAFT HELP, the ACL categories and docs/reference/raft-commands.md are all made from these. */
+/** The definition of a RAFT subcommand, and the source of its help, ACL category and reference documentation. */
 interface RaftSubcommand {
   readonly summary: string;
   readonly usage: Usage;
-  /** True when it shows values or changes the cluster. */
+  /** True when the subcommand reveals stored values or changes the cluster. */
   readonly isAdmin: boolean;
-  /** True when it waits for the client's earlier commands. */
+  /** True when the subcommand must wait for the client's earlier commands to finish. */
   readonly readsState?: boolean;
   readonly run: ServerCommand['run'];
 }
@@ -185,10 +185,9 @@ function showStatus({ node }: CommandContext): Reply {
 }
 
 /**
- * Shows the clusterId only when the configuration holds addresses: nodes join such a cluster by
- * JOIN, and a joining node learns the clusterId from the leader anyway. In other clusters it stays
- * hidden, since it admits peers to the Raft port. `addresses` are those of the configuration in
- * force, `raftAddress` is where this node is now.
+ * Shows the clusterId only when the configuration holds addresses: nodes enter such a cluster by JOIN, and learn the
+ * clusterId from the leader anyway. Otherwise it stays hidden, because it grants access to the Raft port. `addresses`
+ * come from the current configuration; `raftAddress` is the address that this node advertises now.
  */
 function showClusterIdAndAddresses({
   replica,
@@ -253,8 +252,8 @@ function setReads({ connection }: CommandContext, [word = '']: readonly ByteStri
 }
 
 /**
- * RAFT FOLLOWER mode: sets the follower mode of this connection. A node that forwards commands adds `forwarder`: then
- * everything behind a refused write is refused too, until the node sends this again. Older leaders ignore that word.
+ * RAFT FOLLOWER mode: sets the follower mode of this connection. A forwarding node appends `forwarder`, so that once a
+ * write is rejected, later ones are too, until the node repeats this command. Older leaders ignore the extra word.
  */
 function setFollower(
   { connection: { client } }: CommandContext,

@@ -1,4 +1,4 @@
-/** WAIT, WAITAOF and FAILOVER: what Redis lets clients ask of its replicas, by the means of Raft. */
+/** WAIT, WAITAOF and FAILOVER: Redis's replication commands, implemented on Raft. */
 
 import {
   type ByteString,
@@ -29,7 +29,7 @@ const leadsNoMore = errorReply(
   'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
 );
 
-/** A follower confirms only what it has synced, so WAITAOF differs from WAIT only in asking for the leader's disk. */
+/** Followers acknowledge only fsynced entries, so WAITAOF is WAIT plus an optional check of the leader's disk. */
 function runWaitAof(
   context: CommandContext,
   [local = '', ...args]: readonly ByteString[],
@@ -56,7 +56,7 @@ function runWait(
   const { followerMode, lastWriteIndex } = connection.client;
   if (!leadership && followerMode !== 'proxy')
     return refuseWait(connection, node, localMin === null ? onFollower : aofOnFollower);
-  // A client that has written nothing here may ask about what it wrote through an earlier leader.
+  // If the client wrote nothing here, wait for the whole log: it may have written through an earlier leader.
   const index = lastWriteIndex === beforeLog ? log.lastIndex : lastWriteIndex;
   const goal = { index, followersMin, localMin };
   const reply = leadership && node.replicaWaits.replyIfReached(goal);
@@ -78,7 +78,7 @@ function runWait(
   return null;
 }
 
-/** Returns the reply of a node that does not lead: one that names the leader, or Redis's own text. */
+/** Rejects WAIT on a non-leader. In `error` mode the reply names the leader; otherwise it is `text`. */
 function refuseWait({ client }: Connection, node: NodeContext, text: Reply): Reply {
   const { followerMode: follower } = client;
   return follower === 'error'
@@ -87,8 +87,8 @@ function refuseWait({ client }: Connection, node: NodeContext, text: Reply): Rep
 }
 
 /**
- * The leader knows what was written through this node, since the connection to it did that. `wordsNow` is called for
- * each leader that is asked, since an earlier one may have used up some of the time.
+ * Forwards WAIT over the connection that carried this client's writes, so the leader knows which write to wait for.
+ * `wordsNow` is called on every attempt, so that a retry uses only the remaining timeout.
  */
 function forwardWait(
   { routes }: Connection,
@@ -109,7 +109,7 @@ function forwardWait(
   });
 }
 
-/** Returns the follower that holds most of the log, or the one at an address. */
+/** Picks the failover target: the voter at `address` or, without one, the most up-to-date other voter. */
 function targetOf({ replica, addresses }: NodeContext, address: string | null): NodeId | null {
   const { leadership, configuration, id } = replica.raftState;
   const voters = new Set(configuration.voters);
@@ -124,7 +124,7 @@ function targetOf({ replica, addresses }: NodeContext, address: string | null): 
   return others.find(isThere)?.[0] ?? null;
 }
 
-/** FAILOVER [TO host port] [TIMEOUT ms]: the transfer has a time limit of its own. */
+/** FAILOVER [TO host port] [TIMEOUT ms]. TIMEOUT is ignored, because leadership transfer has its own timeout. */
 function runFailover({ connection, node }: CommandContext, args: readonly ByteString[]) {
   const words = args.map((arg) => arg.toLowerCase());
   if (words[0] === 'abort') return errorReply('ERR No failover in progress.');

@@ -1,4 +1,4 @@
-/** ROLE and the replication section of INFO. The commit index stands for Redis's replication offset. */
+/** ROLE and the replication section of INFO. The commit index is reported as Redis's replication offset. */
 
 import { arrayReply, bulkReply, integerReply, type Reply } from '../../../core/base/index.js';
 import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
@@ -9,7 +9,7 @@ function connectedReplicas({ replicas }: Topology): readonly RedisNode[] {
   return replicas.filter(({ isDown }) => !isDown);
 }
 
-/** Returns the master that a follower names. A leader that has stepped down has none until it learns of the next. */
+/** Returns the master that a follower reports. A former leader reports none until it learns of its successor. */
 function upstreamOf({ master, hasLeader, isMasterDown }: Topology) {
   const address = master && !master.isSelf ? master.address : null;
   return { address, isLinkUp: hasLeader && !isMasterDown };

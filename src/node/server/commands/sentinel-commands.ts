@@ -1,6 +1,6 @@
 /**
- * SENTINEL and ROLE, for clients that ask where the master is. Every node answers as a Sentinel would that
- * watches this one cluster. Questions take any name for the master, but only those of `masterNamesOf` are listed.
+ * SENTINEL and ROLE, for clients that look up the master. Every node answers like a Sentinel that monitors this
+ * cluster. Queries accept any master name, but SENTINEL MASTERS lists only the names from `masterNamesOf`.
  */
 
 import {
@@ -41,8 +41,8 @@ function describeNode({ health }: NodeContext, member: RedisNode, kind: string) 
 }
 
 /**
- * Returns null when this node has neither a leader nor a majority. The others may have elected one long ago, and
- * node-redis asks the next Sentinel only after an error.
+ * Describes the leader as a Sentinel master. Returns null when this node has no leader and is in a minority: the
+ * majority may have a new leader, and node-redis tries the next Sentinel only after an error.
  */
 function describeMaster(node: NodeContext, name: string): Reply | null {
   const { master, replicas, hasLeader, isMasterDown, isInMinority, quorum } = topologyOf(node);
@@ -94,8 +94,9 @@ function checkQuorum({ node }: CommandContext): Reply {
 }
 
 /**
- * Like Sentinel, it names the last leader during an election. Otherwise ioredis keeps asking, and closes for good when
- * `+switch-master` arrives meanwhile. A node that knows of no leader but itself, or is cut off, names none.
+ * Returns the leader's address. During an election it returns the last leader's, as Sentinel does; otherwise ioredis
+ * keeps asking, and closes permanently if `+switch-master` arrives meanwhile. Returns nil instead if this node was that
+ * last leader, or is in a minority.
  */
 function masterAddress({ node }: CommandContext): Reply {
   const { master, hasLeader, isInMinority } = topologyOf(node);

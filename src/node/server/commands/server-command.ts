@@ -1,6 +1,4 @@
-/**
- * The type of a command of the connection or of the node itself, which never goes through the log.
- */
+/** Types for server commands, which a node handles itself instead of sending them through the log. */
 
 import type { ByteString, Reply } from '../../../core/base/index.js';
 import type {
@@ -28,36 +26,32 @@ export interface ServerCommand extends AccessFacts {
     | 'cluster'
     | 'sentinel'
     | 'pubsub';
-  /** The version of Redis that had it first. Redis lacks the commands without one. */
+  /** The Redis version that introduced the command. Absent for commands that Redis does not have. */
   readonly since?: string;
   readonly summary: string;
-  /** Needed for a command that Redis lacks. */
+  /** Reference documentation, required for a command that Redis does not have. */
   readonly usage?: Usage;
-  /** What HELP shows, a line each, for a command with subcommands. */
+  /** The lines of the HELP text, for a command with subcommands. */
   readonly help?: readonly string[];
   /** True when the command can be used before AUTH. */
   readonly isAllowedBeforeAuth?: boolean;
   /** True when a subscribed RESP2 client may send it, although its reply could be mistaken for a message. */
   readonly isAllowedWhileSubscribed?: boolean;
-  /** True when it may follow a refused MULTI, because it ends the transaction or authenticates the client. */
+  /** True when the command may follow a rejected MULTI, because it ends the transaction or authenticates. */
   readonly isAllowedAfterRefusedMulti?: boolean;
-  /** Returns whether it reports or saves the node's current state. It then waits for the client's earlier commands. */
+  /** Whether this call reports or saves the node's state, and so must wait for the client's earlier commands. */
   readonly readsState?: (args: readonly ByteString[]) => boolean;
   readonly keys?: KeyPositions;
   /**
-   * What happens between MULTI and EXEC: the command `runs` at once, or is `queued` and answers at
-   * once when EXEC runs it. Without this field it is refused, and so is the transaction: it answers
-   * later, or takes long with many clients or keys.
+   * How the command behaves inside MULTI: it `runs` immediately, or is `queued` and must reply synchronously at EXEC.
+   * Omit this for commands that are asynchronous or may be slow: they are rejected, and abort the transaction.
    */
   readonly inTransaction?: 'runs' | 'queued';
   /** Returns an error reply for an unknown subcommand, or a wrong number of its arguments. */
   readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
-  /**
-   * Returns an error reply when the arguments are refused whenever it runs; null when they may be
-   * valid. A transaction that holds such a command runs nothing.
-   */
+  /** Validates the arguments when the command is queued in MULTI. An error reply aborts the transaction. */
   readonly check?: (args: readonly ByteString[]) => Reply | null;
-  /** Returns the reply, or null when the command has reserved a place for a later reply. */
+  /** Returns the reply, or null when the command has reserved a slot to reply later. */
   readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
 }
 
@@ -68,11 +62,11 @@ export interface CommandContext {
   readonly session: SessionSerial | null;
   /** Submits a command of the state machine, for which the connection awaits the outcome. */
   readonly submit: (command: PendingCommand) => void;
-  /** True when EXEC runs the command, which must then answer at once. */
+  /** True when the command runs inside EXEC, where it must reply synchronously. */
   readonly isInExec?: boolean;
 }
 
-/** A command of the node with the `kind` and `keys` by which ACL rules check it. */
+/** A server command, with the `kind` and `keys` fields that ACL checks need. */
 export type NodeCommand = Omit<ServerCommand, 'keys'> & {
   readonly kind: null;
   readonly keys: KeyPositions | null;

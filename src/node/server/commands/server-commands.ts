@@ -47,7 +47,7 @@ const ownCommands: readonly ServerCommand[] = [
   },
 ];
 
-/** ACL and COMMAND look into the table of which they are part. */
+/** Looks up commands lazily, because ACL and COMMAND both use this table and are listed in it. */
 export const commandTable: CommandTable = {
   find: (name) => findCommand(name) ?? findServerCommand(name),
   listed: () => [...[...allCommands()].filter(({ internalTo }) => !internalTo), ...table.values()],
@@ -68,7 +68,7 @@ const all: readonly ServerCommand[] = [
   ...operatorCommands,
   memoryCommand,
 ];
-/** Made when a client first asks, since it takes a while. */
+/** Built on first use, because that is slow. */
 let commandDocs: CommandDocs | null = null;
 const table: ReadonlyMap<string, NodeCommand> = new Map(
   all.map((command) => [command.name, { kind: null, keys: null, ...command }]),

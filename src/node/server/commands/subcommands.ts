@@ -7,7 +7,7 @@ import type { CommandContext, ServerCommand } from './server-command.js';
 export interface Subcommand extends SubcommandShape {
   /** What HELP shows: the arguments, and in one or more lines what the subcommand does. */
   readonly help: readonly [args: string, text: string];
-  /** True when it is in the ACL category `admin`. */
+  /** True when the subcommand is in the ACL category `admin`. */
   readonly isAdmin?: boolean;
   readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
 }
@@ -28,7 +28,7 @@ export function adminNamesIn(table: ReadonlyMap<string, Pick<Subcommand, 'isAdmi
   return [...table].filter(([, { isAdmin }]) => isAdmin).map(([name]) => name);
 }
 
-/** Returns the parts of the command `name` that run these subcommands and HELP. */
+/** Returns the `ServerCommand` fields that dispatch to these subcommands, and adds a HELP subcommand. */
 export function withSubcommands(
   name: string,
   subcommands: Readonly<Record<string, Subcommand>>,

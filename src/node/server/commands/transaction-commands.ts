@@ -1,7 +1,4 @@
-/**
- * WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are gathered by
- * dispatch.ts.
- */
+/** WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are queued by dispatch.ts. */
 
 import {
   type ByteString,

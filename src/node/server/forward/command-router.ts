@@ -1,6 +1,6 @@
 /**
- * Decides where a command of a RESP client runs, at this node's replica or at the leader, and what follows from its
- * outcome. The connection to the leader is in leader-proxy.ts.
+ * Routes a RESP client's commands to the local replica or to the leader, and handles their outcomes. The connection to
+ * the leader is in leader-proxy.ts.
  */
 
 import type { Reply } from '../../../core/base/index.js';
@@ -26,7 +26,7 @@ export class CommandRouter implements Router {
     this.#search = new LeaderSearch(node);
   }
 
-  /** Answers a command, lets it wait, or forwards it. */
+  /** Acts on the local replica's outcome: replies, blocks the client (as in BLPOP), or forwards to the leader. */
   handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void {
     const { isClosed, routes } = command.origin;
     if (outcome.type === 'null' && outcome.wait && !isClosed) {
@@ -45,7 +45,7 @@ export class CommandRouter implements Router {
     routes.addRefused(command);
   }
 
-  /** A client that waited for data was not kept waiting by this node. */
+  /** Records statistics. Blocking commands count as 0 ms, because waiting for data is not server latency. */
   #count(command: PendingCommand, reply: Reply, nowMs: number): void {
     const tookMs = command.mayWait ? 0 : nowMs - command.arrivedMs;
     if (this.#node.statistics.answered(command.name, tookMs, reply))
@@ -68,14 +68,14 @@ export class CommandRouter implements Router {
     return type === 'notLeader' || (isOvertaken && command.spec.kind === 'read');
   }
 
-  /** Submits a command here, or forwards it behind an earlier forwarded one, to keep the order. */
+  /** Submits a command locally, unless an earlier one is being forwarded: then it follows, to keep the order. */
   submit(command: PendingCommand): void {
     const { routes } = command.origin;
     if (routes.isBusy) {
       routes.forward(command);
       return;
     }
-    // Another leader may have to end what this one begins.
+    // Give the write a session, so that it can be retried safely on the next leader if this node steps down.
     const isForwardable = command.client.followerMode === 'proxy' && !command.isRepeatable;
     if (isForwardable && this.#isLeader) {
       command.session ??= this.#forwardingSessions.take(command.mayWait);
@@ -88,7 +88,7 @@ export class CommandRouter implements Router {
     this.#node.submit(command);
   }
 
-  /** Another node, or a proxy of this one, is still using the session of a command that it forwards. */
+  /** Releases the session only in `proxy` mode. A forwarded command's session still belongs to the forwarder. */
   #returnSession({ client, session, mayWait }: PendingCommand): void {
     if (client.followerMode === 'proxy') this.#forwardingSessions.release(session, mayWait);
   }
@@ -108,7 +108,7 @@ export class CommandRouter implements Router {
     return new LeaderRoutes({
       ...{ leaderAddress, memory, turns, sessions },
       onLeaderMissed: (address) => this.#search.missed(address),
-      // They may change before the leader is dialled.
+      // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
       login: () => this.#node.access.login(),
       onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
       get tls() {

@@ -1,6 +1,6 @@
 /**
- * What a follower that does not proxy serves although the state machine counts it as a write: all that a Redis replica
- * serves. Scripts run here as reads. The script cache is the cluster's, so SCRIPT and the like go to the leader.
+ * Lets a non-proxying follower serve the commands that a Redis replica serves but our state machine counts as writes.
+ * Scripts run locally as reads. The script cache is replicated, so commands such as SCRIPT go to the leader.
  */
 
 import { assertPresent } from '../../../core/base/index.js';
@@ -16,7 +16,7 @@ import { readonlyReply } from './redirection.js';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 
-/** Returns how a command is served. Null when it takes the usual way, on which a follower refuses a write. */
+/** Returns how a follower serves this command, or null for the normal path, where a follower rejects writes. */
 export function followerServiceOf(
   node: NodeContext,
   { followerMode, isForwarder }: ClientState,
@@ -32,11 +32,12 @@ export function followerServiceOf(
     return mayChange && !isHelp ? null : 'atLeader';
   }
   if (!mayChange) return 'asRead';
-  // Redis refuses a function without `no-writes` beforehand. The other modes redirect, which is better done early.
+  // In `readonly` mode, run the script until it writes, but reject FCALL without `no-writes` up front, as Redis does.
+  // The other modes redirect, which is best done before running anything.
   return followerMode === 'readonly' && spec.name !== 'fcall' ? 'asReadUnlessItWrites' : null;
 }
 
-/** Returns the read-only form of a call of a script, which may be on behalf of a user. */
+/** Converts a script call to its `_ro` variant, including a call that is wrapped to run as an ACL user. */
 export function scriptAsRead(command: Command, service: FollowerService): Command {
   const { name, internalTo } = command.spec;
   const twin = assertPresent(findCommand(`${name}_ro`), 'a script has no read-only form');
@@ -44,7 +45,7 @@ export function scriptAsRead(command: Command, service: FollowerService): Comman
   return { ...command, spec: service === 'asRead' ? twin : refusingWrites(twin), args };
 }
 
-/** A script that catches the error of its write must not seem to have succeeded. */
+/** Wraps `spec` to reply READONLY if the script attempted a write, even if the script caught the error. */
 function refusingWrites(spec: CommandSpec): CommandSpec {
   const run: CommandSpec['run'] = (store, args, nowMs) => {
     const before = store.scripts.refusedWriteCount;

@@ -1,30 +1,27 @@
 /**
- * The sessions with which a node sends the writes of its clients to leaders, so that one that was sent
- * twice runs once (6.3). They are like those that clients open with RAFT SESSION.
+ * A pool of client sessions (6.3) for the writes that a node forwards to the leader, so that a resent write is applied
+ * only once. They work like the sessions that clients open with RAFT SESSION.
  */
 
 import { randomUUID } from 'node:crypto';
 import { forwardedSessionPrefix } from '../../../core/control/index.js';
 import type { SessionSerial } from '../../../core/kv/index.js';
 
-/**
- * How many writes a node may have on their way to the leader. The cluster remembers 10,000 sessions, of
- * which nine nodes leave some to clients.
- */
+/** The most forwarded writes in flight per node. Nine nodes then leave clients 1,000 of the 10,000 sessions. */
 const sessionsMax = 1000;
 
 export class ForwardingSessions {
-  /** Differs between the lives of a node, since their serials begin anew. */
+  /** Unique to each start of the node, because serials begin at 1 again after a restart. */
   readonly #prefix = `${forwardedSessionPrefix}${randomUUID()}:`;
-  /** The sessions without an open write, each with the serial of its last one. */
+  /** The idle sessions, each with the serial of its last write. */
   readonly #free: SessionSerial[] = [];
   #count = 0;
-  /** The number of open writes, without those that wait. */
+  /** The number of writes in flight, excluding blocking commands. */
   #openCount = 0;
 
   /**
-   * Returns a session for one write; null while too many are open. One that may wait, as BLPOP does, does not
-   * count: the cluster remembers nothing of it before it has its reply.
+   * Returns a session for one write, or null while too many are in flight. A blocking command such as BLPOP (`mayWait`)
+   * is exempt from the limit, because the cluster stores no session state for it until it has a reply.
    */
   take(mayWait = false): SessionSerial | null {
     if (!mayWait && this.#openCount === sessionsMax) return null;
@@ -35,10 +32,7 @@ export class ForwardingSessions {
     return { id: `${this.#prefix}${this.#count}`, serial: 1 };
   }
 
-  /**
-   * Must be called when the write will not be sent any more, with what `take` was told. Nothing happens
-   * for the session of a client.
-   */
+  /** Frees a session once its write will not be resent. `mayWait` must match `take`. Ignores clients' own sessions. */
   release(session: SessionSerial | null, mayWait = false): void {
     if (!session?.id.startsWith(this.#prefix)) return;
     if (!mayWait) this.#openCount -= 1;

@@ -1,6 +1,6 @@
 /**
- * Forwards the commands of one connection to the leader, over a connection of its own. LeaderRoutes
- * decides which commands share a proxy, and forwarding-sessions.ts lets a write be sent again.
+ * Forwards one client's commands to the leader over a dedicated connection. LeaderRoutes decides which commands share a
+ * proxy, and forwarding-sessions.ts makes it safe to resend a write.
  */
 
 import { errorReply, type Reply } from '../../../core/base/index.js';
@@ -20,18 +20,18 @@ import {
 
 /** How long a command waits for a leader before it is refused. */
 export const leaderWaitMsMax = 5000;
-/** The interval of checks while no leader is known or reached. */
+/** How often to retry while no leader is known or reachable. */
 const pollIntervalMs = 20;
-/** The interval of checks whether the node that owes a reply still leads. */
+/** How often to check for a leader change while replies are outstanding. */
 const leaderCheckIntervalMs = 100;
-/** How many commands may be on their way to the leader. */
+/** The most commands in flight to the leader. */
 const sentMax = 256;
 
 const uncertain = errorReply(
   'UNCERTAIN the connection to the leader was lost: the write may or may not happen',
 );
 
-/** What a leader says of a command that it has not looked at. */
+/** The errors with which a leader rejects a command for lack of resources, without running it. */
 const refusals: ReadonlySet<string> = new Set([
   outOfMemoryText,
   failureText({ type: 'overloaded' }),
@@ -41,12 +41,9 @@ const refusals: ReadonlySet<string> = new Set([
 export interface ProxyContext extends UpstreamContext {
   /** Returns the address at which the leader serves clients; null while no leader is known. */
   leaderAddress(): Address | null;
-  /** Called when the node at an address that `leaderAddress` returned has not finished the commands. */
+  /** Called when the proxy abandons its connection to `address`, which failed or is not the leader. */
   onLeaderMissed?(address: Address): void;
-  /**
-   * Returns the command by which this node logs in at the leader, the same array until another one is needed.
-   * Null when it needs none.
-   */
+  /** Returns the AUTH command for the leader, or null. The array's identity changes only with the credentials. */
   login(): Login;
   readonly sessions: ForwardingSessions;
 }
@@ -56,34 +53,33 @@ export interface ProxiedCommand extends UpstreamCommand {
   /** True when running the command twice has the same effect as running it once. */
   readonly isRepeatable: boolean;
   readonly session: SessionSerial | null;
-  /** True when it has run before, and nobody knows whether it took effect. */
+  /** True when an earlier attempt may have taken effect. */
   readonly mayHaveHappened: boolean;
   settle(reply: Reply): void;
 }
 
 interface QueuedCommand {
   readonly proxied: ProxiedCommand;
-  /** When it is refused if no leader takes it. */
+  /** The time at which the command fails if no leader has accepted it. */
   deadlineMs: number;
-  /** Makes the leader run the command once, however often it is sent. Null for what is repeatable. */
+  /** Lets the leader deduplicate retries. Not needed for idempotent commands. */
   session: SessionSerial | null;
-  /** True when it was sent and no reply has told what became of it. */
+  /** True when the command was sent before and its outcome is unknown. */
   mayHaveHappened: boolean;
 }
 
 /**
- * Commands are sent in their order, and all that have no reply are sent again when the leader or the
- * connection is lost. This gives the same result as sending them once: a read is repeatable, no write
- * follows an unanswered read (see Connection), and each write has a session (6.3). The leader is told not
- * to forward, so that commands cannot go round in circles, and to refuse all that follows a refused write on the same
- * connection, so that nothing overtakes what is sent again.
+ * Sends commands in order, and resends the unanswered ones when the leader or the connection is lost. Resending is
+ * safe: reads are idempotent, no write follows an unanswered read (see Connection), and each write has a session (6.3).
+ * The leader is asked not to forward, which prevents loops, and to reject everything after a rejected write on the same
+ * connection, so that no command overtakes one that is resent.
  */
 export class LeaderProxy {
   readonly #context: ProxyContext;
   readonly #queue: QueuedCommand[] = [];
-  /** How many commands, from the first one on, were sent to `#upstream` and have no reply. */
+  /** How many commands at the front of the queue have been sent and not yet answered. */
   #sentCount = 0;
-  /** How many more commands are sent one at a time. After a refusal, each that followed it costs a new connection. */
+  /** How many more commands to send unpipelined, because one pipelined after a rejected write costs a reconnect. */
   #singleCount = 0;
   #upstream: Upstream | null = null;
   #timer: NodeJS.Timeout | null = null;
@@ -96,12 +92,12 @@ export class LeaderProxy {
     return this.#queue.length > 0;
   }
 
-  /** The memory of a reply that is not complete yet. */
+  /** The memory used by a partially received reply. */
   get incomingBytes(): number {
     return this.#upstream?.incomingBytes ?? 0;
   }
 
-  /** As which client of the leader the first command may wait there for data. Null when it does not. */
+  /** This proxy's CLIENT ID on the leader while a blocking command is in flight there; otherwise null. */
   get waitingId(): string | null {
     const [first] = this.#queue;
     return this.#sentCount > 0 && first?.proxied.mayWait
@@ -138,7 +134,7 @@ export class LeaderProxy {
     this.#timer ??= this.#pollAfter(this.#sentCount > 0 ? leaderCheckIntervalMs : pollIntervalMs);
   }
 
-  /** Returns false when the command must wait for a session. */
+  /** Sends the next queued command. Returns false if it is a write and no session is free. */
   #sendNext(): boolean {
     const queued = this.#queue[this.#sentCount] as QueuedCommand;
     const { proxied } = queued;
@@ -159,7 +155,7 @@ export class LeaderProxy {
     }, delayMs);
   }
 
-  /** A leader that hangs or is cut off keeps its connections open: only a new leader shows it. */
+  /** Checks for a new leader and expires overdue commands. A hung or partitioned leader never closes its socket. */
   #poll(): void {
     const leader = this.#context.leaderAddress();
     const isLost = this.#sentCount > 0 && !this.#upstream?.isAt(leader);
@@ -170,7 +166,7 @@ export class LeaderProxy {
     this.#proceed();
   }
 
-  /** True when the first command is a write of which nobody knows whether it ran. */
+  /** True when the first queued command is a write whose outcome is unknown. */
   get #mayFirstHappen(): boolean {
     const [first] = this.#queue;
     return first?.mayHaveHappened === true && !first.proxied.isRepeatable;
@@ -203,27 +199,27 @@ export class LeaderProxy {
       this.#singleCount = sentMax;
       if (this.#sentCount === 0) this.#upstream?.resume();
     }
-    // A leader without room refuses a write before it looks whether it has run, so only the first refusal counts.
+    // An overloaded leader rejects before deduplicating, so a rejected retry may still have run earlier.
     this.#settle(this.#mayFirstHappen && refusals.has(failure) ? uncertain : reply);
     if (isFullReply(reply)) this.#startOver(0);
     else this.#proceed();
   }
 
-  /** Returns how many commands may have happened behind one that met `not leader`: none if all were held back. */
+  /** Returns how many commands sent after a `not leader` rejection may have run; 0 if the leader was rejecting all. */
   #countBehindRefusal(): number {
     const isHeldBack = this.#singleCount === sentMax;
     return isHeldBack ? 0 : this.#sentCount - 1;
   }
 
   /**
-   * Gives the connection up. The commands without a reply are sent again when a leader is known. The last
-   * `openCount` of those that were sent may have happened.
+   * Drops the connection. Unanswered commands are resent once a leader is known. The last `openCount` commands that
+   * were sent may have taken effect.
    */
   #startOver(openCount: number): void {
     const open = this.#queue.slice(this.#sentCount - openCount, this.#sentCount);
     for (const queued of open) {
       queued.mayHaveHappened = true;
-      // It may have waited for longer than anybody waits for a leader.
+      // Restart the deadline of a blocking command, which may have used it up while waiting for data.
       if (queued.proxied.mayWait) queued.deadlineMs = performance.now() + leaderWaitMsMax;
     }
     if (this.#upstream) this.#context.onLeaderMissed?.(this.#upstream.address);

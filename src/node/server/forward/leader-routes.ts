@@ -1,20 +1,19 @@
 /**
- * The ways in which one connection reaches the leader through this node. Its commands are forwarded
- * in order. Admin commands (JOIN, LEAVE, CLIENT UNBLOCK) have a proxy of their own, since such a command
- * may take long.
+ * The proxies through which one client connection reaches the leader. Ordinary commands are forwarded in order. Admin
+ * commands (JOIN, LEAVE, CLIENT UNBLOCK) use a separate proxy, because they may be slow.
  */
 
 import type { ByteString } from '../../../core/base/index.js';
 import { LeaderProxy, type ProxiedCommand, type ProxyContext } from './leader-proxy.js';
 
-/** What a forwarded admin command does not say itself. */
+/** The fields common to all forwarded admin commands. */
 const adminCommand = { database: 0, isRepeatable: true, session: null, mayHaveHappened: false };
 
 export class LeaderRoutes {
   readonly #context: ProxyContext;
   #commands: LeaderProxy | null = null;
   #adminCommands: LeaderProxy | null = null;
-  /** What this node has refused while its replica still owes the outcome of a write. */
+  /** Locally rejected commands, held for forwarding until the local replica has answered this client's writes. */
   readonly #refused: ProxiedCommand[] = [];
   #forwardedCount = 0;
 
@@ -32,15 +31,15 @@ export class LeaderRoutes {
     return this.#refused.length > 0 || (this.#commands?.isBusy ?? false);
   }
 
-  /** Takes a command that this node has refused because it does not lead. `sendRefused` forwards it. */
+  /** Queues a command that this node rejected because it is not the leader. `sendRefused` forwards it. */
   addRefused(command: ProxiedCommand): void {
     this.#forwardedCount += 1;
     this.#refused.push(command);
   }
 
   /**
-   * Must be called when the replica owes this connection no write. Until then a write in its log could become
-   * uncertain, and would have to be sent before those that were refused behind it.
+   * Forwards the locally rejected commands. Call once this connection has no write pending at the local replica: such a
+   * write could still end up with an unknown outcome, and would then have to be resent ahead of later commands.
    */
   sendRefused(): void {
     if (this.#refused.length === 0) return;
@@ -54,19 +53,19 @@ export class LeaderRoutes {
     this.#commands.forward(command);
   }
 
-  /** Forwards a command that concerns the leader rather than its keys, and gives the reply to `slot`. */
+  /** Forwards an admin command to the leader, and passes the reply to `slot`. */
   forwardAdmin(words: readonly ByteString[], slot: Pick<ProxiedCommand, 'protocol' | 'settle'>) {
     const settle = slot.settle.bind(slot);
     this.#adminCommands ??= new LeaderProxy(this.#context);
     this.#adminCommands.forward({ ...adminCommand, words, protocol: slot.protocol, settle });
   }
 
-  /** As which client of the leader this connection waits for data there. Null when it does not wait. */
+  /** The CLIENT ID under which this client's forwarded command is blocked on the leader; null if none is. */
   get waitingId(): string | null {
     return this.#commands?.waitingId ?? null;
   }
 
-  /** The memory of replies that arrive from the leader. */
+  /** The memory used by partially received replies from the leader. */
   get incomingBytes(): number {
     return (this.#commands?.incomingBytes ?? 0) + (this.#adminCommands?.incomingBytes ?? 0);
   }

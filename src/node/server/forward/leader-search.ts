@@ -1,6 +1,6 @@
 /**
- * Where a node forwards commands to. A member hears who leads. A leader that has removed itself does not, and so asks
- * the voters in turn, to finish the writes that it had accepted.
+ * Finds the address to forward commands to. Members learn the leader from Raft. A leader that has removed itself from
+ * the cluster does not, so it tries each voter in turn, to finish the writes that it had accepted.
  */
 
 import type { Address } from '../../../core/control/index.js';
@@ -11,7 +11,7 @@ import { leaderWaitMsMax } from './leader-proxy.js';
 export class LeaderSearch {
   readonly #node: NodeContext;
   #missCount = 0;
-  /** A removed node learns of no change of users or members, so it stops serving. Null while it does not search. */
+  /** When a removed node stops forwarding, because its users and members grow stale. Null while not searching. */
   #endMs: number | null = null;
 
   constructor(node: NodeContext) {
@@ -33,7 +33,7 @@ export class LeaderSearch {
     return candidates[this.#missCount % candidates.length] ?? null;
   }
 
-  /** Many proxies find out the same about one address, which counts once. */
+  /** Moves on to the next voter after a failure. Several proxies reporting the same address advance only once. */
   missed({ host, port }: Address): void {
     const current = this.address();
     if (current?.host === host && current.port === port) this.#missCount += 1;

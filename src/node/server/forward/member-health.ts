@@ -1,9 +1,9 @@
 /**
- * Which members this node considers down, and which one it last knew as the leader. Only what clients are told
- * depends on it (topology.ts); Raft does not.
+ * Tracks which members appear to be down, and the last known leader. This affects only the topology reported to clients
+ * (topology.ts), not Raft.
  *
- * It sends nothing. A leader goes by the replies to its heartbeats. Followers exchange no Raft messages, so they go by
- * the digests that all members send each other twice a second (node/runtime/state-comparison.ts).
+ * It sends nothing. A leader relies on heartbeat replies. Followers exchange no Raft messages, so they rely on the
+ * state digests that all members send each other twice a second (node/runtime/state-comparison.ts).
  * Reasons: docs/internals/design.md#health-of-members
  */
 
@@ -13,10 +13,10 @@ import type { PeerMessage } from '../../transport/index.js';
 
 /** How often `check` must be called, in real time. */
 export const healthCheckIntervalMs = 100;
-/** How much longer than an election timeout a member may be silent: the time of three digests. */
+/** How long beyond the election timeout a member may be silent: three of its twice-a-second state digests. */
 const silenceGraceMs = 1500;
 
-/** A peer that sends anything else, such as PreVote, may not hear its leader. */
+/** The messages that a leader counts as signs of health. A peer that sends PreVote, say, may not be hearing it. */
 const answersToLeader: ReadonlySet<PeerMessage['type']> = new Set([
   'AppendEntriesReply',
   'InstallSnapshotReply',
@@ -24,10 +24,10 @@ const answersToLeader: ReadonlySet<PeerMessage['type']> = new Set([
 ]);
 
 interface PeerHealth {
-  /** The silence that checks have counted. It is negative during a long turn that the peer announced. */
+  /** How long the peer has been silent. Negative while it runs a slow command that it announced with LongTurn. */
   silentMs: number;
   heardAtMs: number;
-  /** True from the end of its connection until the next check, so that its last messages do not revive it. */
+  /** True from a disconnect until the next `check`, so that the peer's last messages do not mark it up again. */
   isLost: boolean;
   wasLinked: boolean;
 }
@@ -59,7 +59,7 @@ export class MemberHealth {
     return this.#raft.leaderId ?? this.#lastLeaderId;
   }
 
-  /** True when this node has known no leader for longer than a transfer takes. */
+  /** True when this node has been without a leader for longer than a leadership transfer takes. */
   get isLeaderOverdue(): boolean {
     return this.#raft.leaderId === null && this.#leaderlessMs >= this.#electionTimeoutMsMin;
   }
@@ -87,8 +87,8 @@ export class MemberHealth {
   }
 
   /**
-   * Must be called after each turn. Returns true when the leader has changed. A leader that Raft has given up on is
-   * down from then on, or clients would be offered it as a replica of its successor.
+   * Call after each batch of Raft inputs. Returns true when the leader has changed. A previous leader that timed out is
+   * marked down immediately, so that it is not listed to clients as a healthy replica.
    */
   followLeader(): boolean {
     const [before, { leaderId, id }] = [this.#leaderId, this.#raft];
@@ -104,9 +104,9 @@ export class MemberHealth {
   }
 
   /**
-   * Counts the time since the last check as silence, but at most one interval of it. So neither a stall of this
-   * node nor a step of the clock makes others look down, and nobody falls silent while time is stopped.
-   * @param isLinkedToOlder True for a connected peer that is too old to send digests. A follower trusts the connection.
+   * Adds the time since the last check to each peer's silence, capped at one interval, so that a local stall or a clock
+   * jump does not make peers look down. No silence accrues while virtual time is stopped.
+   * @param isLinkedToOlder True for a connected peer whose version sends no digests. Followers count it as up.
    */
   check(isLinkedToOlder: (peer: NodeId) => boolean): void {
     const { nowMs } = this.#clock;
@@ -125,7 +125,7 @@ export class MemberHealth {
     }
   }
 
-  /** A member is presumed up at first, so that a cluster that starts announces no failures. */
+  /** A new peer starts out as up, so that no failures are announced while the cluster boots. */
   #peerOf(id: NodeId): PeerHealth {
     let peer = this.#peers.get(id);
     if (!peer) {

@@ -8,7 +8,7 @@ import type { NodeId } from '../../../core/raft/index.js';
 import { failureText, type Outcome } from '../../../core/replica/index.js';
 import { notLeaderReply, type Redirection } from './redirection.js';
 
-/** Returns the reply to an outcome; `redirect` is called only when this node does not lead. */
+/** Converts an outcome to a RESP reply. `redirect` is called only when this node is not the leader. */
 export function replyTo(outcome: Outcome, redirect: (leader: NodeId | null) => Redirection): Reply {
   switch (outcome.type) {
     case 'notLeader':

@@ -15,7 +15,7 @@ export interface Redirection {
   readonly key: ByteString | null;
 }
 
-/** Redis's own text; clients look for its first word and then connect anew. */
+/** Redis's exact message. Clients match on READONLY and reconnect. */
 export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
 export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
 

@@ -11,7 +11,7 @@ export const switchMasterChannel = '+switch-master';
 
 interface SentinelEvent {
   readonly channel: string;
-  /** Returns the message for clients that have this name for the master. */
+  /** Formats the message for the given master name. */
   readonly text: (name: string) => string;
 }
 
@@ -19,7 +19,7 @@ interface SentinelEvent {
 type Seen = Topology & { readonly master: RedisNode; readonly term: number };
 
 export class SentinelEvents {
-  /** Null until this node knows its first leader, which is no news. */
+  /** The topology last announced. Null until the first leader is known, which produces no events. */
   #announced: Seen | null = null;
 
   /** Returns the events since the last call. */
@@ -27,7 +27,7 @@ export class SentinelEvents {
     const { master, hasLeader } = topology;
     const before = this.#announced;
     const isSwitch = !master || !before || !isSame(master, before.master);
-    // Without a leader, another master is only presumed.
+    // Do not announce a new master until it is known to be the leader; before that it is only a guess.
     if (!master || (isSwitch && !hasLeader)) return [];
     const now = { ...topology, master, term };
     this.#announced = now;
@@ -45,7 +45,7 @@ function masterEvents(before: Seen, now: Seen): SentinelEvent[] {
   return [masterEvent(now.isMasterDown ? '+sdown' : '-sdown', now.master)];
 }
 
-/** Nodes do not ask each other whether the master is down. That a majority has replaced it shows that they agree. */
+/** The events for a leader change. There is no vote on `+odown`: electing a successor counts as the quorum. */
 function switchEvents(before: Seen, now: Seen): SentinelEvent[] {
   const { master: old } = before;
   const hasFailed = before.isMasterDown || now.members.some((is) => is.id === old.id && is.isDown);
@@ -84,7 +84,7 @@ function otherNodes({ members }: Topology): readonly RedisNode[] {
   return members.filter(({ isSelf }) => !isSelf);
 }
 
-/** Clients know a node only by its address. */
+/** Compares nodes by address, which is how clients identify them. */
 function isSame(one: RedisNode, other: RedisNode): boolean {
   return place(one) === place(other);
 }

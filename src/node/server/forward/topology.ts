@@ -1,6 +1,6 @@
 /**
- * The members of the cluster as Redis's own tools know them: the leader is the master of all keys, and
- * the others are its replicas. CLUSTER, SENTINEL and its events, ROLE and INFO all show this one view in their forms.
+ * Describes the cluster in Redis's terms: the leader is the master of all keys, and the other members are its replicas.
+ * CLUSTER, SENTINEL and its events, ROLE and INFO are all derived from this view.
  */
 
 import { createHash } from 'node:crypto';
@@ -11,25 +11,25 @@ import type { NodeContext } from '../node-context.js';
 
 export interface RedisNode {
   readonly id: NodeId;
-  /** 40 hex digits that stay the same for the life of the cluster, as Redis Cluster has them. */
+  /** A stable node id of 40 hex digits, as in Redis Cluster. */
   readonly hexId: string;
   readonly address: Address;
   readonly isSelf: boolean;
   readonly isVoter: boolean;
-  /** True when it is dead, paused or cut off, as far as this node can tell. */
+  /** True when the member appears to be dead, paused or partitioned from this node. */
   readonly isDown: boolean;
   readonly silentMs: number;
-  /** The log index that stands for its replication offset. Only the leader knows those of others exactly. */
+  /** The log index reported as the member's replication offset. Only the leader knows it exactly for others. */
   readonly offset: number;
 }
 
-/** It has only the members whose client addresses are known. */
+/** The cluster as this node sees it. Members whose client address is unknown are left out. */
 export interface Topology {
-  /** The leader. Like Redis, it keeps the last master until there is a new one. Null in a new cluster. */
+  /** The leader or, as in Redis, the previous one until a successor is known. Null in a new cluster. */
   readonly master: RedisNode | null;
   /** True when `master` leads now. */
   readonly hasLeader: boolean;
-  /** True when `master` is down, or has not led for a while. */
+  /** True when `master` is down, or there has been no leader for an election timeout. */
   readonly isMasterDown: boolean;
   readonly replicas: readonly RedisNode[];
   /** The master, then the replicas. */
@@ -38,7 +38,7 @@ export interface Topology {
   readonly quorum: number;
   /** How many voters are up, this node included. */
   readonly votersUp: number;
-  /** True when this node has lost the majority. Then it may be the one that has failed, and not the others. */
+  /** True when this node cannot reach a majority, so the fault may lie with this node rather than the others. */
   readonly isInMinority: boolean;
 }
 
@@ -68,8 +68,8 @@ export function topologyOf(node: NodeContext): Topology {
 }
 
 /**
- * A node does not know the last leader after a restart, and a leader may have left the cluster. It still names a
- * master, because some clients forget all nodes when no slot has an owner.
+ * Guesses a master when the last leader is unknown, as after a restart, or has left the cluster. A guess is better than
+ * none, because some clients forget all nodes when no slot has an owner.
  */
 function presumedMaster({ replica }: NodeContext, all: readonly RedisNode[]): RedisNode | null {
   const { votedFor, currentTerm } = replica.raftState;
@@ -92,7 +92,7 @@ function toRedisNode(node: NodeContext, id: NodeId, address: Address): RedisNode
   };
 }
 
-/** Returns a hash, since the clusterId itself admits peers to the Raft port. */
+/** Returns a Redis-style node id. It is a hash because the clusterId grants access to the Raft port. */
 export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): string {
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }

@@ -14,19 +14,19 @@ import { PacedInput } from '../client/paced-input.js';
 import { admit, descriptorOf } from '../descriptors.js';
 import { tooManyClients } from '../server-limits.js';
 
-/** A connection to the leader must leave descriptors to disks and peers, as a client's must. */
+/** Connections to the leader obey the same descriptor limit as clients, leaving a reserve for storage and peers. */
 const descriptorsMax = readDescriptorsMax();
 
 /** How many bytes of a reply are decoded at a time. */
 const decodedBytesMax = 64 * 1024;
 
-/** Makes the leader refuse all writes behind a refused one, until it gets this again. */
+/** Asks the leader to reject every write that follows a rejected one, until this command is sent again. */
 const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
 export type Login = readonly ByteString[] | null;
 
 export interface UpstreamContext {
-  /** Called when the leader has refused a login. Returns true when `login` now has another one to try. */
+  /** Called when the leader rejects a login. Returns true when there is another password to try. */
   onLoginRefused?(login: Login): boolean;
   readonly tls: TlsSettings | null;
   readonly memory: ClientMemory;
@@ -35,11 +35,11 @@ export interface UpstreamContext {
 
 export interface UpstreamCommand {
   readonly words: readonly ByteString[];
-  /** The number of the database on which it runs. */
+  /** The number of the database on which the command runs. */
   readonly database: number;
-  /** The protocol of the client. The leader replies in it, since each has types that the other lacks. */
+  /** The client's RESP version. The leader must reply in the same one, because each has types that the other lacks. */
   readonly protocol: Protocol;
-  /** True when the leader may let it wait for long, as BLPOP does. */
+  /** True for a blocking command, such as BLPOP. */
   readonly mayWait?: boolean;
 }
 
@@ -52,13 +52,13 @@ interface UpstreamHandlers {
 
 /** A connection to the leader, as an ordinary client. */
 export class Upstream {
-  /** How this node has logged in; another way needs another connection. */
+  /** The AUTH command that this connection used. Changed credentials need a new connection. */
   readonly login: Login;
   readonly address: Address;
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
-  /** For each expected reply, in order, whether a client waits for it: none does for a greeting. */
+  /** For each outstanding reply, in order: true if it is for the client, false if it is for a setup command. */
   readonly #expected: boolean[];
   readonly #memory: ClientMemory;
   readonly #onLoginRefused: UpstreamContext['onLoginRefused'];
@@ -68,7 +68,7 @@ export class Upstream {
   #database = 0;
   #isClosed = false;
   isOpen = false;
-  /** What the leader calls this connection. Null until a command may wait there. */
+  /** This connection's CLIENT ID on the leader. Null until it is fetched for the first blocking command. */
   clientId: string | null = null;
 
   constructor(
@@ -121,12 +121,12 @@ export class Upstream {
     this.#write(words, true);
   }
 
-  /** Lets the leader accept writes again after a refusal. No command may be open. */
+  /** Makes the leader accept writes again after a rejection. Call only when no command is in flight. */
   resume(): void {
     this.#write(forwarderGreeting, false);
   }
 
-  /** Nobody waits for the reply to what only prepares the next command. */
+  /** `isExpected` is false for setup commands such as SELECT, whose replies are not passed to the client. */
   #write(words: readonly ByteString[], isExpected: boolean): void {
     this.#expected.push(isExpected);
     this.#socket.write(encodeRequest(words), 'latin1');
@@ -154,9 +154,9 @@ export class Upstream {
     for (const reply of replies) {
       if (this.#isClosed) return;
       if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
-      // Among the replies for which nobody waits, only that of CLIENT ID is a number.
+      // CLIENT ID is the only setup command with an integer reply.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
-      // The leader may learn of the first users a little later than this node.
+      // Reconnect on WRONGPASS: the leader may apply the first ACL change slightly later than this node.
       else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
         this.#socket.destroy();
         if (this.#onLoginRefused?.(this.login)) return;

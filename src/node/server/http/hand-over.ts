@@ -6,20 +6,20 @@
 import { setTimeout } from 'node:timers/promises';
 import type { RaftState } from '../../../core/raft/index.js';
 
-/** Virtual time may be stopped, so the wait ends by real time. */
+/** The longest wait for a leadership transfer. It is in real time, because virtual time may be stopped. */
 const waitMsMax = 1000;
 const pollIntervalMs = 5;
 
 /**
- * Resolves once the next leader is known, or there is no reason to expect one.
- * @param state That of a node which has led until now.
+ * Waits for a leadership transfer away from this node to finish. During one, writes are rejected and there is no leader
+ * to redirect to, which an HTTP client would mistake for an outage.
  */
 export async function untilHandedOver(state: Readonly<RaftState>): Promise<void> {
   const endMs = performance.now() + waitMsMax;
   while (isHandingOver(state) && performance.now() < endMs) await setTimeout(pollIntervalMs);
 }
 
-/** True while the leader transfers (3.10), and then until it hears from the next one. */
+/** True during a leadership transfer (3.10), and afterwards until this node hears from the new leader. */
 function isHandingOver({ leadership, role, leaderId }: Readonly<RaftState>): boolean {
   return leadership ? leadership.transfer !== null : role === 'follower' && leaderId === null;
 }

@@ -1,7 +1,4 @@
-/**
- * HTTP answers: the status and body for each outcome of a command, and how an answer is sent.
- * outcome-reply.ts does the same for RESP.
- */
+/** HTTP responses: the status and body for each outcome of a command, and how a response is sent. */
 
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
@@ -24,7 +21,7 @@ const textHeaders = { 'content-type': 'text/plain; charset=utf-8' };
 const binaryHeaders = { 'content-type': 'application/octet-stream' };
 const jsonHeaders = { 'content-type': 'application/json' };
 
-/** Headers of every answer: browsers must not guess the type of a value, nor caches keep it. */
+/** Sent with every response, to disable content sniffing and caching. */
 const commonHeaders = { 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' };
 
 export function textAnswer(
@@ -48,7 +45,7 @@ export function metricsAnswer(text: string): HttpAnswer {
 
 const failureStatuses = { uncertain: 504, overloaded: 503, outOfMemory: 507 } as const;
 
-/** Returns the answer for an outcome; `notLeader` has answers of its own below. */
+/** Converts an outcome to an HTTP response. For `notLeader`, see `notLeaderAnswer`. */
 export function toHttpAnswer(
   outcome: Exclude<Outcome, { readonly type: 'notLeader' }>,
 ): HttpAnswer {
@@ -77,7 +74,7 @@ export function toHttpAnswer(
 const doneAnswer = textAnswer(200, '');
 const keyNotFoundAnswer = textAnswer(404, 'key not found');
 
-/** The same text as in raftd. */
+/** The exact text of goraft's raftd server, for compatibility with its clients. */
 const notLeader = 'raft.Server: Not current leader';
 
 /** Redirects to the leader; `leaderUrl` is the requested URL on the leader's host. */
@@ -101,7 +98,7 @@ export async function sendAnswer(
   { status, headers, body }: HttpAnswer,
 ): Promise<void> {
   response.writeHead(status, { ...commonHeaders, ...headers, 'content-length': body.length });
-  // A client that disconnects before the end of its answer is no error.
+  // Ignore the error from a client that disconnects in the middle of the response.
   await pipeline(Readable.from(piecesOf(body)), response).catch(() => {});
 }
 

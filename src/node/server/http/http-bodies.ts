@@ -1,4 +1,4 @@
-/** Reads the bodies of HTTP requests, which count for the memory of all clients of the node. */
+/** Reads HTTP request bodies, charging them to the node's client memory budget. */
 
 import type { IncomingMessage } from 'node:http';
 import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
@@ -8,7 +8,7 @@ import { type HttpAnswer, textAnswer } from './http-answer.js';
 const tooLarge = textAnswer(413, `a value can have at most ${valueBytesMax} bytes`);
 const tooMany = textAnswer(503, 'too many large values at once; this one was not set; try again');
 
-/** So many pieces of a body are joined to one, since each takes memory beyond its bytes. */
+/** Body chunks are concatenated in groups of this many, because each Buffer has a memory overhead. */
 const piecesJoinedMax = 1024;
 
 /** A body that is arriving. A client may send it byte by byte. */
@@ -21,7 +21,7 @@ class PartialBody {
     if (this.#pieces.length === piecesJoinedMax) this.#join();
   }
 
-  /** Returns the body and keeps nothing of it. */
+  /** Returns the complete body and releases the buffers. */
   takeBytes(): ByteString {
     this.#join();
     return Buffer.concat(this.#joined.splice(0)).toString('latin1');
@@ -41,7 +41,7 @@ export class HttpBodies {
   }
 
   /**
-   * Resolves with what `run` answers to the body, or with the answer that refuses it.
+   * Reads the body and resolves to the result of `run`, or to an error response if the body exceeds a limit.
    * @throws when the client closes the connection before the end of the body
    */
   async take(

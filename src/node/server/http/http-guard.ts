@@ -1,4 +1,4 @@
-/** Refuses HTTP requests that a web page may have caused, and requests without the password. */
+/** Guards the HTTP port: rejects cross-site and DNS rebinding requests, and checks passwords and permissions. */
 
 import type { IncomingMessage } from 'node:http';
 import { isIPv4 } from 'node:net';
@@ -17,7 +17,7 @@ const foreignHost = textAnswer(
   403,
   "this Host is not allowed; use the node's IP address or localhost",
 );
-/** Servers in front of this one may have read another of them. */
+/** Duplicate Host headers are rejected, because a proxy in front may have used a different one. */
 const severalHosts = textAnswer(400, 'send one Host header');
 const foreignOrigin = textAnswer(403, 'requests from web pages are not allowed');
 const noPassword = textAnswer(401, 'password required; send it as Authorization: Basic or Bearer', {
@@ -34,14 +34,13 @@ interface HostRules {
   readonly scheme: HttpScheme;
   /** The hosts that the node listens on or advertises. */
   readonly ownHosts: readonly string[];
-  /** True when a page would gain nothing by the request, so that other machines may use any name. */
+  /** True when DNS rebinding gains nothing from this request, so any Host is allowed on a non-loopback address. */
   readonly isHarmless: boolean;
 }
 
 /**
- * Returns the refusal of a request that a web page may have caused, otherwise null. A page whose
- * name was rebound to our address shows in Host; any other page shows in Origin, or in
- * Sec-Fetch-Site when the browser sends no Origin (for an image).
+ * Returns an error response for a request that a web page may have triggered, or null. DNS rebinding is detected by
+ * Host, and other cross-site requests by Origin, or by Sec-Fetch-Site when there is no Origin (as for an image).
  */
 export function refuseForeign(
   { headers, headersDistinct, socket }: IncomingMessage,
@@ -56,7 +55,7 @@ export function refuseForeign(
   return isOwnOrigin && isOwnSite ? null : foreignOrigin;
 }
 
-/** `localAddress` is where the request arrived, which a node on a wildcard address knows only now. */
+/** Whether `host` names this node. `localAddress` supplies the actual IP when listening on a wildcard address. */
 function isOwnHost(host: string, localAddress: string | undefined, rules: HostRules): boolean {
   const [, ipv6, name] = hostPattern.exec(host) ?? [];
   const hostname = ipv6 ?? name;
@@ -70,8 +69,8 @@ function isOwnHost(host: string, localAddress: string | undefined, rules: HostRu
 }
 
 /**
- * Returns the user of a request, or the refusal when its password is wrong. A name that is no user's stands
- * for the default one. An address that has sent many wrong passwords waits before its next one is looked at.
+ * Authenticates a request, and returns its user or an error response. An unknown user name is treated as the default
+ * user. The check is delayed for an address that has sent many wrong passwords.
  */
 export function userOf(
   { headers: { authorization = '' }, socket }: IncomingMessage,

@@ -1,7 +1,4 @@
-/**
- * The places for HTTP connections. Clients that connect and say nothing would otherwise shut out those
- * that have something to ask.
- */
+/** Limits the number of HTTP connections, so that clients that never send a request cannot lock others out. */
 
 import type { Socket } from 'node:net';
 
@@ -15,10 +12,7 @@ export class HttpPlaces {
     this.#placesMax = placesMax;
   }
 
-  /**
-   * Gives a new connection a place. When none is free, the connection that has been silent for longest is
-   * closed, and the new one when none is silent.
-   */
+  /** Admits a connection. At the limit, evicts the oldest that has sent no request, or else closes the new one. */
   take(socket: Socket): void {
     if (this.#all.size >= this.#placesMax) {
       const [silent] = this.#silent;
@@ -31,7 +25,7 @@ export class HttpPlaces {
     socket.once('close', () => this.#leave(socket));
   }
 
-  /** Must be called for each request. */
+  /** Call for each request. Protects the connection from eviction. */
   hasAsked(socket: Socket): void {
     this.#silent.delete(socket);
   }

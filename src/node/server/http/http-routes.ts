@@ -33,7 +33,7 @@ export function findRoute(asked: string, url: string): HttpRoute {
   const [path = '', ...query] = url.split('?');
   const parameters = readQuery(query.join('?'));
   const resource = findResource(path);
-  // The answer to HEAD is that of GET; it is sent without its body.
+  // Route HEAD as GET; the response is sent without its body.
   const method = asked === 'HEAD' && resource?.methods.includes(asked) ? 'GET' : asked;
   if (!resource)
     return refusal(404, 'no such path; use /db/<key>, /get, /set, /status or /metrics');

@@ -51,7 +51,7 @@ interface HttpServerOptions {
 }
 
 interface HttpLimits {
-  /** The number of connections; beyond it, the silent ones make room for new ones. */
+  /** The most connections. At the limit, those that have sent no request are evicted for new ones. */
   readonly connectionsMax: number;
   /** The number of unanswered requests on one connection; a connection with more is closed. */
   readonly pipelineMax: number;
@@ -61,7 +61,7 @@ interface HttpLimits {
   readonly headersMsMax: number;
   /** The time in which the whole request must arrive. */
   readonly requestMsMax: number;
-  /** The interval at which these two times are checked. */
+  /** How often `headersMsMax` and `requestMsMax` are checked. */
   readonly timeoutCheckIntervalMs: number;
   /** The time that a connection may be idle between two requests. */
   readonly idleMsMax: number;
@@ -96,7 +96,7 @@ export class HttpServer {
   readonly #shutdown: ServerShutdown;
   readonly #bodies: HttpBodies;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
-  /** True when this node led at the latest request, and has heard of no other leader since. */
+  /** True when, as of the latest request, this node is the leader or was and knows no successor yet. */
   #hasLed = false;
 
   constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
@@ -112,9 +112,9 @@ export class HttpServer {
       keepAliveTimeout: limits.idleMsMax,
     });
     const places = new HttpPlaces(limits.connectionsMax);
-    // The places are for clients that are connected; as many may be in a TLS handshake.
+    // `connectionsMax` counts established connections. Allow as many again for TLS handshakes in progress.
     this.#server.maxConnections = 2 * limits.connectionsMax;
-    // HTTP may use a part of the reserve: its probes are wanted most when clients take the rest.
+    // HTTP may use some reserved descriptors: health probes matter most when RESP clients have taken the rest.
     keepReserve(this.#server, readDescriptorsMax());
     const turns = new ConnectionTurns(() => performance.now());
     const ready = node.settings.tls ? 'secureConnection' : 'connection';
@@ -133,8 +133,8 @@ export class HttpServer {
   }
 
   /**
-   * Opens the port and returns it.
-   * @throws {LetoError} as `listen` in `transport` does
+   * Starts listening, and returns the port number.
+   * @throws {LetoError} LETO_PORT_TAKEN, or LETO_BAD_OPTION when the address cannot be listened on
    */
   async listen(): Promise<number> {
     const { id, httpHost: host, portFlags } = this.#node.settings;
@@ -217,7 +217,7 @@ export class HttpServer {
   }
 
   #refuseForeign(incoming: IncomingMessage, route: HttpRoute): HttpAnswer | null {
-    // A page knows no password, and its name is not in the node's certificate.
+    // A password or TLS defeats DNS rebinding: the page has no password, and its host is not in the certificate.
     const isProtected = !this.#node.access.isOpen || this.#scheme === 'https';
     return refuseForeign(incoming, {
       scheme: this.#scheme,
@@ -275,7 +275,7 @@ export class HttpServer {
   }
 
   #submit(command: Command, client: NodeClient): Promise<Outcome> {
-    // The next request is taken after this answer, so there is nothing to do here.
+    // `proceed` is a no-op, because the next HTTP request is started when this response has been sent.
     const origin: RequestOrigin = { proceed: () => {} };
     return new Promise((resolve) => {
       this.#node.submit({ command, client, origin, session: null, handleOutcome: resolve });
@@ -317,12 +317,12 @@ function createHttpServer(
   return paceHandshakes(https.createServer({ ...options, ...toTlsServerOptions(tls) }));
 }
 
-/** Probes of a service manager carry no password, and tell no secret. */
+/** Health probes skip authentication: service managers send no password, and the responses reveal no secrets. */
 function isProbe({ type }: HttpRoute): boolean {
   return type === 'healthz' || type === 'readyz';
 }
 
-/** A removed node holds no elections, so it would count as caught up with its last leader forever. */
+/** /readyz. Also checks membership, because a removed node holds no elections and would look caught up forever. */
 function readinessOf(raft: RaftState): HttpAnswer {
   if (!isCaughtUp(raft)) return notReady;
   const { voters, learners } = raft.configuration;

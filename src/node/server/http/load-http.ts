@@ -1,4 +1,4 @@
-/** Loads the modules for the HTTP port and the metrics only where they are served, since they take long to load. */
+/** Loads the HTTP and metrics modules only on nodes that serve HTTP, because they are slow to load. */
 
 import type * as Http from 'node:http';
 import type * as Https from 'node:https';
@@ -12,8 +12,8 @@ export interface HttpModules {
 }
 
 /**
- * Returns null when the node serves no HTTP. A node must call it before it reports its thread, since a
- * thread must not be ended while it loads modules.
+ * Returns null when the node serves no HTTP. Call this before the node's thread reports that it has started, because a
+ * thread must not be terminated while it is loading modules.
  */
 export async function loadHttp({
   httpPort,

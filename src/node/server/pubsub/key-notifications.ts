@@ -1,6 +1,6 @@
 /**
- * Tells subscribers at this node what happens to keys, as Redis does when `notify-keyspace-events` says so. Each
- * node applies all entries, so each can tell its own clients.
+ * Publishes keyspace notifications to this node's subscribers, as configured by `notify-keyspace-events`. Every node
+ * applies every entry, so each can notify its own clients.
  */
 
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../../core/kv/index.js';
 import type { Subscriptions } from './subscriptions.js';
 
-/** What `A` stands for, in Redis's order. Events of its other letters (e, m, d) do not happen here. */
+/** The event classes that `A` expands to, in Redis's order. Events of classes e, m and d never occur here. */
 const allKinds = 'g$lshzxetd';
 
 /** Returns the letters in the form in which CONFIG GET shows them. */
@@ -49,7 +49,7 @@ export class KeyNotifications {
     this.#tellsByEvent = chosen.includes('E');
   }
 
-  /** Must be called with the keys by now, after each turn: a snapshot from the leader replaces them. */
+  /** Attaches to the current keyspace. Call after each batch of inputs, because installing a snapshot replaces it. */
   follow(keyspace: Keyspace): void {
     keyspace.events = this.#tellsByKey || this.#tellsByEvent ? this.#events : null;
   }

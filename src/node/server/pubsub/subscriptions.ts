@@ -1,7 +1,6 @@
 /**
- * Who listens to which channel at this node. A message is given to those who listen at that moment, at
- * most once, as in Redis; it does not go through the log. The commands are in
- * commands/pubsub-commands.ts.
+ * The pub/sub subscriptions on this node. As in Redis, a message is delivered at most once, to the current subscribers;
+ * it does not go through the log. The commands are in commands/pubsub-commands.ts.
  */
 
 import {
@@ -14,13 +13,13 @@ import {
 import { patternFinder } from '../../../core/kv/index.js';
 import type { Publication } from '../../transport/index.js';
 
-/** Channels by name, patterns of such names, and the channels of SSUBSCRIBE. */
+/** The subscriptions made by SUBSCRIBE, PSUBSCRIBE and SSUBSCRIBE, respectively. */
 export type SubscriptionKind = 'channel' | 'pattern' | 'shard';
 
-/** A connection that listens. */
+/** The part of a connection that pub/sub uses. */
 export interface Subscriber {
   readonly client: { readonly subscribed: SubscribedNames };
-  /** Sends a message that was not asked for, behind the answers that are owed. */
+  /** Queues a push message behind the connection's pending replies. */
   push(reply: Reply): void;
 }
 
@@ -30,7 +29,7 @@ export const subscriptionsMax = 10_000;
 /** The memory that a subscription takes beyond the bytes of its name. */
 const overheadBytes = 200;
 
-/** What one client listens to. */
+/** The channels and patterns that one client is subscribed to. */
 export class SubscribedNames {
   readonly channel = new Set<ByteString>();
   readonly pattern = new Set<ByteString>();
@@ -41,7 +40,7 @@ export class SubscribedNames {
     return this.channel.size + this.pattern.size + this.shard.size;
   }
 
-  /** The memory that they take. */
+  /** The estimated memory used by these subscriptions. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -57,7 +56,7 @@ export class SubscribedNames {
   }
 }
 
-/** The first word of what a subscriber is told. */
+/** The first element of the confirmation message, for each kind of subscription. */
 const words: Readonly<Record<SubscriptionKind, { subscribe: string; unsubscribe: string }>> = {
   channel: { subscribe: 'subscribe', unsubscribe: 'unsubscribe' },
   pattern: { subscribe: 'psubscribe', unsubscribe: 'punsubscribe' },
@@ -73,7 +72,7 @@ export class Subscriptions {
     shard: new Map(),
   };
 
-  /** Lets a subscriber listen to a name from now on, and tells it so. */
+  /** Adds a subscription, and sends the confirmation. */
   subscribe(subscriber: Subscriber, kind: SubscriptionKind, name: ByteString): void {
     const listeners = this.#listeners[kind];
     const all = listeners.get(name) ?? new Set();
@@ -82,7 +81,7 @@ export class Subscriptions {
     subscriber.push(confirmation(subscriber, kind, words[kind].subscribe, name));
   }
 
-  /** Ends subscriptions: those given, or all of this kind. The subscriber is told about each. */
+  /** Unsubscribes from `names`, or from everything of this kind if `names` is empty. Confirms each removal. */
   unsubscribe(subscriber: Subscriber, kind: SubscriptionKind, names: readonly ByteString[]): void {
     const ended = names.length > 0 ? names : [...subscriber.client.subscribed[kind]];
     const word = words[kind].unsubscribe;
@@ -93,13 +92,13 @@ export class Subscriptions {
     if (ended.length === 0) subscriber.push(confirmation(subscriber, kind, word, null));
   }
 
-  /** Ends all subscriptions of a client that has gone, or that starts anew. */
+  /** Silently removes all of a client's subscriptions, on disconnect or RESET. */
   forget(subscriber: Subscriber): void {
     for (const kind of ['channel', 'pattern', 'shard'] as const)
       for (const name of subscriber.client.subscribed[kind]) this.#remove(subscriber, kind, name);
   }
 
-  /** Gives a message to those who listen at this node. Returns how often it was given. */
+  /** Delivers a message to this node's subscribers. Returns the number of deliveries. */
   deliver({
     isSharded,
     channel,
@@ -120,7 +119,7 @@ export class Subscriptions {
     return count;
   }
 
-  /** Returns the names that somebody listens to at this node. */
+  /** Returns the channels or patterns that have a subscriber on this node. */
   names(kind: SubscriptionKind): readonly ByteString[] {
     return [...this.#listeners[kind].keys()];
   }
@@ -147,7 +146,7 @@ function give(subscribers: Iterable<Subscriber>, reply: Reply): number {
   return count;
 }
 
-/** Says what has changed, and how many subscriptions the client has now. */
+/** Builds a subscribe or unsubscribe confirmation, with the client's current subscription count. */
 function confirmation(
   { client: { subscribed } }: Subscriber,
   kind: SubscriptionKind,

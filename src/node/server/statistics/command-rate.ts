@@ -1,6 +1,6 @@
 /** How many commands a second a node gets, between two moments at which somebody asks. */
 
-/** A shorter time says little, and the answer before it is given again. */
+/** The shortest interval over which the command rate is measured. Earlier reads return the previous rate. */
 const intervalMsMin = 100;
 
 export class CommandRate {
@@ -8,7 +8,7 @@ export class CommandRate {
   #atMs = 0;
   #perSecond = 0;
 
-  /** `count` is that of all commands, and `nowMs` the time since the node began. */
+  /** Returns commands per second since the last measurement, given the total command count and the uptime. */
   read(count: number, nowMs: number): number {
     const passedMs = nowMs - this.#atMs;
     if (passedMs < intervalMsMin) return this.#perSecond;

@@ -2,20 +2,20 @@
 
 import type { Reply } from '../../../core/base/index.js';
 
-/** A script may answer with errors of any name, of which no more than this are counted apart. */
+/** The most distinct error prefixes to track, because scripts can return arbitrary ones. */
 const errorNamesMax = 128;
 
-/** The number of ranges of time: the last one begins at half an hour. */
+/** The number of power-of-two latency buckets. The last one starts at about half an hour. */
 const rangeCount = 32;
 
 export interface CommandCounts {
   calls: number;
   tookMs: number;
-  /** Those that were refused before they ran. */
+  /** The calls that were rejected without running. */
   rejected: number;
-  /** Those that ran and were answered with an error. */
+  /** The calls that ran and returned an error. */
   failed: number;
-  /** How many calls took at least 2^n µs, and less than twice that. */
+  /** The latency histogram: element n counts the calls that took from 2^n up to 2^(n+1) microseconds. */
   readonly ranges: Uint32Array;
 }
 
@@ -50,7 +50,7 @@ export class CommandStatistics {
     return this.#byName.entries();
   }
 
-  /** Returns how often each error was the answer, by its first word. */
+  /** Returns the number of error replies for each error prefix, such as ERR. */
   errors(): IterableIterator<[string, number]> {
     return this.#errors.entries();
   }

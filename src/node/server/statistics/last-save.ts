@@ -1,19 +1,19 @@
-/** When this node last had all of its state in a snapshot, which LASTSAVE and INFO tell. Writes are synced before that. */
+/** The time of this node's last snapshot, for LASTSAVE and INFO. Writes are durable without a snapshot. */
 
 import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 
 export class LastSave {
   #snapshotIndex: LogIndex = beforeLog;
-  /** By the calendar. Before there is a snapshot, when the node began, as in Redis. */
+  /** Unix time in ms. Until the first snapshot it is the node's start time, as in Redis. */
   atMs = Date.now();
 
-  /** Must be called after each turn of the replica, with the index of its latest snapshot. */
+  /** Updates the time if there is a new snapshot. Call after the replica has processed each batch of inputs. */
   follow(snapshotIndex: LogIndex): void {
     if (snapshotIndex !== this.#snapshotIndex) this.confirm();
     this.#snapshotIndex = snapshotIndex;
   }
 
-  /** Must be called when there was nothing that the latest snapshot lacks. */
+  /** Records a save now. Also call this when SAVE finds the latest snapshot already up to date. */
   confirm(): void {
     this.atMs = Date.now();
   }

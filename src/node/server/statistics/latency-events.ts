@@ -1,10 +1,10 @@
-/** What took long on a node, by kind and second, as LATENCY shows it. */
+/** Records latency spikes by event type and second, for the LATENCY command. */
 
-/** How many seconds are kept of each kind of event, as in Redis. */
+/** How many one-second samples are kept per event type, as in Redis. */
 const samplesMax = 160;
 
 interface LatencySample {
-  /** The date in whole seconds. */
+  /** Unix time in seconds. */
   readonly second: number;
   /** The longest event in that second. */
   readonly tookMs: number;
@@ -15,7 +15,7 @@ interface Kind {
   maxMs: number;
 }
 
-/** A command took long, or a write to the log did. Redis has the names. */
+/** Redis's event names for a slow command and a slow write to the log. */
 type LatencyEvent = 'command' | 'aof-fsync-always';
 
 export class LatencyEvents {
@@ -23,7 +23,7 @@ export class LatencyEvents {
   thresholdMs = 0;
   readonly #kinds = new Map<string, Kind>();
 
-  /** Must be called with each event; `nowMs` is the date. */
+  /** Records an event if its duration reaches the threshold. `nowMs` returns the Unix time. */
   happened(event: LatencyEvent, tookMs: number, nowMs: () => number): void {
     if (this.thresholdMs === 0 || tookMs < this.thresholdMs) return;
     const kind = this.#kinds.get(event) ?? { samples: [], maxMs: 0 };

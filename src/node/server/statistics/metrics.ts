@@ -21,7 +21,7 @@ interface Reading {
   readonly read: (node: NodeContext) => number;
 }
 
-/** What is read when Prometheus asks. A name that ends with `_total` only rises during one life. */
+/** The metrics read on each scrape. Names that end in `_total` are counters, which reset when the node restarts. */
 const readings: readonly Reading[] = [
   {
     name: 'leto_raft_term',
@@ -120,7 +120,7 @@ export class Metrics {
   readonly #registry: Registry;
   readonly #syncSeconds: Histogram;
   readonly #commandSeconds: Histogram;
-  /** The request whose time is taken: one at a time, since a clock costs as much as a command. */
+  /** The request being timed. Only one is sampled at a time, because reading the clock costs as much as a command. */
   #timed: { readonly request: NodeRequest; readonly startedMs: number } | null = null;
 
   constructor(node: NodeContext, { promClient }: HttpModules) {
@@ -179,8 +179,8 @@ export class Metrics {
   }
 
   /**
-   * Returns all metrics in the text format of Prometheus. Those of the process are measured from the first
-   * call on, since they wake the process up ten times a second.
+   * Returns all metrics in the Prometheus text format. Process metrics are collected only from the first call on,
+   * because collecting them wakes the process ten times a second.
    */
   text(): Promise<string> {
     if (!this.#registry.getSingleMetric('process_cpu_seconds_total')) {

@@ -34,7 +34,7 @@ export class Monitors {
     this.#connections.delete(connection);
   }
 
-  /** Shows a command to all of them. One that reads too slowly is closed, like a slow subscriber. */
+  /** Sends a command to all monitors. A monitor that reads too slowly is disconnected, like a slow subscriber. */
   show({ address, client }: Connection, words: readonly ByteString[], dateMs: number): void {
     const shown = shownWords(words, this.#hidesValues).map(quoted).join(' ');
     const time = (dateMs / 1000).toFixed(6);
@@ -43,7 +43,7 @@ export class Monitors {
   }
 }
 
-/** Writes a word as Redis does, so that a line has no other bytes than printable ones. */
+/** Quotes a word and escapes its non-printable bytes, as Redis does. */
 function quoted(word: ByteString): string {
   const text = word.replace(/[^ -~]|["\\]/g, (byte) => {
     const code = byte.charCodeAt(0).toString(16).padStart(2, '0');

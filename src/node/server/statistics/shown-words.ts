@@ -1,9 +1,9 @@
-/** What SLOWLOG and MONITOR show of a command: no passwords, and no values that are to be hidden. */
+/** Redacts and truncates commands for SLOWLOG and MONITOR. Passwords are always hidden, and values optionally. */
 
 import type { ByteString } from '../../../core/base/index.js';
 import { findCommand } from '../../../core/kv/index.js';
 
-/** The commands that carry passwords. Redis shows them with this word instead of their arguments. */
+/** The commands that may carry passwords. As in Redis, their arguments are shown as `(redacted)`. */
 const secretNames = new Set('auth hello acl config migrate user_set'.split(' '));
 const redacted = '(redacted)';
 
@@ -11,7 +11,7 @@ const redacted = '(redacted)';
 const wordsMax = 32;
 const wordBytesMax = 128;
 
-/** Returns the words of a command, as many and as much of them as is shown; `hidesValues` leaves its name and its first key. */
+/** Redacts and truncates a command. With `hidesValues`, only its name and first key remain. */
 export function shownWords(
   words: readonly ByteString[],
   hidesValues: boolean,

@@ -1,4 +1,4 @@
-/** The latest commands that took long, as SLOWLOG shows them. */
+/** The most recent slow commands, for SLOWLOG. */
 
 import type { ByteString } from '../../../core/base/index.js';
 import { shownWords } from './shown-words.js';
@@ -12,7 +12,7 @@ interface AnsweredCommand {
 
 export interface SlowCommand {
   readonly id: number;
-  /** The date when it was answered, in ms. */
+  /** When the command was answered, as Unix time in ms. */
   readonly atMs: number;
   readonly tookMs: number;
   readonly words: readonly ByteString[];
@@ -22,17 +22,17 @@ export interface SlowCommand {
 }
 
 /**
- * Under load every command waits long. So `add` only notes a command, and most of them are replaced by later
- * ones before `settle` describes what is left.
+ * Under load every command is slow, so recording must be cheap. `add` only stores a reference in a ring buffer, and
+ * `settle` later builds entries for the commands that have not been overwritten.
  */
 export class SlowLog {
-  /** A negative one turns the log off. */
+  /** The duration from which a command counts as slow. A negative value disables the slow log. */
   thresholdUs = 10_000;
   #lengthMax = 128;
   #nextId = 0;
-  /** The latest one first. */
+  /** The slow log's entries, newest first. */
   #commands: SlowCommand[] = [];
-  /** The latest commands since `settle`, each at its number modulo `#lengthMax`. */
+  /** A ring buffer, of size `#lengthMax`, of the commands added since the last `settle`. */
   #noted: AnsweredCommand[] = [];
   #notedTookMs: number[] = [];
   #notedCount = 0;
@@ -64,7 +64,7 @@ export class SlowLog {
     this.#notedCount += 1;
   }
 
-  /** Describes the noted commands, and lets go of them. */
+  /** Converts the buffered commands to slow log entries, and releases the commands. */
   settle(): void {
     if (this.#notedCount === 0) return;
     const keptCount = Math.min(this.#notedCount, this.#lengthMax);

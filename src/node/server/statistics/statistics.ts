@@ -1,4 +1,4 @@
-/** What a node knows of the commands that it has answered. INFO, SLOWLOG and LATENCY show it. */
+/** Statistics about the commands that a node has answered, for INFO, SLOWLOG and LATENCY. */
 
 import type { Reply } from '../../../core/base/index.js';
 import { CommandRate } from './command-rate.js';
@@ -6,7 +6,7 @@ import { CommandStatistics } from './command-statistics.js';
 import { LatencyEvents } from './latency-events.js';
 import { SlowLog } from './slow-log.js';
 
-/** Counts since this life of the node began. */
+/** Counters since the node last started. */
 export interface CommandCounters {
   connectionsReceived: number;
   connectionsRejected: number;
@@ -18,7 +18,7 @@ export class Statistics {
   readonly slowLog: SlowLog;
   readonly latency = new LatencyEvents();
   readonly rate = new CommandRate();
-  /** What the counters of the node showed at the last reset. The counters themselves only rise. */
+  /** The counter values at the last CONFIG RESETSTAT. The counters themselves are never reset. */
   #atReset: Readonly<CommandCounters> = {
     connectionsReceived: 0,
     connectionsRejected: 0,
@@ -44,10 +44,7 @@ export class Statistics {
     };
   }
 
-  /**
-   * Must be called with each command that was answered, and how long its client waited for the cluster.
-   * Returns true when it took so long that `slowLog` must be told of it.
-   */
+  /** Records an answered command and its latency. Returns true if the caller should add it to `slowLog`. */
   answered(name: string, tookMs: number, reply: Reply): boolean {
     this.commands.ran(name, tookMs, reply);
     this.latency.happened('command', tookMs, Date.now);
