@@ -11,12 +11,12 @@ import { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 
 /** When a cache was saved. V8 caches only the functions that have run, so `used` is better than just `loaded`. */
-type CacheStage = 'used' | 'loaded';
+type CachePhase = 'used' | 'loaded';
 
 interface CachedModule<Exports> {
   readonly exports: Exports;
   /** Writes the cache, unless there is one. A folder that cannot be written only makes the next start slower. */
-  saveCache(stage: CacheStage): void;
+  saveCache(phase: CachePhase): void;
 }
 
 const digestBytes = 32;
@@ -33,16 +33,16 @@ export function loadCachedModule<Exports>(path: string): CachedModule<Exports> {
   });
   const module = { exports: {} as Exports };
   script.runInThisContext()(module, createRequire(path));
-  const saveCache = (stage: CacheStage) => {
-    const cachePath = cacheOf(path, stage);
+  const saveCache = (phase: CachePhase) => {
+    const cachePath = cacheOf(path, phase);
     if (![cachePath, cacheOf(path, 'used')].some(existsSync)) writeCache(cachePath, hash, script);
   };
   return { exports: module.exports, saveCache };
 }
 
 /** Returns the path of a cache file. The tag identifies the V8 version and its current flags. */
-function cacheOf(path: string, stage: CacheStage): string {
-  return `${path}.${cachedDataVersionTag()}.${stage}.cache`;
+function cacheOf(path: string, phase: CachePhase): string {
+  return `${path}.${cachedDataVersionTag()}.${phase}.cache`;
 }
 
 /** Returns the cached data, or null. Deletes a cache file that is damaged or was made from other source code. */

@@ -22,12 +22,15 @@ const isHeld: ErrorTest = (error) => heldCodes.includes(codeOf(error));
 const isHeldInside: ErrorTest = (error) => isHeld(error) || codeOf(error) === 'ENOTEMPTY';
 
 /** Retries `task` for up to 2 s while it fails with a transient error. */
-export async function retryWhileHeld<T>(task: () => Promise<T>, mayPass: ErrorTest): Promise<T> {
+export async function retryWhileHeld<T>(
+  task: () => Promise<T>,
+  isTransient: ErrorTest,
+): Promise<T> {
   for (const pauseMs of pausesMs) {
     try {
       return await task();
     } catch (error) {
-      if (!mayPass(error)) throw error;
+      if (!isTransient(error)) throw error;
     }
     await delay(pauseMs);
   }

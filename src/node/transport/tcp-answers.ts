@@ -26,10 +26,7 @@ export type HelloAnswer =
 
 const answerTypes = ['pulse', 'nonce', 'proof', 'refusal'] as const;
 
-/**
- * Thrown when a connection is refused and the dialling node is told why. `peer` describes that
- * node in the message.
- */
+/** Thrown to refuse a connection and send `reason` to the dialling node. `peer` describes it in the message. */
 export class Refusal extends LetoError {
   constructor(
     readonly reason: RefusalReason,

@@ -127,7 +127,7 @@ export class TcpLink {
     if (!this.#isRedialStopped) this.#dialLater();
   }
 
-  /** Reports a reason only when it repeats, since a peer that shuts down may seem to refuse. */
+  /** Reports a reason only when it repeats, because a peer that shuts down may seem to refuse. */
   #maybeReportUnreachable(reason: string | null): void {
     const isRepeated = reason === this.#lastReason;
     this.#lastReason = reason;

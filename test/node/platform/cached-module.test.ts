@@ -17,10 +17,10 @@ function newModule(t: TestContext): string {
   return path;
 }
 
-function run(path: string, stage: 'used' | 'loaded' = 'used'): string {
+function run(path: string, phase: 'used' | 'loaded' = 'used'): string {
   const { exports, saveCache } = loadCachedModule<() => string>(path);
   const result = exports();
-  saveCache(stage);
+  saveCache(phase);
   return result;
 }
 

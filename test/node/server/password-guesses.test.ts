@@ -23,7 +23,7 @@ function guessed(context: { readonly mock: typeof import('node:test').mock }, fr
   const seen: string[] = [];
   const wait = (name: string, isRight = false, isGone = false) =>
     guesses.wait(from, {
-      look: () => {
+      check: () => {
         seen.push(name);
         if (!isRight) guesses.wrongFrom(from);
       },

@@ -1,4 +1,4 @@
-/** Tests what a node tells of its work: SLOWLOG, LATENCY, MEMORY and the counters of INFO. */
+/** Tests what a node reports about its work: SLOWLOG, LATENCY, MEMORY and the counters of INFO. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -110,7 +110,7 @@ export class TestNode {
       sendToPeers: (publications) => options.publish?.(publications),
     });
     this.server = new RespServer(this.service);
-    const world: EffectHandlers = {
+    const handlers: EffectHandlers = {
       persist: (persist, onPersisted) => this.#persist(persist, onPersisted),
       send: (messages) => options.send?.(messages),
       answer: (answers) => answerRequests(answers),
@@ -121,7 +121,7 @@ export class TestNode {
       turnTaken: ({ events }) => events.length > 0 && this.#observe(events),
       turnEnded: () => this.service.turnEnded(),
     };
-    this.driver = new Driver(this.replica, this.clock, new HeldMessages(() => 0), world);
+    this.driver = new Driver(this.replica, this.clock, new HeldMessages(() => 0), handlers);
     this.clock.onAdvance = () => this.driver.clockChanged();
   }
 

@@ -65,7 +65,7 @@ async function startNode(
   return endWithTest(t, TcpTransport.listen({ ...options, advertisedAddresses: where }, endpoint));
 }
 
-test('a peer tells its addresses, unless a supervisor distributes them', async (t) => {
+test('a peer announces its addresses, unless a supervisor distributes them', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const nowhere = { ...addresses, resp: null, http: null };
@@ -126,8 +126,8 @@ test('a peer claims its history anew in each hello', async (t) => {
   caller.reconnect(receiver, { host, port });
   caller.send([vote(2)]);
   await listener.heardTerm(2);
-  const told = listener.met.map(([, , stands]) => stands);
-  assert.deepEqual(told, [asking, claim]);
+  const claims = listener.met.map(([, , received]) => received);
+  assert.deepEqual(claims, [asking, claim]);
 });
 
 test('a hello with an invalid address is cut off', async (t) => {

@@ -40,7 +40,7 @@ function hurry(t: TestContext) {
     changes.happened();
     return realSetTimeout(callback, 0);
   });
-  // A connection that lasted would be told of again, and a busy machine makes them last.
+  // The reason is reported again after a long-lived connection, which a busy machine can cause.
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   return { redialled: (count: number) => changes.until(() => redials >= count) };

@@ -179,7 +179,7 @@ export class AccessControl {
    * Returns a client's user, or undefined if that user was deleted. Returns null for an unrestricted client: another
    * node, or the default user while it is unmodified.
    */
-  userBehind({ client }: Connection): User | null | undefined {
+  userOfConnection({ client }: Connection): User | null | undefined {
     if (client.userName === nodeUserName) return null;
     const user = this.users.get(client.userName);
     if (client.userName === defaultUserName) return user ?? null;
@@ -198,7 +198,7 @@ export class AccessControl {
   prepare(connection: Connection, command: Command): Command | Reply {
     const refusal = this.refuse(connection, command.spec, command.args);
     if (refusal) return refusal;
-    const user = this.userBehind(connection);
+    const user = this.userOfConnection(connection);
     if (!user || mayDoAll(user) || !command.spec.runsScript?.(command.args)) return command;
     return onBehalfOf(user, command, findCommand);
   }
@@ -215,7 +215,7 @@ export class AccessControl {
     command: JudgedCommand,
     args: readonly ByteString[],
   ): Reply | null {
-    const user = this.userBehind(connection);
+    const user = this.userOfConnection(connection);
     if (user === undefined) return userIsGone;
     const denial = user && denialOf(user, command, args);
     if (!denial) return null;
@@ -242,7 +242,7 @@ export class AccessControl {
     if (version === this.#seenVersion) return;
     this.#seenVersion = version;
     for (const connection of connections) {
-      const user = this.userBehind(connection);
+      const user = this.userOfConnection(connection);
       if (user === null || (user && mayHearAll(user, connection))) continue;
       if (connection.isWaiting) connection.closeNow();
       connection.closeSoon();

@@ -18,7 +18,7 @@ const addressesMax = 10_000;
 /** A queued password check. */
 interface Guess {
   /** Checks the password, and calls `wrongFrom` if it is wrong. */
-  look(): void;
+  check(): void;
   /** True when the client has disconnected. */
   isGone(): boolean;
 }
@@ -79,15 +79,15 @@ export class PasswordGuesses {
   }
 
   #schedule(guesser: Guesser): void {
-    const lookAtWaiting = () => {
+    const checkWaiting = () => {
       guesser.timer = null;
       while (guesser.waiting.length > 0 && this.#waitMs(guesser) <= 0) {
         const guess = guesser.waiting.shift();
-        if (!guess?.isGone()) guess?.look();
+        if (!guess?.isGone()) guess?.check();
       }
       if (guesser.waiting.length > 0) this.#schedule(guesser);
     };
-    guesser.timer ??= setTimeout(lookAtWaiting, Math.ceil(this.#waitMs(guesser))).unref();
+    guesser.timer ??= setTimeout(checkWaiting, Math.ceil(this.#waitMs(guesser))).unref();
   }
 }
 

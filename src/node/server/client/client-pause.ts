@@ -70,7 +70,7 @@ export class ClientPause {
     this.#scope = null;
     this.#endMs = 0;
     this.turnEnded();
-    for (const goOn of this.#waiting) goOn();
+    for (const resume of this.#waiting) resume();
     this.#waiting.clear();
     for (const connection of this.#node.connections) connection.proceed();
   }
@@ -132,13 +132,13 @@ export class ClientPause {
 
   /** Resolves at the end of the pause, or when the client leaves. */
   async #untilEnd(socket: Socket): Promise<void> {
-    let goOn = () => {};
+    let resume = () => {};
     await new Promise<void>((resolve) => {
-      goOn = resolve;
-      this.#waiting.add(goOn);
-      socket.once('close', goOn);
+      resume = resolve;
+      this.#waiting.add(resume);
+      socket.once('close', resume);
     });
-    this.#waiting.delete(goOn);
-    socket.off('close', goOn);
+    this.#waiting.delete(resume);
+    socket.off('close', resume);
   }
 }

@@ -58,7 +58,7 @@ export class PendingExec extends PendingCommand {
 }
 
 /** The most WATCH calls that a read before EXEC rechecks, because each such read rereads all watched keys. */
-const questionsMax = 16;
+const fingerprintReadsMax = 16;
 
 /**
  * A read between WATCH and EXEC, which also checks that the watched keys are unchanged. This guards against the ABA
@@ -70,7 +70,7 @@ class PendingWatchedRead extends PendingCommand {
 
   constructor(read: Command, origin: CommandOrigin, session: SessionSerial | null) {
     const { watch } = origin.client;
-    const commands = [...watch.questions, read];
+    const commands = [...watch.fingerprintReads, read];
     super(joinCommands({ watched: [], commands }), origin, session);
     this.#read = read;
     this.#watch = watch;
@@ -98,20 +98,22 @@ export function pendingAlone(
   origin: CommandOrigin,
   session: SessionSerial | null,
 ): PendingCommand {
-  const { questions } = origin.client.watch;
-  const Pending = mayTell(questions, command) ? PendingWatchedRead : PendingCommand;
+  const { fingerprintReads } = origin.client.watch;
+  const Pending = canCheckWatchedKeys(fingerprintReads, command)
+    ? PendingWatchedRead
+    : PendingCommand;
   return new Pending(command, origin, session);
 }
 
 /** Returns whether a check of the watched keys can be attached to this command. */
-function mayTell(questions: readonly Command[], { spec, args }: Command): boolean {
-  if (questions.length === 0 || questions.length > questionsMax) return false;
+function canCheckWatchedKeys(
+  fingerprintReads: readonly Command[],
+  { spec, args }: Command,
+): boolean {
+  if (fingerprintReads.length === 0 || fingerprintReads.length > fingerprintReadsMax) return false;
   if (spec.kind !== 'read' || mayWait({ spec, args })) return false;
   // Allow 5 extra words per command for the transaction's framing: name, argument count and database.
-  const words = questions.reduce(
-    (sum, question) => sum + question.args.length + 5,
-    args.length + 5,
-  );
+  const words = fingerprintReads.reduce((sum, read) => sum + read.args.length + 5, args.length + 5);
   return words <= transactionWordsMax;
 }
 
@@ -130,7 +132,7 @@ export class PendingWatch extends PendingCommand {
     super({ spec: fingerprint, args: keys, database }, origin, null);
     this.#keys = keys;
     this.#watch = origin.client.watch;
-    this.#watch.questions.push(this.command);
+    this.#watch.fingerprintReads.push(this.command);
   }
 
   override get name(): string {

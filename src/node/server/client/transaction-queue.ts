@@ -27,7 +27,7 @@ type Step = { readonly command: Command } | { readonly run: () => Reply };
 /** The keys that a client watches. */
 export class Watch {
   /** The commands that read the watched keys' fingerprints, one per WATCH. */
-  readonly questions: Command[] = [];
+  readonly fingerprintReads: Command[] = [];
   /** Each watched key with its fingerprint at the time of WATCH, in the order watched. */
   readonly keys: WatchedKey[] = [];
   /** True when a read after WATCH found that a watched key had changed. */

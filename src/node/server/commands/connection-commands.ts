@@ -73,7 +73,7 @@ function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null
   const pending = new PendingReply(connection);
   connection.waitFor(pending);
   node.access.guesses.wait(address, {
-    look: () => pending.settle(run()),
+    check: () => pending.settle(run()),
     isGone: () => socket.destroyed,
   });
   return null;

@@ -25,7 +25,7 @@ const aofOnFollower = errorReply(
   'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and ' +
     'are not propagated.',
 );
-const leadsNoMore = errorReply(
+const leadershipLostReply = errorReply(
   'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
 );
 
@@ -72,7 +72,7 @@ function runWait(
   const onLost = () =>
     followerMode === 'proxy'
       ? askLeader()
-      : pending.settle(refuseWait(connection, node, leadsNoMore));
+      : pending.settle(refuseWait(connection, node, leadershipLostReply));
   if (leadership) node.replicaWaits.add(connection, { ...goal, pending, timeoutMs, onLost });
   else askLeader();
   return null;

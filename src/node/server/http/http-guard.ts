@@ -84,17 +84,17 @@ export function userOf(
   const [name, password] = given.map((text) => Buffer.from(text).toString('latin1'));
   const named = access.userOf(name ?? '') ? name : defaultUserName;
   const address = socket.remoteAddress ?? '';
-  const look = () => {
+  const check = () => {
     const user = access.userWith(named ?? '', password ?? '');
     if (user) return user;
     guesses.wrongFrom(address);
     return noPassword;
   };
   const turn = guesses.turnOf(address);
-  if (turn !== 'later') return turn === 'now' ? look() : tooManyGuesses;
+  if (turn !== 'later') return turn === 'now' ? check() : tooManyGuesses;
   // This never resolves for a client that is gone.
   return new Promise((resolve) =>
-    guesses.wait(address, { look: () => resolve(look()), isGone: () => socket.destroyed }),
+    guesses.wait(address, { check: () => resolve(check()), isGone: () => socket.destroyed }),
   );
 }
 

@@ -19,6 +19,7 @@ import { keepReserve } from '../descriptors.js';
 import { leaderWithAddress, type NodeContext } from '../node-context.js';
 import type { NodeClient, RequestOrigin } from '../node-request.js';
 import { ServerShutdown } from '../server-shutdown.js';
+import { ConnectionLimiter } from './connection-limiter.js';
 import { untilHandedOver } from './hand-over.js';
 import {
   type HttpAnswer,
@@ -33,7 +34,6 @@ import {
 } from './http-answer.js';
 import { HttpBodies } from './http-bodies.js';
 import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-guard.js';
-import { HttpPlaces } from './http-places.js';
 import { findRoute, type HttpRoute } from './http-routes.js';
 import type { HttpModules } from './load-http.js';
 
@@ -111,7 +111,7 @@ export class HttpServer {
       connectionsCheckingInterval: limits.timeoutCheckIntervalMs,
       keepAliveTimeout: limits.idleMsMax,
     });
-    const places = new HttpPlaces(limits.connectionsMax);
+    const limiter = new ConnectionLimiter(limits.connectionsMax);
     // `connectionsMax` counts established connections. Allow as many again for TLS handshakes in progress.
     this.#server.maxConnections = 2 * limits.connectionsMax;
     // HTTP may use some reserved descriptors: health probes matter most when RESP clients have taken the rest.
@@ -119,11 +119,11 @@ export class HttpServer {
     const turns = new ConnectionTurns(() => performance.now());
     const ready = node.settings.tls ? 'secureConnection' : 'connection';
     this.#server.on(ready, (socket: Socket) => {
-      places.take(socket);
+      limiter.take(socket);
       if (!socket.destroyed) new PacedInput(socket, turns, parsedBytesMax);
     });
     const receive = (incoming: IncomingMessage, response: ServerResponse) => {
-      places.hasAsked(incoming.socket);
+      limiter.markActive(incoming.socket);
       this.#receive(incoming, response);
     };
     this.#server.on('request', receive);

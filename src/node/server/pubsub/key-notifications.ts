@@ -25,11 +25,11 @@ function normalize(letters: string): string {
 
 export class KeyNotifications {
   readonly #subscriptions: Subscriptions;
-  readonly #events = new KeyEvents((event) => this.#tell(event));
+  readonly #events = new KeyEvents((event) => this.#notify(event));
   #letters = '';
   #kinds: ReadonlySet<KeyEventKind> = new Set();
-  #tellsByKey = false;
-  #tellsByEvent = false;
+  #notifiesByKey = false;
+  #notifiesByEvent = false;
 
   constructor(subscriptions: Subscriptions) {
     this.#subscriptions = subscriptions;
@@ -45,20 +45,20 @@ export class KeyNotifications {
     this.#letters = chosen;
     const kinds = chosen.startsWith('A') ? allKinds + chosen : chosen;
     this.#kinds = new Set(kinds as Iterable<KeyEventKind>);
-    this.#tellsByKey = chosen.includes('K');
-    this.#tellsByEvent = chosen.includes('E');
+    this.#notifiesByKey = chosen.includes('K');
+    this.#notifiesByEvent = chosen.includes('E');
   }
 
   /** Attaches to the current keyspace. Call after each batch of inputs, because installing a snapshot replaces it. */
   follow(keyspace: Keyspace): void {
-    keyspace.events = this.#tellsByKey || this.#tellsByEvent ? this.#events : null;
+    keyspace.events = this.#notifiesByKey || this.#notifiesByEvent ? this.#events : null;
   }
 
-  #tell({ database, key, kind, name }: KeyEvent): void {
+  #notify({ database, key, kind, name }: KeyEvent): void {
     if (!this.#kinds.has(kind)) return;
-    const tell = (channel: string, text: string) =>
+    const publish = (channel: string, text: string) =>
       this.#subscriptions.deliver({ isSharded: false, channel, text });
-    if (this.#tellsByKey) tell(`__keyspace@${database}__:${key}`, name);
-    if (this.#tellsByEvent) tell(`__keyevent@${database}__:${name}`, key);
+    if (this.#notifiesByKey) publish(`__keyspace@${database}__:${key}`, name);
+    if (this.#notifiesByEvent) publish(`__keyevent@${database}__:${name}`, key);
   }
 }

@@ -2,19 +2,19 @@
 
 import type { Socket } from 'node:net';
 
-export class HttpPlaces {
-  readonly #placesMax: number;
+export class ConnectionLimiter {
+  readonly #connectionsMax: number;
   readonly #all = new Set<Socket>();
   /** The connections without a request yet, the oldest first. */
   readonly #silent = new Set<Socket>();
 
-  constructor(placesMax: number) {
-    this.#placesMax = placesMax;
+  constructor(connectionsMax: number) {
+    this.#connectionsMax = connectionsMax;
   }
 
   /** Admits a connection. At the limit, evicts the oldest that has sent no request, or else closes the new one. */
   take(socket: Socket): void {
-    if (this.#all.size >= this.#placesMax) {
+    if (this.#all.size >= this.#connectionsMax) {
       const [silent] = this.#silent;
       this.#leave(silent ?? socket);
       (silent ?? socket).destroy();
@@ -26,7 +26,7 @@ export class HttpPlaces {
   }
 
   /** Call for each request. Protects the connection from eviction. */
-  hasAsked(socket: Socket): void {
+  markActive(socket: Socket): void {
     this.#silent.delete(socket);
   }
 
