@@ -15,10 +15,9 @@ import type { Replica } from '../../core/replica/index.js';
 import type { Publication } from '../transport/index.js';
 import { AccessControl } from './access/access-control.js';
 import { isCaughtUp } from './caught-up.js';
-import { ClientMemory } from './client/client-memory.js';
+import { ClientMemory, smallBytesMax } from './client/client-memory.js';
 import { ClientPause } from './client/client-pause.js';
 import { ClientState } from './client/client-state.js';
-import { closeSlowest } from './client/close-slowest.js';
 import { Connection, type ConnectionHandlers } from './client/connection.js';
 import { ConnectionTurns } from './client/connection-turns.js';
 import type { PendingCommand } from './client/pending-command.js';
@@ -255,4 +254,16 @@ function isSentinelClient({ client }: Connection): boolean {
   return (
     client.subscribed.channel.has(switchMasterChannel) || client.lastCommand.startsWith('sentinel|')
   );
+}
+
+/** Closes the client with the most unsent reply bytes, as Redis does beyond `maxmemory-clients`. */
+function closeSlowest(connections: Iterable<Connection>): void {
+  let slowest: Connection | null = null;
+  let owedBytes = smallBytesMax;
+  for (const connection of connections) {
+    if (connection.socket.destroyed || connection.owedBytes <= owedBytes) continue;
+    slowest = connection;
+    ({ owedBytes } = connection);
+  }
+  slowest?.closeNow();
 }

@@ -4,7 +4,6 @@ import type { Server, Socket } from 'node:net';
 import { listen, readDescriptorsMax } from '../platform/index.js';
 import { createServer, renewCertificates, withLeanReads } from '../transport/index.js';
 import { endThenDestroy } from './client/end-then-destroy.js';
-import { hangUpOnTls } from './client/hang-up-on-tls.js';
 import type { ClientService } from './client-service.js';
 import { admit, clientsWithin, descriptorOf, keepReserve } from './descriptors.js';
 import { clientsMax, handshakesMax, tooManyClients } from './server-limits.js';
@@ -15,6 +14,9 @@ const keepAliveDelayMs = 300_000;
 
 /** How long a node that stops waits for the replies to forwarded commands, which may need an election first. */
 const forwardedFinishMsMax = 3000;
+
+/** The first byte that a TLS client sends; no command begins with it. */
+const tlsHandshakeByte = 0x16;
 
 export class RespServer {
   readonly #service: ClientService;
@@ -108,4 +110,9 @@ export class RespServer {
     if (atOnce) socket.destroy();
     else endThenDestroy(socket);
   }
+}
+
+/** Closes the connection of a TLS client, which could not understand a plain error reply. */
+function hangUpOnTls(socket: Socket, [first]: Buffer): void {
+  if (first === tlsHandshakeByte) socket.destroy();
 }

@@ -1,7 +1,4 @@
-/**
- * Waits while leadership changes hands. For that moment a leader refuses writes, and nobody can be
- * named as the next one; a client of HTTP would take that for a cluster without a leader.
- */
+/** Delays an HTTP redirect until a leadership transfer has produced a new leader. */
 
 import { setTimeout } from 'node:timers/promises';
 import type { RaftState } from '../../../core/raft/index.js';

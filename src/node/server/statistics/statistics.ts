@@ -1,7 +1,6 @@
 /** Statistics about the commands that a node has answered, for INFO, SLOWLOG and LATENCY. */
 
 import type { Reply } from '../../../core/base/index.js';
-import { CommandRate } from './command-rate.js';
 import { CommandStatistics } from './command-statistics.js';
 import { LatencyEvents } from './latency-events.js';
 import { SlowLog } from './slow-log.js';
@@ -11,6 +10,25 @@ export interface CommandCounters {
   connectionsReceived: number;
   connectionsRejected: number;
   commandsProcessed: number;
+}
+
+/** The shortest interval over which the command rate is measured. Earlier reads return the previous rate. */
+const rateIntervalMsMin = 100;
+
+class CommandRate {
+  #count = 0;
+  #atMs = 0;
+  #perSecond = 0;
+
+  /** Returns commands per second since the last measurement, given the total command count and the uptime. */
+  read(count: number, nowMs: number): number {
+    const passedMs = nowMs - this.#atMs;
+    if (passedMs < rateIntervalMsMin) return this.#perSecond;
+    this.#perSecond = Math.round(((count - this.#count) * 1000) / passedMs);
+    this.#count = count;
+    this.#atMs = nowMs;
+    return this.#perSecond;
+  }
 }
 
 export class Statistics {
