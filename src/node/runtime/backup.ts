@@ -1,6 +1,6 @@
 /**
- * Backups of the data of nodes that are down, and new clusters from backups. A backup of a running
- * member is `backupMember` in src/programs/cli; the file itself is in src/node/storage/backup.
+ * Backs up the data folder of a stopped node, and creates new clusters from backups. `backupMember` in src/programs/cli
+ * backs up a running member, and src/node/storage/backup implements the file format.
  */
 
 import { crc32cOfString, LetoError, toErrorData } from '../../core/base/index.js';
@@ -34,7 +34,7 @@ export class Replay implements StateVisitor {
     if (isLast) this.#machine = this.#restorer.finish();
   }
 
-  /** It makes the calls that a node makes, so that it fails wherever the node would. */
+  /** Applies an entry with the same calls as a running node, so that replay fails wherever the node would. */
   takeEntry(entry: Entry): void {
     const { machine } = this;
     try {
@@ -48,9 +48,9 @@ export class Replay implements StateVisitor {
 }
 
 /**
- * Lets `fill` write a backup, and reads it back as a restore would. Only then does the file get its name, so a backup
- * that fails leaves nothing and replaces nothing.
- * @throws {LetoError} what `fill` throws; LETO_DATA_UNWRITABLE; LETO_DATA_DAMAGED when it does not restore
+ * Has `fill` write a backup to a temporary file, verifies it with a trial restore, and only then moves it into place. A
+ * failed backup leaves no file behind and overwrites nothing.
+ * @throws {LetoError} errors of `fill`; LETO_DATA_UNWRITABLE; LETO_DATA_DAMAGED if the trial restore fails
  */
 export async function writeBackup(
   file: string,
@@ -80,7 +80,7 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
         `${file} was not written, because it could not be checked: ${reason}`,
       );
     }
-    // The advice after the reason is for somebody who restores.
+    // Drop the advice after the semicolon: it applies to restoring a backup, not to taking one.
     const [reason] = message.replace(temporaryPath, 'the file').split('; ');
     const isNewer = code === 'LETO_DATA_FOREIGN';
     const advice = isNewer
@@ -94,8 +94,8 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
 }
 
 /**
- * Writes the state in the data folder of a node that is down, and changes no byte there. It includes
- * all entries of the log, also the last ones, which may not be committed, or those before `beforeIndex`.
+ * Backs up a stopped node's data folder without modifying it. The backup includes every log entry, even a possibly
+ * uncommitted tail, or only the entries before `beforeIndex`.
  * @throws {LetoError} as `leto -verify` does; LETO_DATA_UNWRITABLE; LETO_BAD_OPTION for the index
  */
 export async function backupFolder(
@@ -119,16 +119,16 @@ export async function backupFolder(
   return header;
 }
 
-/** What a backup holds. */
+/** A backup's header and its number of keys. */
 export interface BackupContent extends BackupHeader {
   readonly keys: number;
 }
 
 /**
- * Creates the data of the first nodes of a new cluster from a backup, which is checked before: a folder
- * for each that `nodesOf` returns, all of which are voters.
- * @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED for the backup;
- * LETO_DATA_UNWRITABLE for a folder, also when it holds data
+ * Verifies a backup, then restores it into a data folder for each node that `nodesOf` returns. These nodes become the
+ * voters of a new cluster.
+ * @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED for the backup; LETO_DATA_UNWRITABLE
+ * for a folder, also when it holds data
  */
 export async function restoreBackup(
   file: string,
@@ -155,7 +155,7 @@ async function countKeys(file: string, backup: BackupReader): Promise<number> {
     return (await restoreState(backup)).keyspace.size;
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
-    // The state machine's advice is for a member of a cluster.
+    // Replace the state machine's message, whose advice is meant for a running cluster member.
     const advice = `use leto ${backup.header.writtenBy} or a later one`;
     throw new LetoError(error.code, `${file} holds a snapshot of a newer version; ${advice}`);
   }

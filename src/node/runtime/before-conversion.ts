@@ -1,7 +1,7 @@
 /**
- * Holds back a node whose data has an older format. Opening that data converts it, and the version that wrote it
- * cannot read it afterwards. If the other members then refused this version, the node could run with neither. So the
- * data stays as it is until enough members have shown that they work with this node.
+ * Delays the start of a node whose data has an older format. Opening the data converts it irreversibly. If the other
+ * members then rejected this version, the node could run neither the new version nor the old one. The data is therefore
+ * left untouched until enough members have proved compatible.
  */
 
 import { once } from 'node:events';
@@ -18,10 +18,10 @@ interface WaitOptions {
 }
 
 /**
- * Resolves when the node may open its data: immediately if that converts nothing, and otherwise once this node and
- * those that have connected to it are a majority of the voters. A peer's hello is accepted only when both nodes
- * agree on the protocol, the cluster and the secret. A message from a leader is proof too, because a majority has
- * elected it; the voters may have changed since this node last ran.
+ * Resolves when the node may open its data: immediately if no conversion is needed, otherwise once this node and its
+ * connected peers form a majority of the voters. A connection proves that both ends agree on protocol, cluster and
+ * secret. A message from a leader is also enough, because a majority elected it; this matters if the voters have
+ * changed since this node last ran.
  * @throws {LetoError} as `verifyFolder` and `listen` do
  * @throws the reason of `signal` when that is aborted
  */
@@ -31,7 +31,7 @@ export async function untilConversionIsSafe(
 ): Promise<void> {
   const { id, dataDir } = settings;
   const identity = await readIdentity(dataDir);
-  // The data of another node is refused before anything is converted.
+  // No need to wait on another node's data: opening it fails before any conversion.
   if (identity?.nodeId !== id || identity.formatVersion === formatVersion) return;
   const { configuration, hardState, lastIndex } = await verifyFolder(dataDir);
   const missing = new Set(configuration.voters.filter((voter) => voter !== id));
@@ -49,7 +49,7 @@ export async function untilConversionIsSafe(
     onPeerLost: () => {},
     onPeerUnreachable: (reason) => notice(`${id} ${reason}`),
     onPeerConnected: (peer, { raft }) => {
-      // The peer may have moved, and may wait for this node's hello.
+      // Dial back at the announced address: the peer may have moved, and may be waiting for our handshake.
       if (missing.delete(peer)) tcp.link(peer, raft);
       if (hasMajority()) accepted.abort();
     },

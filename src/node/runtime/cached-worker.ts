@@ -1,4 +1,7 @@
-/** What a node's thread loads in the package: the bundle of worker.ts, with V8's code cache (tools/bundle.mjs). */
+/**
+ * The entry point of a node's thread in the published package. Loads the bundled worker.ts with V8's code cache
+ * (tools/bundle.mjs).
+ */
 
 import { fileURLToPath } from 'node:url';
 import { loadCachedModule } from '../platform/index.js';
@@ -10,11 +13,11 @@ const bundle = loadCachedModule<typeof NodeWorker>(
 
 const runAndSave: typeof NodeWorker.runNode = async (task) => {
   await bundle.exports.runNode(task);
-  // By now the functions of a start and of the user's commands are compiled, and no peer waits for this thread.
+  // Save the cache after the node has stopped: the code it used is compiled by now, and the delay blocks no peer.
   bundle.saveCache('used');
 };
 
-/** A cache that is saved after V8's flags have changed serves the restarts of nodes, but not the next start. */
+/** Saves the code cache before V8's flags change. One saved later serves node restarts, but not a new process. */
 function load(flagsWillChange: boolean): void {
   if (flagsWillChange) bundle.saveCache('loaded');
 }

@@ -1,21 +1,18 @@
-/**
- * Tells a replica what the cluster's clock shows. When a node looks at the clock is up to its driver
- * (driver.ts), and in simulations to a virtual one.
- */
+/** Feeds the cluster's clock to a replica. The driver (driver.ts, or a simulated one) decides when. */
 
 import type { ClusterClock } from '../../core/control/index.js';
 import type { Replica } from '../../core/replica/index.js';
 
 export class ClockReader {
   readonly #clock: ClusterClock;
-  /** The `changeCount` of the clock that the replica knows. */
+  /** The clock's `changeCount` when the replica was last updated. */
   #knownChanges: number;
   readonly #dateMs: () => number;
   readonly #isTrusted: boolean;
 
   /**
-   * `dateMs` returns the date in whole ms since 1970. With `isTrusted` the replica hears of no disturbance, like a
-   * node whose clock is wrong without its knowing.
+   * `dateMs` returns Unix time in whole milliseconds. With `isTrusted`, the replica is not notified of clock changes,
+   * which models a node that is unaware that its clock is wrong.
    */
   constructor(clock: ClusterClock, dateMs = Date.now, isTrusted = false) {
     this.#isTrusted = isTrusted;
@@ -24,14 +21,14 @@ export class ClockReader {
     this.#knownChanges = clock.changeCount;
   }
 
-  /** True when time was disturbed and the replica has not been told yet. */
+  /** True if the clock's `changeCount` has advanced since the replica was last updated. */
   get hasNews(): boolean {
     return this.#clock.changeCount !== this.#knownChanges;
   }
 
   /**
-   * Must be called when a turn begins. The changes are read first: one that comes between the two
-   * reads counts for the next turn.
+   * Passes the current time to the replica. Must be called at the start of each turn. `changeCount` is read before the
+   * time, so a change between the two reads is reported in the next turn.
    */
   tell(replica: Replica): void {
     const { changeCount } = this.#clock;

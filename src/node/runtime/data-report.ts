@@ -1,6 +1,6 @@
 /**
- * Checks the data of one node on disk and describes it, for `leto -verify`. The checks themselves
- * are in `storage`. The log is replayed too, since only the state machine can tell what a newer version has written.
+ * Verifies and describes a node's data folder, for `leto -verify`. The checks are in node/storage. The log is also
+ * replayed, because only the state machine can detect entries written by a newer version.
  */
 
 import { LetoError } from '../../core/base/index.js';

@@ -1,7 +1,6 @@
 /**
- * Runs a Replica in the real world: batches its inputs into turns and hands its effects to
- * handlers. All inputs since the last turn go in together and their effects come out together, so
- * that under load one synced write serves many requests. The handlers themselves are in node.ts.
+ * The event loop around a Replica. Each turn feeds in all inputs that arrived since the previous turn and passes the
+ * resulting effects to the handlers in node.ts. Because of this batching, one fsync serves many requests under load.
  */
 
 import { performance } from 'node:perf_hooks';
@@ -28,51 +27,49 @@ import type { HeldMessages } from './held-messages.js';
 
 /** Carries out effects. Inputs that a handler gives to the driver go into the next turn. */
 export interface EffectHandlers {
-  /** Called first, before anything of a turn leaves the node: observers see no effect before it. */
+  /** Called before any of a turn's effects are carried out, so that observers see the new state first. */
   turnTaken(effects: Effects): void;
   persist(persist: Persist, onPersisted: () => void): void;
   send(messages: readonly Message[]): void;
   answer(answers: readonly Answer[]): void;
   answerAdmin(answers: readonly AdminAnswer[]): void;
   readChunk(request: ChunkRequest, onRead: (chunk: SnapshotChunk | null) => void): void;
-  /** Called when the effects of a turn, if any, are carried out. */
+  /** Called after all of a turn's effects have been carried out. */
   turnEnded(): void;
 }
 
-/**
- * How long one turn accepts requests before it yields to the event loop, which handles heartbeats.
- */
+/** The time that one turn may spend on requests before it yields, so that heartbeats are not delayed. */
 const turnMsMax = 5;
 /** How many requests are handled between two checks of the clock. */
 const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
 const quickArgumentsMax = 32;
 /**
- * For so long after a turn that the event loop began, turns may be prompt. So the loop still turns, and all that
- * piles up during a stall goes into one turn.
+ * `promptly` may run turns synchronously only for this long after a turn scheduled by `setImmediate`. This keeps the
+ * event loop from starving, and batches the inputs that pile up during a stall into one turn.
  */
 const promptMsMax = 5;
-/** With more entries under way than this a node is busy, and inputs gather for a turn. */
+/** With more uncommitted entries than this, the node is busy and batches inputs instead of handling each inline. */
 const promptEntriesMax = 2;
-/** The longest real time until the next look at the timers. */
+/** The longest real time between two checks of the replica's timers. */
 const timerMsMax = 1000;
-/** The shortest, so that a deadline which rounding puts just ahead causes no busy loop. */
+/** The shortest timer delay. Prevents a busy loop when rounding leaves a deadline just in the future. */
 const timerMsMin = 1;
 
-/** While the clock is stopped, no timer fires and messages are held; all other inputs go in. */
+/** While the cluster's clock is stopped, timers do not fire and messages are held. Other inputs are processed. */
 export class Driver {
   readonly #replica: Replica;
   readonly #clock: ClusterClock;
   readonly #effectHandlers: EffectHandlers;
-  /** Inputs from the disk, the peers and the timers, which all go in before the next request. */
+  /** Inputs from the disk, peers and timers. They are all processed before any client request. */
   readonly #inbox = new Fifo<Input>();
   readonly #requests = new GatheredRequests(
-    // A follower refuses writes at once.
+    // A follower rejects writes immediately, so it reports nothing in flight for them to wait on.
     () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
     () => this.#takeTurnSoon(),
   );
   #isTurnDue = false;
-  /** By `performance.now()`. */
+  /** Turns may run synchronously until this `performance.now()` time. */
   #promptUntilMs = 0;
   readonly #held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
@@ -80,7 +77,7 @@ export class Driver {
   #onIdle: (() => void)[] = [];
   #isRunning = false;
   #timer: NodeJS.Timeout | null = null;
-  /** When the timer fires, in virtual time, unless the speed changes. */
+  /** The virtual time at which `#timer` fires, unless the speed changes. */
   #timerDueMs = Number.POSITIVE_INFINITY;
   readonly #clockReader: ClockReader;
 
@@ -122,14 +119,14 @@ export class Driver {
   }
 
   message(message: Message): void {
-    // Held messages go first, also when time runs again but the node has not been told yet.
+    // Queue behind any held messages to keep their order, even if time has resumed and `clockChanged` is pending.
     if (this.#clock.isStopped || this.#held.count > 0) this.#held.add(message);
     else this.deliver(message);
   }
 
   /**
-   * Calls `giveInputs`. A node that is not busy takes their turn before this returns, which saves the way through
-   * the event loop. It must be called by an event, and never within a turn.
+   * Calls `giveInputs` and, unless the node is busy, processes those inputs synchronously, saving a trip through the
+   * event loop. Must be called from an event handler, never from within a turn.
    */
   promptly(giveInputs: () => void): void {
     const isBusy = this.#isTurnDue || this.#uncommittedCount > promptEntriesMax;
@@ -167,9 +164,9 @@ export class Driver {
   }
 
   /**
-   * Makes the election timer expire in a turn of its own, which ends before this returns. The thread may
-   * be paused by the next message that it handles, and would campaign when it resumes, long after.
-   * The node may have confirmed a lease that others still trust, so this disturbs time (6.4.1).
+   * Expires the election timer synchronously. If this were deferred, the next message could pause the thread, and the
+   * node would campaign much later, on resuming. It also counts as a clock change, because the node may have confirmed
+   * a lease that others still rely on (6.4.1).
    */
   electionTimeout(): void {
     this.#clock.countChange();
@@ -183,7 +180,7 @@ export class Driver {
     this.#takeTurnSoon();
   }
 
-  /** Tells the replica that a backup reads the snapshot in force. */
+  /** Notifies the replica that a backup is reading the current snapshot. */
   snapshotRead(): void {
     this.#push({ type: 'snapshotRead' });
   }
@@ -192,7 +189,7 @@ export class Driver {
     this.#push({ type: 'peerLost', peer });
   }
 
-  /** Tells the replica where a node listens for peers; null when that is not known any more. */
+  /** Gives the replica a node's Raft address, or null if the address is no longer known. */
   nodeAddress(node: NodeId, address: string | null): void {
     this.#push({ type: 'nodeAddress', node, address });
   }
@@ -203,9 +200,9 @@ export class Driver {
   }
 
   /**
-   * Wakes up at the replica's next deadline. A stopped clock needs no timer, since `clockChanged`
-   * sets one. A timer that is set already stays when the deadline has moved away, as it does with
-   * every heartbeat; it is set anew when it fires.
+   * Schedules a turn for the replica's next deadline. A stopped clock needs no timer, because `clockChanged` sets one.
+   * If the deadline has moved later, as it does with every heartbeat, the existing timer is kept and rescheduled when
+   * it fires.
    */
   #setTimer(): void {
     const { nextDeadlineMs } = this.#replica;
@@ -280,7 +277,8 @@ export class Driver {
       const { lastIndex } = this.#replica.raftState.log;
       this.#replica.handle({ type: 'request', request });
       count += 1;
-      // Refusals come out at the end of the turn, and only then hold back the forwarder's later writes.
+      // End the turn after a rejected forwarded write. The forwarder's later writes are blocked only when the
+      // rejection is emitted, at the end of the turn.
       if (isOrderedWrite(request) && this.#replica.raftState.log.lastIndex === lastIndex) break;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;
@@ -292,7 +290,7 @@ export class Driver {
   #carryOut(effects: Effects): void {
     const { persist, messages, answers, adminAnswers, chunkRequests } = effects;
     this.#effectHandlers.turnTaken(effects);
-    // A write is committed sooner when the followers, whose path is longer, are woken up first.
+    // Send before persisting: the followers' path is longer, so starting it first commits sooner.
     if (messages.length > 0) this.#effectHandlers.send(messages);
     if (persist) {
       this.#diskTasks += 1;

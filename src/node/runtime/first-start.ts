@@ -1,8 +1,8 @@
 /**
- * The first start of a member of a static cluster, and the only start in which an empty folder is
- * not damage. A voter that lost its data could vote twice in a term (3.8), and cannot tell that it
- * lost data. But any node that had its vote or its copy of an entry has a term. So a member starts
- * only after every peer has said, in this life, that it has neither a term nor a log.
+ * The first start of a member of a static cluster, the only time that an empty data folder is legitimate. A voter that
+ * lost its data could vote twice in a term (3.8), and cannot detect the loss itself. But any peer that relied on its
+ * vote or its log has a term. So an empty member starts only after every peer has reported, during this run, that it is
+ * blank: it has neither a term nor a log.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -49,9 +49,9 @@ class Rendezvous {
   readonly #settings: NodeSettings;
   readonly #peers: Map<NodeId, Address>;
   readonly #onPeerUnreachable: WaitOptions['onPeerUnreachable'];
-  /** The peers that have said that they are blank. */
+  /** The peers that have reported having no term and no log. */
   readonly #blankPeers = new Set<NodeId>();
-  /** The blank peers that have also received this node's claim. */
+  /** The blank peers that have also acknowledged that this node is blank. */
   readonly #confirmedPeers = new Set<NodeId>();
   readonly #finished: Promise<void>;
   #succeed: () => void = () => {};

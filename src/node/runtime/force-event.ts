@@ -18,9 +18,8 @@ interface TimedParts {
 }
 
 /**
- * Forces the event, if any, and calls `onReport` when everything that follows from it is done.
- * Messages that were posted to the node before the call have arrived by then. An election timer expires
- * at once, since a pause may follow.
+ * Forces the event, if any, and calls `onReport` once it is fully processed. By then, messages posted to the node
+ * before the call have arrived. An election timeout is forced synchronously, because a pause may follow.
  */
 export function forceEvent(
   timed: TimedParts,
@@ -57,7 +56,7 @@ function inject(timed: TimedParts, event: Exclude<ForcedEvent, { type: 'election
   }
 }
 
-/** Fires the earliest timer; a delayed message on a slow link counts as a timer of its own. */
+/** Fires the earliest timer. The delivery of a message delayed by a slow link also counts as a timer. */
 function fireNextTimer({ driver, replica, transport }: TimedParts): void {
   if (transport.nextDueMs <= replica.nextDeadlineMs) transport.deliverNext();
   else driver.tick();

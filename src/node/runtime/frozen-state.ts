@@ -1,6 +1,6 @@
 /**
- * A cluster's state at one log index, restored in this process from the chunks of a backup. It answers the reads of an
- * export as a server would in which nothing changes, not even the time.
+ * A cluster's state at one log index, restored in this process from the chunks of a backup. `export` reads from it as
+ * from a Redis server whose data and clock are frozen.
  */
 
 import { setImmediate } from 'node:timers/promises';
@@ -38,7 +38,7 @@ export class FrozenState {
     this.label = label;
   }
 
-  /** Starts over. */
+  /** Discards any chunks received so far. */
   async begin(): Promise<void> {
     this.#restorer = new StateMachineRestorer();
     this.#checksum = 0;
@@ -52,19 +52,19 @@ export class FrozenState {
     this.#restorer.take(data);
     if (!isLast) return;
     this.#machine = this.#restorer.finish();
-    // Only then is DBSIZE exact.
+    // Remove expired keys now, so that DBSIZE is exact.
     const { keyspace } = this.#machine;
     while ((keyspace.nextDeadlineMs ?? Number.POSITIVE_INFINITY) <= keyspace.logTimeMs)
       keyspace.removeExpired();
   }
 
-  /** Gives log time its dates. Where a node does not tell `logStartMs`, the last entry counts as made at `takenMs`. */
+  /** Maps log time to wall-clock time. Without `logStartMs`, the last entry is assumed to date from `takenMs`. */
   setDate(logStartMs: number | null, takenMs: number): void {
     this.#dateAheadMs = logStartMs ?? takenMs - this.#restored.logTimeMs;
   }
 
   async askAll(commands: readonly (readonly ByteString[])[]): Promise<Reply[]> {
-    // Lets the process notice signals.
+    // Yield to the event loop, so that signal handlers can run.
     await setImmediate();
     return commands.map(([name = '', ...args]) => this.#answer(name, args));
   }
@@ -89,7 +89,7 @@ export class FrozenState {
     if (!spec) return unknownCommand(name, []);
     if (!hasRightArity(spec.arity, args.length)) return wrongArity(spec.name);
     const command = { spec, args, database: this.#database };
-    // FUNCTION LIST belongs to a command that writes.
+    // Needed for FUNCTION LIST, which only reads although FUNCTION is classed as a write command.
     if (spec.kind !== 'read') return machine.run(command);
     return machine.read(command, machine.logTimeMs, this.#dateAheadMs);
   }

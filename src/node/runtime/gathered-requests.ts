@@ -1,18 +1,18 @@
 /**
- * The requests that wait for a turn of the driver, and when they get it. Each batch of writes costs every node
- * messages and a sync, whatever its size. So a few writes wait while many are under way (dissertation 10.2.2).
- * A read never waits, and neither does a write that has at most one other before it.
+ * Batches client requests for the driver. Each batch of writes costs every node messages and an fsync, whatever its
+ * size, so a small batch is delayed while many entries are in flight (dissertation 10.2.2). Reads are never delayed,
+ * nor is a write with at most one uncommitted entry ahead of it.
  */
 
 import type { Request } from '../../core/replica/index.js';
 
-/** How long writes wait at most, in real ms, since those before them may never be committed. */
+/** The longest batching delay, in real ms. It is bounded because the entries in flight may never commit. */
 export const gatherMsMax = 4;
-/** So many writes are worth a batch in any case. */
+/** A batch of this many writes is processed without further delay. */
 export const gatheredWritesMax = 256;
 
 export interface DriverRequest extends Request {
-  /** `isForwarder` is true for another node, which must not have a write accepted behind a refused one. */
+  /** `isForwarder` marks a peer that forwards writes. Once one of them is rejected, later ones must be too. */
   readonly client: Request['client'] & { readonly isForwarder?: boolean };
 }
 
@@ -23,18 +23,18 @@ export class GatheredRequests {
   #isUrgent = false;
   #timer: NodeJS.Timeout | null = null;
 
-  /** `countUncommitted` returns the number of entries under way. `onDue` asks for a turn. */
+  /** `countUncommitted` returns the number of entries in flight. `onDue` is called when a batch is ready. */
   constructor(countUncommitted: () => number, onDue: () => void) {
     this.#countUncommitted = countUncommitted;
     this.#onDue = onDue;
   }
 
-  /** In the order of their arrival. */
+  /** The waiting requests, in order of arrival. */
   get all(): readonly DriverRequest[] {
     return this.#requests;
   }
 
-  /** True when there are requests that the next turn must take. A commit may make it so. */
+  /** True if the waiting requests should be processed now. May become true when entries commit. */
   get isDue(): boolean {
     const { length } = this.#requests;
     if (length === 0) return false;
@@ -47,7 +47,7 @@ export class GatheredRequests {
     else this.#timer ??= setTimeout(() => this.#hurry(), gatherMsMax);
   }
 
-  /** Removes the first requests. Those that a turn had no time for are due at once. */
+  /** Removes the first `count` requests. Any that remain are due immediately. */
   remove(count: number): void {
     this.#requests = this.#requests.slice(count);
     this.#isUrgent = this.#requests.length > 0;

@@ -17,8 +17,8 @@ export class HeldMessages {
   #bytes = 0;
 
   /**
-   * `takeNumber` returns rising numbers. Nodes that share it number messages in one order. `onHeld`
-   * is called for each message that is added.
+   * `takeNumber` returns increasing sequence numbers; nodes that share it get a total order of their messages. `onHeld`
+   * is called for each message added.
    */
   constructor(takeNumber: () => number, onHeld: () => void = () => {}) {
     this.#takeNumber = takeNumber;

@@ -1,6 +1,6 @@
 /**
- * Gives memory back when a node has become idle. V8 collects garbage when a thread allocates, so that of a burst of
- * writes or of a large value would stay for minutes.
+ * Triggers garbage collection when a node goes idle. V8 collects only when a thread allocates, so the garbage from a
+ * burst of writes or a large value would otherwise stay for minutes.
  * Reasons: docs/internals/design.md#memory-of-an-idle-node
  */
 
@@ -37,17 +37,17 @@ export class IdleCollector {
   }
 }
 
-/** `process.memoryUsage` opens a file, and so throws when clients have taken all descriptors. */
+/** Avoids `process.memoryUsage`, which opens a file and so throws when file descriptors are exhausted. */
 function heapBytes(): number {
   const statistics = getHeapStatistics();
   return statistics.total_heap_size + statistics.external_memory;
 }
 
-/** Nothing is written to the buffer, so the system gives it no memory. */
+/** Triggers a collection by allocating a large buffer. Its pages are never touched, so it uses no physical memory. */
 function beginCollection(): void {
   try {
     Buffer.allocUnsafeSlow(pressureBytes);
   } catch {
-    // V8 has collected all that it can before it refuses a buffer.
+    // A failed allocation is fine: V8 runs a full collection before it gives up.
   }
 }

@@ -1,4 +1,4 @@
-/** The public interface of src/node/runtime: one life of a node in this process, and its data on disk. */
+/** The public interface of src/node/runtime: running a node in this process, and inspecting its data on disk. */
 
 export type { NodeActivity, NodeObserver } from '../server/index.js';
 export { loadHttp } from '../server/index.js';

@@ -13,7 +13,7 @@ import { findKeys } from '../../core/telemetry/index.js';
 /** How long one slice scans keys before it yields to the event loop. */
 const sliceMsMax = 2;
 
-/** Resolves with the answer of `findKeys`. */
+/** Runs `findKeys` in time slices, so that searching a large store does not block the node. */
 export async function searchKeys(
   store: Store,
   prefix: ByteString,

@@ -1,8 +1,8 @@
 /**
- * Links a node to its peers when no supervisor does. A node dials a member first at the address that
- * the member announced, then at those that other members named, then at the one in the configuration
- * in force. None of the three is always the newest: the node's log may be behind, and so may a
- * member that was asked. core/replica/member-addresses.ts makes the leader log a new address.
+ * Connects a standalone node to its peers. A member is dialled first at the address it announced, then at addresses
+ * reported by other members, then at the one in the current configuration. Any of them may be stale, because this
+ * node's log or the reporting member may be behind. core/replica/member-addresses.ts makes the leader log a new
+ * address.
  */
 
 import { type Address, formatAddress, parseAddress } from '../../core/control/index.js';
@@ -12,7 +12,7 @@ import type { AdvertisedAddresses, TcpTransport } from '../transport/index.js';
 type AddressTable = Map<NodeId, Address>;
 type Links = Pick<TcpTransport, 'link' | 'stopRedialing' | 'isLinked'>;
 
-/** How many addresses named by other members are tried; an older one is forgotten. */
+/** How many addresses reported by other members are kept per peer. The oldest is dropped first. */
 const namedAddressesMax = 4;
 
 /** The addresses at which the members serve clients. */
@@ -33,7 +33,7 @@ export class MemberLinks {
   readonly #addresses: ClientAddresses;
   /** The Raft addresses that peers announced when they connected. */
   readonly #observedAddresses = new Map<NodeId, Address>();
-  /** The Raft addresses that other members named when they were asked, the latest first. */
+  /** Each peer's Raft addresses as reported by other members, newest first. */
   readonly #namedAddresses = new Map<NodeId, readonly Address[]>();
   /** The members other than this node, each with its address in the configuration. */
   readonly #members = new Map<NodeId, string>();
@@ -66,7 +66,7 @@ export class MemberLinks {
     if (isNonMember) this.#tcp.stopRedialing(peer);
   }
 
-  /** Looks for members also where another member says that they are. */
+  /** Adds addresses reported by another member to those tried for members that are not connected. */
   handleNamedAddresses(addresses: ReadonlyMap<NodeId, Address>): void {
     for (const [member, address] of addresses) {
       if (!this.#members.has(member) || this.#tcp.isLinked(member)) continue;
@@ -104,7 +104,7 @@ export class MemberLinks {
     if (first) this.#tcp.link(peer, first, ...others);
   }
 
-  /** Returns where a peer may be, each address once. */
+  /** Returns a peer's candidate addresses in dialling order, without duplicates. */
   #addressesOf(peer: NodeId): Address[] {
     const configured = parseAddress(this.#members.get(peer) ?? '');
     const named = this.#namedAddresses.get(peer) ?? [];

@@ -1,6 +1,6 @@
 /**
- * One life of a node: connects a Replica, which makes all decisions, to the parts that carry them
- * out (disk, peers, clients, clock). It decides nothing itself.
+ * A running node. It wires a Replica, which makes all decisions, to the components that carry them out: disk, peers,
+ * clients and clock.
  */
 
 import type { MessagePort } from 'node:worker_threads';
@@ -67,21 +67,21 @@ import { type Recovered, recover } from './recover.js';
 import { ClientWatch } from './telemetry/client-watch.js';
 import { NodeTelemetry } from './telemetry/node-telemetry.js';
 
-/** How long a stop waits for its snapshot, in real time. An unfinished one is dropped at the next start. */
+/** How long a shutdown waits for its snapshot, in real time. The next start discards an unfinished snapshot. */
 const stopSnapshotMsMax = 2000;
 
 interface NodeOptions {
   readonly post: (message: FromNode) => void;
-  /** Called when the disk fails; the node confirms nothing after that. */
+  /** Called when the disk fails. The node acknowledges no writes after that. */
   readonly onDiskFailed: (error: LetoError) => void;
   readonly observer?: NodeObserver;
   /** Shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
-  /** Only a supervisor reads the rows and the ledger, so a node without one has neither. */
+  /** Shared memory for the supervisor to read. A standalone node has neither `rows` nor `ledger`. */
   readonly rows?: ClusterRows | null;
   readonly ledger?: Ledger;
   readonly clock: ClusterClock;
-  /** What `loadHttp` returned. Null for a node that serves no HTTP. */
+  /** The lazily loaded HTTP modules (see `loadHttp`). Null if the node serves no HTTP. */
   readonly http: HttpModules | null;
 }
 
@@ -106,7 +106,7 @@ export async function startNode(
 }
 
 export class Node {
-  /** All parts read it whenever they need it, so that `protect` can change it. */
+  /** Shared by reference with all components, so that `protect` can update it in place. */
   readonly #settings: NodeSettings;
   readonly #post: (message: FromNode) => void;
   readonly #disk: DiskClient;
@@ -221,7 +221,7 @@ export class Node {
       },
       answerAdmin: (answers) => settleAdminRequests(answers),
       readChunk: ({ snapshotIndex, number }, onRead) => {
-        // The DiskClient reports a failed disk itself, which ends the node.
+        // A rejection is ignored here because DiskClient reports the disk failure itself, which stops the node.
         disk.readSnapshotChunk(snapshotIndex, number).then(onRead, () => {});
       },
       turnEnded: () => this.#turnEnded(),
@@ -236,7 +236,7 @@ export class Node {
   async start(): Promise<void> {
     const respPort = await this.#server.listen();
     const httpPort = (await this.#http?.listen()) ?? null;
-    // The network comes last, since it announces the client ports to the peers.
+    // Open the peer network last, because it announces the client ports to the peers.
     this.#network = await this.#openNetwork({ respPort, httpPort });
     this.#ports = { respPort, raftPort: this.#network.raftPort, httpPort };
     this.#network.updateConfiguration(this.#replica.raftState.configuration);
@@ -287,16 +287,13 @@ export class Node {
     return this.#historyClaim.isBlank;
   }
 
-  /**
-   * Uses another password and other certificates from now on. Open connections stay, and TLS is
-   * neither switched on nor off.
-   */
+  /** Replaces the password and certificates. Open connections are kept. It cannot turn TLS on or off. */
   protect(protection: Pick<NodeSettings, 'password' | 'passwordAlias' | 'tls'>): void {
     Object.assign(this.#settings, protection);
     for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
   }
 
-  /** Looks for members also at these Raft addresses, which another member named. */
+  /** Also tries to reach members at these Raft addresses, which another member reported. */
   lookForMembers(addresses: ReadonlyMap<NodeId, Address>): void {
     this.#network?.lookForMembers(addresses);
   }
@@ -356,8 +353,8 @@ export class Node {
   }
 
   /**
-   * Prepares a graceful stop: a leader transfers its leadership (3.10), and clients get the answers to what is
-   * under way. Does nothing while the clock is stopped.
+   * Prepares a graceful stop: a leader transfers its leadership (3.10), and in-flight requests are answered. Does
+   * nothing while the clock is stopped.
    */
   async handOver(): Promise<void> {
     if (this.#clock.isStopped) return;
@@ -426,7 +423,7 @@ export class Node {
     }
   }
 
-  /** The claim that static members without data wait for; a running node awaits none itself. */
+  /** Says in the handshake whether this node is blank, which peers need for their first start (first-start.ts). */
   get #historyClaim(): HistoryClaim {
     const { currentTerm, log } = this.#replica.raftState;
     return {
@@ -473,7 +470,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
-    // Only a node without a supervisor advertises its addresses.
+    // A node that advertises no addresses has a supervisor, whose nodes all run the same version.
     peersRunSameVersion: !settings.advertised,
   };
 }

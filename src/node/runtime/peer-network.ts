@@ -1,7 +1,7 @@
 /**
- * Connects a node to its peers, over MessagePorts or TCP, with link faults on top. Without a
- * supervisor, peer addresses come from the configuration and from the peers' hellos: see
- * MemberLinks. The protocols themselves are in `transport`.
+ * Connects a node to its peers over MessagePorts or TCP, and applies injected link faults. Without a supervisor, peer
+ * addresses come from the configuration and from handshakes (see MemberLinks). The wire protocols are in
+ * node/transport.
  */
 
 import type { MessagePort } from 'node:worker_threads';
@@ -37,7 +37,7 @@ import { UnreachedMembers } from './unreached-members.js';
 
 type LinkMessage = Extract<ToNode<MessagePort>, { type: 'link' | 'peerAddress' }>;
 
-/** The interval at which the links to the members are looked at. */
+/** How often to check for unreachable members. */
 const reachCheckIntervalMs = 1000;
 
 interface PeerNetworkOptions {
@@ -47,11 +47,11 @@ interface PeerNetworkOptions {
   readonly telemetry: NodeTelemetry;
   /** The ports on which this node serves clients; the node announces them to its peers. */
   readonly clientPorts: Omit<NodePorts, 'raftPort'>;
-  /** The addresses at which the members serve clients, updated here from the peers' hellos. */
+  /** The addresses at which the members serve clients, updated here from the peers' handshakes. */
   readonly clientAddresses: ClientAddresses;
-  /** It is told who was heard and who was lost, for what it says to clients about the members. */
+  /** Notified of peer messages and lost peers, so that it can report the members' health to clients. */
   readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
-  /** Called for every hello to a peer. */
+  /** Returns whether this node has a term or a log. Called for every handshake with a peer. */
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
   onPeerLost(peer: NodeId): void;
@@ -63,15 +63,15 @@ export interface PeerNetwork {
   readonly transport: FaultyTransport;
   /** Null when peers are connected by MessagePorts. */
   readonly raftPort: number | null;
-  /** False for a peer that may run a release which neither sends digests nor can read them. */
+  /** False if the peer may run an older release that does not support state digests. */
   knowsDigests(peer: NodeId): boolean;
-  /** True while the connection to such a peer is open. */
+  /** True if the peer is connected and may run a release without state digests. */
   isLinkedToOlder(peer: NodeId): boolean;
   /** Connects to a peer by the port or address that the supervisor sent. */
   link(message: LinkMessage): void;
-  /** Links the members of the configuration in force, when no supervisor does. */
+  /** Connects to the members of the current configuration. Only needed without a supervisor. */
   updateConfiguration(configuration: Configuration): void;
-  /** Looks for members also at these Raft addresses, which another member named. */
+  /** Also tries to reach members at these Raft addresses, which another member reported. */
   lookForMembers(addresses: ReadonlyMap<NodeId, Address>): void;
   /** Must be called when the certificates in the settings have changed. */
   renewCertificates(): void;
@@ -136,7 +136,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const newerPeers = new Set<NodeId>();
-  // The nodes of a supervisor run the same version, and announce none.
+  // Nodes under a supervisor all run the same version, so they do not announce it.
   const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,

@@ -10,7 +10,7 @@ export function realNowMs(): number {
   return time[0] * 1000 + time[1] / 1_000_000;
 }
 
-/** Returns the time of events. It began with the calendar, but does not follow changes of the date. */
+/** Returns the timestamp for events: Unix time at startup plus monotonic time, unaffected by clock adjustments. */
 export function eventNowMs(): number {
   return timeOrigin + performance.now();
 }

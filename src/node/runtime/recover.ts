@@ -14,7 +14,10 @@ export interface Recovered {
   readonly machine: StateMachine | undefined;
 }
 
-/** @throws {LetoError} the disk thread's error, or LETO_DATA_DAMAGED for a damaged snapshot */
+/**
+ * Loads the log, and restores the state machine from the current snapshot.
+ * @throws {LetoError} the disk thread's error, or LETO_DATA_DAMAGED for a damaged snapshot
+ */
 export async function recover(disk: DiskClient): Promise<Recovered> {
   const durable = await disk.load();
   const { index } = durable.snapshot;
@@ -23,7 +26,7 @@ export async function recover(disk: DiskClient): Promise<Recovered> {
   let reading = disk.readSnapshotChunk(index, 0);
   for (let number = 0; ; number += 1) {
     const chunk = assertPresent(await reading, `chunk ${number} of the snapshot is missing`);
-    // The disk thread reads the next chunk meanwhile. If this one is damaged, nobody awaits it.
+    // Prefetch the next chunk. If the current one is damaged, that read is never awaited, hence the `catch`.
     if (!chunk.isLast) reading = disk.readSnapshotChunk(index, number + 1);
     reading.catch(() => {});
     restorer.take(chunk.data);

@@ -10,7 +10,7 @@ import { isMember, type LogIndex, majority, type NodeId, peersOf } from '../../c
 import type { Replica } from '../../core/replica/index.js';
 import type { DigestReport } from '../transport/index.js';
 
-/** How often a node sends its digests, in real time. They are also its sign of life: see node/server/forward/member-health.ts. */
+/** How often digests are sent, in real time. They double as liveness signals for member-health.ts. */
 export const comparisonIntervalMs = 500;
 
 type Digests = ReadonlyMap<LogIndex, number>;
@@ -22,7 +22,7 @@ export class StateComparison {
   readonly #warn: (message: string) => void;
   /** The latest digests of each member. */
   readonly #heard = new Map<NodeId, Digests>();
-  /** The peers about which it has warned, until they agree again. */
+  /** Peers whose differing state was already warned about. A peer is removed when the digests match again. */
   readonly #differing = new Set<NodeId>();
 
   constructor(replica: Replica, warn: (message: string) => void) {
@@ -31,8 +31,8 @@ export class StateComparison {
   }
 
   /**
-   * Returns what to tell the peers that know the message; an older one would hang up. Under the first rule set it
-   * is empty, and only a sign of life.
+   * Returns a digest message for each peer that supports it; an older peer would close the connection. Under the first
+   * rule set the message has no digests and only signals liveness.
    */
   reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
     const { raftState, machine } = this.#replica;
@@ -43,7 +43,10 @@ export class StateComparison {
       .map((to) => ({ type: 'Digests', from, to, term, digests }));
   }
 
-  /** @throws {LetoError} LETO_STATE_DIVERGED when a majority of the voters agree on another state than this node's */
+  /**
+   * Compares a peer's digests with this node's.
+   * @throws {LetoError} LETO_STATE_DIVERGED when a majority of the voters agree on a different state
+   */
   hear({ from, digests }: DigestReport): void {
     const { raftState, digests: own } = this.#replica;
     this.#heard.set(from, digests);
@@ -59,7 +62,7 @@ export class StateComparison {
     else if (!this.#differing.has(from)) this.#warnOf(from, index);
   }
 
-  /** Only the newest index with a majority counts, because a later write may have replaced what differed. */
+  /** Checks only the newest index on which a majority agrees, because later writes may erase an earlier difference. */
   #judge(newestFirst: readonly (readonly [LogIndex, number])[]): void {
     const { id, configuration } = this.#replica.raftState;
     const { voters } = configuration;

@@ -30,7 +30,7 @@ export function toTcpOptions(
     },
     ruleSetMax: allRuleSets.length,
     flag: portFlags.raft,
-    // Not a copy, since its certificates may change.
+    // Passed by reference, because the certificates in `settings` may be replaced later.
     protection: settings,
   };
 }

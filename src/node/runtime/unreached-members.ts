@@ -1,12 +1,12 @@
 /**
- * Decides when a node warns that it cannot reach members, and what the warning says. Why one
- * connection fails is in node/transport/tcp-outbound-connection.ts.
+ * Decides when to warn that members are unreachable, and builds the warning. Failures of a single connection are
+ * diagnosed in node/transport/tcp-outbound-connection.ts.
  */
 
 import { formatAddress } from '../../core/control/index.js';
 import type { MemberLink } from './member-links.js';
 
-/** How long members must be out of reach before the first warning: longer than a restart of all. */
+/** How long members must be unreachable before the first warning. Long enough for a full cluster restart. */
 export const unreachedMsMin = 5000;
 /** The interval between two warnings. */
 export const repeatMsMin = 60_000;

@@ -1,6 +1,6 @@
 /**
- * The entry point of a node in a worker thread: runs one life under the control of a supervisor.
- * `leto` runs a node in its main thread instead (cli/leto).
+ * The entry point of a node in a worker thread, controlled by a supervisor. The standalone `leto` command runs its node
+ * in the main thread instead (programs/cli/leto).
  */
 
 import { type MessagePort, threadId } from 'node:worker_threads';
@@ -23,29 +23,27 @@ import { startNode } from './node.js';
 import { realNowMs } from './real-time.js';
 import { LogForwarder } from './telemetry/log-forwarder.js';
 
-/** The data that the supervisor passes to the thread when a life begins. */
+/** The data that the supervisor passes to the thread to start a node. */
 export interface NodeTask {
   readonly settings: NodeSettings;
   readonly control: MessagePort;
   readonly disk: MessagePort;
-  /** Shared memory of one number: that of the latest pause that is over. */
+  /** One shared integer: the number of the latest pause that the supervisor has ended. */
   readonly pauseCell: Int32Array;
-  /** The memory of the cluster's counters. */
   readonly countersMemory: CountersMemory;
-  /** The memory of all nodes' rows. */
+  /** Shared memory in which every node publishes its Raft state (`ClusterRows`). */
   readonly rowsMemory: RowsMemory;
-  /** The memory of the cluster's clock. */
   readonly clockMemory: ClockMemory;
-  /** The memory of this node's ledger, which outlives the life. */
+  /** Shared memory for this node's `Ledger`. It is kept across restarts of the node. */
   readonly ledgerMemory: LedgerMemory;
 }
 
-/** Does nothing: a thread that has called it has loaded the code of a node. */
+/** A no-op, called to make a pool thread preload this module. */
 export function loadNode(): void {}
 
 /**
- * Runs one life of a node in a pool thread, until the node is stopped or crashes, or the thread is
- * killed. A crash is reported before the thread exits, since the pool would lose the error's code.
+ * Runs a node in a pool thread until the node stops or crashes, or the thread is killed. A crash is reported before the
+ * thread exits, because the pool would lose the error's code.
  */
 export async function runNode(task: NodeTask): Promise<void> {
   const { settings, control, disk, pauseCell, clockMemory, ledgerMemory } = task;
@@ -93,8 +91,8 @@ export async function runNode(task: NodeTask): Promise<void> {
 }
 
 /**
- * Blocks this thread until the cell holds the number of the pause, as a long garbage collection would. If
- * the pause is over already, the node resumes at once.
+ * Blocks this thread, like a long garbage collection, until `pauseCell` reaches `number`. Returns immediately if the
+ * pause has already ended.
  */
 function freeze(
   number: number,
@@ -109,7 +107,7 @@ function freeze(
   post({ type: 'resumed', number, order: counters.takeEvents(1) });
 }
 
-/** Ignores messages after `stop`, since a link that is made then would never be closed. */
+/** Handles messages until `stop`. Later ones are ignored, because a link opened after it would never be closed. */
 function untilStopped(
   control: MessagePort,
   handle: (message: Exclude<ToNode<MessagePort>, { type: 'stop' }>) => void,

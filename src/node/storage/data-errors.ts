@@ -15,7 +15,7 @@ import {
 const textLengthMax = 500;
 
 /**
- * A node with damaged data must not start empty under its old id: it could vote twice in a term
+ * The advice for damaged data. The node must not restart empty under its old id, because it could vote twice in a term
  * (3.8).
  */
 const stayDown =
@@ -24,7 +24,7 @@ const stayDown =
   'data folder away and add it again (-join, or leto-cluster add); without a majority, restore ' +
   'that folder from a copy of its latest state, or a backup into a new cluster';
 
-/** Damage whose message names the file or folder. That of the codec knows only what is wrong. */
+/** A corruption error that already names its file or folder, unlike those thrown by the codec. */
 class LocatedDamage extends LetoError {}
 
 /** Makes a LETO_DATA_DAMAGED; `what` completes the sentence "<path> is damaged: ...". */
@@ -92,8 +92,8 @@ export function levelDbMissing(error: unknown): LetoError {
 }
 
 /**
- * Makes the error for a lock that could be neither taken nor found to be held. The cause is often elsewhere, such as in
- * the temporary folder.
+ * Makes the error for a lock attempt that failed without showing whether the lock is held. The cause is often outside
+ * the data folder, such as a full temporary folder.
  */
 export function lockUnknown(location: string, error: unknown): LetoError {
   const known = toDataError(location, error);
@@ -107,8 +107,8 @@ export function lockUnknown(location: string, error: unknown): LetoError {
 }
 
 /**
- * Translates an error that occurred while `path` was used. It may come from LevelDB, the system or the codec. Only a
- * failed check of the content is damage, because the advice for damage is to give the data up.
+ * Converts an error from LevelDB, the OS or the codec into a LetoError about `path`. Only a failed integrity check is
+ * reported as damage, because that error advises the user to abandon the data.
  */
 export function toDataError(path: string, error: unknown): LetoError {
   if (error instanceof LocatedDamage) return error;
@@ -130,7 +130,7 @@ export function toDataError(path: string, error: unknown): LetoError {
   );
 }
 
-/** Translates as `toDataError` does, for a read of a file that the data must have. */
+/** Like `toDataError`, but for a required file: if the file is missing, the data is damaged. */
 export function toReadError(path: string, error: unknown): LetoError {
   const isGone = isMissing(error) || (error as NodeJS.ErrnoException).code === 'EISDIR';
   return isGone ? dataDamaged(path, textOf(error)) : toDataError(path, error);
@@ -141,7 +141,7 @@ function causeOf(error: unknown): unknown {
   return (error as Error | null)?.cause ?? error;
 }
 
-/** A pattern for the message, because LevelDB has a single code for all errors of the system. The last two are Windows'. */
+/** Matches the message, because LevelDB uses one code for all OS errors. The last two texts are from Windows. */
 const unwritable =
   /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
 

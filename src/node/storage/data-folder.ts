@@ -1,8 +1,7 @@
 /**
- * The data folder of one node: the folder `raft-log`, which holds the segments of the log and the
- * database of snapshots, and, beside it, the identity `node.json`. This module creates, opens and
- * closes the two together. What `raft-log` holds is up to disk-store.ts; a
- * check of a folder whose node is not running is in verify-folder.ts.
+ * Creates, opens and closes a node's data folder. It contains the identity file `node.json` and the folder `raft-log`,
+ * with the log segments and the snapshot database. disk-store.ts manages the contents of `raft-log`, and
+ * verify-folder.ts checks the folder of a stopped node.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -36,7 +35,7 @@ import { readSynced } from './log/synced-mark.js';
 import { inspectUnlocked } from './verify/inspect-store.js';
 import { nothingExpected } from './verify/verify-content.js';
 
-/** The place of a node's data, and the contents to create it with when there is none yet. */
+/** The location of a node's data, and its initial contents if it has to be created. */
 export interface DataOptions {
   readonly folder: string;
   readonly clusterId: string;
@@ -52,15 +51,12 @@ export interface DataOptions {
 const stagingPrefix = `${databaseName}.new-`;
 
 /**
- * The open data of one node. New data is created in this order, so that the next start can finish
- * what an interruption leaves:
- * 1. create the database under a temporary name and sync it, 2. move it into place, 3. write the
- * first configuration into it, 4. write the identity, 5. serve the node.
- * A database without an identity that has taken no write was never served: its creation is
- * finished. A database with writes but no identity, and an identity without a database, have lost
- * a part: both are refused.
- *
- * Only the owner of the folder (database-lock.ts) changes anything in it.
+ * A node's open data folder. New data is created in this order, so that the next start can finish an interrupted
+ * creation: 1. create the database under a temporary name and sync it, 2. move it into place, 3. write the first
+ * configuration, 4. write the identity file, 5. start the node.
+ * A database with no identity file and no writes was never used, so its creation is resumed. A database with writes but
+ * no identity file, or an identity file without a database, is rejected as damaged.
+ * Only the holder of the folder's lock (database-lock.ts) may modify it.
  */
 export class DataFolder {
   readonly store: DiskStore;
@@ -94,7 +90,7 @@ export class DataFolder {
     }
   }
 
-  /** Closes the database, after recording its number of writes in the identity, unless it `keepsIdentity`. */
+  /** Closes the database. Unless `keepsIdentity` is set, first records its write count in node.json. */
   async close({ keepsIdentity = false } = {}): Promise<void> {
     try {
       await this.store.flush();
@@ -106,10 +102,10 @@ export class DataFolder {
 }
 
 /**
- * Deletes the closed data of a node that never ran, and the folder too if nothing else is in it. An
- * interruption leaves the whole data, as `locationOf` finds it, or only a staged database, which the
- * next start removes. A database that is half deleted in its place would count as damage.
- * @throws {LetoError} LETO_DATA_LOCKED when another node has started there since
+ * Deletes the closed data of a node that never ran, and the folder too if it is then empty. The database is first
+ * renamed to its staging name, because a half-deleted one would look damaged. An interruption thus leaves either
+ * complete data (see `locationOf`) or a staged database, which the next start removes.
+ * @throws {LetoError} LETO_DATA_LOCKED when another node has started in the folder
  */
 export function deleteUnusedData(folder: string): Promise<void> {
   return whileUnused([folder], async () => {
@@ -125,7 +121,7 @@ export function deleteUnusedData(folder: string): Promise<void> {
 }
 
 /**
- * Reads the identity of the data in `folder`. Returns null when no node has been served there.
+ * Reads the identity file in `folder`. Returns null if no node has ever run there.
  * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE
  */
 export async function readOwner(folder: string): Promise<Identity | null> {
@@ -141,7 +137,7 @@ export function holdsNodeData(folder: string): boolean {
   return [identityPath(folder), join(folder, databaseName)].some(exists);
 }
 
-/** Checks a database that has no identity. */
+/** Throws if a database that has no identity file has ever been written to. */
 async function checkNeverServed(folder: string): Promise<void> {
   const { old, content } = await inspectUnlocked(join(folder, databaseName), nothingExpected);
   const writes = old ? old.meta.writes : content.log.end.number + content.meta.batches;
@@ -182,8 +178,8 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
 }
 
 /**
- * Creates the database elsewhere and moves it: LevelDB does not create one atomically. `fill` may write
- * to it before it is moved.
+ * Creates the database under a temporary name and renames it, because LevelDB's creation is not atomic. `fill` may
+ * write to it before the rename.
  */
 export async function createDatabase(
   folder: string,
@@ -206,7 +202,7 @@ async function moveIntoPlace(folder: string, storeId: string): Promise<void> {
   await syncFolder(folder);
 }
 
-/** Returns where the database of an identity is. A restore may have been interrupted just before it moved it. */
+/** Returns the database's path, which is still the staging path if a restore was interrupted before its rename. */
 export function locationOf(folder: string, { storeId }: Identity): string {
   const [location, staging] = [join(folder, databaseName), stagingPath(folder, storeId)];
   return !exists(location) && exists(staging) ? staging : location;
@@ -235,7 +231,7 @@ async function updateIdentity(
   { storeId, records, batches }: DiskStore,
 ): Promise<void> {
   const { folder, clusterId, nodeId } = options;
-  // A node that was killed has not reported its last records, but has marked them.
+  // A killed node may not have reported its last records to this thread, but synced.mark counts them.
   const marked = await readSynced(join(folder, databaseName), storeMarkOf(storeId));
   const writes = Math.max(records, marked.records);
   await writeIdentity(folder, { clusterId, nodeId, storeId, writes, batches });

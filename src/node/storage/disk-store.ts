@@ -1,8 +1,7 @@
 /**
- * The log store on the disk. Only log-appender.ts writes to the data of a running node beside it. The log
- * and the hard state are in segments (segment-log.ts), snapshots and the meta record in LevelDB
- * (store-content.ts), most of a large snapshot in a file (chunk-files.ts).
- * The identity beside them is kept by data-folder.ts.
+ * The on-disk LogStore. The log and the hard state are in segment files (segment-log.ts), snapshots and the meta record
+ * in LevelDB (store-content.ts), and the bulk of a large snapshot in a separate file (chunk-files.ts). The only other
+ * writer of a running node's store is log-appender.ts. data-folder.ts manages the identity file.
  */
 
 import { join } from 'node:path';
@@ -44,7 +43,7 @@ import type { StoreContent } from './snapshots/store-content.js';
 import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
 import { type Expected, nothingExpected } from './verify/verify-content.js';
 
-/** A part of the log ends with the run that brings it to this size. */
+/** The log is loaded in parts of about this size: a part ends as soon as it reaches the limit. */
 const partBytesMax = 1024 * 1024;
 
 /**
@@ -73,11 +72,11 @@ export class DiskStore implements LogStore {
     this.#markSynced();
   }
 
-  /** Creates the files of a new store in an empty folder; `initialize` gives it its base. */
+  /** Creates the files of a new store in an empty folder. Call `initialize` afterwards to set the log's base. */
   static async create(location: string, storeId: string): Promise<void> {
     await createSegments(join(location, segmentsName));
     await new SyncedMark(location, storeMarkOf(storeId)).close();
-    // LevelDB syncs the folder when it writes its MANIFEST, and so makes these names durable too.
+    // LevelDB syncs the folder when it writes its MANIFEST, which also makes the files created above durable.
     const database = await openDatabase(location, { createIfMissing: true });
     try {
       await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), { sync: true });
@@ -103,12 +102,12 @@ export class DiskStore implements LogStore {
     return this.#content.meta.storeId;
   }
 
-  /** The number of records of the log since the store was created. */
+  /** The number of log records written since the store was created. */
   get records(): number {
     return this.#log.records;
   }
 
-  /** The number of batches of the database since the store was created. */
+  /** The number of LevelDB batches written since the store was created. */
   get batches(): number {
     return this.#content.meta.batches;
   }
@@ -118,7 +117,7 @@ export class DiskStore implements LogStore {
     return this.#state === 'failed';
   }
 
-  /** Gives a store without any write its first snapshot, which is empty and ends at `base`. */
+  /** Writes the initial empty snapshot, ending at `base`, to a new store. */
   async initialize(base: LogBase): Promise<void> {
     const operations = this.#content.initialize(base);
     await this.#disk.write([{ type: 'batch', operations }]);
@@ -129,7 +128,8 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Reads a part of the log from `from` on: the first index of a run, or `beforeLog` for the start.
+   * Reads the part of the log that starts at `from`: `beforeLog` for the first part, or the first index of a run of
+   * entries.
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   readLog(from: LogIndex): LogPart {
@@ -187,7 +187,7 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Writes as `persist` does.
+   * Like `persist`, for entries that are already encoded.
    * @throws {LetoError} LETO_DISK_FAILED, or LETO_ASSERTION for a write that Raft would never make
    */
   async persistEncoded(persist: EncodedPersist): Promise<void> {
@@ -200,23 +200,23 @@ export class DiskStore implements LogStore {
     if (this.#disk.hasUnsynced) return;
     this.#log.release(this.#content.meta.start);
     if (!snapshot?.install) return;
-    // A failure costs no data, only room until the next snapshot.
+    // A failed trim is ignored: it only wastes disk space until the next snapshot.
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
 
-  /** Tells a `LogAppender` where to go on. Null while writes must pass through a simulated fault. */
+  /** The position at which a `LogAppender` may append. Null while writes must go through a simulated disk fault. */
   get logEnd(): LogEnd | null {
     if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
     const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
     return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
   }
 
-  /** Takes note of the records that a `LogAppender` has synced. It must know all of them before its next write. */
+  /** Registers records that a `LogAppender` has synced. All must be registered before this store's next write. */
   takeAppended(records: readonly LogRecord[]): void {
     for (const record of records) this.#log.take(record);
   }
 
-  /** Sets what is called when a write waits for file descriptors. */
+  /** Sets the callback for when a write has to wait for a free file descriptor. */
   set onShortage(onShortage: () => void) {
     this.#disk.onShortage = onShortage;
   }
@@ -225,15 +225,15 @@ export class DiskStore implements LogStore {
     this.#disk.setFault(fault);
   }
 
-  /** Writes and syncs what a lying disk has confirmed without syncing it. */
+  /** Writes and syncs the changes that the simulated `lying` disk has acknowledged but only buffered. */
   async flush(): Promise<void> {
-    // A write without changes would still set the mark, behind the records that a `LogAppender` has not told yet.
+    // Skip an empty flush: it would move synced.mark back before records that a `LogAppender` has not reported yet.
     if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
     await this.#runWrite(() => this.#disk.flush());
   }
 
   /**
-   * Drops the writes that a lying disk has confirmed but not synced.
+   * Drops the changes that the simulated `lying` disk has acknowledged but only buffered.
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   async discardUnsynced(): Promise<void> {
@@ -256,7 +256,7 @@ export class DiskStore implements LogStore {
     await this.#database.close();
   }
 
-  /** Must follow the sync of a write, and precede its confirmation. */
+  /** Updates synced.mark. Must be called after a write is synced and before it is acknowledged. */
   #markSynced(): void {
     if (!this.#disk.hasUnsynced) this.#mark.write(this.#synced);
   }
@@ -273,8 +273,8 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * The log comes first: when a crash comes between the two, term, vote and entries are there without
-   * the chunk, as if Raft had written them alone.
+   * Orders the log changes before the snapshot changes. A crash between the two then leaves term, vote and entries
+   * without the chunk, which is a valid Raft state.
    */
   async #prepareChanges(
     { hardState, runs }: EncodedPersist,

@@ -1,4 +1,4 @@
-/** The entry point of the disk thread, which holds the disks of all nodes in its process. */
+/** The entry point of the disk thread, which serves the storage of all nodes in the process. */
 
 import { parentPort } from 'node:worker_threads';
 import { assertPresent, unreachable } from '../../core/base/index.js';

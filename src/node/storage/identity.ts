@@ -1,6 +1,6 @@
 /**
- * The identity file `node.json` in a data folder: it tells whose data this is, and how many writes
- * the data must hold at least. data-folder.ts decides when it is written.
+ * The identity file `node.json`, which records the node and cluster that own a data folder, and the minimum number of
+ * writes that the data must contain. data-folder.ts decides when it is written.
  */
 
 import { readFile } from 'node:fs/promises';
@@ -19,14 +19,14 @@ export interface Identity {
   readonly formatVersion: number;
   readonly clusterId: string;
   readonly nodeId: string;
-  /** A random text chosen when the data is created; the database holds it too. */
+  /** A random id chosen when the data is created. The database stores the same id. */
   readonly storeId: string;
   /**
-   * The number of records in the log when this file was written. They were synced, so there may be
-   * more, but never fewer. The last index could not serve for this, since a log may shrink.
+   * The number of log records synced when this file was written, and thus a lower bound. The last index cannot serve as
+   * a bound, because the log may be truncated.
    */
   readonly writes: number;
-  /** The number of batches in the database, likewise. */
+  /** The number of LevelDB batches synced when this file was written, and thus a lower bound. */
   readonly batches: number;
 }
 
@@ -80,7 +80,7 @@ function parseIdentity(path: string, text: string): Identity {
   const { checksum, ...content } = parseObject(path, text);
   if (checksum !== checksumOf(content)) throw dataDamaged(path, 'its checksum is wrong');
   const { formatVersion: found } = content;
-  // Version 1 differs only in that it did not count batches. It counted them as writes.
+  // Version 1 has no `batches` field, because it counted batches in `writes`.
   if (found === 1) return { ...content, batches: 0 } as unknown as Identity;
   if (found !== formatVersion) throw dataOfNewerVersion(path, found, formatVersion);
   return content as unknown as Identity;

@@ -1,6 +1,6 @@
 /**
- * The durable state of a node. A disk thread is started by the URL of `disk-worker.js` in this
- * folder; the supervisor and the node communicate with it by the messages in disk-messages.ts.
+ * A node's durable storage. The disk thread runs `disk-worker.js` from this folder, and the supervisor and the nodes
+ * talk to it with the messages in thread/disk-messages.ts.
  */
 
 export type { BackupHeader } from './backup/backup-format.js';

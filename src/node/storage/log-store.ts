@@ -17,8 +17,8 @@ export interface LogStore {
   load(): Promise<DurableState>;
   persist(persist: Persist): Promise<void>;
   /**
-   * Reads a chunk of the snapshot in force. Null when that snapshot does not end at
-   * `snapshotIndex`, or has no chunk of this number.
+   * Reads a chunk of the current snapshot. Returns null if that snapshot does not end at `snapshotIndex`, or has no
+   * such chunk.
    */
   readSnapshotChunk(snapshotIndex: LogIndex, number: number): Promise<SnapshotChunk | null>;
   close(): Promise<void>;

@@ -23,7 +23,7 @@ import {
   verifyContent,
 } from './verify/verify-content.js';
 
-/** What is on the disk, as far as later writes depend on it. */
+/** The in-memory state of a store that is needed for further writes. */
 interface OpenContent {
   readonly content: StoreContent;
   readonly log: SegmentLog;
@@ -34,7 +34,7 @@ export interface OpenStore extends OpenContent {
   readonly mark: SyncedMark;
 }
 
-/** Changes nothing unless the data is sound. Data of format version 1 is upgraded. */
+/** Verifies and opens a store, upgrading it from format version 1 if needed. Damaged data is left untouched. */
 export async function openStore(location: string, expected: Expected): Promise<OpenStore> {
   const { database: stored, content: inspected } = await inspectUnlocked(location, expected);
   const database = await openSoundDatabase(location, stored);
@@ -65,7 +65,7 @@ export async function reopenContent(location: string, database: Database): Promi
   return takeContent(location, database, verified);
 }
 
-/** LevelDB refuses a MANIFEST whose last write a power loss has garbled. Nobody can open it then, so it is cut off. */
+/** Opens a verified database. If LevelDB rejects a MANIFEST torn by a power loss, truncates it and retries. */
 async function openSoundDatabase(location: string, stored: StoredDatabase): Promise<Database> {
   try {
     return await openDatabase(location, { createIfMissing: false });
@@ -81,7 +81,7 @@ async function recordsOf(database: Database) {
   return { records, logNames: 'its .log file' };
 }
 
-/** An owner that makes no claim may have written between the inspection and LevelDB's lock. */
+/** Detects writes between our verification and taking LevelDB's lock, by a process that ignores the folder lock. */
 async function isUnchanged(
   location: string,
   database: Database,
@@ -93,7 +93,7 @@ async function isUnchanged(
   return !hasGrown(join(location, segmentsName), storeMarkOf(meta.storeId), log);
 }
 
-/** Deletes the chunks of a snapshot that was not written to its end. */
+/** Deletes the chunks of any unfinished snapshot, and builds the store's in-memory state. */
 async function takeContent(
   location: string,
   database: Database,
@@ -102,7 +102,7 @@ async function takeContent(
   const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
   if (removals.length > 0) await database.batch(removals, { sync: true });
   const { storeId, snapshot } = verified.meta;
-  // The other slot holds an older or an unfinished snapshot, which only takes room.
+  // The other slot's file holds an old or unfinished snapshot, so it only wastes space.
   await deleteFile(join(location, chunkFileNames[otherSlot(snapshot.slot)]));
   return {
     content: new StoreContent(verified),

@@ -1,7 +1,4 @@
-/**
- * The sentence that describes each event. The part of it that explains a decision of Raft comes from
- * describe-reason.ts.
- */
+/** Builds the sentence that describes each event. describe-reason.ts supplies the reasons for Raft's decisions. */
 
 import { unreachable } from '../../base/index.js';
 import type { NodeId, RaftEvent } from '../../raft/index.js';
@@ -131,7 +128,7 @@ function describeRaftEvent(node: string, event: RaftEvent): string {
   }
 }
 
-/** A leader that steps down has given its own reason already. */
+/** Omits the reason when a leader has stepped down, because its `steppedDown` event already gave it. */
 function followerEventText(
   node: string,
   { leader, term, reason }: RaftEventOf<'becameFollower'>,

@@ -1,6 +1,6 @@
 /**
- * Says why Raft decided as it did: the rule, and the facts that it looked at. describe-event.ts says
- * what happened, and puts both into one sentence.
+ * Puts the reasons for Raft's decisions into words: the rule that applied and the facts it was applied to.
+ * describe-event.ts combines each reason with a description of the event.
  */
 
 import { unreachable } from '../../base/index.js';
@@ -34,17 +34,17 @@ export function campaignText(node: string, reason: CampaignReason): string {
   }
 }
 
-/** Says who has elected a leader. */
+/** Lists the nodes that voted for the winner of an election. */
 export function victoryText({ granted, refused, silent }: VoteTally): string {
   const voters = granted.length + refused.length + silent.length;
   return `${listOf(granted)} voted for it, ${granted.length} of ${voters}`;
 }
 
-/** Says what a candidate lacked. */
+/** Explains a lost election: the votes received and needed, and which voters refused or did not reply. */
 export function defeatText({ granted, refused, silent, needed }: VoteTally): string {
   const voters = granted.length + refused.length + silent.length;
   const refusals = refused.length === 0 ? [] : [`${listOf(refused)} refused`];
-  // Some may have refused in another term, which is no answer in this one.
+  // "No vote came" also covers a voter that replied in another term, which does not count in this election.
   const silence = silent.length === 0 ? [] : [`no vote came from ${listOf(silent)}`];
   const others = [...refusals, ...silence].join(', ');
   const votes = granted.length === 1 ? '1 vote' : `${granted.length} votes`;
@@ -113,14 +113,14 @@ export function logEndsText(candidate: string, ends: LogEnds): string {
 }
 
 /**
- * Says why entries are dropped (3.5). What a leader lacks was never committed (3.6.3), unless disks lie: a node
- * cannot know, so the sentence leaves it to the biography of the entry.
+ * Says why entries are truncated (3.5). The text does not claim that they were uncommitted (3.6.3), because a disk that
+ * loses synced writes breaks that guarantee without the node knowing. The entry history (`why`) covers that case.
  */
 export function conflictText({ leader, leaderTerm }: ConflictReason): string {
   return `${leader}, leader of term ${leaderTerm}, has others there, and the leader's log wins`;
 }
 
-/** Says who holds a committed entry. */
+/** Lists the voters that store a committed entry. */
 export function storedText({
   storedBy,
   voters,
@@ -131,7 +131,7 @@ export function storedText({
   return `${listOf(storedBy)} ${storedBy.length === 1 ? 'stores' : 'store'} it, ${storedBy.length} of ${voters}`;
 }
 
-/** Says why nobody knows yet whether a write takes effect. */
+/** Explains why the outcome of a write is still unknown. */
 export function uncertainText(reason: UncertainReason, isOne: boolean): string {
   const writes = isOne ? 'it' : 'them';
   switch (reason.type) {

@@ -3,7 +3,7 @@
 import { unreachable } from '../../base/index.js';
 import type { EventReason, RawEvent } from './events.js';
 
-/** Returns why an event happened: the reason that it has, or the one that its type tells. */
+/** Returns an event's explicit `reason`, or else the reason implied by its type. */
 export function reasonOf(event: RawEvent): EventReason {
   if ('reason' in event) return event.reason;
   switch (event.type) {

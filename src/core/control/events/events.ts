@@ -1,6 +1,6 @@
 /**
- * The events that a cluster reports, and their form on the outside (`events --json`). Raft's own
- * events are defined in core/raft/events.ts. describe-event.ts makes the sentences.
+ * The events that a cluster reports, and their public form (`events --json`). Raft's own events are defined in
+ * core/raft/events.ts, and describe-event.ts turns events into sentences.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -24,12 +24,12 @@ export type NodeEvent =
       readonly term: Term;
       readonly reason: {
         readonly type: 'stored';
-        /** The voters that have it on their disks, a majority of all `voters`. */
+        /** The voters that have the entry on disk. They are a majority of `voters`. */
         readonly storedBy: readonly NodeId[];
         readonly voters: number;
       };
     }
-  /** The clients whose writes are the entries from `from` to `to` were told UNCERTAIN. */
+  /** The clients that wrote the entries `from` to `to` received the reply UNCERTAIN. */
   | {
       readonly type: 'clientAnswered';
       readonly answer: 'UNCERTAIN';
@@ -70,19 +70,19 @@ export type LifeEvent =
   | { readonly type: 'timersAligned' }
   | { readonly type: 'recordingStarted'; readonly file: string }
   | { readonly type: 'recordingStopped'; readonly file: string }
-  /** Seen from outside, of a node that does not report its own decisions. */
+  /** An outside observation about a node that does not report its own decisions, such as a Redis server. */
   | {
       readonly type: 'observed';
       readonly reason: { readonly type: 'observation'; readonly message: string };
     }
   | { readonly type: 'stopped' };
 
-/** Any event, before it has a place and a time. */
+/** Any event, before its node, timestamp and sequence number are attached. */
 export type RawEvent = LifeEvent | NodeEvent;
 
 /** The reason for an event that is not one of Raft's decisions. */
 export type PlainReason =
-  /** A user, a program or a signal asked for it. */
+  /** A user, a program or a signal requested the change. */
   | { readonly type: 'requested' }
   /** Every node has applied the first entry of the leader's term. */
   | { readonly type: 'allApplied' }
@@ -92,19 +92,19 @@ export type PlainReason =
   | { readonly type: 'entriesDiscarded'; readonly leader: NodeId }
   /** A node uses the latest configuration in its log, committed or not (4.1). */
   | { readonly type: 'latestConfiguration'; readonly index: LogIndex }
-  /** The target of a transfer did not lead within an election timeout (3.10). */
+  /** The target of a leadership transfer did not become leader within an election timeout (3.10). */
   | { readonly type: 'targetTooSlow'; readonly target: NodeId };
 
-/** The rule behind an event and the facts that it looked at. `type` names the rule. */
+/** Why an event happened: `type` names the rule that applied, and the other fields are its inputs. */
 export type EventReason = Extract<RawEvent, { readonly reason: unknown }>['reason'] | PlainReason;
 
 /** When and where an event happened. */
 export interface EventPlace {
-  /** An ISO time. */
+  /** An ISO 8601 timestamp. */
   readonly at: string;
   /** Null when the event concerns no single node. */
   readonly node: NodeId | null;
-  /** A sequence number across the cluster: a cause has a lower one than its effects. */
+  /** A cluster-wide sequence number. A cause always has a lower number than its effects. */
   readonly order: number;
 }
 
@@ -127,7 +127,7 @@ export interface ClusterEvent extends Partial<LinkFault>, EventPlace {
   readonly learners?: readonly NodeId[];
   readonly target?: NodeId;
   readonly answer?: 'UNCERTAIN';
-  /** Every event has one, except those in recordings of earlier versions. */
+  /** Absent only in recordings made by earlier versions. */
   readonly reason?: EventReason;
   readonly speed?: number;
   readonly file?: string;
@@ -135,17 +135,17 @@ export interface ClusterEvent extends Partial<LinkFault>, EventPlace {
   readonly text: string;
 }
 
-/** True for the last event of a cluster. A node that is stopped has one of the same type. */
+/** True for the cluster's final `stopped` event, as opposed to the `stopped` event of a single node. */
 export function isEndOfCluster({ event, node }: ClusterEvent): boolean {
   return event === 'stopped' && node === null;
 }
 
-/** The reasons of events that come again and again: a node that is cut off asks for votes for ever. */
+/** The reason types of recurring events. For example, an isolated node keeps asking for votes forever. */
 const goingOn: readonly unknown[] = ['electionTimeout', 'leaderAlive', 'stored'];
 
 /**
- * True when an event only goes on with what another one of its node has begun, so that one line can
- * stand for both: nothing is new but milliseconds, or the index up to which entries are committed.
+ * True if `event` repeats another event of the same node, so that both can be shown as one line. They may differ only
+ * in details such as a duration or the commit index.
  */
 export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
   if (event.text === other.text) return true;
@@ -159,5 +159,5 @@ export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
 /** The number of events that a view keeps. */
 export const eventsKeptMax = 1000;
 
-/** The number of events of one kind at one node that keep their places when room is needed. */
+/** When old events are evicted, a node's events of one type go first if there are more than this many. */
 export const repeatsKeptMax = 100;

@@ -13,7 +13,7 @@ export type HeldEvent =
   /** The node's next timer, which is due in `inMs` virtual milliseconds. */
   | { readonly type: 'timer'; readonly node: NodeId; readonly inMs: number };
 
-/** Returns what the intents `run`, `lose` and `delay` call the event. */
+/** Returns the name by which the verbs `run`, `lose` and `delay` refer to a held event. */
 export function heldName(event: HeldEvent): string {
   return event.type === 'message' ? String(event.number) : event.node;
 }

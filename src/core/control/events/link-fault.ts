@@ -1,6 +1,6 @@
 /**
- * The faults of a link between two nodes, and their description in words. node/transport/faults.ts
- * produces them; link-changes.ts holds the rules by which intents change them.
+ * The faults of a link between two nodes, and their descriptions. node/transport/faults.ts injects the faults, and
+ * planner/link-changes.ts works out how an intent changes them.
  */
 
 import type { NodeId } from '../../raft/index.js';

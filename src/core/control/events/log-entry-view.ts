@@ -1,4 +1,4 @@
-/** An entry as its node shows it: one element of `log --json`. */
+/** A log entry formatted for display: one element of `log --json`. */
 
 import type { LogIndex, Term } from '../../raft/index.js';
 
@@ -12,5 +12,5 @@ export interface LogEntryView {
   readonly applied: boolean;
 }
 
-/** Begins the id of a session that a node has opened to forward writes. Its id means nothing to a reader. */
+/** The id prefix of sessions that a node opens to forward writes. Such ids are internal and mean nothing to users. */
 export const forwardedSessionPrefix = 'forwarded:';

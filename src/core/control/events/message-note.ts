@@ -1,25 +1,25 @@
 /**
- * What a watcher is told about the messages between nodes. The messages themselves are in
- * core/raft/messages.ts; node/telemetry describes them.
+ * Summaries of the messages between nodes, for display. The messages are defined in core/raft/messages.ts and
+ * summarized by core/telemetry/message-note.ts.
  */
 
 import type { Message, NodeId, Term } from '../../raft/index.js';
 
-/** A message on a link, described for a watcher. */
+/** A summary of one Raft message, for display. */
 export interface MessageNote {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: Message['type'];
   readonly term: Term;
-  /** The fields of its type, in words: `prev 12 (term 2), 3 entries, commit 11`. May be empty. */
+  /** The type-specific fields as text: `prev 12 (term 2), 3 entries, commit 11`. May be empty. */
   readonly details: string;
   /** Absent in older recordings. */
   readonly fields?: MessageFields;
-  /** True when a fault of the link dropped it. */
+  /** True if an injected link fault dropped the message. */
   readonly isLost: boolean;
 }
 
-/** The fields of a message under their names in the Raft paper (Figures 2 and 13). Its type decides which it has. */
+/** A message's fields, named as in the Raft paper (Figures 2 and 13). Which are present depends on its type. */
 export interface MessageFields {
   readonly lastLogIndex?: number;
   readonly lastLogTerm?: number;

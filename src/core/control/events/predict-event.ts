@@ -1,11 +1,8 @@
-/**
- * Says of an event that it is about to happen, for who looks ahead in simulated time. What is worth stopping
- * for is in the table.
- */
+/** Rewrites an event's sentence in the future tense, for screens that look ahead in simulated time. */
 
 import type { ClusterEvent } from './events.js';
 
-/** How the sentence of each turning point goes on after the node, and how it does before it has happened. */
+/** The events worth predicting, each with the verb of its sentence and that verb's future tense. */
 const turns: Readonly<
   Partial<Record<ClusterEvent['event'], readonly [told: string, foretold: string]>>
 > = {
@@ -23,7 +20,7 @@ const turns: Readonly<
   entryCommitted: ['committed', 'will commit'],
 };
 
-/** Returns null for an event that changes nothing of how things go on. */
+/** Returns the event's sentence in the future tense, or null if the event is not worth predicting. */
 export function predictEvent({ event, node, text }: ClusterEvent): string | null {
   const [told, foretold] = turns[event] ?? [];
   const start = `${node} ${told} `;

@@ -1,6 +1,6 @@
 /**
- * The intent to set a disk fault, and its check. The faults
- * themselves are in events/disk-fault.ts; node/storage/files/faulty-disk.ts produces them.
+ * The intent that sets a disk fault, and its validation. The faults are defined in events/disk-fault.ts and injected by
+ * node/storage/files/faulty-disk.ts.
  */
 
 import { isWithin, LetoError } from '../../base/index.js';
@@ -14,7 +14,7 @@ export interface DiskIntent {
   readonly fault: DiskFault;
 }
 
-/** The maximum delay of a write. No client waits longer for one. */
+/** The longest write delay that can be injected. No client waits longer than this for a write. */
 const delayMsMax = 60_000;
 
 /** @throws {LetoError} LETO_BAD_OPTION when the fault is unknown or its delay is out of range */

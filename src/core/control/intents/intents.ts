@@ -42,7 +42,7 @@ export type LinkIntent =
       readonly jitterMs: number;
     };
 
-/** Changes the members of the cluster, its leader, or what its logs hold. */
+/** Changes the cluster's membership or leader, or takes a snapshot. */
 export type MemberIntent =
   /** Adds a node. It becomes a voter once it has caught up, unless `learner` is set. */
   | { readonly type: 'add'; readonly learner: boolean }
@@ -57,7 +57,7 @@ export type MemberIntent =
 
 /** Controls the cluster's virtual time. */
 export type TimeIntent =
-  /** `factor` is virtual milliseconds per real one: 1 is real time, at 0 time is stopped. */
+  /** `factor` is virtual milliseconds per real millisecond: 1 is real time, and 0 stops time. */
   | { readonly type: 'speed'; readonly factor: number }
   /** Releases the next `count` held events, one after the other, while time is stopped. */
   | { readonly type: 'step'; readonly count: number }
@@ -66,7 +66,7 @@ export type TimeIntent =
    * leader, otherwise as soon as the leader is killed, paused or cut off.
    */
   | { readonly type: 'align' }
-  /** Makes the election timer of a node expire now, whatever it has heard from its leader. */
+  /** Makes a node's election timer expire now, even if the node has just heard from its leader. */
   | { readonly type: 'timeout'; readonly target: string }
   | HeldIntent;
 
@@ -75,7 +75,7 @@ export type TimeIntent =
  * or the node of a timer, which can only be run.
  */
 export interface HeldIntent {
-  /** Runs it now, drops the message, or moves it to the end of the queue. */
+  /** `run` releases the event now, `lose` drops the message, and `delay` moves it to the end of the queue. */
   readonly type: 'run' | 'lose' | 'delay';
   readonly event: string;
 }
@@ -84,7 +84,7 @@ export interface HeldIntent {
 export interface RecordIntent {
   readonly type: 'record';
   readonly isOn: boolean;
-  /** A new file. Without it, one in the working folder of the cluster's process. */
+  /** The file to create. By default, a file in the working directory of the cluster's process. */
   readonly file?: string;
 }
 
@@ -106,8 +106,8 @@ export type Intent =
 export type TargetIntent = Extract<Intent, { readonly target: string }>;
 
 /**
- * A program of another version may send an intent that this one does not know. The parameter is
- * `never` so that a switch over intents does not compile until it handles them all.
+ * Returns the error for an unknown intent, which a client of another version may send. The parameter is `never` so that
+ * a switch over intents compiles only if it is exhaustive.
  */
 export function unknownIntent(intent: never): LetoError {
   const { type } = intent as { readonly type: string };

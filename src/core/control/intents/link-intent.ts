@@ -4,11 +4,11 @@ import { badOption, isWithin, unreachable } from '../../base/index.js';
 import type { LinkFault } from '../events/link-fault.js';
 import type { LinkIntent } from './intents.js';
 
-/** The maximum delay of a link. No election lasts longer. */
+/** The longest link delay that can be injected. It equals the longest election timeout allowed. */
 const delayMsMax = 60_000;
 
 /**
- * Checks what can be checked without knowing the cluster.
+ * Validates the parts of a link intent that do not depend on the cluster's state.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkLinkIntent(intent: LinkIntent): void {

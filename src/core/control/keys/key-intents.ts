@@ -1,4 +1,4 @@
-/** What the keys of key-table.ts ask of a cluster, in the terminal UI and on the page alike. */
+/** Maps the keyboard shortcuts of key-table.ts to intents, for both the terminal UI and the web page. */
 
 import type { Intent } from '../intents/intents.js';
 import { fasterThan, slowerThan, speedText } from '../values/speeds.js';
@@ -6,17 +6,17 @@ import { isIsolated } from '../view/cut-links.js';
 import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
 import { type KeyAction, keyOf, keyRefusal } from './key-table.js';
 
-/** What a screen shows when a key is pressed. */
+/** The state of the UI at the moment a key is pressed. */
 export interface KeyContext {
   readonly view: ClusterView;
   /** The selected node. Null in a cluster without nodes. */
   readonly node: NodeView | null;
-  /** The last speed at which the screen saw time run. */
+  /** The last non-zero speed that this UI has seen. */
   readonly speedBefore: number;
 }
 
 export type KeyOutcome =
-  /** The screen selects `selects`, so that the next key acts on the same node whoever leads by then. */
+  /** `selects` is a node for the UI to select, so that the next key targets it even if the leader changes. */
   | { readonly type: 'act'; readonly intent: Intent; readonly selects?: NodeView['id'] }
   | { readonly type: 'refuse'; readonly why: string };
 
@@ -46,14 +46,14 @@ const outcomes = {
   record: ({ view }) => act({ type: 'record', isOn: view.faults.recording === null }),
 } satisfies Partial<Record<KeyAction, Outcome>>;
 
-/** The actions that need nothing but a key. The others ask for more, or change only the screen. */
+/** Actions that map directly to an intent. The others prompt for more input or only affect the UI. */
 export type DirectAction = keyof typeof outcomes;
 
 export function isDirectAction(action: KeyAction): action is DirectAction {
   return Object.hasOwn(outcomes, action);
 }
 
-/** Returns null for an action on a node when none is selected. */
+/** Returns the intent for a key, or why it is refused. Null if the action needs a node and none is selected. */
 export function keyOutcomeOf(action: DirectAction, context: KeyContext): KeyOutcome | null {
   const refusal = keyRefusal(action, context.view);
   return refusal === null ? outcomes[action](context) : refuse(refusal);
@@ -96,7 +96,7 @@ function setSpeed({ speed }: ClusterView, factor: number): KeyOutcome {
   return refuse(`time is stopped; ${keyOf('faster', 'cluster')} starts it slowly`);
 }
 
-/** Time resumes at its last speed, also if it was stopped elsewhere: by a verb, or on another screen. */
+/** Stops time, or resumes it at its previous speed, even if it was stopped from the CLI or another UI. */
 function stopTime({ view, speedBefore }: KeyContext): KeyOutcome {
   if (view.speed > 0) return act({ type: 'speed', factor: 0 });
   const last = view.events.findLast((one) => one.event === 'speedChanged' && Number(one.speed) > 0);

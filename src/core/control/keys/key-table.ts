@@ -1,6 +1,6 @@
 /**
- * Every key of the terminal UI and of the page. Their handling, hints and help, and
- * docs/reference/keys.md, all come from this table. key-intents.ts says what the keys ask of a cluster.
+ * The keyboard shortcuts of the terminal UI and the web page. Key handling, hints, help and docs/reference/keys.md are
+ * all derived from this table. key-intents.ts maps the keys to intents.
  */
 
 import { assert } from '../../base/index.js';
@@ -14,7 +14,7 @@ import {
 
 export type KeyScreen = 'terminal' | 'page';
 
-/** What a key is about. Helps are sorted by it. */
+/** The help section that a key is listed under. */
 export type KeyTopic =
   | 'selection'
   | 'nodes'
@@ -26,14 +26,14 @@ export type KeyTopic =
   | 'screen';
 
 export interface KeyBinding<Action extends string = string> {
-  /** The first one is named in hints and messages. */
+  /** The keys that trigger the action. Hints and messages show the first. */
   readonly keys: readonly [string, ...string[]];
   readonly action: Action;
-  /** A cluster that does not support this hides the key, and refuses it. */
+  /** The capability that the cluster must have. Without it, the key is hidden and refused. */
   readonly needs?: Capability;
-  /** Absent outside the mode `cluster`: the other modes have few keys. */
+  /** The help section. Set only in the mode `cluster`, because the other modes have too few keys to group. */
   readonly topic?: KeyTopic;
-  /** Absent for a key that both screens have. */
+  /** Restricts the key to the terminal or the web page. Absent if it works in both. */
   readonly only?: KeyScreen;
   /** The text in the terminal's help: 25 columns at most. */
   readonly help: string;
@@ -108,7 +108,7 @@ const keyTable = {
     { keys: ['g', 'Home'], action: 'toStart', help: 'go to the start' },
     { keys: ['G', 'End'], action: 'toEnd', help: 'go to the end' },
   ],
-  /** While time is stopped and a held event is chosen. The actions are the types of intents. */
+  /** Keys for a selected held event while time is stopped. Each action is the type of the intent it sends. */
   held: [
     { keys: ['Enter'], action: 'run', needs: 'run', help: 'run the chosen event', hint: 'Enter run this', detail: 'deliver the chosen message, or let the chosen timer expire' },
     { keys: ['Backspace'], action: 'lose', needs: 'lose', help: 'lose the chosen message', hint: 'Backspace lose' },
@@ -135,7 +135,7 @@ export type KeyMode = keyof typeof keyTable;
 
 export type KeyAction<Mode extends KeyMode = 'cluster'> = (typeof keyTable)[Mode][number]['action'];
 
-/** Returns the keys of a mode: those of one screen, or all. With a view, only those that it supports. */
+/** Returns the bindings of a mode, optionally only those for one screen and those that the cluster supports. */
 export function keyBindings<Mode extends KeyMode>(
   mode: Mode,
   screen?: KeyScreen,
@@ -162,7 +162,7 @@ function reworded<B extends KeyBinding>(binding: B, view: Supporting): B {
   };
 }
 
-/** The names that terminals and browsers report, where the table has others. */
+/** Maps the key names that terminals and browsers report to the names used in `keyTable`. */
 const tableNames: ReadonlyMap<string, string> = new Map([
   [' ', 'space'],
   ['Escape', 'Esc'],
@@ -189,12 +189,12 @@ function bindingOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode): K
   return binding;
 }
 
-/** Returns the key that texts name for an action. */
+/** Returns an action's primary key, for use in hints and messages. */
 export function keyOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode): string {
   return bindingOf(action, mode).keys[0];
 }
 
-/** Returns why the cluster does not support an action, or null when it does. Its button is then hidden. */
+/** Returns why the cluster does not support an action, or null if it does. Unsupported actions get no button. */
 export function keyRefusal(action: KeyAction, view: Supporting): string | null {
   const { needs } = bindingOf(action, 'cluster');
   return !needs || isSupported(view, needs) ? null : unsupportedText(needs, view);

@@ -1,9 +1,9 @@
-/** The errors of admin commands, which name the verb that the user gave. */
+/** Builds the errors of admin commands, worded in terms of the CLI verb that the user typed. */
 
 import { LetoError } from '../../base/index.js';
 import type { AdminCommand, AdminOutcome } from '../../raft/index.js';
 
-/** How long leaders may take together to carry out an admin command, in real time. */
+/** The real-time deadline of an admin command, including retries on successive leaders. */
 export const adminMsMax = 60_000;
 
 /** Returns the error of a command that no leader has carried out within `adminMsMax`. */
@@ -13,7 +13,7 @@ export function adminLateError({ type }: AdminCommand): LetoError {
   return new LetoError('LETO_TIMED_OUT', message);
 }
 
-/** How the verbs name the commands. */
+/** The CLI verb of each admin command. */
 const verbs: { readonly [T in AdminCommand['type']]: string } = {
   snapshot: 'snapshot',
   transfer: 'transfer',
@@ -31,7 +31,7 @@ const reasons = {
   busy: 'too many admin commands are in progress; try again',
 } as const;
 
-/** Returns the error of a command that was not done, or may not have been. */
+/** Returns the error for an admin command that was refused, failed or timed out. */
 export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoError {
   if (outcome.type === 'refused') {
     return new LetoError('LETO_NODE_STATE', `can't ${verbs[type]}: ${reasons[outcome.reason]}`);

@@ -12,7 +12,7 @@ export interface EngineBoard {
   /** The current time, on the clock of the view's `startedAtMs`. */
   nowMs(): number;
   publish(change: Telemetry): void;
-  /** Publishes an event of a node, or with null of the whole cluster. */
+  /** Publishes an event of a node, or of the whole cluster if `node` is null. */
   record(node: NodeId | null, event: RawEvent): void;
 }
 

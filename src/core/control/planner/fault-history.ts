@@ -13,7 +13,7 @@ export interface Fault {
   /** The command line that made the fault. */
   readonly verb: string;
   readonly orders: readonly Order[];
-  /** The values that undoing it restores, by `nameOf`. */
+  /** The previous settings that undoing the fault restores, keyed by `nameOf`. */
   readonly overwritten: Map<string, Setting>;
 }
 
@@ -28,7 +28,7 @@ const faultTypes: readonly Order['type'][] = ['kill', 'stop', 'pause', 'links', 
 export class FaultHistory {
   #faults: readonly Fault[] = [];
 
-  /** Adds and returns the fault that some orders have made, or returns null. `before` is the view before them. */
+  /** Records and returns the fault that `orders` injected, or null if none. `before` is the view before they ran. */
   add(verb: string, orders: readonly Order[], before: ClusterView): Fault | null {
     if (!orders.some(({ type }) => faultTypes.includes(type))) return null;
     const settings = orders.flatMap((order) => overwrittenBy(order, before));

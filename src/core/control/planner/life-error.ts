@@ -1,11 +1,11 @@
-/** What must not be done to a node in which state. */
+/** Checks whether a node can be killed, stopped, restarted, paused or resumed in its current state. */
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import type { NodeIntent } from '../intents/intents.js';
 import type { NodeState } from '../view/view.js';
 
-/** A node that starts counts as running. */
+/** A node that is still starting counts as `running`. */
 export type LifeState = 'running' | 'paused' | 'dead';
 
 type Complaints = { readonly [S in NodeState]?: string };

@@ -1,4 +1,4 @@
-/** Why a cluster has no leader, as an error that says what to do. */
+/** Builds the error that explains why a cluster has no leader and how to fix that. */
 
 import { LetoError } from '../../base/index.js';
 import { commandLineFor } from '../verbs/write-verb.js';

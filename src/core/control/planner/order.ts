@@ -23,7 +23,7 @@ export type Order =
   | { readonly type: 'links'; readonly settings: readonly LinkSetting[] }
   /** Cancels an `align` that is waiting for the leader to fail. */
   | { readonly type: 'disarm' }
-  /** Its target is resolved only when its turn comes, because it may wait for an election or an earlier change. */
+  /** Passed on unresolved: it may be queued behind an election or another change, which can alter its target. */
   | MemberIntent
   | TimeIntent
   | RecordIntent;

@@ -25,11 +25,11 @@ import {
 } from './targets.js';
 
 export interface IntentPlan {
-  /** The intent, with its nodes spelt as the cluster spells them. */
+  /** The intent, with node names normalized (`N1` becomes `n1`). */
   readonly intent: Intent;
-  /** The command line that the screens show for it. */
+  /** The equivalent command line, for display. */
   readonly verb: string;
-  /** The view before the orders, to which an undo returns. */
+  /** The view before the orders run. An undo restores settings from it. */
   readonly before: ClusterView;
   readonly orders: readonly Order[];
   /** The affected nodes. Empty for a `MemberIntent`, whose nodes the engine returns. */
@@ -62,8 +62,8 @@ export class Planner {
   }
 
   /**
-   * Shows that a plan was carried out, and remembers the fault that it made, if any. `members` are the nodes that the
-   * engine returned for its orders.
+   * Publishes that a plan was carried out, and records the fault that it injected, if any. `members` are the affected
+   * nodes that the engine returned.
    */
   complete(
     plan: IntentPlan,

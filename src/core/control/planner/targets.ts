@@ -12,14 +12,14 @@ function groupTargetsOf(intent: Intent): readonly string[] {
   return verbOfIntent(intent).fields.target?.kind.choices ?? [];
 }
 
-/** True for an intent whose nodes the user need not name: it takes `leader` or `all`, or adds one. */
+/** True if an intent can affect nodes that it does not name: `add`, `undo`, or a target of `leader` or `all`. */
 export function mayLeaveNodesOpen(intent: Intent): boolean {
   return intent.type === 'add' || intent.type === 'undo' || groupTargetsOf(intent).length > 0;
 }
 
 /**
- * Returns the intent with its nodes spelt as the cluster spells them: `n1` for `N1`, `leader` for `Leader`.
- * Checks, the fault history and recordings can then compare names exactly.
+ * Returns the intent with node names normalized: `n1` for `N1`, `leader` for `Leader`. Validation, the fault history
+ * and recordings can then compare names exactly.
  */
 export function withExactNames(view: ClusterView, intent: Intent): Intent {
   const exact = (value: unknown): unknown =>
@@ -47,8 +47,8 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 }
 
 /**
- * Returns a node's state, for an engine that knows it before the view does. Null means that changes of the node are
- * queued, and that the engine will check its state when the next one's turn comes.
+ * Returns a node's state from the engine, which may be ahead of the view. Null means that the node has state changes
+ * queued, so the engine will validate the new change itself when it runs.
  */
 export type StateLookup = (id: NodeId) => LifeState | null;
 

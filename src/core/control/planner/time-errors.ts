@@ -1,4 +1,6 @@
-/** The errors of intents about time that do not fit the moment. time-intent.ts checks the others. */
+/**
+ * Errors for time intents that are invalid in the cluster's current state. time-intent.ts validates their arguments.
+ */
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
@@ -13,7 +15,7 @@ export function checkTimeStopped({ speed, cluster }: ClusterView): void {
   throw new LetoError('LETO_NODE_STATE', message);
 }
 
-/** For a node whose election timer cannot expire: it leads or does not run. */
+/** Returns the error for forcing an election timeout on a node that is the leader or is not running. */
 export function noTimeoutError(id: NodeId, isLeader: boolean): LetoError {
   const why = isLeader ? 'leads: only others wait for a leader' : 'does not run; start it first';
   return new LetoError('LETO_NODE_STATE', `${id} ${why}`);

@@ -1,14 +1,14 @@
-/** What a node says when its disk fails while it runs. */
+/** The error that a running node reports when its disk fails. */
 
 import { LetoError } from '../../base/index.js';
 
-/** The texts of the system, so that a simulated fault reads like a real one. */
+/** The operating system's error messages, so that a simulated fault reads like a real one. */
 export const diskErrorTexts = {
   full: 'No space left on device',
   failing: 'Input/output error',
 } as const;
 
-/** Returns the error LETO_DISK_FAILED for a write to `location`; `reason` is the text of the system. */
+/** Returns LETO_DISK_FAILED for a write to `location`. `reason` is the operating system's error message. */
 export function diskFailedError(location: string, reason: string): LetoError {
   return new LetoError(
     'LETO_DISK_FAILED',

@@ -1,6 +1,6 @@
 /**
- * The messages between the engine `sentinel` (cluster/sentinel) and its keeper (src/engines/sentinel), the process that runs the
- * Redis servers and their Sentinels.
+ * The messages between the engine `sentinel` and its keeper (engines/sentinel/keeper.ts), the child process that runs
+ * the Redis servers and their Sentinels.
  */
 
 import type { ErrorData } from '../../base/index.js';
@@ -14,13 +14,13 @@ export interface KeeperPlan {
   /** `redis-server` or `valkey-server`. */
   readonly program: string;
   readonly masterName: string;
-  /** The first one begins as the master. A port is 0 for any free one. */
+  /** The first node starts as the master. Port 0 means any free port. */
   readonly nodes: readonly {
     readonly id: NodeId;
     readonly port: number;
     readonly sentinelPort: number;
     readonly downAfterMs: number;
-    /** How often its Sentinel asks the others whether the master is down, counted from its own start. */
+    /** How often this node's Sentinel asks the others whether the master is down, timed from that Sentinel's start. */
     readonly askPeriodMs: number;
   }[];
 }

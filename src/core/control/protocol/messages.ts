@@ -14,13 +14,11 @@ import type { ClientSide } from '../view/client-side.js';
 import type { NodeAnswer, NodeQuestion } from '../view/questions.js';
 import type { ForcedEvent, StepReport } from './step-report.js';
 
-/**
- * A message from the supervisor to a node's thread. `Port` is MessagePort, unknown to pure code.
- */
+/** A message from the supervisor to a node's thread. `Port` is MessagePort, a type that src/core cannot import. */
 export type ToNode<Port> =
-  /** A link of the mesh. It replaces the previous link to the same peer. */
+  /** A MessagePort connected to a peer. It replaces any previous port to that peer. */
   | { readonly type: 'link'; readonly peer: NodeId; readonly port: Port }
-  /** The addresses of a peer, for redirections and for links over TCP. Null when it has none. */
+  /** A peer's addresses, for client redirects and TCP links. Null for a protocol that the peer does not offer. */
   | {
       readonly type: 'peerAddress';
       readonly peer: NodeId;
@@ -29,33 +27,32 @@ export type ToNode<Port> =
       readonly http: Address | null;
     }
   /**
-   * The faults of the links from this node; links that are not listed are healthy. `linkFaultsObeyed` with
-   * the same number is the answer.
+   * Sets the faults of this node's outgoing links; unlisted links are healthy. Acknowledged by `linkFaultsObeyed` with
+   * the same number.
    */
   | {
       readonly type: 'linkFaults';
       readonly number: number;
       readonly links: readonly FaultyLink[];
     }
-  /** Blocks the thread until the pause cell of this life holds `number`. The pauses count from 1. */
+  /** Blocks the thread until the supervisor stores `number` in the shared pause cell. Pauses are numbered from 1. */
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
-  /** The cluster's clock has another speed now: timers must be set anew, held messages may go. */
+  /** The speed of the cluster's clock changed: reschedule timers, and release held messages if time is running. */
   | { readonly type: 'clockChanged' }
   /**
-   * Forces an event while time is stopped, or only asks for a report when `event` is null.
-   * `stepReport` with the same number is the answer. It comes once this node has finished all that
-   * follows from the event, including its disk write.
+   * Forces an event while time is stopped, or only requests a report if `event` is null. The node replies with a
+   * `stepReport` of the same number once it has fully processed the event, including any disk write.
    */
   | { readonly type: 'forceEvent'; readonly number: number; readonly event: ForcedEvent | null }
-  /** Asks a question; `questionAnswered` with the same number is the answer. */
+  /** Queries the node's log or keys. The reply is `questionAnswered` with the same number. */
   | { readonly type: 'question'; readonly number: number; readonly question: NodeQuestion }
   /** While watched, the node also reports its messages and its election timer. */
   | { readonly type: 'watch'; readonly isWatched: boolean }
   /**
-   * Ends the life gracefully. With `handsOver`, a leader transfers its leadership first, and clients get the answers
-   * to what is under way. With `keepsData`, a node with a long log takes a snapshot for its next start.
+   * Shuts the node down gracefully. With `handsOver`, a leader first transfers leadership, and in-flight requests are
+   * answered. With `keepsData`, a node with a long log takes a snapshot to speed up its next start.
    */
   | { readonly type: 'stop'; readonly handsOver: boolean; readonly keepsData: boolean };
 
@@ -68,18 +65,18 @@ export interface NodePorts {
 
 /** A message from a node's thread to the supervisor. */
 export type FromNode =
-  /** The first message of a life. It names the thread that runs it. */
+  /** The first message after a node starts. It identifies the node's thread. */
   | { readonly type: 'thread'; readonly threadId: number }
   /** The node has loaded its log and serves clients. */
   | ({ readonly type: 'running' } & NodePorts)
   | { readonly type: 'report'; readonly report: NodeReport }
-  /** The node is about to block its thread. `order` is that of the event. */
+  /** The node is about to block its thread. `order` is the sequence number of the `paused` event. */
   | { readonly type: 'paused'; readonly number: number; readonly order: number }
-  /** The node's thread runs again after the pause of this number. */
+  /** The node's thread has woken from the pause with this number. */
   | { readonly type: 'resumed'; readonly number: number; readonly order: number }
   /**
-   * `order` is that of the first event, and each of the others has the next one. `atMs` is
-   * `performance.timeOrigin + performance.now()`, which all threads share.
+   * `order` is the sequence number of the first event; the rest follow consecutively. `atMs` is `performance.timeOrigin
+   * + performance.now()`, which is comparable across threads.
    */
   | {
       readonly type: 'events';
@@ -87,7 +84,7 @@ export type FromNode =
       readonly order: number;
       readonly atMs: number;
     }
-  /** All messages that the node sends from now on meet these link faults. */
+  /** Acknowledges `linkFaults`: the faults apply to every message that the node sends from now on. */
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }
@@ -96,9 +93,9 @@ export type FromNode =
   | { readonly type: 'questionAnswered'; readonly number: number; readonly answer: NodeAnswer }
   /** Sent only while the node is watched. */
   | { readonly type: 'traffic'; readonly report: TrafficReport }
-  /** Sent only while the node is watched, and once when that ends. */
+  /** Client activity. Sent while the node is watched, and once more when watching stops. */
   | { readonly type: 'clientSide'; readonly change: ClientSide }
-  /** New lines of the node's log, oldest first. */
+  /** New lines of the node's text log, oldest first. */
   | { readonly type: 'lines'; readonly lines: readonly string[] }
-  /** The last message of a life that is not killed. `error` is null after `stop`. */
+  /** The node's last message, unless it is killed. `error` is null after a requested `stop`. */
   | { readonly type: 'ended'; readonly error: ErrorData | null };

@@ -10,9 +10,9 @@ import type { MessageNote } from '../events/message-note.js';
 export type ForcedEvent =
   /** Delivers the held message with this number. */
   | { readonly type: 'message'; readonly number: number }
-  /** Loses the held message with this number, or puts it behind all that are held. */
+  /** Drops the held message with this number, or moves it to the end of the queue. */
   | { readonly type: 'lose' | 'delay'; readonly number: number }
-  /** Makes the node's next timer expire, to whose time the supervisor has moved the clock. */
+  /** Fires the node's next timer. The supervisor has already advanced the clock to the timer's deadline. */
   | { readonly type: 'timer' }
   /** Makes the election timer of a follower expire now, whatever its clock shows. */
   | { readonly type: 'electionTimeout' };
@@ -23,11 +23,11 @@ export interface StepReport {
   readonly term: Term;
   /** The held messages, lowest number first, at most as many as a view shows. */
   readonly held: readonly HeldMessage[];
-  /** The time of its next timer, on the cluster's clock. */
+  /** When the node's next timer is due, on the cluster's clock. */
   readonly nextTimerAtMs: number;
-  /** The messages sent to each peer in this life, without those that a link fault dropped. */
+  /** Messages sent to each peer since the node started, excluding those dropped by a link fault. */
   readonly sent: MessageCounts;
-  /** The messages received from each peer in this life. */
+  /** Messages received from each peer since the node started. */
   readonly received: MessageCounts;
 }
 

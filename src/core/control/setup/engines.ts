@@ -7,7 +7,7 @@ export const engineNames = ['raft', 'sentinel'] as const;
 /** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
 export type EngineName = (typeof engineNames)[number];
 
-/** What Redis can be told too. It shows no values anyway. */
+/** The options that the engine `sentinel` accepts. `hideValues` is allowed because it never shows values. */
 const sentinelOptions = [
   'engine',
   'name',
@@ -18,7 +18,7 @@ const sentinelOptions = [
   'hideValues',
 ];
 
-/** The options whose flag is not simply their name with dashes. */
+/** How error messages name the options whose flag is not simply the option's name in kebab case. */
 const optionWords: Readonly<Record<string, string>> = {
   password: 'a password',
   tls: 'TLS',

@@ -1,13 +1,13 @@
 /**
- * The memory that the data of a node may take: one budget, which follows from `--max-memory`, in a share
- * for each part. The parts count their own bytes, and refuse what exceeds their share.
+ * Derives a node's memory budget from `--max-memory` and divides it among values, log and client buffers. Each of these
+ * tracks its own usage and rejects whatever would exceed its share.
  */
 
 const mebibyte = 1024 * 1024;
 
-/** Clients may always take this much, so that a few of the largest values can arrive at once. */
+/** The minimum share for client buffers, so that a few maximum-size values can arrive concurrently. */
 const clientBytesMin = 256 * mebibyte;
-/** The largest values that were on the way when their limit was reached must fit in too. */
+/** The minimum share for the log. It leaves room for maximum-size values still in flight when the limit is hit. */
 const logBytesMin = 512 * mebibyte;
 
 interface MemoryBudget {
@@ -15,16 +15,16 @@ interface MemoryBudget {
   readonly valueBytes: number;
   /** The entries since the last snapshot. */
   readonly logBytes: number;
-  /** What clients have sent and not yet read: requests, and answers in the buffers of sockets. */
+  /** Client buffers: pending requests, and replies that clients have not read yet. */
   readonly clientBytes: number;
-  /** All of these. */
+  /** The sum of the three shares. */
   readonly totalBytes: number;
 }
 
-/** Returns the shares. `maxMemoryBytes` is that of the keys and values. */
+/** Computes the shares from `maxMemoryBytes`, the limit on keys and values. */
 export function memoryBudget(maxMemoryBytes: number): MemoryBudget {
   const valueBytes = maxMemoryBytes;
-  // The next snapshot is due when the log is as large as the values. Writes go on until it is done.
+  // Doubled because a snapshot starts when the log is as large as the values, and writes continue meanwhile.
   const logBytes = Math.max(logBytesMin, 2 * maxMemoryBytes);
   const clientBytes = Math.max(clientBytesMin, maxMemoryBytes);
   return { valueBytes, logBytes, clientBytes, totalBytes: valueBytes + logBytes + clientBytes };

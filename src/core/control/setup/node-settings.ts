@@ -1,13 +1,13 @@
 /**
- * Everything that a node is told when it starts, whether its supervisor is a cluster or `leto`.
- * options.ts holds what a user may choose for a whole cluster.
+ * The settings that a node is started with, by a cluster's supervisor or by the standalone `leto` command. The
+ * user-facing options of a whole cluster are in options.ts.
  */
 
 import type { NodeId, ReadMode } from '../../raft/index.js';
 
 /**
- * How a follower answers a write, which only the leader can take: with an error that names the leader,
- * as a replica of Redis does, as Redis Cluster does, or with the reply of the leader.
+ * How a follower answers a write: `error` names the leader, `readonly` replies like a Redis replica, `moved` redirects
+ * like Redis Cluster, and `proxy` forwards the write and relays the leader's reply.
  */
 export const followerModes = ['error', 'readonly', 'moved', 'proxy'] as const;
 export type FollowerMode = (typeof followerModes)[number];
@@ -15,7 +15,7 @@ export type FollowerMode = (typeof followerModes)[number];
 /** How nodes exchange Raft messages. */
 export type TransportKind = 'message-port' | 'tcp';
 
-/** The settings of one life of a node. The MessagePorts of its thread are passed separately. */
+/** The settings for one run of a node. The MessagePorts of its thread are passed separately. */
 export interface NodeSettings {
   readonly id: NodeId;
   readonly cluster: string;
@@ -34,7 +34,7 @@ export interface NodeSettings {
   readonly httpPort: number | null;
   /** The names of the port options, for error messages that suggest another port. */
   readonly portFlags: { readonly resp: string; readonly raft: string; readonly http: string };
-  /** The addresses that the node tells its peers. Null when a supervisor tells them. */
+  /** The addresses that the node advertises to its peers. Null if a supervisor distributes the addresses. */
   readonly advertised: {
     readonly raft: Address;
     /** The hosts by which clients reach the node. The ports are those on which it listens. */
@@ -42,7 +42,7 @@ export interface NodeSettings {
     readonly httpHost: string;
   } | null;
   readonly follower: FollowerMode;
-  /** One more name that Sentinel clients have for the master. Null for none. */
+  /** An additional name by which Sentinel clients can ask for the master. Null for none. */
   readonly masterName: string | null;
   readonly reads: ReadMode;
   readonly electionTimeoutMsMin: number;
@@ -54,17 +54,17 @@ export interface NodeSettings {
   readonly oneEntryPerMessage?: boolean;
   readonly logTail?: boolean;
   readonly trustClocks?: boolean;
-  /** True for the node of a new cluster that stands for election without waiting. */
+  /** True for the one node of a new cluster that starts an election without waiting for a timeout. */
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
-  /** A second reading of the password's file. It is accepted too, and offered to a node that refuses `password`. */
+  /** The password as an editor shows its file, if UTF-8 decoding differs. Accepted too, and sent as a fallback. */
   readonly passwordAlias?: string | null;
-  /** True when whoever looks at the log or the keys sees no values. */
+  /** Hides values wherever the log or the keys are displayed. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
-  /** A second reading of the secret's file, which is used like `passwordAlias`. */
+  /** The secret as an editor shows its file, if UTF-8 decoding differs. Accepted too, and offered as a fallback. */
   readonly secretAlias?: string | null;
   /** Null when no port uses TLS. */
   readonly tls: TlsSettings | null;

@@ -1,4 +1,4 @@
-/** Checks the names of the options that a method takes. A misspelt one would have no effect, unnoticed. */
+/** Rejects unknown option names, so that a misspelt option is not silently ignored. */
 
 import { LetoError } from '../../base/index.js';
 

@@ -1,6 +1,6 @@
 /**
- * The options of a cluster: what `up` and `startCluster` accept, their checks and their defaults.
- * A node gets its share of them as NodeSettings (node-settings.ts).
+ * The options that `up` and `startCluster` accept, with their validation and defaults. Each node receives the relevant
+ * ones as NodeSettings (node-settings.ts).
  */
 
 import { badOption } from '../../base/index.js';
@@ -25,16 +25,13 @@ export interface ClusterOptions {
    * or `valkey-server` on PATH.
    */
   readonly engine?: EngineName;
-  /** The number of nodes, 1 to 9, called n1, n2, ... A folder with data keeps its own number. */
+  /** The number of nodes, 1 to 9, called n1, n2, ... An existing data folder keeps its node count. */
   readonly nodes?: number;
   /** The RESP port of n1; n2 has the next one, and so on. 0 uses free ports. */
   readonly port?: number;
   /** The Raft port of n1 with `tcp`, by default `port` + 10000. 0 uses free ports. */
   readonly raftPort?: number;
-  /**
-   * The HTTP port of n1; n2 gets the next one, and so on. 0 uses free ports. HTTP is off without
-   * it.
-   */
+  /** The HTTP port of n1; n2 gets the next one, and so on. 0 uses free ports. If omitted, HTTP is off. */
   readonly httpPort?: number;
   readonly transport?: TransportKind;
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
@@ -52,16 +49,16 @@ export interface ClusterOptions {
   readonly checkQuorum?: boolean;
   /** @internal For lessons: an AppendEntries carries one entry, so that each can be watched on its way. */
   readonly oneEntryPerMessage?: boolean;
-  /** @internal For lessons: with false, a snapshot leaves none of its entries in the log, however short that is. */
+  /** @internal For lessons: if false, a snapshot discards all the entries it covers, even from a short log. */
   readonly logTail?: boolean;
-  /** @internal For lessons: a lease outlasts steps of time and forced timeouts, so that it can be seen to fail. */
+  /** @internal For lessons: a lease survives clock steps and forced timeouts, to show how lease reads can fail. */
   readonly trustClocks?: boolean;
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
   /** The password that clients must give with AUTH or HELLO. */
   readonly password?: string;
-  /** @internal A second reading of `--password-file`, which is accepted too. */
+  /** @internal `--password-file` as an editor shows it, if plain UTF-8 decoding differs. Accepted too. */
   readonly passwordAlias?: string;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
@@ -71,7 +68,7 @@ export interface ClusterOptions {
   readonly record?: string;
 }
 
-/** What a client needs to be let in. */
+/** The credentials that a client needs to connect. */
 export type ClientAccess = Pick<ClusterOptions, 'password' | 'tls'>;
 
 /** Checked options, with every default filled in. */
@@ -80,10 +77,7 @@ export interface ClusterPlan {
   readonly engine: EngineName;
   /** The nodes of a new cluster. An existing data folder has its own list. */
   readonly ids: readonly NodeId[];
-  /**
-   * True when the user chose the number of nodes. Data of a cluster with another number of nodes is
-   * then refused.
-   */
+  /** True if the user specified the node count. A data folder with a different count is then rejected. */
   readonly isSizeGiven: boolean;
   readonly port: number;
   readonly raftPort: number;
@@ -226,7 +220,7 @@ function checkWholeNumber(name: string, value: number, min: number, max: number)
   throw badOption(`${name} is ${value}; it must be a whole number from ${min} to ${max}`);
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION when `pair` is no list of two */
+/** @throws {LetoError} LETO_BAD_OPTION unless `pair` is an array of two elements */
 export function checkPair<T extends readonly [number, number]>(name: string, pair: T): T {
   if (Array.isArray(pair) && pair.length === 2) return pair;
   throw badOption(`${name} is ${JSON.stringify(pair)}; it must be a pair of numbers: [min, max]`);
@@ -272,11 +266,11 @@ export function checkName(name: string): void {
   throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
 }
 
-/** The name in Redis's manual. Every engine answers to it, unless it can have only one name and is given another. */
+/** The master name used in the Redis docs. Always accepted, unless a single-name engine is given a different name. */
 export const usualMasterName = 'mymaster';
 
 /**
- * Allows the characters that Sentinel does. Its events separate their fields by blanks.
+ * Accepts the same characters as Sentinel. A space would break Sentinel's space-separated events.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkMasterName(name: string): string {

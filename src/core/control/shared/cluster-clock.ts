@@ -1,8 +1,8 @@
 /**
- * The one clock of a cluster, in memory that all its threads share: it runs at a multiple of real
- * time, never goes back, and stops at speed 0. A change holds for all nodes at the same instant, so
- * no node can act on an earlier speed. Only the supervisor's thread may change the speed and the time; every thread may
- * count a disturbance. Each `leto` process has a clock of its own, which always runs at speed 1.
+ * The cluster's virtual clock, in memory shared by all its threads. It runs at a multiple of real time, is monotonic,
+ * and stops at speed 0. A change takes effect on all nodes at the same instant, so none can act on a stale speed. Only
+ * the supervisor's thread may set the speed or the time; any thread may call `countChange`. A standalone `leto` process
+ * has a private clock, which always runs at speed 1.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';
@@ -11,7 +11,7 @@ import { SharedNumbers } from './shared-numbers.js';
 /** The memory of a clock. It can be posted to other threads. */
 export type ClockMemory = SharedMemory;
 
-/** The speed, two times and the number of their changes. */
+/** The number of fields in `ClockState`. */
 const numberCount = 4;
 const numberBytes = SharedNumbers.bytesOf(numberCount);
 
@@ -19,7 +19,7 @@ interface ClockState {
   readonly speed: number;
   /** When the speed last changed, in real ms. */
   readonly realMs: number;
-  /** The virtual time at that moment. */
+  /** The virtual time when the speed last changed. */
   readonly virtualMs: number;
   readonly changes: number;
 }
@@ -29,10 +29,10 @@ export class ClusterClock {
   readonly memory: ClockMemory;
   readonly #shared: SharedNumbers;
   readonly #numbers = new Float64Array(numberCount);
-  /** Counts what disturbs time and leaves the numbers as they are. */
+  /** Counts pauses and forced timers, which break timing assumptions without changing the clock's state. */
   readonly #disturbances: Int32Array;
   readonly #realNowMs: () => number;
-  /** The numbers as they were last read, and their version. */
+  /** A cached copy of the shared state, with the version at which it was read. */
   #known: { readonly version: number; readonly state: ClockState } | null = null;
   #latestMs = 0;
 
@@ -52,7 +52,7 @@ export class ClusterClock {
     return clock;
   }
 
-  /** It never falls, although threads see the same real time differently by some microseconds. */
+  /** The virtual time. Clamped to be monotonic, because the threads' real clocks differ by a few microseconds. */
   get nowMs(): number {
     const nowMs = virtualMsOf(this.#read(), this.#realNowMs());
     this.#latestMs = Math.max(this.#latestMs, nowMs);
@@ -68,8 +68,8 @@ export class ClusterClock {
   }
 
   /**
-   * How often the time of the cluster was disturbed: by another speed, a step, a pause or an
-   * alignment. What a node concluded from its clock before the latest of these is void (6.4.1).
+   * The number of speed changes, steps, pauses and forced timers so far. Each one invalidates any lease that a node has
+   * derived from the clock (6.4.1).
    */
   get changeCount(): number {
     return this.#read().changes + Atomics.load(this.#disturbances, 0);
@@ -88,7 +88,7 @@ export class ClusterClock {
     this.#change((state) => ({ ...state, virtualMs: Math.max(ms, state.virtualMs) }));
   }
 
-  /** Counts a disturbance that leaves the clock as it is: a pause, or a timer that is forced. */
+  /** Increments `changeCount` without changing the clock, for a pause or a forced timer. */
   countChange(): void {
     Atomics.add(this.#disturbances, 0, 1);
   }
@@ -99,7 +99,7 @@ export class ClusterClock {
     this.#shared.write([speed, realMs, virtualMs, state.changes + 1]);
   }
 
-  /** The numbers change rarely, and a node asks for them several times in each turn. */
+  /** Returns the state, cached by version: it rarely changes, but is read several times per event loop turn. */
   #read(): ClockState {
     while (this.#known?.version !== this.#shared.version) {
       const version = this.#shared.read(this.#numbers);

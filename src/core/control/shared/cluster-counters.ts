@@ -1,6 +1,6 @@
 /**
- * The counters that all threads of a cluster share: one numbers the messages that are held while time
- * is stopped, the other the events. Both give the things of all nodes one order.
+ * Two counters shared by all threads of a cluster. One numbers the messages held while time is stopped, and the other
+ * numbers events, so that each has a total order across nodes.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';
@@ -27,8 +27,8 @@ export class ClusterCounters {
   }
 
   /**
-   * Returns the first of the next `count` event numbers; the caller has them all. They begin with 1.
-   * Taken before the messages leave that follow from an event, it is lower than those of its effects.
+   * Reserves `count` consecutive event numbers and returns the first. Numbering starts at 1. Call this before sending
+   * the messages that an event causes, so that the event is numbered lower than its effects.
    */
   takeEvents(count: number): number {
     return Atomics.add(this.#words, eventsAt, count) + 1;

@@ -1,7 +1,7 @@
 /**
- * One row of numbers for each node of a cluster, in memory that outlives the nodes' threads. A node
- * writes its row before the messages leave that follow from it, and the supervisor reads all rows as
- * of one instant. So a follower is never seen ahead of the leader that it follows.
+ * Each node's Raft state as a row of numbers, in shared memory that outlives the node's thread. A node writes its row
+ * before sending the resulting messages, and the supervisor reads a consistent snapshot of all rows. A follower
+ * therefore never appears to be ahead of its leader.
  */
 
 import { assertPresent, newSharedMemory, type SharedMemory } from '../../base/index.js';
@@ -21,14 +21,14 @@ import { SharedNumbers } from './shared-numbers.js';
 export type RowsMemory = SharedMemory;
 
 /**
- * How often the rows are read again because a node wrote in between. A write takes far less time than
- * a node's turn, so that one try is nearly always enough.
+ * The maximum number of attempts to read all rows without a concurrent write. Writes are brief compared with the time
+ * between them, so the first attempt nearly always succeeds.
  */
 const triesMax = 100;
 
 const rowBytes = SharedNumbers.bytesOf(rowNumbersMax);
 
-/** A row as it was read. Version 0 has not been written yet. */
+/** A local copy of a row. Version 0 means that the row has never been written. */
 interface ReadRow {
   readonly version: number;
   readonly numbers: readonly number[];
@@ -38,7 +38,7 @@ export class ClusterRows {
   readonly memory: RowsMemory;
   readonly #rows: readonly SharedNumbers[];
   readonly #buffer = new Float64Array(rowNumbersMax);
-  /** The rows as of the last instant that was read. */
+  /** The last consistent snapshot of all rows. */
   #latest: readonly ReadRow[];
 
   constructor(memory = newSharedMemory(nodesMax * rowBytes)) {
@@ -56,8 +56,8 @@ export class ClusterRows {
   }
 
   /**
-   * Returns the rows that have changed since the last call, all as they were at one instant. None when
-   * the nodes write so fast that no instant was caught; the next call returns them then.
+   * Takes a consistent snapshot and returns the rows that changed since the last call. Returns no rows if concurrent
+   * writes spoil every attempt; a later call then picks up the changes.
    */
   takeChanges(): readonly NumberedRow[] {
     for (let tries = 0; tries < triesMax; tries += 1) {
@@ -72,13 +72,13 @@ export class ClusterRows {
     return [];
   }
 
-  /** Returns the row of a node as of the last instant that was read. Null before its first one. */
+  /** Returns a node's row from the last snapshot, or null if the node had not written one yet. */
   latest(id: NodeId): NodeRow | null {
     const row = this.#latest[positionOf(id)];
     return row && row.version !== 0 ? decodeRow(row.numbers) : null;
   }
 
-  /** Returns null unless no row changed meanwhile: then all of them held at the same instant. */
+  /** Reads a consistent snapshot of all rows. Returns null if any row changed during the read. */
   #readAll(): readonly ReadRow[] | null {
     const rows: ReadRow[] = [];
     for (const [at, shared] of this.#rows.entries()) {

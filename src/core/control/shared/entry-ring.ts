@@ -1,20 +1,20 @@
 /**
- * The entries of a ledger that are kept with their commands: those that have left the log, and the latest
- * ones that a leader appended. The newest replace the oldest.
+ * A ring buffer of log entries with their commands, in shared memory. A ledger (ledger.ts) has two: one for entries
+ * dropped from the log, and one for the latest entries that the node appended as leader.
  */
 
 import type { SharedMemory } from '../../base/index.js';
 
 /** The number of entries that a ring holds. */
 export const ringEntriesMax = 1000;
-/** The count of entries starts again here, far below the limit of an Int32. */
+/** The entry counter wraps around at this value, well before it would overflow an Int32. */
 const countMax = ringEntriesMax * 1_000_000;
 /** How many characters of a command are kept. They are printable ASCII. */
 const commandCharsMax = 240;
-/** The numbers of an entry: index, term, port and reply of its client, and the length of its command. */
+/** The numbers stored per entry: index, term, client port, reply kind and command length. */
 const columns = 5;
 
-/** An entry as a ring has it. The numbers of its client are those of the ledger. */
+/** An entry in the ring. `port` and `reply` describe its client, encoded as in ledger.ts (0 for none). */
 interface RingEntry {
   readonly index: number;
   readonly term: number;
@@ -29,13 +29,13 @@ const numbersBytes = ringEntriesMax * columns * Float64Array.BYTES_PER_ELEMENT;
 /** The size of the memory that a ring needs. */
 export const entryRingBytes = countBytes + numbersBytes + ringEntriesMax * commandCharsMax;
 
-/** One thread writes at a time. Others may read meanwhile. */
+/** Safe for one writer thread and any number of concurrent readers. */
 export class EntryRing {
   readonly #count: Int32Array;
   readonly #numbers: Float64Array;
   readonly #commands: Uint8Array;
 
-  /** `offset` is where its part of the memory begins. */
+  /** `offset` is the byte at which the ring starts in `memory`. */
   constructor(memory: SharedMemory, offset: number) {
     this.#count = new Int32Array(memory, offset, 1);
     this.#numbers = new Float64Array(memory, offset + countBytes, ringEntriesMax * columns);
@@ -69,7 +69,7 @@ export class EntryRing {
     return found;
   }
 
-  /** Returns the index of the entry that was added as number `number`, from 0. */
+  /** Returns the log index of the nth entry added, counting from 0. */
   indexOf(number: number): number {
     return this.#numbers[(number % ringEntriesMax) * columns] ?? 0;
   }

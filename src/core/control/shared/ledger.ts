@@ -1,22 +1,22 @@
 /**
- * The ledger of a node: what happened to the latest entries of its log, in memory that the node's
- * thread shares with the supervisor. Like a flight recorder it outlives the thread. It holds numbers, and
- * the commands of entries that the log may not have any more.
+ * A node's ledger is a flight recorder for its latest log entries. It lives in memory shared with the supervisor, so it
+ * survives the node's thread. It records what happened to each entry, and the commands of entries that may no longer be
+ * in the log.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';
 import { EntryRing, entryRingBytes } from './entry-ring.js';
 import { isArrival, type Mark, type MarkKind, MarkRing, markRingBytes } from './mark-ring.js';
 
-/** The types of replies to clients, as RESP has them. */
+/** The RESP reply types. */
 const replyKinds = ['simple', 'error', 'integer', 'bulk', 'null', 'array', 'map'] as const;
 export type ReplyKind = (typeof replyKinds)[number];
 
 /** The client for which a leader appended an entry. */
 export interface EntryClient {
-  /** The port from which it is connected. */
+  /** The client's source port. */
   readonly port: number;
-  /** Null while it has no reply, and after an uncertain answer, which is a mark. */
+  /** Null if the client has no reply yet, or got UNCERTAIN, which is recorded as a `Mark` instead. */
   readonly reply: ReplyKind | null;
 }
 
@@ -24,13 +24,13 @@ export interface EntryClient {
 export interface LedgerExcerpt {
   /** The lowest index that the ledger reaches back to. Infinity while it is empty. */
   readonly firstIndex: number;
-  /** The marks about the index, the oldest first, and the start and the end of every life. */
+  /** The marks that cover the index, plus those for every start and stop of the node, oldest first. */
   readonly marks: readonly Mark[];
-  /** The client of the latest entry that this node appended there. */
+  /** The client of the latest entry that this node appended at the index. */
   readonly client: EntryClient | null;
-  /** The entries that have left the log from there, as far as they are kept. */
+  /** The entries dropped from the log at the index, if the ledger still has them. */
   readonly dropped: readonly DroppedEntry[];
-  /** The command of the latest entry that this node appended there. Null when it is not kept. */
+  /** The latest entry that this node appended at the index. Null if the ledger does not have it. */
   readonly latest: { readonly term: number; readonly command: string } | null;
 }
 
@@ -43,7 +43,7 @@ interface DroppedEntry {
 /** The memory of a ledger. It can be posted to other threads. */
 export type LedgerMemory = SharedMemory;
 
-/** How many latest entries have a place for their client. */
+/** Clients are recorded for this many of the latest entries. */
 const clientsMax = 2 ** 14;
 const droppedAt = markRingBytes;
 const latestAt = droppedAt + entryRingBytes;
@@ -51,7 +51,7 @@ const portsAt = latestAt + entryRingBytes;
 const repliesAt = portsAt + clientsMax * Uint16Array.BYTES_PER_ELEMENT;
 const ledgerBytes = repliesAt + clientsMax;
 
-/** One thread writes at a time: that of the node's present life. Others may read meanwhile. */
+/** Written only by the node's current thread. Other threads may read concurrently. */
 export class Ledger {
   readonly memory: LedgerMemory;
   readonly #marks: MarkRing;
@@ -69,12 +69,12 @@ export class Ledger {
     this.#replies = new Uint8Array(memory, repliesAt, clientsMax);
   }
 
-  /** Keeps what happened to the entries `from` to `to`; `term` and `nodes` are as in `Mark`. */
+  /** Records what happened to the entries `from` to `to`. `term` and `nodes` are as in `Mark`. */
   mark(kind: MarkKind, from: number, to: number, atMs: number, term = 0, nodes = 0): void {
     this.#marks.add(kind, from, to, atMs, term, nodes);
   }
 
-  /** Makes room for the clients of these entries. Without a call of `setClient` they have none. */
+  /** Clears the client slots of the entries `from` to `to`. They stay empty unless `setClient` is called. */
   clearClients(from: number, to: number): void {
     const count = Math.min(to - from + 1, clientsMax);
     const start = (to - count + 1) % clientsMax;
@@ -92,19 +92,19 @@ export class Ledger {
     this.#replies[index % clientsMax] = 1 + replyKinds.indexOf(reply);
   }
 
-  /** Keeps the command of an entry that this node appends, for when its log is gone. */
+  /** Records the command of an entry that this node appends, so that it can be shown when the log is unavailable. */
   keepLatest(index: number, term: number, command: string): void {
     this.#latest.add({ index, term, command, port: 0, reply: 0 });
   }
 
-  /** Keeps an entry that leaves the log, with its client. */
+  /** Records an entry that is being dropped from the log, with its client. */
   keepDropped(index: number, term: number, command: string): void {
     const port = this.#ports[index % clientsMax] ?? 0;
     const reply = this.#replies[index % clientsMax] ?? 0;
     this.#dropped.add({ index, term, command, port, reply });
   }
 
-  /** Keeps the entries that a new life lacks, since its log ends at `lastIndex`. */
+  /** After a restart, records as dropped the entries beyond `lastIndex`, where the recovered log ends. */
   keepLost(lastIndex: number): void {
     for (const { index, term, command } of this.#latest.find((one) => one > lastIndex)) {
       const isKept = this.#dropped.find((one) => one === index).some((one) => one.term === term);
@@ -112,17 +112,17 @@ export class Ledger {
     }
   }
 
-  /** How many dropped entries have ever been kept. */
+  /** The total number of dropped entries recorded so far. */
   get droppedCount(): number {
     return this.#dropped.count;
   }
 
-  /** Returns the index of the dropped entry that was kept as number `count`, from 0. */
+  /** Returns the log index of the nth dropped entry recorded, counting from 0. */
   droppedIndex(count: number): number {
     return this.#dropped.indexOf(count);
   }
 
-  /** Returns what is known of the entries that have stood at an index. */
+  /** Returns everything recorded about the current and former entries at an index. */
   read(index: number): LedgerExcerpt {
     let firstIndex = Number.POSITIVE_INFINITY;
     let lastIndex = 0;
@@ -138,7 +138,7 @@ export class Ledger {
       return { term, command, client: toClient(port, reply) };
     });
     const latest = this.#latest.find(isThere).at(-1) ?? null;
-    // The place of an older entry has the client of a newer one.
+    // If the entry is too old, its client slot has been reused by a newer entry.
     const client = lastIndex - index < clientsMax ? this.#clientOf(index) : null;
     return { firstIndex, marks, client, dropped, latest };
   }

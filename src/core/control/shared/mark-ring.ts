@@ -1,47 +1,44 @@
 /**
- * The marks of a ledger: each says what happened to a range of entries, and when. One mark does for all
- * entries that share their fate, so a mark costs a busy node next to nothing. The newest replace the
- * oldest. What the marks mean for one entry is in entry-trace.ts.
+ * A ring buffer of marks, the records of a node's ledger. A mark says what happened to a range of log entries, and
+ * when. One mark covers a whole batch, so recording is cheap even under load. why/entry-trace.ts interprets the marks
+ * for a single entry.
  */
 
 import type { SharedMemory } from '../../base/index.js';
 
-/** At least so many of the latest entries are known. */
+/** The ring is sized to cover at least this many of the latest entries. */
 export const ledgerEntriesMin = 10_000;
-/** An entry is proposed or received, synced, committed and applied. */
+/** One mark for each step: proposed or received, synced, committed, applied. */
 const marksPerEntryMax = 4;
-/** Room for marks that no entry makes, such as those of starts and snapshots. */
+/** Extra room for marks that are not per entry, such as those for starts and snapshots. */
 const otherMarksMax = 1000;
 const marksMax = marksPerEntryMax * ledgerEntriesMin + otherMarksMax;
 
 const markKinds = [
-  /** A life of the node began with a log that ends at `to`: it has lost any later entry. */
+  /** The node started with a log that ends at `to`, so any later entry was lost. */
   'began',
-  /** A life has ended, on purpose or not. */
+  /** The node stopped, crashed or was killed. */
   'ended',
-  /** The entries were in the log when a life began. */
+  /** The entries were read from disk when the node started. */
   'recovered',
-  /** This node was the leader and appended them. `nodes` are the voters. */
+  /** This node appended the entries as leader. `nodes` are the voters. */
   'proposed',
-  /** They came from the leader. */
+  /** The entries arrived from the leader. */
   'received',
-  /** They are on this node's disk. */
+  /** The entries were synced to this node's disk. */
   'synced',
-  /**
-   * This node knows, in `term`, that they are committed. On the leader `nodes` are those that held
-   * them.
-   */
+  /** The node learned in `term` that the entries are committed. On the leader, `nodes` are the nodes storing them. */
   'committed',
   'applied',
-  /** They left the log without being committed. */
+  /** The entries were removed from the log without being committed. */
   'dropped',
-  /** Their clients were told that the write may or may not happen: no quorum answered in time. */
+  /** The entries' clients got UNCERTAIN because no quorum answered in time. */
   'timedOut',
-  /** Their clients were told the same, since this node led no more. */
+  /** The entries' clients got UNCERTAIN because this node lost its leadership. */
   'deposed',
   /** A snapshot of this node's own state covers everything up to `to`. */
   'compacted',
-  /** A snapshot of the leader's state does. It has replaced this node's state. */
+  /** The node installed a snapshot from the leader that covers everything up to `to`. */
   'installed',
 ] as const;
 export type MarkKind = (typeof markKinds)[number];
@@ -59,25 +56,25 @@ export interface Mark {
   readonly atMs: number;
   /** The term of the entries; 0 where the kind needs none. */
   readonly term: number;
-  /** Nodes as bits, of which the lowest is n1. */
+  /** A bit set of nodes; the lowest bit is n1. */
   readonly nodes: number;
 }
 
-/** A mark has its kind, counted from 1, and the numbers of `Mark`. An empty place has kind 0. */
+/** One column per field of `Mark`. Kinds are numbered from 1, so that 0 means an empty slot. */
 const columns = 6;
-/** The count of marks starts again here, far below the limit of an Int32. */
+/** The mark counter wraps around at this value, well before it would overflow an Int32. */
 const countMax = marksMax * 10_000;
 
 /** The size of the memory that a ring needs. */
 export const markRingBytes = 8 + marksMax * columns * Float64Array.BYTES_PER_ELEMENT;
 
-/** One thread writes at a time. Others may read meanwhile. */
+/** Safe for one writer thread and any number of concurrent readers. */
 export class MarkRing {
-  /** How many marks were made. It rises once a mark is complete. */
+  /** The number of marks added. Incremented only after a mark is fully written. */
   readonly #count: Int32Array;
   readonly #cells: Float64Array;
 
-  /** `offset` is where its part of the memory begins. */
+  /** `offset` is the byte at which the ring starts in `memory`. */
   constructor(memory: SharedMemory, offset: number) {
     this.#count = new Int32Array(memory, offset, 1);
     this.#cells = new Float64Array(memory, offset + 8, marksMax * columns);
@@ -105,7 +102,7 @@ export class MarkRing {
       const mark = this.#at((count + age) % marksMax, isWanted);
       if (mark) ages[found.push(mark) - 1] = age;
     }
-    // The writer may have replaced the oldest marks meanwhile, and be in the middle of the next one.
+    // Discard the oldest marks if the writer overwrote them during the read, or may be overwriting them now.
     const replaced = (Atomics.load(this.#count, 0) - count + countMax) % countMax;
     return found.filter((_, at) => (ages[at] ?? 0) > replaced);
   }

@@ -1,4 +1,4 @@
-/** Sets of the nodes n1 to n9 as the bits of a number, so that a ledger holds them in one cell. */
+/** Encodes a set of the nodes n1 to n9 as a bit mask, so that it fits in one number in shared memory. */
 
 import { type NodeId, nodeId } from '../../raft/index.js';
 

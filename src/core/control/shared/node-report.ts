@@ -1,6 +1,6 @@
 /**
- * What a node reports about itself. node/telemetry collects it, and the view (view.ts) holds the
- * latest report of each node. The numbers of node-row.ts are in shared memory too, and newer there.
+ * The status that a node reports about itself. node/runtime/telemetry collects it, and the view (view.ts) holds each
+ * node's latest report. The `NodeRow` fields are also in shared memory, where they are more up to date.
  */
 
 import type { LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
@@ -39,7 +39,7 @@ export interface PeerReport {
   readonly mode: ProgressMode;
 }
 
-/** Returns a report with a newer row, without what the row contradicts. */
+/** Merges a newer row into a report, clearing the fields that the row makes stale. */
 export function withRow(report: NodeReport, row: NodeRow): NodeReport {
   const isSameLeadership = row.role === 'leader' && row.term === report.term;
   return {

@@ -1,6 +1,6 @@
 /**
- * The numbers of a node that Raft is about, and their form in shared memory and in telemetry: a list
- * of plain numbers. node-report.ts has the rest of what a node reports.
+ * A node's core Raft state (its "row"), and its encoding as an array of numbers for shared memory and telemetry.
+ * node-report.ts has the rest of what a node reports.
  */
 
 import { type LogIndex, type NodeId, nodeId, type Role, type Term } from '../../raft/index.js';
@@ -19,13 +19,11 @@ export interface NodeRow {
   readonly termStartIndex: LogIndex | null;
   /** The vote count of a candidate or pre-candidate. Null on other nodes. */
   readonly votes: VoteCount | null;
-  /**
-   * The index of the first entry in the log. A snapshot holds the effect of the earlier entries.
-   */
+  /** The index of the first entry in the log. Earlier entries are covered by a snapshot. */
   readonly firstLogIndex: LogIndex;
   /**
-   * The terms of the entries, as runs, oldest first: the latest `termRunsMax`. A run
-   * begins at `from` and ends before the next one.
+   * The terms of the log entries, run-length encoded, oldest first, and limited to the latest `termRunsMax` runs. A run
+   * starts at `from` and ends before the next run.
    */
   readonly logTerms: readonly TermRun[];
 }
@@ -47,7 +45,7 @@ export interface NumberedRow {
   readonly numbers: readonly number[];
 }
 
-/** The number of latest terms of a log that a row holds. */
+/** The maximum length of `logTerms` in a row. */
 export const termRunsMax = 32;
 
 const roles: readonly NodeRow['role'][] = [
@@ -58,12 +56,12 @@ const roles: readonly NodeRow['role'][] = [
   'learner',
 ];
 
-/** The number of plain numbers before the runs. */
+/** The number of fixed fields that precede the term runs in an encoded row. */
 const fixedCount = 14;
 const runCountAt = 13;
 export const rowNumbersMax = fixedCount + 2 * termRunsMax;
 
-/** Returns a row as a list of numbers: at most `rowNumbersMax`. Ids must be those of a cluster. */
+/** Encodes a row as at most `rowNumbersMax` numbers. Node ids must have the form n1, n2, ... */
 export function encodeRow(row: NodeRow): number[] {
   const numbers = [
     roles.indexOf(row.role),
@@ -85,12 +83,12 @@ export function encodeRow(row: NodeRow): number[] {
   return numbers;
 }
 
-/** Returns how many of the numbers belong to the row that they begin with. */
+/** Returns the length of the encoded row at the start of `numbers`. */
 export function rowLengthOf(numbers: ArrayLike<number>): number {
   return fixedCount + 2 * (numbers[runCountAt] ?? 0);
 }
 
-/** Returns the row that `encodeRow` has turned into these numbers, which more may follow. */
+/** The inverse of `encodeRow`. Ignores any numbers after the row. */
 export function decodeRow(numbers: ArrayLike<number>): NodeRow {
   const at = (position: number) => numbers[position] ?? 0;
   const runs = Array.from({ length: Math.min(at(runCountAt), termRunsMax) }, (_, run) => ({
@@ -114,7 +112,7 @@ export function decodeRow(numbers: ArrayLike<number>): NodeRow {
   };
 }
 
-/** The nodes of a cluster are n1, n2 and so on; 0 stands for none. */
+/** Encodes n1 as 1, n2 as 2 and so on, and null as 0. */
 function encodeId(id: NodeId | null): number {
   return id === null ? 0 : Number(id.slice(1));
 }

@@ -1,13 +1,13 @@
 /**
- * A group of numbers in memory that threads share. One thread writes them; the others read them as a
- * whole, never a mixture of two states. A writer that is killed in the middle leaves the last state.
+ * An array of numbers in shared memory, with one writer thread. Readers always get a consistent state, never a torn
+ * write. If the writer is killed during a write, the previous state remains.
  */
 
 import type { SharedMemory } from '../../base/index.js';
 
 /**
- * The numbers are held twice. The writer fills the copy that nobody is sent to, and then turns the
- * version, whose lowest bit names the copy in force.
+ * Double-buffered: the writer fills the inactive copy and then increments the version, whose lowest bit selects the
+ * active copy.
  */
 export class SharedNumbers {
   readonly #version: Int32Array;
@@ -29,16 +29,16 @@ export class SharedNumbers {
     return (1 + 2 * count) * Float64Array.BYTES_PER_ELEMENT;
   }
 
-  /** It changes with each `write`. */
+  /** Incremented by each `write`. */
   get version(): number {
     return Atomics.load(this.#version, 0);
   }
 
-  /** Replaces the first numbers; those after them keep any value. Only one thread may do this. */
+  /** Writes `numbers` at the start of the array; the rest is left unspecified. Only one thread may write. */
   write(numbers: readonly number[]): void {
     const version = this.version + 1;
     this.#copy(version).set(numbers);
-    // Unlike a store, an exchange also keeps the next write from beginning before it.
+    // Unlike a store, an exchange is a full fence: the next write cannot be reordered before it.
     Atomics.exchange(this.#version, 0, version);
   }
 
@@ -47,7 +47,7 @@ export class SharedNumbers {
     const version = this.version;
     const copy = this.#copy(version);
     for (let at = 0; at < copy.length; at += 1) into[at] = copy[at] ?? 0;
-    // Unlike a load, an addition also keeps the copying from ending after it.
+    // Unlike a load, adding 0 is a full fence: the copying above cannot be reordered after it.
     return Atomics.add(this.#version, 0, 0) === version ? version : null;
   }
 

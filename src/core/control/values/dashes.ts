@@ -7,9 +7,9 @@ const dashes = /[\u2010-\u2015\u2212]/g;
 const dashNames: Readonly<Record<string, string>> = { '–': 'an en dash', '—': 'an em dash' };
 
 /**
- * Refuses a word that would be one of `flags` with plain hyphens. Any other word may be the name of a file.
+ * Rejects a word that is one of `flags` typed with typographic dashes. Other words pass, as they may be file names.
  * @throws {LetoError} LETO_BAD_OPTION
- * @example checkDashes('–drop', ['--drop']); // –drop has an en dash ...; type --drop
+ * @example checkDashes('\u2013drop', ['--drop']); // ... has an en dash ...; type --drop
  */
 export function checkDashes(word: string, flags: readonly string[]): void {
   const [typed = ''] = word.split('=', 1);

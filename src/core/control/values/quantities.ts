@@ -7,7 +7,7 @@ import type { ValueKind } from './value-kind.js';
 
 type Units = ReadonlyMap<string, number>;
 
-/** Takes the names of each unit, separated by spaces. */
+/** Builds a unit table. Each key of `factors` lists the spellings of one unit, separated by spaces. */
 function unitsOf(factors: Readonly<Record<string, number>>): Units {
   const entries = Object.entries(factors);
   return new Map(entries.flatMap(([names, factor]) => names.split(' ').map((n) => [n, factor])));
@@ -34,11 +34,11 @@ const timeUnits = unitsOf({
   'h hour hours': 3600 * secondMs,
 });
 
-/** Longer words are refused before a pattern sees them. */
+/** Longer words are rejected before any regular expression runs on them. */
 const wordLengthMax = 100;
-/** Enough for every whole number of a range, and few enough to hide that 1.1 * 1000 is not 1100. */
+/** Significant digits to keep: enough for integers in range, but few enough to round away floating-point error. */
 const exactDigits = 15;
-/** Nobody means so few bytes when they leave out the unit. */
+/** A smaller size without a unit gets a warning, because the user probably forgot the unit. */
 const plausibleBytesMin = 1024 ** 2;
 
 const decimal = String.raw`\d+(?:\.\d+)?|\.\d+`;
@@ -46,7 +46,7 @@ const amountForm = new RegExp(`^(${decimal}) ?([a-z%]*)$`);
 const clockForm = /^(?:(\d+):)?(\d+):(\d{2}(?:\.\d+)?)$/;
 const rangeForm = /^(.+?) ?(?:\.{2,3}|[-\u2013\u2014\u2026]) ?(.+)$/;
 
-/** Lower case, with one ordinary space for any white space, such as the no-break space of a slide. */
+/** Lowercases a word and collapses white space, including pasted no-break spaces. Returns '' if it is too long. */
 function tidied(word: string): string {
   return word.length > wordLengthMax ? '' : word.trim().toLowerCase().replace(/\s+/g, ' ');
 }
@@ -61,7 +61,7 @@ function exact(value: number): number {
   return Number(value.toPrecision(exactDigits));
 }
 
-/** Makes a kind that also explains a comma, which is a decimal mark in half of the world. */
+/** Wraps a value parser so that it also explains a rejected comma, which may mark decimals or thousands. */
 function quantity<T>(kind: ValueKind<T>): ValueKind<T> {
   const explainComma = (word: string) => {
     if (!/\d,\d/.test(tidied(word))) return null;
@@ -98,7 +98,7 @@ export const size = quantity({
   },
 });
 
-/** Returns a warning about a small size without a unit, or null. `name` is the option that has it. */
+/** Returns a warning if the option `name` is given a small size without a unit, or else null. */
 export function sizeWarning(name: string, word: string): string | null {
   const { digits, unit } = amountOf(word);
   if (digits === '' || unit !== '' || Number(digits) >= plausibleBytesMin) return null;
@@ -149,7 +149,7 @@ export const wholeDuration = quantity({
   },
 });
 
-/** Two durations in milliseconds. A first one without a unit has that of the second, as in `1-2s`. */
+/** A range of two durations, in milliseconds. If the first has no unit, it takes the second's, as in `1-2s`. */
 export const durationRange = quantity<readonly [number, number]>({
   read(word) {
     const [, first = '', second = ''] = rangeForm.exec(tidied(word)) ?? [];
@@ -162,7 +162,7 @@ export const durationRange = quantity<readonly [number, number]>({
   mustBe: 'two times with the shorter one first, as in 300-600, 300..600 or 500ms..2s',
 });
 
-/** A number, or a percentage of 1. */
+/** A plain number or a percentage: `10%` is 0.1. */
 export const ratio = quantity({
   read(word) {
     const { digits, unit } = amountOf(word);

@@ -1,4 +1,4 @@
-/** The speeds that one steps through, fastest first. */
+/** The preset speeds that the "slower" and "faster" keys step through, fastest first. */
 const speeds: readonly number[] = [1, 0.5, 0.2, 0.1, 0.05, 0.02, 0.01];
 
 /** Returns the next lower speed, or `speed` when it is the lowest. */

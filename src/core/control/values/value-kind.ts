@@ -1,4 +1,4 @@
-/** What every kind of value has in common, whether a flag, a verb or a lesson reads it. */
+/** The interface of the value parsers that command-line flags, verbs and lessons share. */
 
 /** Reads the value of an argument or option from one word. */
 export interface ValueKind<T> {

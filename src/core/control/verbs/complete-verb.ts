@@ -8,8 +8,8 @@ import { intentVerbs } from './verb-table.js';
 import { isOptionWord } from './write-verb.js';
 
 /**
- * Returns the words that the last one of `text` may become: verbs, nodes, options or fixed values.
- * `moreVerbs` are first words that only the caller understands, such as `quit`.
+ * Returns the completions for the last word of `text`: verbs, nodes, options or fixed values. `moreVerbs` are extra
+ * verbs that the caller handles itself, such as `quit`.
  */
 export function verbCompletions(
   text: string,
@@ -46,7 +46,7 @@ function commonStart(one: string, other: string): string {
   return one.slice(0, length);
 }
 
-/** The last of `words` is being typed. Options may appear anywhere, and each is offered once. */
+/** Returns the candidates for the last of `words`. Options may appear anywhere, but are not offered twice. */
 function candidatesOf(verb: IntentVerb, words: readonly string[], view: ClusterView): string[] {
   const fields = Object.values(verb.fields);
   const before = words.slice(0, -1);

@@ -71,7 +71,7 @@ export function oneOf<T extends string>(choices: readonly T[]): ValueKind<T> {
   return { read, mustBe: `one of ${choices.join(', ')}`, choices };
 }
 
-/** A node, or one of `choices` in its place. Only a running cluster knows whether the node exists. */
+/** A node name or one of `choices`. Whether the node exists is checked later, by the running cluster. */
 export function nodeOr(...choices: readonly ('leader' | 'all')[]): ValueKind<string> {
   return { ...anyWord, read: (word) => matchName(word, choices), choices, nodes: 'one' };
 }

@@ -9,7 +9,7 @@ const quotedPart = /'[^']*'|"[^"]*"/g;
 const wordPattern = /(?:'[^']*'|"[^"]*"|\S)+/g;
 
 /**
- * A single quote character inside a word is text, as in `record bob's.jsonl`.
+ * Splits a line into words. An unpaired quote inside a word is literal, as in `record bob's.jsonl`.
  * @throws {LetoError} LETO_BAD_OPTION when a word begins with a quote that is not closed
  */
 export function splitVerbLine(line: string): string[] {

@@ -1,7 +1,6 @@
 /**
- * The one parser of the verbs that become intents. The shell gives it words; the `:` line, the page
- * and lessons give it a line. Its syntax and its errors follow commander's, which parses the options
- * of the shell's other verbs.
+ * Parses verbs such as `kill leader` into intents. The CLI passes its arguments; the terminal UI's `:` prompt, the web
+ * page and lessons pass a whole line. Syntax and error messages follow commander, which parses the CLI's other verbs.
  */
 
 import { badOption, type LetoError } from '../../base/index.js';
@@ -23,8 +22,8 @@ export function isVerbLine(line: string): boolean {
 }
 
 /**
- * Returns the intent of a line such as `kill leader`, typed where the cluster is already chosen.
- * Whether its nodes exist is checked when it is carried out.
+ * Parses a line such as `kill leader` from a UI that is already attached to a cluster, so `--name` is rejected. Node
+ * names are checked later, when the intent runs.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseVerbLine(line: string): Intent {
@@ -43,7 +42,7 @@ export function parseVerbWords(words: readonly string[]): Intent {
   return readVerb(words).intent;
 }
 
-/** `100 ms` is one value only where two words make no sense, because a lesson may call a node `s`. */
+/** Joins a number and a unit (`100 ms`) only if parsing fails otherwise, because a lesson may name a node `s`. */
 function readVerb(words: readonly string[]): ReadVerb {
   try {
     return new VerbReader(words).read();
@@ -54,7 +53,7 @@ function readVerb(words: readonly string[]): ReadVerb {
 
 interface ReadVerb {
   readonly intent: Intent;
-  /** True when the words name a cluster. */
+  /** True if `--name` was given. */
   readonly hasName: boolean;
 }
 
@@ -69,7 +68,7 @@ class VerbReader {
   readonly #words: string[];
   readonly #arguments: string[] = [];
   readonly #values = new Map<VerbField, unknown>();
-  /** Null until its name is read: shared options may come first. */
+  /** Null until the verb has been read. Global options such as `--name` may precede it. */
   #verb: IntentVerb | null = null;
 
   constructor(words: readonly string[]) {
@@ -110,7 +109,7 @@ class VerbReader {
     throw badOption(`${name} runs only in a shell: leto-cluster ${line}`);
   }
 
-  /** Reads `--one-way`, `--drop 0.3` or `--drop=0.3`. Of a repeated option, the last value counts. */
+  /** Reads `--one-way`, `--drop 0.3` or `--drop=0.3`. If an option is repeated, the last value wins. */
   #readOption(word: string): void {
     const [, name = word, attached] = /^(--[^=]+)=(.*)$/s.exec(word) ?? [];
     const options = this.#options;

@@ -1,6 +1,6 @@
 /**
- * The line that `leto-cluster send` takes: Redis commands with `;` between them, as in a lesson. Between double
- * quotes, a written line means the same to sh, PowerShell and cmd, and none of them runs any part of it.
+ * Parses and formats the argument of `leto-cluster send`: Redis commands separated by `;`, as in a lesson. Inside
+ * double quotes, a formatted line is safe in sh, PowerShell and cmd: none of them expands or runs any part of it.
  */
 
 import { type ByteString, badOption, splitWords, toUtf8 } from '../../base/index.js';
@@ -10,18 +10,18 @@ type Commands = readonly (readonly string[])[];
 const unsafeCharacter = /[^\p{L}\p{N}_+=:,./*?@#~(){}[\]-]/gu;
 const token = /<\d+ bytes>|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^\s;]+|;/g;
 
-/** A word such as `<1000 bytes>` stands for that many zeros. */
+/** Matches a placeholder such as `<1000 bytes>`, which expands to that many `0` characters. */
 const filler = /<(\d+) bytes>/;
 
 export const sendLimits = {
-  /** The size of one `<1000 bytes>`. */
+  /** The largest size of a placeholder such as `<1000 bytes>`. */
   fillerBytesMax: 10_000_000,
-  /** What one line sends, with all its repetitions. */
+  /** Limits on the total that one line sends, including repetitions. */
   commandsMax: 100_000,
   sentBytesMax: 256 * 1024 ** 2,
 } as const;
 
-/** Returns the line for a shell. `unsafe` matches the characters to escape, where fewer will do. */
+/** Formats commands as a shell-safe line. Pass a narrower `unsafe` pattern to escape fewer characters. */
 export function writeSendLine(commands: Commands, unsafe = unsafeCharacter): string {
   const write = (word: string) => (filler.test(word) ? word : word.replace(unsafe, escaped));
   return commands.map((words) => words.map(write).join(' ')).join('; ');
@@ -33,7 +33,7 @@ function escaped(character: string): string {
 }
 
 /**
- * Returns the words as they are sent, `times` over. Quoted ones have the escapes of redis-cli.
+ * Parses a line into the commands to send, repeated `times` times. Quoted words use redis-cli's escapes.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function readSendLine(line: string, times = 1): readonly (readonly ByteString[])[] {
@@ -62,7 +62,7 @@ function readToken(word: string): ByteString {
   );
 }
 
-/** Returns the word as it is sent. */
+/** Expands a placeholder such as `<1000 bytes>`, and returns any other word unchanged. */
 export function expandWord(word: string): string {
   return filler.test(word) ? '0'.repeat(bytesOf(word)) : word;
 }
@@ -76,7 +76,7 @@ function bytesOf(word: string): number {
   throw badOption(`a value has at most ${fillerBytesMax} bytes`);
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION when the commands, sent `times` over, exceed `sendLimits` */
+/** @throws {LetoError} LETO_BAD_OPTION when the commands, repeated `times` times, exceed `sendLimits` */
 export function checkAmounts(commands: Commands, times: number): void {
   const { commandsMax, sentBytesMax } = sendLimits;
   const sizes = commands.flat().map(bytesOf);

@@ -11,34 +11,34 @@ import type { ClusterView } from '../view/view.js';
 import { isVerbLine } from './read-verb.js';
 import { readSendLine } from './send-line.js';
 
-/** What one client sends to one node, on one connection. */
+/** A parsed line of Redis commands, to be sent to one node over one connection. */
 export interface ClientLine {
   readonly node: NodeId;
-  /** The line with the name of its node, as in `n2> set a 1`. It reads as the same line again. */
+  /** The line with its node made explicit, as in `n2> set a 1`. Parsing it again gives the same result. */
   readonly text: string;
-  /** With all repetitions. */
+  /** The commands to send, with any repetition (`5 x`) expanded. */
   readonly commands: readonly (readonly ByteString[])[];
 }
 
-/** Lessons show a colon in front of a line, for the key that opens the prompt. */
+/** A leading colon is ignored. Lessons print one because `:` is the key that opens the prompt. */
 const colon = /^\s*:?\s*/;
 const program = /^leto-cluster\s+/;
 const address = /^(?:(\d+)\s*x\s+)?([\w-]*)>\s*/;
 
-/** Returns the verb with its arguments, or null when the line is for a node. */
+/** Returns the verb with its arguments, or null if the line holds Redis commands instead. */
 export function typedVerb(text: string): string | null {
   const line = text.replace(colon, '');
   return program.test(line) || isVerbLine(line) ? line.replace(program, '') : null;
 }
 
-/** True when the line begins with the node that it is for. */
+/** True if the line starts with a target node, as in `n2> get a`. */
 export function namesNode(text: string): boolean {
   return (address.exec(text.replace(colon, ''))?.[2] ?? '') !== '';
 }
 
 /**
- * Reads a line that is not a verb. It goes to `selected` unless it names a node. A `>` alone in front sends
- * even the word of a verb.
+ * Parses a line of Redis commands. They go to the node `selected` unless the line names another. A bare leading `>`
+ * sends the line to the node even if its first word is also a verb.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE
  */
 export function readClientLine(text: string, selected: string, view: ClusterView): ClientLine {
@@ -57,7 +57,7 @@ function isGetOrSet([name = '', ...args]: readonly ByteString[]): boolean {
   return ['get 1', 'set 2'].includes(`${name.toLowerCase()} ${args.length}`);
 }
 
-/** Returns the line that sends commands, written as for `send`, to a node. */
+/** Formats a line such as `5 x n1> incr a`. `commands` has the syntax of `leto-cluster send`. */
 export function clientLineText(node: string, commands: string, times: number): string {
   return `${times === 1 ? '' : `${times} x `}${node}> ${commands}`;
 }

@@ -1,4 +1,4 @@
-/** The forms that an entry of verb-table.ts can have. */
+/** The types and constructors of the entries in verb-table.ts. */
 
 import type { Intent } from '../intents/intents.js';
 import type { VerbField } from './fields.js';
@@ -49,7 +49,7 @@ type IntentOf<Name> = Extract<Intent & { readonly type: Name }, Intent>;
 
 interface VerbSpec<Name, Values> extends VerbHelp {
   readonly fields: { readonly [Key in keyof Values]-?: VerbField<Values[Key]> };
-  /** Checks what can be checked without a cluster. @throws {LetoError} LETO_BAD_OPTION */
+  /** Validation that needs no running cluster. @throws {LetoError} LETO_BAD_OPTION */
   readonly check?: (intent: IntentOf<Name>) => void;
 }
 

@@ -1,11 +1,11 @@
-/** Finds and replaces the names of nodes in an intent, for lessons, which have names such as `follower`. */
+/** Finds and replaces node names in an intent. Lessons use this to resolve aliases such as `follower`. */
 
 import type { Intent } from '../intents/intents.js';
 import type { VerbField } from './fields.js';
 import type { VerbValues } from './verb-forms.js';
 import { verbOfIntent } from './verb-table.js';
 
-/** Returns the names that an intent gives for nodes, including `leader` but not `all`. */
+/** Returns the node names that appear in an intent, including `leader` but not `all`. */
 export function nodeNamesOf(intent: Intent): string[] {
   const verb = verbOfIntent(intent);
   const values = verb.toValues(intent);
@@ -17,8 +17,8 @@ export function nodeNamesOf(intent: Intent): string[] {
 }
 
 /**
- * Replaces each name with the nodes that it stands for, except where the verb itself takes `leader`
- * or `all`. Where the verb takes one node and the name stands for several, each gets an intent.
+ * Expands each node name with `nodesOf`, except `leader` and `all` where the verb accepts them. If the verb takes one
+ * node and a name expands to several, the result has one intent per node.
  * @throws {LetoError} LETO_BAD_OPTION, for example when both ends of a link are the same node
  */
 export function withNodesReplaced(

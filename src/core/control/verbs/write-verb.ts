@@ -32,7 +32,7 @@ function wordsOf({ form, name, fallback }: VerbField, value: unknown): string[] 
   return form === 'option' ? [name, String(value)] : [String(value)];
 }
 
-/** Returns the command line that does the same. It is shown after an action, to teach the verbs. */
+/** Returns the shell command equivalent to an intent. The UIs show it after an action, to teach the CLI. */
 export function commandLineOf(intent: Intent, cluster: string): string {
   return commandLineFor(cluster, verbLineOf(intent));
 }

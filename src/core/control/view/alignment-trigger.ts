@@ -1,9 +1,9 @@
-/** Decides when aligned election timers expire: as soon as the leader is lost that they wait for. */
+/** Decides when a pending `align` (a forced split vote) fires: as soon as the current leader is lost. */
 
 import type { NodeId } from '../../raft/index.js';
 import { type ClusterView, leaderOf } from './view.js';
 
-/** The leader whose loss makes the timers expire. */
+/** The leader whose loss makes all election timers expire together. */
 interface ArmedFor {
   readonly leader: NodeId;
   readonly term: number;
@@ -12,7 +12,7 @@ interface ArmedFor {
 export class AlignmentTrigger {
   #armed: ArmedFor | null = null;
 
-  /** True while it waits for the loss of a leader. */
+  /** True while the trigger is waiting for the leader to be lost. */
   get isArmed(): boolean {
     return this.#armed !== null;
   }

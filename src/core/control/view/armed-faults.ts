@@ -1,6 +1,4 @@
-/**
- * What stays active until it is turned off, besides link faults: disk faults, a pending split vote, a recording.
- */
+/** State that stays active until turned off, other than link faults: disk faults, a pending split vote, a recording. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { DiskFault } from '../events/disk-fault.js';
@@ -8,11 +6,11 @@ import type { DiskFault } from '../events/disk-fault.js';
 export interface ArmedFaults {
   /** The disks that have a fault. */
   readonly disks: readonly ArmedDisk[];
-  /** True while the vote will be split as soon as the leader is lost. */
+  /** True if `align` is pending: the vote will be split as soon as the leader is lost. */
   readonly alignArmed: boolean;
   /** Null while nothing is recorded. */
   readonly recording: OpenRecording | null;
-  /** @internal The first guarantee of Raft that the nodes of the lab have broken, as whole sentences. */
+  /** @internal Describes the first Raft guarantee that a student's implementation has violated in the lab. */
   readonly harm?: string;
 }
 
@@ -21,13 +19,13 @@ export type ArmedDisk = { readonly node: NodeId } & DiskFault;
 export interface OpenRecording {
   /** The absolute path of the file. */
   readonly file: string;
-  /** On the clock of the view's `startedAtMs`. */
+  /** When the recording started, on the same clock as `NodeView.startedAtMs`. */
   readonly startedAtMs: number;
 }
 
 export const noArmedFaults: ArmedFaults = { disks: [], alignArmed: false, recording: null };
 
-/** Returns the faults of all disks after that of one node has changed. */
+/** Returns the list of disk faults with the fault of node `id` replaced. */
 export function disksWith(
   disks: readonly ArmedDisk[],
   id: NodeId,

@@ -1,32 +1,32 @@
 /**
- * What watchers are told about the side of a node that faces its clients: a few of their requests, and a
- * few of its keys. core/telemetry/client-news.ts collects both, only while the cluster is watched.
+ * Samples of a node's client requests and keys, for display. core/telemetry/client-news.ts collects them, but only
+ * while the cluster is watched.
  */
 
-/** Each part is absent or null while nobody watches, and in recordings. */
+/** Both samples are absent or null while the cluster is not watched, and in recordings. */
 export interface ClientSide {
   readonly requests?: RequestSample | null;
-  /** Null while the node is dead, too. */
+  /** A sample of the node's keys. Null while the node is dead. */
   readonly store?: StoreSample | null;
 }
 
 /** The latest requests of clients to one node. */
 export interface RequestSample {
-  /** The latest that wait, and the latest that were answered. */
+  /** The most recent pending requests and the most recent answered ones. */
   readonly notes: readonly RequestNote[];
-  /** The number of waiting requests, including those without a note. */
+  /** The total number of pending requests, including those left out of `notes`. */
   readonly waitingCount: number;
 }
 
-/** A command that reads or writes keys, described for a watcher. */
+/** A summary of a command that reads or writes keys, for display. */
 export interface RequestNote {
-  /** Rises with the time of arrival, across all nodes. */
+  /** A cluster-wide sequence number, in order of arrival. */
   readonly number: number;
-  /** Rises with the time of the arrival or, once there is one, of the reply, across all nodes. */
+  /** A cluster-wide sequence number of the request's last change: its arrival, and later its reply. */
   readonly order: number;
   /** Printable and shortened, as in `SET lamp on`. */
   readonly command: string;
-  /** The name of the command and its first key. Of answered requests with one subject, only the last is kept. */
+  /** The command's name and first key. Only the latest answered request is kept per subject. */
   readonly subject: string;
   readonly isWrite: boolean;
   /**
@@ -42,11 +42,11 @@ export interface RequestNote {
 export interface StoreSample {
   /** Printable and shortened. The keys that were written last come first. */
   readonly pairs: readonly { readonly key: string; readonly value: string }[];
-  /** The number of all keys. */
+  /** The total number of keys. */
   readonly count: number;
 }
 
-/** Returns the requests of a node that has died: the connections of those that waited are gone. */
+/** Fails the pending requests of a node that has died, because their connections are lost. */
 export function withConnectionsLost({ notes }: RequestSample): RequestSample {
   const lose = (note: RequestNote): RequestNote =>
     note.isWrite

@@ -19,18 +19,18 @@ export interface ClusterHandle {
    * view is replaced, as when a lesson starts a new cluster. Returns a function that unsubscribes both.
    */
   watch(listener: (change: Telemetry) => void, onReplaced?: () => void): () => void;
-  /** Carries out an intent, and resolves with the affected nodes. A rejection is meant for the user. */
+  /** Carries out an intent, and resolves with the affected nodes. Rejects with an error fit to show the user. */
   dispatch(intent: Intent): Promise<readonly string[]>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
 }
 
-/** What the process that runs a cluster offers in addition, directly and through its control socket. */
+/** The extra operations offered by the process that hosts a cluster, in-process or over its control socket. */
 export interface HostedCluster extends ClusterHandle {
   readonly dataDir: string;
   /** True when closing the cluster deletes its data. */
   readonly isTemporary: boolean;
   status(): Status | Promise<Status>;
-  /** Unlike `watch`, this does not make the nodes report their messages. Returns a function that unsubscribes. */
+  /** Subscribes to events. Unlike `watch`, it does not turn on message reporting. Returns an unsubscribe function. */
   onEvent(listener: (event: ClusterEvent) => void): () => void;
   /** Calls `listener` with a node's new log lines. Returns a function that unsubscribes. */
   onLines(node: string, listener: (lines: readonly string[]) => void): () => void;

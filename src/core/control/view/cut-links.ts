@@ -1,4 +1,4 @@
-/** Questions about cut links, which decide whether to cut or to heal. */
+/** Predicates on cut links, which the UIs use to decide whether to offer "cut" or "heal". */
 
 import type { ClusterView, NodeView } from './view.js';
 

@@ -1,4 +1,4 @@
-/** Says in a few words what is switched on: faults of links and disks, and armed-faults.ts. */
+/** Short status labels for the active faults: link faults and everything in `ArmedFaults`. */
 
 import type { NodeId } from '../../raft/index.js';
 import { diffLinks, type FaultyLink } from '../events/link-fault.js';

@@ -1,6 +1,6 @@
 /**
- * The biography of an entry as far as a view has it, for recordings: the whole story of an entry that was
- * dropped, and of any other one which nodes had it at that moment.
+ * Builds an entry's history from the view alone, for recordings. The view has full histories only of dropped entries.
+ * For any other entry it shows just which nodes currently have it.
  */
 
 import { isWithin } from '../../base/index.js';
@@ -28,7 +28,7 @@ export function entryHistoryInView(view: ClusterView, index: number): Biography 
   return isAhead ? biography : { ...biography, note: noteOn(view, index) };
 }
 
-/** A view keeps the latest stories only, and a recording of version 1 has none. */
+/** Explains a missing history: a view keeps only the latest histories, and a version 1 recording has none. */
 function noteOn({ events }: ClusterView, index: number): string {
   const drop = events.findLast(
     ({ event, from, to }) => event === 'truncated' && isWithin(index, Number(from), Number(to)),
@@ -38,7 +38,7 @@ function noteOn({ events }: ClusterView, index: number): string {
     : 'a recording has the full history of dropped entries only';
 }
 
-/** Returns what the latest report of a node says of an entry, which is never its command. */
+/** Derives an entry's term and status from a node's latest report. Reports do not include commands. */
 function reportedEntry({ report }: NodeView, index: number): LogEntry | null {
   if (!report || index > report.lastLogIndex) return null;
   const term = report.logTerms.findLast(({ from }) => from <= index)?.term;

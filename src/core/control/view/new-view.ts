@@ -1,4 +1,4 @@
-/** The view of a cluster, and of a node, before anything has happened. */
+/** The initial views of a cluster and of a node. */
 
 import type { NodeId } from '../../raft/index.js';
 import { noArmedFaults } from './armed-faults.js';

@@ -38,7 +38,7 @@ export function resolveLeader(view: ClusterView): NodeId {
   );
 }
 
-/** The leader may be called what the screens call it. */
+/** Normalizes the case of a node name, and maps the engine's word for the leader (`master`) to `leader`. */
 export function exactName(view: ClusterView, name: string): string {
   const shown = inEngineWords(view, 'leader');
   const match = matchName(name, [...new Set([...idsIn(view), 'leader', shown, 'all'])]);

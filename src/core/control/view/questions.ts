@@ -1,6 +1,6 @@
 /**
- * Questions about a single node that the view does not answer, and their answers. No question goes
- * through Raft, so a node answers with what it alone knows, which may be stale.
+ * Queries for per-node data that is not in the view, and their results. Queries bypass Raft, so a node answers from its
+ * local state, which may be stale.
  */
 
 import { badOption } from '../../base/index.js';
@@ -17,14 +17,14 @@ export type Question =
       readonly from: number | null;
       readonly to: number | null;
     }
-  /** The log lines of the node, oldest first. A dead node has them too. */
+  /** The node's text log, oldest line first. Also available for a dead node. */
   | { readonly type: 'lines'; readonly node: string }
   /** The history of an entry. `node` is a node or `leader`, to use only what that node knows, or null for all nodes. */
   | { readonly type: 'why'; readonly node: string | null; readonly index: number }
   /** The first `max` keys with this prefix, in order, with their values on this node. */
   | { readonly type: 'keys'; readonly node: string; readonly prefix: string; readonly max: number };
 
-/** A question for the node's thread. The supervisor itself answers the others, for dead nodes too. */
+/** A query that the node's thread answers. The supervisor answers `lines` and `why`, even for dead nodes. */
 export type NodeQuestion = Exclude<Question, { readonly type: 'lines' | 'why' }>;
 export type NodeAnswer = Answers[NodeQuestion['type']];
 

@@ -1,4 +1,4 @@
-/** Says in words who leads, and whether clients are served. It never mixes what two nodes hold true. */
+/** Summarizes who leads and whether clients are served. A node's role is always shown with that node's own term. */
 
 import type { NodeStatus, Status } from './status.js';
 import { inEngineWords, isSupported, type Supporting } from './support.js';
@@ -24,7 +24,7 @@ export function describeLeader({ nodes, leader }: Seen, view: Supporting = {}): 
   return inEngineWords(view, [`${head} in term ${term}`, ...others].join('; '));
 }
 
-/** A leader that can't be reached from here may lead all the same. */
+/** Describes a cluster with no visible leader. A node that we cannot reach may still be leading. */
 function describeAbsence(nodes: Seen['nodes'], term: number): string {
   const hidden = nodes.filter(({ state }) => state === 'unreachable');
   if (hidden.length === 0) return 'no leader';
@@ -34,10 +34,10 @@ function describeAbsence(nodes: Seen['nodes'], term: number): string {
   return followed ? `leader ${followed.id} (unreachable)` : 'no leader seen';
 }
 
-/** What a running node makes of itself beside the cluster's term. Null when that is no news. */
+/** Describes a running node that also claims to lead, or is a candidate in another term. Otherwise null. */
 function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string | null {
   if (state !== 'running') return null;
-  // Only a faulty node is a second leader.
+  // Two leaders in the same term are possible only with a faulty implementation.
   if (term === currentTerm) return role === 'leader' ? 'also leads' : null;
   if (role === 'leader') return 'still leads';
   return role === 'candidate' ? 'is a candidate' : null;
@@ -47,16 +47,16 @@ interface Service {
   /** True when the leader reaches a majority, so that writes are answered. */
   readonly isServing: boolean;
   /**
-   * As in "serving, 2 of 3 nodes". Writes wait at a leader that has lost its majority, and fail where there is
-   * none.
+   * For example "serving, 2 of 3 nodes". Writes wait if the leader has lost its majority, and fail if there is no
+   * leader.
    */
   readonly text: string;
 }
 
 /**
- * Returns whether the cluster serves clients. Learners do not count (4.2.1). Of nodes that may be faulty it says only
- * whom the leader reaches, as it does without Raft, where a master needs no majority. Of nodes whose links it can't
- * see, it says how many answer.
+ * Reports whether the cluster serves clients. Learners do not count (4.2.1). If the nodes may be faulty, or run Redis,
+ * whose master needs no majority, the text only says how many nodes the leader reaches. If the links cannot be
+ * observed, it says how many nodes respond.
  */
 export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   const { nodes, speed, leader } = seen;

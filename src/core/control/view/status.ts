@@ -1,6 +1,4 @@
-/**
- * The JSON form of a view, which scripts read. view.ts holds the view itself, with more in it.
- */
+/** Converts a view (view.ts) to its public JSON form for scripts, which has a subset of the view's data. */
 
 import { beforeLog, type LogIndex, noTerm } from '../../raft/index.js';
 import type { FaultyLink } from '../events/link-fault.js';
@@ -125,7 +123,7 @@ export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {
   };
 }
 
-/** The type of a status keeps these as numbers, so that programs written for our own engine still compile. */
+/** The Raft-only fields, cleared for Redis nodes. `NodeStatus` keeps them non-null so that callers still compile. */
 const withoutRaft: object = {
   votedFor: null,
   lastLogTerm: null,
@@ -135,12 +133,12 @@ const withoutRaft: object = {
   peers: [],
 };
 
-/** Returns as much as a status shows of what its cluster supports. */
+/** Infers an engine's capabilities from a status: a null `commitIndex` means that it does not run Raft. */
 export function supportOf({ nodes }: Status): Supporting {
   return nodes.some(({ commitIndex }) => commitIndex === null) ? { supports: [] } : {};
 }
 
-/** Why a node is dead that has not crashed. */
+/** The `error` shown for a node that was killed or stopped rather than crashed. */
 const endedOnRequest = 'killed or stopped on request; restart it';
 
 export const emptyReport: NodeReport = {

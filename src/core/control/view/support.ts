@@ -1,29 +1,29 @@
 /**
- * What stands behind a view may do less than a cluster of ours: the lab, for one. Its view then lists what it
- * supports, and the screens hide or refuse the rest by asking here.
+ * Engine capabilities. Some engines, such as the lab's, support only part of what our Raft engine does. Their view
+ * lists what they support, and the UIs use these functions to hide or refuse the rest.
  */
 
 import { badOption } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
 import type { Question } from './questions.js';
 
-/** What is neither an intent nor a question, as a refusal names it. */
+/** The capabilities other than intents and questions, each with its name in "does not support ..." errors. */
 const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
   /** Time passes by itself, and not only in jumps between steps. */
   clock: 'a clock',
-  /** Without it a node is a Redis: its term is Sentinel's epoch, and its last index a replication offset. */
+  /** Without this capability the nodes are Redis servers: term means Sentinel epoch, and index replication offset. */
   raft: 'terms, votes and a log',
-  /** The nodes report from inside. Without it they are only asked for their state, as a client would. */
+  /** The nodes push telemetry. Without this capability they can only be polled, as a client would. */
   messages: 'watching messages and timers',
   preVote: 'PreVote',
   lessons: 'lessons',
   shell: 'verbs from a shell',
   /** Memory, clients, sessions, syncs, the mode of each peer, the other ports and the data folder. */
   internals: 'statistics',
-  /** The nodes are known to keep the rules of Raft, so a screen may draw conclusions from them. */
+  /** The nodes are known to implement Raft correctly, so the UI may rely on Raft's guarantees. */
   guarantees: 'the guarantees of Raft',
 } as const;
 
@@ -32,7 +32,7 @@ export type Capability = Intent['type'] | Question['type'] | keyof typeof featur
 export interface Supporting {
   /** Absent when everything is supported. */
   readonly supports?: readonly Capability[];
-  /** What a refusal calls the engine, as in `the engine sentinel`. */
+  /** The engine's name in "does not support" errors, such as `the engine sentinel`. */
   readonly engineName?: string;
 }
 
@@ -48,7 +48,7 @@ const questions = {
 };
 const names = new Map(Object.entries({ ...features, ...questions }));
 
-/** `what` is a capability, or any words. */
+/** Formats a "does not support" message. `what` is a capability or free text. */
 export function unsupportedText(what: string, { engineName }: Supporting = {}): string {
   return `${engineName ?? 'this cluster'} does not support ${names.get(what) ?? what}`;
 }
@@ -58,7 +58,7 @@ export function checkSupported(view: Supporting, capability: Capability): void {
   if (!isSupported(view, capability)) throw badOption(unsupportedText(capability, view));
 }
 
-/** A replica counts as promoted until a Sentinel names it as the master. */
+/** Redis's terms for Raft's. A replica is "promoted" until a Sentinel names it as the master. */
 const redisWords: Readonly<Record<string, string>> = {
   'transfer leadership': 'fail over',
   leader: 'master',
@@ -68,7 +68,7 @@ const redisWords: Readonly<Record<string, string>> = {
   term: 'epoch',
 };
 
-/** Returns a text of ours, written in the words of Raft, in those of the engine. Never give it a user's text. */
+/** Replaces Raft terms with Redis terms if the engine does not run Raft. Never pass text that a user supplied. */
 export function inEngineWords(view: Supporting, text: string): string {
   if (isSupported(view, 'raft')) return text;
   return text.replace(

@@ -30,7 +30,7 @@ export interface ClusterView {
   readonly cluster: string;
   /** @internal Absent when everything is supported. */
   readonly supports?: readonly Capability[];
-  /** @internal What a refusal calls the engine. */
+  /** @internal The engine's name in "does not support" errors. */
   readonly engineName?: string;
   readonly speed: number;
   readonly nodes: readonly NodeView[];
@@ -53,7 +53,7 @@ export interface ClusterView {
   readonly dropped: readonly Biography[];
 }
 
-/** How many biographies of dropped entries a view keeps. */
+/** How many histories of dropped entries a view keeps. */
 const droppedToldMax = 50;
 /** An intent that was carried out. */
 export interface Act {
@@ -61,7 +61,7 @@ export interface Act {
   readonly verb: string;
   /** The affected nodes, when the verb did not name them. */
   readonly nodes: readonly NodeId[];
-  /** On the clock of the view's `startedAtMs`. */
+  /** When the action completed, on the same clock as `NodeView.startedAtMs`. */
   readonly atMs: number;
 }
 
@@ -74,7 +74,7 @@ export interface NodeView extends ClientSide {
   readonly respPort: number | null;
   readonly raftPort: number | null;
   readonly httpPort: number | null;
-  /** Absent on a node that answers as a Sentinel on its RESP port. */
+  /** The port of a separate Sentinel process. Absent if the node answers Sentinel commands on its RESP port. */
   readonly sentinelPort?: number;
   /** True when the ports of clients speak TLS. Absent when they do not. */
   readonly tls?: true;
@@ -84,8 +84,8 @@ export interface NodeView extends ClientSide {
   /** The latest report. Null until the node has reported since its last start. */
   readonly report: NodeReport | null;
   /**
-   * @internal The commands of the last entries of its log, oldest first. Only a node that may break the rules of
-   * Raft has them, because an index and a term then do not identify an entry.
+   * @internal The commands of the last log entries, oldest first. Set only for nodes that may violate Raft, where index
+   * and term no longer identify an entry.
    */
   readonly lastCommands?: readonly string[];
 }
@@ -95,7 +95,7 @@ export type Telemetry =
   | { readonly type: 'node'; readonly id: NodeId; readonly change: Partial<Omit<NodeView, 'id'>> }
   | { readonly type: 'nodeAdded'; readonly node: NodeView }
   | { readonly type: 'nodeRemoved'; readonly id: NodeId }
-  /** The rows that have changed, all as of one instant. */
+  /** The encoded Raft state of the nodes that changed, from one consistent snapshot. */
   | { readonly type: 'rows'; readonly rows: readonly NumberedRow[] }
   | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
   | { readonly type: 'faults'; readonly change: Partial<ArmedFaults> }
@@ -108,9 +108,8 @@ export type Telemetry =
   | { readonly type: 'event'; readonly event: ClusterEvent };
 
 /**
- * Returns a copy of the events with room for one more. The oldest of those that repeat makes room
- * first, so that a node which is cut off and asks for votes again and again leaves a history of the
- * others.
+ * Returns a copy of the events with room for one more. Frequently repeated events are evicted first, so that an
+ * isolated node that keeps asking for votes does not push out everything else.
  */
 function withRoom(events: readonly ClusterEvent[]): ClusterEvent[] {
   if (events.length < eventsKeptMax) return [...events];
@@ -171,7 +170,7 @@ export function foldTelemetry(view: ClusterView, telemetry: Telemetry): ClusterV
   }
 }
 
-/** A node that dies reports nothing more, so what it leaves behind is settled here. */
+/** Applies a change to a node. A dead node cannot report, so its pending requests and key sample are cleared here. */
 function changed(node: NodeView, change: Partial<Omit<NodeView, 'id'>>): NodeView {
   const after = { ...node, ...change };
   if (change.state !== 'dead') return after;
@@ -183,7 +182,7 @@ function changed(node: NodeView, change: Partial<Omit<NodeView, 'id'>>): NodeVie
   };
 }
 
-/** A node whose life has not reported yet stays without a report. */
+/** Merges each row into its node's report, skipping nodes that have not reported since they started. */
 function foldRows(view: ClusterView, rows: readonly NumberedRow[]): ClusterView {
   const nodes = view.nodes.map((node) => {
     const row = rows.find(({ id }) => id === node.id);
@@ -216,7 +215,7 @@ function byId(a: NodeView, b: NodeView): number {
 }
 
 /**
- * Returns the running leader of the highest term: a deposed leader may not know that it is.
+ * Returns the running leader with the highest term, because a deposed leader may still believe that it leads.
  * @example const id = leaderOf(world.view)?.id;
  */
 export function leaderOf(view: ClusterView): NodeView | null {
@@ -254,7 +253,7 @@ export function isReadyBesideFailed(view: ClusterView): boolean {
   );
 }
 
-/** Returns the nodes that are dead for a reason of their own, such as damaged data. */
+/** Returns the nodes that died of an error, such as damaged data, rather than being killed or stopped. */
 export function failedNodes({ nodes }: ClusterView): NodeView[] {
   return nodes.filter(({ state, error }) => state === 'dead' && error !== null);
 }
@@ -263,7 +262,7 @@ function isReadyExcept(view: ClusterView, except: readonly NodeId[]): boolean {
   const leader = leaderOf(view)?.report;
   if (!leader) return false;
   const { term } = leader;
-  // A node of the lab need not begin its term with a no-op.
+  // A student's implementation in the lab need not begin its term with a no-op.
   const termStartIndex = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
   const members = [...leader.voters, ...leader.learners].filter((id) => !except.includes(id));
   if (termStartIndex === null || leader.commitIndex < termStartIndex) return false;

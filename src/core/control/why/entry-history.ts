@@ -1,6 +1,6 @@
 /**
- * The biography of an entry: all that the nodes know of the entries that have stood at one index, joined
- * into what a user wants to know. The sentences are in history-steps.ts and history-reasons.ts.
+ * Builds the entry history that `why` shows, by merging what every node knows about the current and former entries at
+ * one log index. The sentences come from history-steps.ts and history-reasons.ts.
  */
 
 import type { NodeId } from '../../raft/index.js';
@@ -9,7 +9,7 @@ import { type Fate, reasonFor } from './history-reasons.js';
 import { type Replacement, type StoryStep, stepsOf } from './history-steps.js';
 import type { NodeAccount } from './node-account.js';
 
-/** What `why` answers. Times are ISO times. */
+/** The history of one log index, as returned by `why`. Times are ISO 8601. */
 export interface Biography {
   readonly index: number;
   /** The entries that have occupied the index, oldest term first. */
@@ -19,33 +19,31 @@ export interface Biography {
 }
 
 export interface EntryBiography {
-  /** Names the entry and its fate. */
+  /** A heading such as "entry 5 of term 2 was dropped". */
   readonly title: string;
   readonly term: number;
-  /** Null when it is no longer in any log. */
+  /** Null if the entry is no longer in any log. */
   readonly command: string | null;
   readonly fate: Fate;
-  /** The address of the client for which a leader appended it. Null when there was none. */
+  /** The address of the client that submitted the entry. Null if no client did. */
   readonly client: string | null;
-  /** The nodes whose disks have held it. */
+  /** The nodes that have had the entry on disk. */
   readonly heldBy: readonly NodeId[];
-  /** The voters that held it when it was committed. Empty while it is not, or when no node knows. */
+  /** The voters that stored the entry when it was committed. Empty if it is uncommitted, or if no node knows. */
   readonly committedBy: readonly NodeId[];
   readonly replacedBy: Replacement | null;
-  /** What happened, in the order of time. */
+  /** What happened to the entry, in chronological order. */
   readonly steps: readonly StoryStep[];
-  /** Why this outcome was necessary, with the section of the dissertation. */
+  /** The Raft rule that explains the outcome, with its section of the dissertation. */
   readonly because: string;
 }
 
-/** The traces of one entry, of which each node may have several. */
+/** All nodes' traces of one entry. A node may contribute more than one. */
 type Life = readonly EntryTrace[];
 
 type Facts = Omit<EntryBiography, 'title' | 'steps' | 'because'>;
 
-/**
- * Joins what the nodes know of an index. `toDate` turns a time on the clock of events into an ISO time.
- */
+/** Merges the nodes' records of an index. `toDate` converts an event timestamp to an ISO time. */
 export function entryHistoryOf(
   index: number,
   accounts: readonly NodeAccount[],
@@ -72,8 +70,8 @@ function isCommitted(life: Life): boolean {
 }
 
 /**
- * True when an entry was committed and a leader of a later term has put another one in its place. Every such
- * leader has the committed entry (3.6.3), unless disks have lost what they confirmed.
+ * True if a committed entry was replaced by a leader of a later term. Leader Completeness (3.6.3) rules this out,
+ * unless disks have lost synced writes.
  */
 function isBetrayed(life: Life, terms: readonly number[]): boolean {
   const known = life.flatMap(({ committed }) => (committed?.term ? [committed.term] : []));
@@ -113,7 +111,7 @@ function commandOf(life: Life): string | null {
   return life.find(({ command }) => command !== null)?.command ?? null;
 }
 
-/** An entry that was in a log at a start, or that is known from a log alone, is on a disk. */
+/** True if the entry was synced, was recovered at startup, or is so old that only the log knows of it. */
 function isDurable({ syncedMs, origin }: EntryTrace): boolean {
   return syncedMs !== null || origin === 'recovered' || origin === 'unknown';
 }
@@ -126,7 +124,7 @@ function fateOf(life: Life, committed: Life | null): Fate {
   return committed || isGone || isCommitted(life) ? 'dropped' : 'pending';
 }
 
-/** Says where the knowledge of an index ends. */
+/** Returns a note on what is missing from the history of an index, or null if it is complete. */
 function noteOn(
   index: number,
   traces: readonly EntryTrace[],

@@ -1,6 +1,6 @@
 /**
- * The traces of entries: what one node knows of the entries that have stood at one index of its log. They
- * are read from its ledger and from the log itself. entry-history.ts joins those of all nodes.
+ * A trace is one node's record of one log entry: how it arrived, and when it was synced, committed, applied or dropped.
+ * Traces are built from the node's ledger and log. entry-history.ts merges those of all nodes.
  */
 
 import { unreachable } from '../../base/index.js';
@@ -11,21 +11,18 @@ import type { EntryClient, LedgerExcerpt, ReplyKind } from '../shared/ledger.js'
 import { isArrival, type Mark } from '../shared/mark-ring.js';
 import { nodesOfBits } from '../shared/node-bits.js';
 
-/**
- * What a client was told: the reply of its command, that the write may or may not happen, or nothing, since
- * the node died first.
- */
+/** The answer that a client got: a reply, UNCERTAIN (`timedOut`, `deposed`), or `nothing` if the node died first. */
 export type Told = ReplyKind | 'timedOut' | 'deposed' | 'nothing';
 
-/** A moment on the clock of events, in milliseconds. Null where it is not known. */
+/** A timestamp in milliseconds, on the same clock as events. Null if unknown. */
 export type Moment = number | null;
 
 /** How a node learned that an entry is committed. */
 interface Commit {
   readonly atMs: Moment;
-  /** The term in which that was; 0 where it is not known. */
+  /** The node's term when it learned of the commit, or 0 if unknown. */
   readonly term: number;
-  /** The voters that held the entry then. Only the leader knows them. */
+  /** The voters that stored the entry when it was committed. Known only on the leader. */
   readonly by: readonly NodeId[];
 }
 
@@ -35,24 +32,24 @@ export interface EntryTrace {
   readonly term: number;
   /** The command as text. Null where it is not known. */
   readonly command: string | null;
-  /** `recovered` was in the log when the cluster started; `unknown` is older than the ledger. */
+  /** How the entry got into the log. `recovered`: read from disk at startup. `unknown`: too old to be on record. */
   readonly origin: 'proposed' | 'received' | 'recovered' | 'unknown';
   readonly sinceMs: Moment;
-  /** The voters at that time. Empty where they are not known. */
+  /** The voters when the entry was appended. Empty if unknown. */
   readonly voters: readonly NodeId[];
-  /** When the disk held it. */
+  /** When the entry was synced to disk. */
   readonly syncedMs: Moment;
   readonly committed: Commit | null;
   readonly applied: { readonly atMs: Moment } | null;
-  /** How it left the log without being committed: as a conflict, or with the node's life. */
+  /** How the entry left the log: `dropped` in a conflict, or `lost` when the node died. Null if it is still there. */
   readonly left: { readonly atMs: number; readonly how: 'dropped' | 'lost' } | null;
-  /** The address of the client for which this node appended it. Null when there was none. */
+  /** The address of the client that submitted the entry to this node. Null if none did. */
   readonly client: string | null;
-  /** Null without a client, and while it waits. */
+  /** The answer that the client got. Null if there is no client, or it is still waiting. */
   readonly told: { readonly atMs: Moment; readonly what: Told } | null;
 }
 
-/** What a log says of an entry. A report does not have its command. */
+/** An entry's current state in a node's log. `command` is null if the state comes from a status report. */
 export interface LogEntry extends Pick<LogEntryView, 'term' | 'committed' | 'applied'> {
   readonly command: string | null;
 }
@@ -102,7 +99,7 @@ function newTrace(node: NodeId, origin: EntryTrace['origin'], mark: Partial<Mark
   };
 }
 
-/** Changes a trace by what happened next to its entry. */
+/** Updates a trace with the next mark from the ledger. */
 function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: number): void {
   switch (kind) {
     case 'began':
@@ -138,7 +135,7 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
   }
 }
 
-/** Adds the client, which is on the host of the node. A reply leaves when the entry is applied. */
+/** Adds the client's address, assuming the node's host, and its reply, timed at the moment the entry was applied. */
 function addClient(trace: Draft, client: EntryClient | null, host: string): void {
   if (!client) {
     trace.told = null;
@@ -150,8 +147,8 @@ function addClient(trace: Draft, client: EntryClient | null, host: string): void
 }
 
 /**
- * Adds what the log of a running node said of the entry at an index, before the ledger was read: the node
- * may have dropped it since.
+ * Merges an entry from a running node's log into its traces. The log was read before the ledger, so the traces may
+ * already show the entry as dropped.
  */
 export function withLogEntry(
   traces: readonly EntryTrace[],
@@ -170,8 +167,8 @@ export function withLogEntry(
 }
 
 /**
- * Returns the trace of the leader that first committed an entry. The next leader commits it again if it has not
- * heard of that.
+ * Returns the trace of the first leader to commit an entry. A later leader that never learned of the commit commits the
+ * entry again.
  */
 export function leaderCommitOf(traces: readonly EntryTrace[]): EntryTrace | undefined {
   const termOf = ({ committed }: EntryTrace) => committed?.term ?? 0;

@@ -1,5 +1,5 @@
 /**
- * Why the fate of an entry had to be so, with the section of the dissertation that says so.
+ * Explains which Raft rule led to an entry being committed, dropped, lost or left pending.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -7,8 +7,8 @@ import { joinNames, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 
 /**
- * `committed` is forever. `dropped` was replaced by the entry of another leader, or will be. `lost` is no longer on
- * any disk. `pending` may still become any of these.
+ * An entry's outcome. `committed`: permanent. `dropped`: replaced by another leader's entry, or bound to be. `lost`: no
+ * longer on any disk. `pending`: not decided yet.
  */
 export type Fate = 'committed' | 'dropped' | 'lost' | 'pending';
 
@@ -16,7 +16,7 @@ interface FateFacts {
   readonly fate: Fate;
   readonly term: number;
   readonly isCommitted: boolean;
-  /** The term of the leader that committed the entry. Null where no leader's word is known. */
+  /** The term of the leader that committed the entry. Null if no leader has a record of the commit. */
   readonly commitTerm: number | null;
   /** The nodes whose disks have held the entry. */
   readonly heldBy: readonly NodeId[];
@@ -47,7 +47,7 @@ export function reasonFor(facts: FateFacts): string {
   }
 }
 
-/** A majority alone proves nothing, as Figure 8 of the paper shows: it must hold an entry of the leader's own term. */
+/** Explains a commit. A majority counts only for an entry of the leader's own term (Figure 8 of the paper). */
 function commitText({ term, commitTerm }: FateFacts): string {
   if (commitTerm === null) {
     return 'A leader counted a majority for an entry of its own term: this one, or a later one in its log (dissertation 3.6.2).';
@@ -66,7 +66,7 @@ function reasonForDrop(facts: FateFacts): string {
   return `It never happened: ${holdersText(facts)}, which is no majority, so it was never committed and no client was told OK. The others elected a leader without it, and the leader's log wins (dissertation 3.5).`;
 }
 
-/** A majority of disks is not enough: a leader must have heard of it, and counts entries of its own term alone. */
+/** Explains a pending entry. Even one on a majority waits until a leader counts a majority in its own term. */
 function reasonToWait(facts: FateFacts): string {
   const { heldBy, voterCount } = facts;
   if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {

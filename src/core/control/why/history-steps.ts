@@ -1,6 +1,6 @@
 /**
- * The steps of an entry's biography: what the nodes' traces say, in the order of time and as sentences.
- * Why it had to be so is in history-reasons.ts.
+ * Turns the nodes' traces of an entry into a chronological list of sentences, the steps of its history.
+ * history-reasons.ts explains the outcome.
  */
 
 import { joinNames } from '../../base/index.js';
@@ -31,12 +31,12 @@ export interface StoryStep {
   readonly text: string;
 }
 
-/** A step of a single node. Neighbours with the same `type` and `text` become one. */
+/** A step of a single node. Consecutive steps with the same `type` and `text` are merged. */
 interface SingleStep {
   readonly atMs: Moment;
   readonly type: StepType;
   readonly node: NodeId;
-  /** What happened, after the names of the nodes. */
+  /** The sentence without its subject, such as "applied it". The node names are prepended later. */
   readonly text: string;
 }
 
@@ -45,18 +45,18 @@ export interface CoveringSnapshot {
   readonly node: NodeId;
   readonly index: number;
   readonly atMs: Moment;
-  /** True when it came from the leader, in place of the entries. */
+  /** True if the snapshot was received from the leader rather than taken locally. */
   readonly isInstalled: boolean;
 }
 
 /** The entry that replaced another one. */
 export interface Replacement {
   readonly term: number;
-  /** Null when it is no longer in any log. */
+  /** Null if the replacing entry is no longer in any log. */
   readonly command: string | null;
 }
 
-/** Returns the steps of one entry. `toDate` turns a time on the clock of events into an ISO time. */
+/** Returns the steps of one entry's history. `toDate` converts an event timestamp to an ISO time. */
 export function stepsOf(
   traces: readonly EntryTrace[],
   snapshots: readonly CoveringSnapshot[],
@@ -83,7 +83,7 @@ export function stepsOf(
   }));
 }
 
-/** What several nodes do within this time is one step. */
+/** Identical steps of different nodes are merged if they are less than this far apart. */
 const momentMsMax = 100;
 
 function isSameMoment(a: SingleStep, b: SingleStep): boolean {
@@ -142,7 +142,7 @@ function lostText({ syncedMs }: EntryTrace): string {
     : 'lost it by dying, although the disk had confirmed it';
 }
 
-/** The leader knows who held the entry. Without its word, that of the first follower counts. */
+/** Prefers the leader's record of the commit, which lists who stored the entry, and falls back to a follower's. */
 function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
   const first = leaderCommitOf(traces) ?? traces.find(({ committed }) => committed);
   if (!first?.committed) return null;

@@ -1,4 +1,4 @@
-/** What one node knows of one index of its log: from its ledger, its log and its latest report. */
+/** Collects one node's information about one log index from its ledger, its log and its latest report. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { LedgerExcerpt } from '../shared/ledger.js';
@@ -23,7 +23,7 @@ export interface NodeAccount {
   readonly lastIndex: number;
 }
 
-/** `entry` is what the log has at the index now. Null when it has none, or the node does not run. */
+/** `entry` is the node's current log entry at `index`, or null if there is none or the node is not running. */
 export function nodeAccountOf(
   node: KnownNode,
   index: number,

@@ -6,7 +6,7 @@ import { ClientNews } from '../../../core/telemetry/index.js';
 import { eventNowMs } from '../real-time.js';
 
 const reportIntervalMs = 100;
-/** Keeps apart the orders of what happens within one tick of the clock. */
+/** Added to a timestamp to keep `order` strictly increasing within one clock tick. */
 const orderStepMs = 0.001;
 
 export class ClientWatch {
@@ -32,7 +32,7 @@ export class ClientWatch {
       this.#timer = setInterval(() => this.#report(), reportIntervalMs);
       this.#report();
     } else {
-      // The next observer must not be shown what nobody has kept up to date.
+      // Clear the samples, so that the next observer does not see stale ones.
       this.#post({ type: 'clientSide', change: { requests: null, store: null } });
     }
   }
@@ -43,7 +43,7 @@ export class ClientWatch {
     this.#news = null;
   }
 
-  /** A request after a quiet time is reported immediately, because the node may be killed next. */
+  /** The first request after an idle period is reported immediately, in case the node is killed right after it. */
   requestSubmitted(request: Request): void {
     if (!this.#news) return;
     this.#news.requests.add(request);
@@ -55,7 +55,7 @@ export class ClientWatch {
     const requests = this.#news?.requests;
     if (!requests) return;
     for (const { request, outcome } of answers) {
-      // A command that waits for data, such as BLPOP, has no reply yet either.
+      // No reply yet means forwarded, unless the outcome is null: that is a blocked command such as BLPOP.
       const isForwarded = 'reply' in request && request.reply === null && outcome.type !== 'null';
       requests.end(request, isForwarded ? { type: 'forwarded' } : outcome);
     }

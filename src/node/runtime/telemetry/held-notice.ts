@@ -1,11 +1,11 @@
 /**
- * Tells the supervisor, while time is stopped, that a step would meet something new at this node:
- * another held message, or another next timer. The supervisor then asks for them (force-event.ts).
+ * Notifies the supervisor, while time is stopped, that this node has a new held message or a different next timer. The
+ * supervisor then requests the details (force-event.ts).
  */
 
 import type { FromNode } from '../../../core/control/index.js';
 
-/** One notice stands for all changes of such an interval. */
+/** All changes within this interval are coalesced into one notification. */
 const intervalMs = 100;
 
 export class HeldNotice {

@@ -1,6 +1,6 @@
 /**
- * Counts the messages of this life by peer, so that what one node sent can be compared with what
- * another received.
+ * Counts the messages exchanged with each peer since the node started, so that one node's sent count can be compared
+ * with another's received count.
  */
 
 import type { MessageCounts } from '../../../core/control/index.js';

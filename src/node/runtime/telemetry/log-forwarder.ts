@@ -1,7 +1,6 @@
 /**
- * Forwards a node's log lines to the supervisor, for a node that runs in a thread. Events are sent
- * at once. Connections may come by the thousand each second, so their lines are batched and
- * limited.
+ * Forwards a node's log lines from its thread to the supervisor. Events are sent immediately. Lines about connections
+ * are batched and rate-limited, because there may be thousands per second.
  */
 
 import type { FromNode, NodeId } from '../../../core/control/index.js';

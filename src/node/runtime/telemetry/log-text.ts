@@ -1,7 +1,4 @@
-/**
- * The sentences in a node's log, for its events and for connections and commands. They never
- * contain a value.
- */
+/** Formats the lines of a node's text log: events, connections and commands. They never contain stored values. */
 
 import { printable, unreachable } from '../../../core/base/index.js';
 import { describeEvent, type NodeEvent, type NodeId } from '../../../core/control/index.js';

@@ -28,7 +28,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #traffic: Traffic;
   readonly #observer: NodeObserver | undefined;
   readonly #raftChanges = new RaftChanges();
-  /** Notices what is held while time is stopped. */
+  /** Notifies the supervisor of new held messages and timers while time is stopped. */
   readonly heldNotice: HeldNotice;
   readonly clientWatch: ClientWatch;
   readonly #linkCounts = new LinkCounts();
@@ -59,7 +59,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     return this.#syncTimes.p99Ms;
   }
 
-  /** The number of messages in this life, by peer. */
+  /** The messages sent and received since the node started, by peer. */
   get counts(): { readonly sent: MessageCounts; readonly received: MessageCounts } {
     return this.#linkCounts;
   }
@@ -100,7 +100,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (this.#raftChanges.take(raft)) this.#reporter.reportSoon();
   }
 
-  /** Reports the events of a turn. Must be called before anything leaves that follows from them. */
+  /** Reports a turn's events. Must be called before the turn's messages and replies are sent. */
   turnTaken(raft: Readonly<RaftState>, effects: Pick<Effects, 'events' | 'uncertain'>): void {
     this.#reporter.reportEvents(this.#news.take(raft, effects));
   }
@@ -109,7 +109,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#reporter.reportEvents([{ type: 'warned', reason: { type: 'warning', message } }]);
   }
 
-  /** A report is due then, since it shows the number of clients. */
+  /** Passes activity to the observer, and schedules a report because the number of clients may have changed. */
   observe(activity: NodeActivity): void {
     this.#reporter.reportSoon();
     this.#observer?.observe(activity);
@@ -129,7 +129,9 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#traffic.note(message, isLost);
   }
 
-  /** Returns a function that calls `onSynced` with the real milliseconds from now until then. */
+  /**
+   * Starts timing a sync. The returned callback records the elapsed real milliseconds and passes them to `onSynced`.
+   */
   timedSync(onSynced: (ms: number) => void): () => void {
     const startMs = performance.now();
     return () => {

@@ -1,4 +1,4 @@
-/** Sends a node's events and state to the supervisor. Traffic sends the messages for observers. */
+/** Sends a node's events and state to the supervisor. */
 
 import type {
   ClusterCounters,
@@ -7,7 +7,7 @@ import type {
   NodeReport,
 } from '../../../core/control/index.js';
 
-/** The interval between reports without an event; an unchanged node sends none. */
+/** Reports not triggered by an event are sent at most this often, and only if the state has changed. */
 const reportIntervalMs = 100;
 
 export class Reporter {
@@ -17,7 +17,7 @@ export class Reporter {
   readonly #counters: ClusterCounters;
   #isRunning = false;
   #isWatched = false;
-  /** Runs only until the next report is due, so that an idle node is not woken up. */
+  /** Set only while a report is pending, so that an idle node is not woken up. */
   #timer: NodeJS.Timeout | null = null;
   #lastReportText = '';
 
@@ -52,7 +52,7 @@ export class Reporter {
     if (isWatched) this.reportSoon();
   }
 
-  /** True while a report is due, which will hold every change until then. */
+  /** True while a report is scheduled. It will include every change made before it is sent. */
   get isReportDue(): boolean {
     return this.#timer !== null;
   }
@@ -62,7 +62,7 @@ export class Reporter {
     if (this.#isRunning) this.#timer ??= setTimeout(() => this.#endInterval(), reportIntervalMs);
   }
 
-  /** Sends the events at once, followed by the state of the node if it has changed. */
+  /** Sends the events immediately, followed by the node's state if that has changed. */
   reportEvents(events: readonly NodeEvent[]): void {
     if (events.length === 0) return;
     const order = this.#counters.takeEvents(events.length);

@@ -1,6 +1,6 @@
 /**
- * Reports what a node sends while the cluster is observed; costs nothing otherwise. Shows samples
- * and rates, where LinkCounts keeps exact totals.
+ * Reports samples and rates of a node's outgoing messages while the cluster is watched, and costs nothing otherwise.
+ * LinkCounts keeps the exact totals.
  */
 
 import { performance } from 'node:perf_hooks';

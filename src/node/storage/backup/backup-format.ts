@@ -1,13 +1,12 @@
 /**
- * The format of a backup file: a line of JSON that says what the backup covers, then the chunks of a
- * snapshot. Each chunk follows its length, the checksum of the snapshot up to its end, and a byte that
- * is 1 for the last one. The writer and the reader are beside this file.
+ * The backup file format: a JSON header line, then the chunks of a snapshot. Each chunk is preceded by its length, the
+ * running checksum of the snapshot through that chunk, and a flag byte that is 1 for the last chunk.
  */
 
 import { crc32c, LetoError } from '../../../core/base/index.js';
 import type { LogIndex, Term } from '../../../core/raft/index.js';
 
-/** The version of the format. What the snapshot itself holds has a version of its own. */
+/** The version of the backup file format. The snapshot inside is versioned separately. */
 const formatVersion = 1;
 const formatName = 'leto-backup';
 
@@ -18,15 +17,15 @@ export interface BackupHeader {
   readonly term: Term;
   /** The time at which the backup began, in ISO 8601. */
   readonly takenAt: string;
-  /** The version of the program that wrote it. */
+  /** The version of leto that wrote the backup. */
   readonly writtenBy: string;
 }
 
-/** The longest first line; a file without a line end in so many bytes is no backup. */
+/** The maximum size of the header line. A file with no newline within this many bytes is not a backup. */
 export const headerBytesMax = 4096;
 
 export const chunkHeadBytes = 9;
-/** A chunk is a hundred kilobytes long. A larger length is damage. */
+/** Real chunks are about 100 KB, so a length above this limit indicates corruption. */
 const chunkBytesMax = 16 * 1024 * 1024;
 
 interface ChunkHead {
@@ -75,7 +74,7 @@ export function encodeChunkHead({ length, checksum, isLast }: ChunkHead): Buffer
   return head;
 }
 
-/** Returns null for what cannot be the head of a chunk. */
+/** Returns null if the bytes are not a valid chunk header. */
 export function decodeChunkHead(head: Buffer): ChunkHead | null {
   const length = head.readUInt32BE(0);
   const flag = head.readUInt8(8);

@@ -1,4 +1,4 @@
-/** Reads a backup file chunk by chunk, and checks all of it on the way. */
+/** Reads a backup file chunk by chunk, verifying its checksums. */
 
 import { type FileHandle, open } from 'node:fs/promises';
 import { crc32c, LetoError } from '../../../core/base/index.js';
@@ -46,7 +46,7 @@ export class BackupReader {
   }
 
   /**
-   * Yields the chunks in order. The whole file is sound when the last one has come.
+   * Yields the chunks in order. Once the last chunk is yielded, the whole file has been verified.
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   async *chunks(): AsyncGenerator<SnapshotChunk, void> {
@@ -79,7 +79,7 @@ export class BackupReader {
   }
 }
 
-/** Reads fewer bytes only at the end of the file. */
+/** Reads `length` bytes, or fewer if the file ends first. */
 async function readAt(
   path: string,
   file: FileHandle,

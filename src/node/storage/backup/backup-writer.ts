@@ -1,6 +1,6 @@
 /**
- * Writes a backup file under a temporary name, and gives it its own name when all of it is on the disk.
- * An existing file is never replaced unasked.
+ * Writes a backup to a temporary file, and moves it into place once it is complete and synced. An existing file is
+ * overwritten only on request.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -72,8 +72,8 @@ export class BackupWriter {
   }
 
   /**
-   * Puts the file in its place, durably; must follow the last chunk. Before that, `check` gets the temporary name, and
-   * may reject the file.
+   * Syncs the file and moves it into place. Call it after the last chunk. `check` is given the temporary path first,
+   * and may reject to abort.
    */
   async finish(check?: (path: string) => Promise<void>): Promise<void> {
     assert(this.#isWhole, 'a backup ends without its last chunk');
@@ -91,7 +91,9 @@ export class BackupWriter {
     keepAtExit(this.#temporaryPath);
   }
 
-  /** A link fails when another program has made the file meanwhile; renaming would replace it. */
+  /**
+   * Unless replacing, uses a hard link, which fails if the target has appeared meanwhile; a rename would overwrite it.
+   */
   async #publish(): Promise<void> {
     if (!this.#replaces) {
       const refusal = await link(this.#temporaryPath, this.#path).then(
@@ -99,14 +101,14 @@ export class BackupWriter {
         (error: NodeJS.ErrnoException) => error,
       );
       if (refusal === null) return deleteFile(this.#temporaryPath);
-      // Some file systems have no links.
+      // Otherwise fall back to a rename, because some file systems do not support hard links.
       if (refusal.code === 'EEXIST' || existsSync(this.#path)) throw fileExists(this.#path);
     }
     await explain(this.#path, renamePath(this.#temporaryPath, this.#path));
   }
 
   async #write(bytes: Buffer): Promise<void> {
-    // A write may take only a part, when the disk is nearly full for example.
+    // Loop because a write may be partial, for example when the disk is nearly full.
     for (let at = 0; at < bytes.length; ) {
       const written = this.#file.write(bytes, at, bytes.length - at, this.#position);
       const { bytesWritten } = await explain(this.#path, written);

@@ -20,7 +20,7 @@ import { databaseName, loadLevelDb } from '../leveldb/database.js';
 import { claimData } from '../leveldb/database-lock.js';
 import type { BackupReader } from './backup-reader.js';
 
-/** How many chunks of a hundred kilobytes one write holds. */
+/** The number of chunks, about 100 KB each, that go into one write. */
 const chunksPerWriteMax = 16;
 
 /**
@@ -52,15 +52,15 @@ async function restoreClaimed(
   backup: BackupReader,
 ): Promise<void> {
   const { folder, clusterId, nodeId: id } = options;
-  // Another owner may have come and gone before the claim.
+  // Check again under the lock: another process may have created data since the first check.
   checkEmpty(folder);
   try {
-    // A restore that was killed leaves as much as it had read.
+    // Remove any partial data left by an interrupted restore.
     await removeStagedDatabases(folder);
     await createDatabase(folder, async (staging) => {
       const counts = await fillStore(staging, options, backup);
       await syncFolder(folder);
-      // The identity makes the folder count as data. A used database without one would count as damage.
+      // Write node.json before the database is moved into place: a used database without it counts as damaged.
       await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
     });
   } catch (error) {

@@ -1,6 +1,6 @@
 /**
- * A file that is written and read by the thread that calls. Those calls reach only the system's cache, and are faster
- * than asynchronous ones. Only a sync waits for the disk, in Node's thread pool. It does not create the file.
+ * An existing file with synchronous reads and writes. These only touch the page cache, so they are faster than
+ * asynchronous calls. Only `sync` waits for the disk, and it runs in Node's thread pool.
  */
 
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
@@ -11,7 +11,7 @@ export class BlockingFile {
   readonly #flags: string;
   #descriptor: number | null = null;
 
-  /** `flags` are those of `open`. */
+  /** `flags` are passed to `fs.openSync`. */
   constructor(path: string, flags: 'r' | 'r+') {
     this.path = path;
     this.#flags = flags;
@@ -29,17 +29,17 @@ export class BlockingFile {
 
   /** Writes from `position` on. `sync` makes the bytes durable. */
   write(bytes: Uint8Array, position: number): void {
-    // The system may cut a write short.
+    // Loop because a write may be partial.
     for (let at = 0; at < bytes.length; )
       at += writeSync(this.#open(), bytes, at, bytes.length - at, position + at);
   }
 
-  /** The file must not be closed until this has settled. */
+  /** Flushes the data to disk. Do not close the file until the promise has settled. */
   sync(): Promise<void> {
     return syncFileData({ fd: this.#open() });
   }
 
-  /** Fills `bytes` from `position` on. What lies after the end of the file stays as it is. */
+  /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is left unchanged. */
   read(bytes: Uint8Array, position: number): void {
     for (let at = 0; at < bytes.length; ) {
       const count = readSync(this.#open(), bytes, at, bytes.length - at, position + at);
@@ -48,7 +48,7 @@ export class BlockingFile {
     }
   }
 
-  /** Gives the file descriptor back. The next call opens the file again. */
+  /** Closes the file descriptor. The next operation reopens the file. */
   close(): void {
     if (this.#descriptor !== null) closeSync(this.#descriptor);
     this.#descriptor = null;

@@ -1,18 +1,18 @@
 /**
- * Waits while the process, or the system, has no file descriptor left. Clients may have taken them
- * all; that is no fault of the disk and passes when some of them leave.
+ * Retries disk operations while file descriptors are exhausted. Client connections may have used them all, which is not
+ * a disk fault and ends when some clients disconnect.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDescriptorShortage } from '../../platform/index.js';
 
-/** How long a shortage is waited out, before it counts as a failure like any other. */
+/** How long to retry before a lack of file descriptors is treated as a failure. */
 const shortageMsMax = 60_000;
 const retryIntervalMs = 50;
 
 /**
- * Runs `task` again and again while it fails for lack of descriptors, for a minute at most.
- * `onWait` is called once, before the first wait.
+ * Retries `task` for up to a minute while it fails for lack of file descriptors. `onWait` is called once, before the
+ * first wait.
  */
 export async function waitOutShortage<T>(task: () => Promise<T>, onWait: () => void): Promise<T> {
   const endMs = performance.now() + shortageMsMax;

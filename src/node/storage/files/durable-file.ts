@@ -1,4 +1,4 @@
-/** Changes to files that survive a power loss once they resolve. */
+/** File operations whose result survives a power loss once their promise resolves. */
 
 import { fdatasync, fsync } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -14,12 +14,12 @@ interface OpenFile {
 
 const syncDescriptor = promisify(fsync);
 
-/** Makes a file durable. Under Yarn's Plug'n'Play a file handle has no `sync` of its own. */
+/** Calls fsync on the descriptor, because under Yarn Plug'n'Play a file handle has no `sync` method. */
 export function syncFile({ fd }: OpenFile): Promise<void> {
   return syncDescriptor(fd);
 }
 
-/** Makes the bytes of a file durable, but not its times. */
+/** Calls fdatasync, which makes a file's data durable but not its timestamps. */
 export function syncFileData({ fd }: OpenFile): Promise<void> {
   return new Promise((resolve, reject) =>
     fdatasync(fd, (error) => (error ? reject(error) : resolve())),

@@ -1,9 +1,9 @@
-/** Looks for a file of a node's data. A missing one means damage or a new node, so no other error may pass for that. */
+/** A strict existence check. A missing data file means damage or a new node, so no other error may be read as one. */
 
 import { pathExists } from '../../platform/index.js';
 import { toDataError } from '../data-errors.js';
 
-/** @throws {LetoError} LETO_DATA_UNWRITABLE, or LETO_UNEXPECTED, when the system does not say */
+/** @throws {LetoError} LETO_DATA_UNWRITABLE or LETO_UNEXPECTED if the check itself fails */
 export function exists(path: string): boolean {
   try {
     return pathExists(path);

@@ -1,7 +1,6 @@
 /**
- * The layer between a store and its files that simulates the faults of a disk (`DiskFault`): the
- * segments of the log, the files of snapshots and the LevelDB database. Real faults pass through it; disk-store.ts handles
- * both alike.
+ * A fault-injection layer (`DiskFault`) between a store and its log segments, snapshot files and LevelDB database. Real
+ * errors pass through, and disk-store.ts handles both kinds alike.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,17 +10,17 @@ import { writeSyncedBatch } from '../leveldb/synced-batch.js';
 import type { BlockingFile } from './blocking-file.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 
-/** The size of a lying disk's cache. When it is full, the disk must write after all. */
+/** How many bytes the `lying` fault buffers in memory. Beyond this, the writes are really flushed. */
 const unsyncedBytesMax = 64 * 1024 * 1024;
 
-/** A record for the log, or a part of a snapshot for its file. */
+/** A write to a file: a log record, or part of a snapshot. */
 export interface AppendChange {
   readonly type: 'append';
   readonly file: BlockingFile;
   readonly position: number;
-  /** They are valid until the log makes its next record. */
+  /** May point into a reused buffer, so it is valid only until the next log record is encoded. */
   readonly bytes: Uint8Array;
-  /** True for the last write to a segment: the log never returns to it. */
+  /** True for a segment's final write, after which the file can be closed. */
   readonly isSeal?: boolean;
 }
 
@@ -30,14 +29,14 @@ export type DiskChange =
   | { readonly type: 'batch'; readonly operations: readonly BatchOperation[] };
 
 /**
- * Reads and writes with the fault that is set. After a failed write, real or simulated, the content
- * of the disk is unknown.
+ * Reads and writes subject to the current fault. After a failed write, real or simulated, the disk's contents are
+ * unknown.
  */
 export class FaultyDisk {
   readonly #database: Database;
   #fault: DiskFault = { type: 'ok' };
   #delayController = new AbortController();
-  /** The changes that a lying disk has confirmed but not written, in order. Reads see them. */
+  /** Changes acknowledged but not written because of the `lying` fault, in order. Reads see them. */
   #unsynced: DiskChange[] = [];
   #unsyncedBytes = 0;
   /** Called when a write waits for file descriptors. */
@@ -47,14 +46,14 @@ export class FaultyDisk {
     this.#database = database;
   }
 
-  /** Sets the fault of the next writes. A write that waits on a slow disk proceeds at once. */
+  /** Sets the fault for subsequent writes. A write being delayed by the `slow` fault proceeds immediately. */
   setFault(fault: DiskFault): void {
     this.#fault = fault;
     this.#delayController.abort();
     this.#delayController = new AbortController();
   }
 
-  /** True while a lying disk holds writes that it has not written. */
+  /** True while there are writes that the `lying` fault has acknowledged but only buffered. */
   get hasUnsynced(): boolean {
     return this.#unsynced.length > 0;
   }
@@ -82,7 +81,7 @@ export class FaultyDisk {
     return bytes;
   }
 
-  /** Makes changes in their order, each synced before the next one, unless the disk lies. */
+  /** Writes and syncs the changes in order. With the `lying` fault, it only buffers them. */
   async write(changes: readonly DiskChange[]): Promise<void> {
     if (this.#fault.type !== 'ok') await this.#simulateFault();
     if (this.#fault.type !== 'lying') {
@@ -110,7 +109,7 @@ export class FaultyDisk {
     return length > 0;
   }
 
-  /** Throws with the texts of the system, so that messages match those of a real fault. */
+  /** Delays or fails a write. Errors use the OS's wording, so that they read like real faults. */
   async #simulateFault(): Promise<void> {
     const fault = this.#fault;
     if (fault.type === 'full' || fault.type === 'failing')
@@ -120,7 +119,7 @@ export class FaultyDisk {
     await delay(fault.delayMs, undefined, { signal }).catch(() => {});
   }
 
-  /** Records that follow each other in one file share a sync. */
+  /** Writes the changes. Consecutive appends to the same file share one sync. */
   async #carryOut(changes: readonly DiskChange[]): Promise<void> {
     for (const [at, change] of changes.entries()) {
       if (change.type === 'batch') {
@@ -128,7 +127,7 @@ export class FaultyDisk {
         continue;
       }
       const { file, position, bytes } = change;
-      // The first write to a segment opens it. To write again what was written changes nothing.
+      // The first write to a segment opens the file, so it needs a descriptor. Retrying the write is idempotent.
       await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;
@@ -148,7 +147,7 @@ function bytesOf(change: DiskChange): number {
   return parts.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** Copies the part of a held record that falls into `bytes`, which begin at `from` in the file. */
+/** Copies the overlapping part of a buffered write into `bytes`, which were read from file offset `from`. */
 function overlay(bytes: Uint8Array, from: number, record: AppendChange): void {
   const at = record.position - from;
   const skipped = Math.max(0, -at);

@@ -1,8 +1,8 @@
 /**
- * The version of a segment, with all its records, of a chunk file and of the synced mark. A file of version 1 has no header. A file
- * of any later version begins with the text `leto-version`, its version, and the CRC-32C of both; the numbers
- * are four bytes each, little-endian. Clients decide none of the first four bytes of a file, so no value can pass
- * for a header. The version of the whole folder is in format-version.ts.
+ * The format version of segments, chunk files and synced.mark. A version 1 file has no header. Later versions start
+ * with the text `leto-version`, the version, and the CRC-32C of both, each number as a little-endian uint32. Clients
+ * control none of a file's first four bytes, so a stored value cannot be mistaken for a header. format-version.ts has
+ * the version of the whole folder.
  */
 
 import { open } from 'node:fs/promises';
@@ -15,8 +15,8 @@ const checksumAt = magic.length + 4;
 const headerBytes = checksumAt + 4;
 
 /**
- * Checks that this program can read a file. To the readers of version 1, a later segment would look like a torn
- * write, and a later chunk file like a damaged or an unfinished snapshot.
+ * Rejects a file of a newer format. Without this check, a newer segment would be mistaken for a torn write, and a newer
+ * chunk file for a damaged or unfinished snapshot.
  * @throws {LetoError} LETO_DATA_FOREIGN for a newer version, LETO_DATA_DAMAGED for a damaged header
  */
 export async function checkFileVersion(path: string): Promise<void> {

@@ -1,7 +1,7 @@
 /**
- * Reads a database from its files, without LevelDB. LevelDB mistakes many kinds of damage for an older or empty
- * database, and it rewrites and deletes files whenever it opens one. So it gets only data that has passed all checks.
- * What the records hold is checked by verify-content.ts.
+ * Parses a LevelDB database directly from its files. LevelDB mistakes many kinds of corruption for an older or empty
+ * database, and rewrites and deletes files on every open, so we let it open only data that has passed all checks.
+ * verify-content.ts checks the contents of the records.
  */
 
 import { readdir, readFile } from 'node:fs/promises';
@@ -19,11 +19,11 @@ import { checkMetaVersion } from './meta-record.js';
 import { readTable } from './table-file.js';
 import { visitWrite, WriteAheadLogScan } from './write-ahead-log.js';
 
-/** What LevelDB will find when it opens a database. */
+/** The contents of a database, as LevelDB would see them on opening it. */
 export interface StoredDatabase {
-  /** In the order of their keys. */
+  /** Sorted by key. */
   readonly records: readonly DatabaseRecord[];
-  /** Names the files that hold the latest writes, for messages. */
+  /** The names of the write-ahead log files, for error messages. */
   readonly logNames: string;
   readonly manifestPath: string;
   readonly manifest: Manifest;
@@ -94,7 +94,7 @@ function logsFrom(first: number, names: readonly string[]): string[] {
     .sort((a, b) => numberOf(a) - numberOf(b));
 }
 
-/** A list that has lost its end names files that were deleted since, so either file may be the damaged one. */
+/** The error blames both files, because a truncated `list` file may name files that were rightly deleted later. */
 function checkPresent(location: string, names: readonly string[], name: string, list: string) {
   if (!names.includes(name))
     throw dataDamaged(location, `${name} is missing, or ${list}, which names it, is wrong`);
@@ -108,7 +108,7 @@ async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
   }
 }
 
-/** Files that are not in use count too, since this program would delete them or write over them. */
+/** Also checks the versions of unused files, because we would otherwise delete or overwrite them. */
 async function checkFileVersions(location: string): Promise<void> {
   for (const name of [...chunkFileNames, markName])
     await checkIfPresent(join(location, name), checkFileVersion);
@@ -123,7 +123,7 @@ async function checkIfPresent(path: string, check: (path: string) => Promise<voi
   try {
     await check(path);
   } catch (error) {
-    // A file that the data needs is missed later.
+    // If the missing file is required, a later check reports it.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw toReadError(path, error);
   }

@@ -1,7 +1,7 @@
 /**
- * The two locks of a node's data. The claim on its folder comes first. LevelDB's lock of the file LOCK also keeps out
- * earlier releases and other containers. That is a POSIX lock, which a process loses when it closes any descriptor of
- * the file. So only the holder of the claim may open LOCK, and no code may read or copy it.
+ * The two locks on a node's data. Our own lock on the folder, the claim, is taken first. LevelDB's lock on the file
+ * LOCK additionally excludes earlier releases and other containers. It is a POSIX lock, which a process loses when it
+ * closes any descriptor of the file, so only the holder of the claim may open LOCK, and no code may read or copy it.
  */
 
 import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';
@@ -25,7 +25,7 @@ const lockName = 'LOCK';
 const noLock: Lock = { release: async () => {} };
 
 /**
- * Claims the existing data folder of a node.
+ * Takes the exclusive lock on a node's existing data folder.
  * @throws {LetoError} LETO_DATA_LOCKED, or LETO_DATA_UNWRITABLE
  */
 export async function claimData(folder: string): Promise<Lock> {
@@ -33,7 +33,7 @@ export async function claimData(folder: string): Promise<Lock> {
   let claim: Lock | null = null;
   try {
     claim = await claimFolder(folder);
-    // A copy of an earlier release in this process makes no claim.
+    // An earlier release loaded in this process does not lock the folder, so also check whether LOCK is open.
     if (claim && !isOpenInProcess(join(location, lockName))) return claim;
     throw dataLocked(location);
   } catch (error) {
@@ -43,7 +43,7 @@ export async function claimData(folder: string): Promise<Lock> {
 }
 
 /**
- * Takes LevelDB's lock without opening the database. The folder must be claimed.
+ * Takes LevelDB's lock without opening the database. Call `claimData` first.
  * @throws {LetoError} LETO_DATA_LOCKED; LETO_DATA_UNWRITABLE or LETO_LEVELDB_MISSING when it cannot be tested
  */
 export async function lockDatabase(location: string, scratchParent = tmpdir()): Promise<Lock> {
@@ -57,13 +57,13 @@ export async function lockDatabase(location: string, scratchParent = tmpdir()): 
   }
 }
 
-/** On Windows, LevelDB's lock is a handle that shares the file with no other. */
+/** On Windows, LevelDB locks the file by opening it exclusively, so any open handle keeps LevelDB out. */
 async function keepOpen(path: string): Promise<Lock> {
   const handle = await open(path, 'r');
   return { release: () => handle.close() };
 }
 
-/** Node cannot take a POSIX lock, so an empty database in a temporary folder takes it, through a link. */
+/** Node has no API for POSIX locks, so open an empty temporary database whose LOCK is a symlink to `path`. */
 async function lockThroughLink(path: string, scratchParent: string): Promise<Lock> {
   const scratchFolder = await mkdtemp(join(scratchParent, 'leto-lock-'));
   deleteAtExit(scratchFolder);
@@ -81,7 +81,7 @@ async function lockThroughLink(path: string, scratchParent: string): Promise<Loc
   }
 }
 
-/** Data that is about to be deleted may stand in for a temporary folder that is full or read-only. */
+/** If the temporary folder is full or read-only, uses the folder that is about to be deleted as scratch space. */
 function lockForDeletion(location: string): Promise<Lock> {
   return lockDatabase(location).catch((error: LetoError) => {
     if (error.code !== 'LETO_DATA_UNWRITABLE') throw error;
@@ -90,8 +90,8 @@ function lockForDeletion(location: string): Promise<Lock> {
 }
 
 /**
- * Runs `task` while no node can start in any of the folders. They may hold no data, or damaged data.
- * @throws {LetoError} LETO_DATA_LOCKED when one of them is in use; as `lockDatabase` does when that is unknown
+ * Runs `task` with all folders locked, so that no node can start in them. They may be empty or damaged.
+ * @throws {LetoError} LETO_DATA_LOCKED if one is in use; the errors of `lockDatabase` if that cannot be determined
  */
 export async function whileUnused(
   folders: readonly string[],

@@ -12,9 +12,9 @@ import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../..
 import { levelDbMissing, toDataError } from '../data-errors.js';
 
 /**
- * A key begins with one of these bytes. Then follow, for a chunk its slot and number, and for a run,
- * which only format version 1 has, its first and last index. They are big-endian, so that keys sort in
- * the order of the log and of the snapshot.
+ * The first byte of a key gives its kind. A chunk key continues with slot and chunk number, and a run key (log entries,
+ * format version 1 only) with first and last index. Numbers are big-endian, so that keys sort in log and snapshot
+ * order.
  */
 const runKind = 1;
 const metaKind = 2;
@@ -34,10 +34,10 @@ export type BatchOperation =
 
 export type DatabaseRecord = readonly [key: Uint8Array, value: Uint8Array];
 
-/** Takes a record that was found in a file; null is a deletion. One with a higher sequence number replaces it. */
+/** Called for each record in a file. A null value is a deletion. For each key, the highest sequence number wins. */
 export type RecordVisitor = (key: ByteString, sequence: number, value: Uint8Array | null) => void;
 
-/** One slot holds the snapshot in force, while the next snapshot is written to the other. */
+/** One slot holds the current snapshot while the next snapshot is written to the other. */
 export type Slot = 0 | 1;
 
 /** The key of the meta record. All runs sort before it, and all chunks after it. */
@@ -48,7 +48,7 @@ interface IndexRange {
   readonly lastIndex: LogIndex;
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED for any other key */
+/** @throws {LetoError} LETO_DATA_DAMAGED if `bytes` is not the key of a run of log entries */
 export function parseRunKey(bytes: Uint8Array): IndexRange {
   if (bytes.length !== 17 || bytes[0] !== runKind) throw damaged('it holds an unknown record');
   const key = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -71,7 +71,7 @@ export function chunkKey({ slot, number }: ChunkLocation): Uint8Array {
   return key;
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED for any other key */
+/** @throws {LetoError} LETO_DATA_DAMAGED if `bytes` is not the key of a snapshot chunk */
 export function parseChunkKey(bytes: Uint8Array): ChunkLocation {
   const [kind, slot] = bytes;
   const isKnown = bytes.length === 6 && kind === chunkKind && (slot === 0 || slot === 1);
@@ -103,7 +103,7 @@ export async function openDatabase(
   checkPathLength(location);
   const database: Database = new LevelDb(location, {
     ...options,
-    // `readTable` reads the tables itself, and cannot decompress them.
+    // Our own table parser (`readTable`) cannot decompress.
     compression: false,
     keyEncoding: 'view',
     valueEncoding: 'view',
@@ -112,7 +112,7 @@ export async function openDatabase(
   return database;
 }
 
-/** LevelDB would report a path that is too long as a lock that is taken. */
+/** Rejects a path that is too long, which LevelDB would misreport as a held lock. */
 function checkPathLength(location: string): void {
   const excess = join(location, 'MANIFEST-000000').length - nativePathLengthMax;
   if (excess <= 0) return;
@@ -123,7 +123,7 @@ function checkPathLength(location: string): void {
   );
 }
 
-/** Only LevelDB for Windows uses these words. The rest of its message is in the user's language. */
+/** Detects a file held by another program on Windows. Matches only the prefix, as the rest is localized. */
 function isFileHeld(error: unknown): boolean {
   return /^IO error: (RenameFile|LockFile) /.test(thrownMessage((error as Error).cause));
 }

@@ -8,15 +8,15 @@ import { ByteReader, damaged } from '../../codec/index.js';
 import { WriteAheadLogScan } from './write-ahead-log.js';
 
 export interface Manifest {
-  /** The write-ahead logs from this number on hold what is in no table yet. */
+  /** Write-ahead logs with this number or higher hold the writes that are not in a table yet. */
   readonly logNumber: number;
   /** The size of each table, by its number. */
   readonly tables: ReadonlyMap<number, number>;
-  /** Where the last whole write ends. What follows was torn by a crash. */
+  /** The offset at which the last complete write ends. Anything after it was torn by a crash. */
   readonly wholeBytes: number;
 }
 
-/** A write is a row of fields, each after its tag. */
+/** Each MANIFEST write (a VersionEdit) is a sequence of fields, each preceded by one of these tags. */
 const tags = {
   comparator: 1,
   logNumber: 2,
@@ -50,7 +50,7 @@ function takeWrite(files: Files, write: ByteString): void {
       reader.bytes();
       continue;
     }
-    // The fields of tables begin with their level.
+    // Every other field starts with a varint. For table fields it is the level.
     const number = reader.varint();
     switch (tag) {
       case tags.logNumber:
@@ -64,7 +64,7 @@ function takeWrite(files: Files, write: ByteString): void {
         break;
       case tags.newTable:
         files.tables.set(reader.varint(), reader.varint());
-        // Its smallest and its largest key.
+        // Skip the table's smallest and largest key.
         reader.bytes();
         reader.bytes();
         break;

@@ -1,6 +1,6 @@
 /**
- * The meta record of the database: its content and its binary form. It tells what the snapshot beside
- * it must look like, and where the log begins in its segments.
+ * The database's meta record and its encoding. It describes the current snapshot and says where in the segment files
+ * the log begins.
  */
 
 import { crc32c } from '../../../core/base/index.js';
@@ -27,19 +27,19 @@ import { formatVersion } from './format-version.js';
 
 const checksumBytes = 4;
 
-/** The snapshot in force, and what its chunks must add up to. */
+/** Describes the current snapshot. Its chunks are verified against these totals. */
 export interface SnapshotMeta {
   readonly lastIncluded: LogBase;
   readonly slot: Slot;
   readonly chunkCount: number;
   readonly bytes: number;
-  /** The CRC-32C of all its bytes; 0 when there are none. */
+  /** The CRC-32C of the whole snapshot; 0 if it is empty. */
   readonly checksum: number;
 }
 
 /**
- * The content of the meta record. Every batch writes it anew, so that a snapshot, the cut of the log
- * and the beginning of the log in its segments change together.
+ * The meta record. Every batch rewrites it, so that the snapshot, the log's base and the log's start position change
+ * atomically.
  */
 export interface MetaRecord {
   readonly storeId: string;
@@ -110,7 +110,7 @@ export function openMeta(bytes: Uint8Array): ByteReader {
 }
 
 /**
- * Checks the version alone. Damage is left to `decodeMeta`, since this record may have been replaced.
+ * Checks only the version. Corruption is left to `decodeMeta`, because this copy of the record may be obsolete.
  * @throws {LetoError} LETO_DATA_FOREIGN for a newer version
  */
 export function checkMetaVersion(location: string, bytes: Uint8Array): void {

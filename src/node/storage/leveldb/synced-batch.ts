@@ -4,9 +4,9 @@ import { waitOutShortage } from '../files/descriptor-shortage.js';
 import type { BatchOperation, Database } from './database.js';
 
 /**
- * Writes and syncs one atomic batch. `onShortage` is called when the write has to wait for
- * descriptors. After a failed write LevelDB may refuse all others until it is opened anew, and the
- * batch may have been written; writing it again then changes nothing.
+ * Writes and syncs one atomic batch, retrying while file descriptors are exhausted; `onShortage` is called if it has to
+ * wait. A retry reopens the database, because LevelDB may refuse all writes after a failed one. The failed attempt may
+ * have been applied, but repeating it is idempotent.
  */
 export async function writeSyncedBatch(
   database: Database,

@@ -22,8 +22,8 @@ interface Handle {
 }
 
 /**
- * Reads an uncompressed table that was written with `bytes` bytes, and checks each block. LevelDB does so only on
- * demand, and aborts the whole process when it reads an invalid block.
+ * Reads an uncompressed table of the expected size `bytes`, and verifies every block. LevelDB verifies blocks only on
+ * demand, and aborts the process when it reads an invalid one.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 export function readTable(file: Buffer, bytes: number, onRecord: RecordVisitor): void {
@@ -51,7 +51,7 @@ function checkBlock(table: Buffer, { offset, size }: Handle): Buffer {
   return table.subarray(offset, end);
 }
 
-/** The values of an index are the handles of other blocks. */
+/** Returns the block handles that an index block stores as its values. */
 function handlesIn(index: Buffer): Handle[] {
   return Array.from(entriesIn(index), ([, value]) => readHandle(new ByteReader(value)));
 }

@@ -1,7 +1,7 @@
 /**
- * Upgrades the data of format version 1, which kept the log in the database, by copying the log to
- * segments. One batch makes the copy count and deletes the original. Until then the old data is
- * untouched, and an interrupted upgrade begins anew.
+ * Upgrades format version 1, which kept the log in LevelDB, by copying the log to segment files. A single batch then
+ * switches to the copy and deletes the original. Until then the old data is untouched, so an interrupted upgrade simply
+ * starts over.
  */
 
 import { join } from 'node:path';
@@ -20,11 +20,11 @@ import { type BatchOperation, type Database, metaKey } from './database.js';
 import { encodeMeta } from './meta-record.js';
 import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
 
-/** Runs are copied in records of about this size, because each record costs a sync. */
+/** Entries are copied in records of about this size, because each record costs a sync. */
 const recordBytesMin = 1024 * 1024;
 
 /**
- * Upgrades an open database of format version 1, whose records are `content`. Any other is left as it is.
+ * Upgrades an open database, whose records are `content`, if it has format version 1. Otherwise does nothing.
  * @throws {LetoError} LETO_DATA_DAMAGED when the old log is damaged
  */
 export async function upgradeDatabase(
@@ -43,7 +43,7 @@ export async function upgradeDatabase(
 /** Copies the log to new segments in `location`. Returns the meta record that goes with them. */
 export async function convertLog(old: Version1Content, location: string): Promise<Uint8Array> {
   const { storeId, writes, snapshot, base } = old.meta;
-  // The records go on from the old number of writes, which the identity knows.
+  // Continue numbering records from the old write count, which node.json holds as a lower bound.
   const start = firstStart(writes);
   const folder = join(location, segmentsName);
   await deleteFolder(folder);
@@ -55,7 +55,7 @@ export async function convertLog(old: Version1Content, location: string): Promis
   return encodeMeta(new ByteWriter(), { storeId, batches: 0, snapshot, base, start });
 }
 
-/** Copies the hard state and all runs. */
+/** Copies the hard state and all log entries. */
 async function copyLog({ meta, runs: records }: Version1Content, log: SegmentLog): Promise<void> {
   const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) => {
     for (const { file, bytes, position } of await log.append({ hardState, runs })) {

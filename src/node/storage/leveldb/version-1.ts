@@ -1,6 +1,6 @@
 /**
- * Reads the log of format version 1, which was in the database: a record for each run under a key of its
- * first and last index, and a meta record that matched it. upgrade.ts moves it to segments.
+ * Reads the log of format version 1, which was stored in LevelDB: one record per run of consecutive entries, keyed by
+ * first and last index, plus a meta record. upgrade.ts converts it to segment files.
  */
 
 import { crc32c } from '../../../core/base/index.js';
@@ -28,7 +28,6 @@ import { openMeta, readLogBase, readSnapshot, type SnapshotMeta } from './meta-r
 
 const checksumBytes = 4;
 
-/** The content of the meta record. */
 interface Version1Meta {
   readonly storeId: string;
   /** The number of writes since the store was created. */
@@ -36,14 +35,14 @@ interface Version1Meta {
   readonly hardState: HardState;
   readonly snapshot: SnapshotMeta;
   readonly base: LogBase;
-  /** The checksum of the run before the first kept run; 0 when there was none. */
+  /** The checksum that the chain starts from: that of the last compacted run of entries, or 0 if there is none. */
   readonly baseChecksum: number;
   readonly lastIndex: LogIndex;
-  /** The checksum of the last run, which covers the whole log; `baseChecksum` without runs. */
+  /** The end of the checksum chain, which covers the whole log. Equals `baseChecksum` if the log is empty. */
   readonly logChecksum: number;
 }
 
-/** The records of a sound database of format version 1. */
+/** The records of a verified database of format version 1. */
 export interface Version1Content {
   readonly meta: Version1Meta;
   readonly runs: readonly DatabaseRecord[];
@@ -51,7 +50,7 @@ export interface Version1Content {
 }
 
 /**
- * Checks a database of format version 1. Returns null for any other.
+ * Verifies a database of format version 1. Returns null if it has another version.
  * @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for another store
  */
 export async function verifyVersion1(
@@ -110,7 +109,7 @@ export class Version1Log {
     this.#checksum = meta.baseChecksum;
   }
 
-  /** Returns the run in the form that the log has kept. */
+  /** Verifies the next record, and returns its entries still encoded. */
   take(key: Uint8Array, record: Uint8Array): EncodedRun {
     const { firstIndex, lastIndex } = parseRunKey(key);
     const { base } = this.#meta;
@@ -128,7 +127,7 @@ export class Version1Log {
     return { firstIndex, lastIndex, lastTerm: this.#lastTerm, bytes };
   }
 
-  /** Each checksum continued that of the run before. */
+  /** Verifies and strips a record's checksum, which is chained from that of the previous record. */
   #checkRecord(record: Uint8Array): Uint8Array<ArrayBuffer> {
     const end = record.length - checksumBytes;
     if (end <= 0) throw damaged('a record of the log is cut short');

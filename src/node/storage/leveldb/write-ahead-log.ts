@@ -19,8 +19,9 @@ const last = 4;
 const put = 1;
 
 /**
- * Finds the whole writes. LevelDB silently drops damaged ones. That is right only for the last write, which a crash
- * may have torn before it was confirmed. All writes before it were synced and confirmed before the next one began.
+ * Finds the complete writes in a write-ahead log. LevelDB silently drops damaged writes, which is safe only for the
+ * last one: a crash may have torn it before it was acknowledged. Every earlier write was synced and acknowledged before
+ * the next began.
  */
 export class WriteAheadLogScan {
   readonly #onWrite: (write: ByteString) => void;
@@ -34,8 +35,7 @@ export class WriteAheadLogScan {
   }
 
   /**
-   * Scans the next file, and returns where its last whole write ends. Files must be taken in order, as their writes
-   * follow each other.
+   * Scans the next file, and returns the offset at which its last complete write ends. Files must be passed in order.
    * @throws {LetoError} LETO_DATA_DAMAGED when a damaged write has later writes after it
    */
   take(file: Buffer): number {

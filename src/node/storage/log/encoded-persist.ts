@@ -1,6 +1,6 @@
 /**
- * Raft's writes in the form in which they cross to the disk thread: entries as encoded runs. The chunks of a snapshot
- * become buffers only there, because the C library keeps the memory of freed buffers for the thread that made them.
+ * Raft's writes as they are sent to the disk thread, with the entries already encoded. Snapshot chunks are converted to
+ * buffers only on the disk thread, because malloc retains freed memory for the thread that allocated it.
  */
 
 import type {
@@ -20,7 +20,7 @@ export interface EncodedPersist {
   readonly snapshot: SnapshotPersist | null;
 }
 
-/** A `SnapshotPersist` whose chunks are in buffers of their own. */
+/** A `SnapshotPersist` with each chunk in a separate buffer. */
 export interface EncodedSnapshotPersist {
   readonly chunks: readonly EncodedSnapshotChunk[];
   readonly install: SnapshotInstall | null;

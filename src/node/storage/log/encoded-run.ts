@@ -1,6 +1,6 @@
 /**
- * A run, which is a sequence of entries without a gap in encoded form: how entries are divided into
- * runs, and how they are read back. Records of the log hold runs; see log-record.ts.
+ * Encodes and decodes runs. A run is a group of consecutive log entries that are encoded together. Each log record
+ * (log-record.ts) holds any number of runs.
  */
 
 import type { ByteString } from '../../../core/base/index.js';
@@ -14,12 +14,12 @@ import {
 import { ByteReader, type ByteWriter, readEntryRun, writeEntryRun } from '../../codec/index.js';
 
 /**
- * The largest size of the entries in one run; a single larger entry gets a run of its own. It is that of an
- * AppendEntries, so that both can share their bytes.
+ * The size limit of a run; an entry that exceeds it gets a run to itself. It equals the AppendEntries limit, so that
+ * the disk write and the message can share one encoding.
  */
 const runBytesMax = defaultRaftOptions.appendBytesMax;
 
-/** A run on its way to the disk. */
+/** Consecutive log entries, encoded and ready to be written. */
 export interface EncodedRun {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;

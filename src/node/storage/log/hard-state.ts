@@ -3,7 +3,7 @@
 import { type HardState, nodeId, type Term } from '../../../core/raft/index.js';
 import { type ByteReader, type ByteWriter, readText, writeText } from '../../codec/index.js';
 
-/** Writes the term and the vote, which is empty for none. */
+/** Writes the term and the vote. An empty string means no vote. */
 export function writeHardState(writer: ByteWriter, { currentTerm, votedFor }: HardState): void {
   writer.varint(currentTerm);
   writeText(writer, votedFor ?? '');

@@ -1,7 +1,7 @@
 /**
- * Appends to the log from the node's own thread, so that of a usual write only the sync leaves that thread. It does
- * nothing that a kill could interrupt worse than a crash does. All other writes go to the disk thread, which lends
- * it the end of the log after each of them.
+ * The fast path for log appends. It writes from the node's own thread, so only the fsync runs elsewhere. Killing the
+ * thread at any point is no worse than a crash. All other writes go to the disk thread, which hands back the new end of
+ * the log after each one.
  * Reasons: docs/internals/design.md#who-writes-the-log
  */
 
@@ -21,7 +21,7 @@ import { type Synced, SyncedMark } from './synced-mark.js';
 
 type Changing<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Where the next record goes, and what it continues. An appender moves its own copy on with each record. */
+/** The position of the next record and the state before it. An appender advances its own copy with each record. */
 export interface LogEnd {
   /** The folder of the store. */
   readonly location: string;
@@ -34,7 +34,7 @@ export interface LogEnd {
   readonly synced: Changing<Synced>;
 }
 
-/** A larger write would keep the node from its heartbeats while it is copied and summed. */
+/** Larger writes go to the disk thread, because copying and checksumming them here would delay heartbeats. */
 const writeBytesMax = 1024 * 1024;
 
 /** Takes one write at a time. After an error it must not be used again. */
@@ -45,7 +45,7 @@ export class LogAppender {
   #end: LogEnd;
   #syncing: Promise<void> = Promise.resolve();
 
-  /** @throws the error of the system when a file cannot be opened */
+  /** @throws the OS error if a file cannot be opened */
   constructor(end: LogEnd) {
     this.#end = end;
     this.#encoder = new RecordEncoder(end.storeMark);
@@ -53,7 +53,7 @@ export class LogAppender {
     this.#mark = new SyncedMark(end.location, end.storeMark);
   }
 
-  /** Goes on after a write of the disk thread. */
+  /** Moves to the new end of the log after a write by the disk thread. */
   moveTo(end: LogEnd): void {
     this.#end = end;
     if (end.segmentPath === this.#file.path) return;
@@ -102,7 +102,7 @@ export class LogAppender {
     this.#mark.write(synced);
   }
 
-  /** Waits for the write under way, and closes the files. */
+  /** Waits for the write in flight, and closes the files. */
   async close(): Promise<void> {
     await this.#syncing;
     this.#file.close();

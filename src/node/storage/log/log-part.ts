@@ -23,15 +23,15 @@ export interface LogPart {
   /** The index at which the next part begins. */
   readonly next: LogIndex;
   /**
-   * The encoded bytes of consecutive runs. The later run counts where two hold the same index, and
-   * what they hold after `lastIndex` has been removed.
+   * Consecutive runs of encoded entries. If two runs contain the same index, the later one wins. Entries after
+   * `lastIndex` were truncated and must be ignored.
    */
   readonly runs: Uint8Array<ArrayBuffer>;
 }
 
 /**
- * Reads the durable state by calling `read` for each part, with the index after the last part. The
- * first run may begin at or before the base; its entries up to the base are left out.
+ * Assembles the durable state by calling `read` with the start index of each part. The first part may include entries
+ * at or before the log's base, which are skipped.
  */
 export async function gatherParts(
   read: (from: LogIndex) => Promise<LogPart>,

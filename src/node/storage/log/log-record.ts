@@ -1,7 +1,6 @@
 /**
- * The binary form of the log's records. A record is one write: the hard state when it changed, and
- * the runs that were appended. segment-log.ts decides where records go, and read-segments.ts reads
- * them at a start.
+ * The binary format of log records. A record is one write: the hard state, if it changed, and the appended runs of
+ * entries. segment-log.ts decides where records go, and read-segments.ts reads them at startup.
  */
 
 import { crc32c } from '../../../core/base/index.js';
@@ -11,10 +10,10 @@ import type { EncodedRun } from './encoded-run.js';
 import { readHardState, writeHardState } from './hard-state.js';
 
 /**
- * A record begins with six numbers of four bytes: the mark of its store, the checksum, the number of
- * the record in two parts, the length of the head, and that of the whole record. The head goes on
- * with the hard state and a table of the runs; after it come the runs themselves. The checksum is
- * that of the head, continued from the record before; the table has a checksum for each run.
+ * A record's header is six uint32s: the store's magic number (`storeMarkOf`), the checksum, the record number (low and
+ * high half), the head length and the record length. The head is the header, the hard state and a table of the entry
+ * runs; the runs follow it. The checksum covers the head and is chained from the previous record. The table has a
+ * separate checksum for each run.
  */
 const headerBytes = 24;
 const checksumAt = 4;
@@ -22,21 +21,21 @@ const checkedFrom = 8;
 const headBytesAt = 16;
 const recordBytesAt = 20;
 
-/** A seal is a header alone. */
+/** A seal, the record that ends a full segment, consists of a header only. */
 export const sealBytes: number = headerBytes;
 
 /** Records begin at multiples of this, so that a search for them need not look at every byte. */
 const alignment = 8;
 const uint32Range = 2 ** 32;
 
-/** The end of a chain of records, from which the next one continues. */
+/** The last record's number and checksum, from which those of the next record are chained. */
 export interface ChainEnd {
-  /** The number of the last record. Numbers rise by one, also across segments, and never return. */
+  /** The last record's number. Numbers are consecutive across segments and are never reused. */
   readonly number: number;
   readonly checksum: number;
 }
 
-/** The place of a run in its record. */
+/** The location of a run of entries within its record. */
 export interface RunPlace {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
@@ -51,7 +50,7 @@ export interface LogWrite {
   readonly runs: readonly EncodedRun[];
 }
 
-/** What a record holds, without the bytes of its runs. */
+/** A record's metadata, without the encoded entries. */
 export interface LogRecord {
   readonly hardState: HardState | null;
   readonly runs: readonly RunPlace[];
@@ -59,15 +58,15 @@ export interface LogRecord {
   readonly end: ChainEnd;
 }
 
-/** A record on its way to the disk. */
+/** A record that is ready to be written. */
 export interface EncodedRecord extends LogRecord {
-  /** They are valid until its encoder makes the next record. */
+  /** May point into the encoder's reused buffer, so it is valid only until the next `encode`. */
   readonly bytes: Uint8Array;
 }
 
 /**
- * Returns the number that begins every record of a store. Clients do not know the id of the store,
- * so no value of theirs can pass for a record.
+ * Returns the magic number that starts every record of a store. Clients do not know the store's id, so they cannot
+ * craft a value that looks like a record.
  */
 export function storeMarkOf(storeId: string): number {
   return crc32c(Buffer.from(storeId));
@@ -78,12 +77,12 @@ export function alignRecord(position: number): number {
   return Math.ceil(position / alignment) * alignment;
 }
 
-/** True when a record at `position` leaves room for the seal of its segment. */
+/** True if a record at `position` fits in the segment and leaves room for the end-of-segment record. */
 export function fitsSegment(position: number, length: number, segmentBytes: number): boolean {
   return alignRecord(position + length) + sealBytes <= segmentBytes;
 }
 
-/** A record up to this size is made in a buffer that is used again. The system gives it memory as it fills. */
+/** Records up to this size are encoded into a reused buffer. The OS commits its pages only as they are used. */
 const keptBytesMax = 4 * 1024 * 1024;
 
 /** Encodes the records of one store. */
@@ -124,8 +123,8 @@ export class RecordEncoder {
   }
 
   /**
-   * Encodes the note at the end of a full segment: the next record, whose number it bears, begins the
-   * next segment. It is not a part of the chain.
+   * Encodes a seal, which ends a full segment and says that the log continues in the next one. It carries the number of
+   * the next record, but is not part of the checksum chain.
    */
   encodeSeal(previous: ChainEnd): Uint8Array {
     const seal = Buffer.alloc(sealBytes);
@@ -133,7 +132,7 @@ export class RecordEncoder {
     return seal;
   }
 
-  /** The header comes last, since its checksum covers the rest of the head. */
+  /** Must be called last, because the header's checksum also covers the hard state and the table of runs. */
   #writeHeader(record: Buffer, headLength: number, previous: ChainEnd): ChainEnd {
     const number = previous.number + 1;
     record.writeUInt32LE(this.#mark, 0);
@@ -148,9 +147,9 @@ export class RecordEncoder {
 }
 
 /**
- * Reads the record at `at`, or `seal`. Returns null when there is none that continues the chain, or
- * when it is not whole; `cut` when its head is whole, but the segment ends before the record does.
- * @throws {LetoError} LETO_DATA_DAMAGED for a whole record that makes no sense
+ * Reads the record at offset `at`. Returns `seal` at the end of a full segment, `cut` if the head is intact but the
+ * segment ends inside the record, and null if no intact record continues the chain.
+ * @throws {LetoError} LETO_DATA_DAMAGED for a record that passes its checksum but cannot be parsed
  */
 export function readRecord(
   segment: Buffer,
@@ -181,13 +180,13 @@ export function readRecord(
     : null;
 }
 
-/** Returns the number of the record whose header is at `at`, whole or not; null without a header. */
+/** Returns the record number from the header at `at` without verifying the record. Null if there is no header. */
 export function readRecordNumber(segment: Buffer, at: number, mark: number): number | null {
   if (at + headerBytes > segment.length || segment.readUInt32LE(at) !== mark) return null;
   return segment.readUInt32LE(at + 8) + segment.readUInt32LE(at + 12) * uint32Range;
 }
 
-/** Writes a row of the table, but for its checksum. Returns the position at which that belongs. */
+/** Writes a run's row in the record's table, with a placeholder checksum. Returns the placeholder's offset. */
 function writePlace(writer: ByteWriter, { firstIndex, lastIndex, bytes }: EncodedRun): number {
   writer.varint(firstIndex);
   writer.varint(lastIndex);
@@ -206,7 +205,7 @@ function readPlace(reader: ByteReader): Omit<RunPlace, 'offset'> {
   };
 }
 
-/** The runs follow the head in the order of the table. */
+/** Computes each run's offset in the record. Runs are stored back to back after the head, in table order. */
 function withOffsets(places: readonly Omit<RunPlace, 'offset'>[], headLength: number): RunPlace[] {
   let next = headLength;
   return places.map((place) => {

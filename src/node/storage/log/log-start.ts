@@ -6,18 +6,18 @@ import { readHardState, writeHardState } from './hard-state.js';
 import type { ChainEnd } from './log-record.js';
 import { firstSegment } from './segment-file.js';
 
-/** The beginning of the log. It moves when a snapshot cuts the log. */
+/** The start of the log on disk. It advances when a snapshot compacts the log. */
 export interface LogStart {
   readonly segment: number;
-  /** The end of the chain before the first record of that segment. */
+  /** The number and checksum of the last record before `segment`. */
   readonly previous: ChainEnd;
   /** The hard state when this start was written. Later records may change it. */
   readonly hardState: HardState;
-  /** Entries in records up to this number do not count: a leader's snapshot has replaced them. */
+  /** Entries in records up to this number are ignored, because a snapshot from the leader replaced them. */
   readonly discardedUpTo: number;
 }
 
-/** The start of a log whose first record will have the number after `previous`. */
+/** Returns the start of a new log, whose first record will be number `previousNumber + 1`. */
 export function firstStart(previousNumber = 0): LogStart {
   return {
     segment: firstSegment,

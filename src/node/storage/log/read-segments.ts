@@ -1,6 +1,6 @@
 /**
- * Reads the log from its segments at a start, and decides where it ends. It changes nothing, so the
- * offline check uses it too. segment-log.ts goes on from what it returns.
+ * Reads the log from its segment files at startup and finds its end. It is read-only, so the offline check uses it too.
+ * segment-log.ts appends from the position found here.
  */
 
 import { basename, join } from 'node:path';
@@ -34,7 +34,7 @@ export interface LogSegment extends SegmentSize {
   readonly previous: ChainEnd;
 }
 
-/** The log as the segments hold it. */
+/** The state of the log as read from its segment files. */
 export interface StoredLog {
   readonly hardState: HardState;
   readonly runs: RunList;
@@ -43,16 +43,16 @@ export interface StoredLog {
   /** Where the next record goes, in the last of the segments. */
   readonly position: number;
   readonly discardedUpTo: number;
-  /** The segments after the end of the log, and those before its beginning. */
+  /** `unused` segments lie after the end of the log, and `obsolete` ones before its start. */
   readonly unused: readonly SegmentSize[];
   readonly obsolete: readonly SegmentSize[];
 }
 
 /**
- * Reads the records from `start` on. The last write may have been torn, and is then left out: it was
- * never confirmed. A write that was complete, but not confirmed, is kept.
- * @throws {LetoError} LETO_DATA_DAMAGED when a record is damaged and later ones follow it, when a
- * segment is missing or cut short, and when the log holds less than was `synced`
+ * Reads the records from `start` on. A torn last write is dropped, because it was never acknowledged. A complete but
+ * unacknowledged write is kept.
+ * @throws {LetoError} LETO_DATA_DAMAGED if a damaged record is followed by later ones, a segment is missing or
+ * truncated, or the log holds less than was `synced`
  */
 export async function readSegments(
   folder: string,
@@ -87,7 +87,7 @@ export async function readSegments(
   return { ...reader.log, discardedUpTo: start.discardedUpTo, unused, obsolete };
 }
 
-/** Returns true when a record or a seal has been begun where `log` ended when it was read. */
+/** True if anything has been appended, even partially, since `log` was read. */
 export function hasGrown(folder: string, mark: number, log: StoredLog): boolean {
   const { number } = assertPresent(log.segments.at(-1), 'a log has no segment');
   const file = new SegmentFile(folder, number, 'r');
@@ -150,7 +150,7 @@ class LogReader {
     for (let count = 0; ; count += 1) {
       const record = readRecord(segment, this.#position, this.#mark, this.#end);
       if (record === 'seal') return;
-      // Only the first record may make a segment grow. Any other was written where it and a seal had room.
+      // Only a segment's first record can extend the file. If a later one or its seal has no room, it was truncated.
       const lacksRoom = count > 1 && this.#position + sealBytes > bytes;
       if (lacksRoom || (record === 'cut' && count > 0)) throw cutShort({ number, bytes });
       if (record === null || record === 'cut') break;
@@ -161,7 +161,7 @@ class LogReader {
     if (later !== null) throw this.#damagedBefore(later);
   }
 
-  /** Checks a segment after the end of the log: it must not begin with a record that comes later. */
+  /** Checks that a segment beyond the end of the log does not start with a record newer than the log's last. */
   async checkUnused(number: number): Promise<void> {
     const head = await readSegment(this.#folder, number, sealBytes);
     const later = readRecordNumber(head, 0, this.#mark);
@@ -192,8 +192,8 @@ class LogReader {
 }
 
 /**
- * Finds a record with a number above `number` after the one at `from`. Each write is synced before the next one
- * begins, so there is none after a torn write.
+ * Searches after offset `from` for a record numbered above `number`. Each write is synced before the next begins, so
+ * finding one means corruption rather than a torn write.
  */
 function findLaterRecord(
   segment: Buffer,

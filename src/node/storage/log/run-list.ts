@@ -1,12 +1,11 @@
 /**
- * The list of the log's runs and where they are on the disk, without their bytes. It tells which
- * runs a change removes; it reads and writes nothing itself.
+ * An in-memory index of where each run of log entries is on disk. It tracks truncation and compaction, and does no I/O.
  */
 
 import { assert } from '../../../core/base/index.js';
 import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 
-/** A run on the disk. Entries after `lastIndex` have been replaced, though its bytes hold them. */
+/** A run of entries on disk. Its bytes may still contain entries after `lastIndex`, which have been superseded. */
 export interface Run {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;

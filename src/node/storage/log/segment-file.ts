@@ -1,6 +1,6 @@
 /**
- * One segment of the log as a file: its name and its preallocation.
- * What is in it is up to log-record.ts and segment-log.ts, its version to file-version.ts.
+ * Naming, listing and preallocation of the log's segment files. Their contents are defined by log-record.ts and
+ * segment-log.ts, and their version by file-version.ts.
  */
 
 import { open, readdir, stat } from 'node:fs/promises';
@@ -9,17 +9,16 @@ import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
 import { fileMode, syncFileData } from '../files/durable-file.js';
 
-/** The number and the size of a segment. */
 export interface SegmentSize {
   readonly number: number;
   readonly bytes: number;
 }
 
-/** The folder of the segments, inside that of the database. */
+/** The subfolder of the database folder that holds the segments. */
 export const segmentsName = 'segments';
 const fileEnding = '.segment';
 const numberDigits = 8;
-/** File managers leave names such as `._00000001.segment` and `00000001 copy.segment`. */
+/** Strict, to skip files left by file managers, such as `._00000001.segment` and `00000001 copy.segment`. */
 const namePattern = /^\d+\.segment$/;
 
 export const firstSegment = 1;
@@ -28,25 +27,25 @@ export const firstSegment = 1;
 export const segmentBytesMin: number = 256 * 1024;
 
 /**
- * Each segment is larger than the one before, up to this size, so that a small log needs little room. It may be
- * lowered but never raised, because a start takes a smaller segment for one that was cut short.
+ * Successive segments grow up to this size, so that a small log takes little space. The limit may be lowered but never
+ * raised, because startup would mistake existing smaller segments for truncated ones.
  */
 export const segmentBytesMax: number = 4 * 1024 * 1024;
 const growthFactor = 4;
 
 /**
- * Returns the size with which a segment is allocated. A large record may make it grow. Release eeee35a also used
- * smaller ones, when a crash had interrupted their allocation.
+ * Returns the preallocated size of a segment. A large record may extend the file. Data from release eeee35a may have
+ * smaller segments, if a crash interrupted their allocation.
  */
 export function segmentBytesOf(number: number): number {
   return Math.min(segmentBytesMin * growthFactor ** (number - firstSegment), segmentBytesMax);
 }
 
-/** Zeros are synced in pieces of this size, so that the writes of the log get their turn. */
+/** Preallocation syncs after this many bytes, so that log writes do not wait behind one large sync. */
 const pieceBytes = 1024 * 1024;
 /**
- * They are written in smaller ones. Linux caches a file in units as large as its writes, and each sync of a record
- * looks at all blocks of its unit.
+ * Preallocation writes zeros in blocks of this size. It is small because Linux sizes a file's page cache units by its
+ * writes, and each later sync of a record scans all blocks of its unit.
  */
 const zerosBytes = 64 * 1024;
 
@@ -83,7 +82,7 @@ export async function readSegment(folder: string, number: number, length: number
   }
 }
 
-/** Creates the folder of a log without any record, with its first segment. The caller syncs its parent. */
+/** Creates the folder and first segment of an empty log. The caller must sync the parent folder. */
 export async function createSegments(folder: string): Promise<void> {
   await createFolder(folder);
   await preallocateSegment(folder, firstSegment, segmentBytesMin);
@@ -104,7 +103,7 @@ export async function preallocateSegment(
   try {
     const zeros = Buffer.alloc(zerosBytes);
     for (let at = 0; at < bytes; ) {
-      // A disk that becomes full cuts a write short, and fails only the next one.
+      // When the disk fills up, this write is partial and only the next one fails.
       const { bytesWritten } = await handle.write(zeros, 0, Math.min(zeros.length, bytes - at), at);
       at += bytesWritten;
       if (at === bytes || at % pieceBytes === 0) await syncFileData(handle);
@@ -119,14 +118,14 @@ export async function preallocateSegment(
 }
 
 /**
- * Syncs the segments at the end of a log. A process that was killed leaves its last write and a new segment in the
- * system's cache, where the next start finds them and takes them for durable.
+ * Syncs the last segments of a log at startup. A killed process may have left its last write or a new segment only in
+ * the page cache, and we are about to treat them as durable.
  */
 export async function syncSegments(
   folder: string,
   { segments, unused }: Record<'segments' | 'unused', readonly SegmentSize[]>,
 ): Promise<void> {
-  // The one before the last may have just been sealed.
+  // Include the second-to-last segment, whose end-of-segment record may not be synced yet.
   for (const { number } of [...segments.slice(-2), ...unused]) {
     const handle = await open(segmentPath(folder, number), 'r+');
     await syncFileData(handle).finally(() => handle.close());

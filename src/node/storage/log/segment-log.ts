@@ -1,7 +1,7 @@
 /**
- * The end of the log, where writes are appended: it turns each write into one record, goes on to the
- * next segment when one is full, and gives up segments that a snapshot has replaced. disk-store.ts
- * has its changes carried out; read-segments.ts finds the end of the log at a start.
+ * Appends to the segmented log: turns each write into one record, rolls over to the next segment when one is full, and
+ * releases segments that a snapshot has made obsolete. disk-store.ts performs the resulting writes, and
+ * read-segments.ts finds the end of the log at startup.
  */
 
 import { assert, assertPresent } from '../../../core/base/index.js';
@@ -29,10 +29,10 @@ interface OpenSegment extends LogSegment {
   readonly file: SegmentFile;
 }
 
-/** The log in its segments. After a failed change the segments must be read again. */
+/** The in-memory state of the segmented log. After a failed write it must be rebuilt from disk. */
 export class SegmentLog {
   readonly runs: RunList;
-  /** The number of the segment from which on all have their full size. */
+  /** This segment and all later ones have their full preallocated size. */
   readonly firstFullSize: number;
   readonly #folder: string;
   readonly #encoder: RecordEncoder;
@@ -73,9 +73,8 @@ export class SegmentLog {
   }
 
   /**
-   * Returns the changes of the disk that append a write. The log already reflects the write. It is a
-   * single change, except where a segment is full. `onShortage` is called when the next segment has to
-   * wait for file descriptors.
+   * Updates the in-memory state, and returns the disk changes that append `write`: one, or two if the segment is full.
+   * `onShortage` is called if creating the next segment has to wait for a file descriptor.
    */
   async append(write: LogWrite, onShortage: () => void = () => {}): Promise<AppendChange[]> {
     const record = this.#encoder.encode(this.#end, write);
@@ -91,7 +90,7 @@ export class SegmentLog {
     return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
   }
 
-  /** Cuts the log for a snapshot. Returns where it begins then; until that is durable, it may grow. */
+  /** Compacts the log for a snapshot and returns its new start. A crash before that is durable undoes the cut. */
   cut({ base, keepsLog }: SnapshotInstall): LogStart {
     if (keepsLog) {
       this.runs.removeUpTo(base.index);
@@ -108,7 +107,7 @@ export class SegmentLog {
     };
   }
 
-  /** Gives up the segments before `start`, which must be durable. */
+  /** Recycles the segments before the given log start, which must already be durable. */
   release({ segment: first }: LogStart): void {
     if ((this.#segments[0]?.number ?? first) >= first) return;
     const released = this.#segments.filter(({ number }) => number < first);
@@ -123,7 +122,7 @@ export class SegmentLog {
     for (const { file } of this.#segments) file.close();
   }
 
-  /** Closes the files of all segments but the last, which were opened to read them. */
+  /** Closes the segment files that were opened for reading. The last segment stays open for appends. */
   closeRead(): void {
     for (const { file } of this.#segments.slice(0, -1)) file.close();
   }
@@ -141,12 +140,12 @@ export class SegmentLog {
     return assertPresent(this.#segments.at(-1), 'a log has no segment');
   }
 
-  /** A record that is larger than a segment makes an empty one grow. */
+  /** An empty segment accepts a record of any size, and grows if necessary. */
   #hasRoomFor({ length }: EncodedRecord): boolean {
     return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
   }
 
-  /** Goes on to the next segment. Returns the change that seals the full one. */
+  /** Rolls over to the next segment. Returns the write that seals the full one. */
   async #beginSegment(onShortage: () => void): Promise<AppendChange> {
     const seal = this.#change(this.#encoder.encodeSeal(this.#end));
     const size = await waitOutShortage(() => this.#supply.take(), onShortage);
@@ -159,7 +158,7 @@ export class SegmentLog {
     return { type: 'append', file: this.#current.file, position: this.#position, bytes };
   }
 
-  /** Makes a record the end of the log. The caller writes it, or has written it. */
+  /** Advances the in-memory state past a record. The caller is responsible for writing it. */
   take(record: LogRecord): void {
     assert(record.end.number === this.records + 1, 'a record does not continue the log');
     const segment = this.#current;

@@ -1,6 +1,6 @@
 /**
- * Keeps the next segments of a log ready, so that no write has to wait for one: it preallocates
- * them, or takes those that the log has given up. Their content is up to segment-log.ts.
+ * Keeps spare segment files ready, so that writes need not wait for one. It preallocates new files or recycles those
+ * that the log has released.
  */
 
 import { deleteFile, renamePath, syncFolder } from '../../platform/index.js';
@@ -12,22 +12,22 @@ import {
   segmentPath,
 } from './segment-file.js';
 
-/** Given up segments are kept for reuse up to this number, which limits the room that they take. */
+/** Released segments are kept for reuse only while fewer than this many are ready, to bound disk usage. */
 const readyMax = 16;
 
 /** Prepares segments in the background, with asynchronous calls, one after the other. */
 export class SegmentSupply {
   readonly #folder: string;
-  /** The segments right after the one in use, in order. They hold zeros, or records of the past. */
+  /** The spare segments that follow the current one, in order. They contain zeros or obsolete records. */
   readonly #ready: SegmentSize[];
   #last: SegmentSize;
   #tasks: Promise<void> = Promise.resolve();
   #isPreparing = false;
 
-  /** `unused` are the segments after the current one that a start has found. */
+  /** `unused` are the segments found after `current` at startup. */
   constructor(folder: string, current: SegmentSize, unused: readonly SegmentSize[]) {
     this.#folder = folder;
-    // What does not follow in order, or was not finished, is written anew when its turn comes.
+    // A segment that is out of sequence or incomplete is recreated when it is needed.
     const isReady = ({ number, bytes }: SegmentSize, at: number) =>
       number === current.number + 1 + at && bytes >= segmentBytesOf(number);
     const end = unused.findIndex((segment, at) => !isReady(segment, at));
@@ -35,11 +35,11 @@ export class SegmentSupply {
     this.#last = this.#ready.at(-1) ?? current;
   }
 
-  /** Begins to prepare the next segment, unless there is one. */
+  /** Starts preallocating the next segment, unless one is ready or in progress. */
   prepare(): void {
     if (this.#isPreparing || this.#ready.length > 0) return;
     this.#isPreparing = true;
-    // What fails here is tried again by `take`, which needs the segment and reports the failure.
+    // A failure is ignored here: `take` retries when it needs the segment, and reports the error then.
     this.#run(() => this.#preallocate()).finally(() => {
       this.#isPreparing = false;
     });
@@ -52,7 +52,7 @@ export class SegmentSupply {
     return this.#ready.shift() as SegmentSize;
   }
 
-  /** Takes back segments that the log has given up, for good: it is durable that it has. */
+  /** Reuses or deletes released segments. The log's new start must already be durable. */
   recycle(segments: readonly SegmentSize[]): void {
     if (segments.length === 0) return;
     void this.#run(async () => {
@@ -60,13 +60,13 @@ export class SegmentSupply {
     });
   }
 
-  /** Waits for what is under way. */
+  /** Waits for the background tasks to finish. */
   async close(): Promise<void> {
     await this.#tasks;
   }
 
   #run(task: () => Promise<void>): Promise<void> {
-    // A failure costs no data, only a segment that is created or removed later.
+    // Failures are ignored: no data is lost, and the segment is created or removed later.
     this.#tasks = this.#tasks.then(task).catch(() => {});
     return this.#tasks;
   }
@@ -87,7 +87,7 @@ export class SegmentSupply {
     }
     const next = this.#last.number + 1;
     await renamePath(path, segmentPath(this.#folder, next));
-    // A power loss must not take the new name back once the segment holds records.
+    // Make the rename durable before any records are written to the segment.
     await syncFolder(this.#folder);
     this.#add({ number: next, bytes });
   }

@@ -1,11 +1,10 @@
 /**
- * The file `synced.mark`, which says how far the log and the database were synced. Without it, a log that has lost its
- * last records looks like one that a crash has ended there.
- *
- * The mark is written after each sync and before the write is confirmed, but is itself synced only in the background.
- * So it is exact after the death of a process, may lag after a power loss, and never leads. Its counts never decrease,
- * so it stays true when a release that ignores it has used the data. It holds none of the node's state: a mark that is
- * missing or damaged only proves nothing.
+ * The file `synced.mark` records how far the log and the database have been synced. Without it, a log that has lost its
+ * last records would look like one that simply ended there in a crash.
+ * The mark is written after each sync and before the write is acknowledged, but is itself synced only in the
+ * background. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
+ * never decrease, so it remains a valid lower bound after a release that ignores it has used the data. It holds no node
+ * state, so a missing or damaged mark is ignored.
  * Reasons: docs/internals/design.md#the-synced-mark
  */
 
@@ -19,18 +18,18 @@ import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
 
-/** What is on the disk at least. */
+/** Lower bounds on what has been synced to disk. */
 export interface Synced {
   readonly records: number;
   readonly batches: number;
-  /** The segments with these numbers, and all between them, have their full size (`segmentBytesOf`). */
+  /** The segments from `firstFullSize` to `lastSegment` have their full size (`segmentBytesOf`). */
   readonly firstFullSize: number;
   readonly lastSegment: number;
 }
 
 export const nothingSynced: Synced = { records: 0, batches: 0, firstFullSize: 1, lastSegment: 0 };
 
-/** The file holds the mark of its store, the four numbers as doubles, and the CRC-32C of these; all little-endian. */
+/** File layout, little-endian: the store's magic number, the four `Synced` fields as doubles, and a CRC-32C. */
 const recordsAt = 4;
 const batchesAt = 12;
 const firstFullSizeAt = 20;
@@ -38,10 +37,10 @@ const lastSegmentAt = 28;
 const checksumAt = 36;
 const markBytes = 40;
 
-/** The time from a write of the mark to its sync. */
+/** The delay between writing synced.mark and syncing it. */
 const syncDelayMs = 1000;
 
-/** Reads the mark of the store at `location`, whose records begin with `storeMark`. */
+/** Reads synced.mark in `location`. Returns `nothingSynced` if it is missing, damaged or from another store. */
 export async function readSynced(location: string, storeMark: number): Promise<Synced> {
   const bytes = await readFile(join(location, markName)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return Buffer.alloc(0);
@@ -57,7 +56,7 @@ export async function readSynced(location: string, storeMark: number): Promise<S
   };
 }
 
-/** Writes the mark of an open store. A failure leaves an older mark or none, so it fails no write of the node. */
+/** Writes synced.mark. Write errors are ignored, because a stale or missing mark is harmless. */
 export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
   readonly #path: string;
@@ -72,7 +71,7 @@ export class SyncedMark {
     this.#bytes.writeUInt32LE(storeMark);
   }
 
-  /** As the constructor, and makes the name of the file durable. */
+  /** Like the constructor, but also syncs the folder if the file is new. */
   static async open(location: string, storeMark: number): Promise<SyncedMark> {
     const isNew = !exists(join(location, markName));
     const mark = new SyncedMark(location, storeMark);
@@ -84,7 +83,7 @@ export class SyncedMark {
     return mark;
   }
 
-  /** All that `synced` counts must be durable. */
+  /** Updates the mark. Everything that it counts must already be durable. */
   write({ records, batches, firstFullSize, lastSegment }: Synced): void {
     if (this.#fd === null) return;
     const bytes = this.#bytes;
@@ -125,7 +124,7 @@ export class SyncedMark {
     this.#syncing = this.#syncApart().then(end, end);
   }
 
-  /** On Windows, a write would wait for a sync through the same descriptor. */
+  /** Syncs through a separate descriptor, because on Windows a sync blocks writes on the same descriptor. */
   async #syncApart(): Promise<void> {
     const fd = openSync(this.#path, 'r+');
     await syncFileData({ fd }).finally(() => closeSync(fd));

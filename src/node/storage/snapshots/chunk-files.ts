@@ -1,7 +1,7 @@
 /**
- * The files that hold a large snapshot, one for each slot: all its chunks but the first ones, each after its length.
- * The meta record says how many of them count, so the rest of an older snapshot may follow.
- * snapshot-slots.ts decides which chunks come here; file-version.ts tells a file of a later version.
+ * The files for large snapshots, one per slot. A file holds the length-prefixed chunks that follow the first few, which
+ * are in LevelDB. The meta record gives the chunk count; anything beyond is left over from an older snapshot.
+ * snapshot-slots.ts decides which chunks go here, and file-version.ts detects newer formats.
  * Reasons: docs/internals/design.md#snapshots-on-disk
  */
 
@@ -14,20 +14,20 @@ import { exists } from '../files/exists.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
 
-/** By slot, in the folder of the database. */
+/** The file name for each snapshot slot, in the database folder. */
 export const chunkFileNames = ['snapshot-0.chunks', 'snapshot-1.chunks'] as const;
 
-/** The size of the length before a chunk. */
+/** The size of a chunk's length prefix. */
 export const chunkLengthBytes = 4;
 
-/** A chunk in a file. `position` is that of its first byte. */
+/** A chunk stored in a file. `position` is the offset of its data, after the length prefix. */
 export interface FiledChunk {
   readonly slot: Slot;
   readonly position: number;
   readonly bytes: Uint8Array;
 }
 
-/** The files are written over in place, so that a sync has no blocks to assign. */
+/** The files are overwritten in place, so that a sync does not have to allocate blocks. */
 export class ChunkFiles {
   readonly #location: string;
   readonly #files: readonly [BlockingFile, BlockingFile];
@@ -58,8 +58,8 @@ export class ChunkFiles {
   }
 
   /**
-   * Gives room back when the state has shrunk to less than half. `usedBytes` is what the snapshot in force takes of
-   * its file. That snapshot must be durable, and no other one staged.
+   * Frees disk space when the current snapshot uses less than half of a file. `usedBytes` is the size of its file part.
+   * That snapshot must be durable, and no other may be staged.
    */
   async trim(usedBytes: number): Promise<void> {
     for (const file of this.#files) {

@@ -3,7 +3,7 @@
 import type { SnapshotChunk } from '../../../core/raft/index.js';
 import { toBuffer, toByteString } from '../../codec/index.js';
 
-/** A `SnapshotChunk` whose bytes are in a buffer of their own, which can be transferred. */
+/** A `SnapshotChunk` with its bytes in a dedicated buffer, which can be transferred to another thread. */
 export interface EncodedSnapshotChunk {
   readonly number: number;
   readonly bytes: Uint8Array<ArrayBuffer>;

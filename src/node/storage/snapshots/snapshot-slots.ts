@@ -1,6 +1,6 @@
 /**
- * The list of the chunks in both slots, without their bytes. It decides where each chunk goes: to the
- * database, or to the file of its slot (chunk-files.ts). It writes nothing itself.
+ * An in-memory index of the chunks of the current and the next snapshot. It decides whether a chunk goes to LevelDB or
+ * to a file (chunk-files.ts), and does no I/O.
  */
 
 import { type BatchOperation, chunkKey, type Slot } from '../leveldb/database.js';
@@ -8,12 +8,12 @@ import { chunkLengthBytes, type FiledChunk } from './chunk-files.js';
 import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
 
 /**
- * The database takes the chunks of a snapshot until it holds this much. LevelDB writes every byte several times,
- * and holds up the log for as long as it is behind with that.
+ * Only about this much of a snapshot goes to LevelDB; the rest goes to a file. LevelDB rewrites every byte several
+ * times, and stalls our log writes whenever its compaction falls behind.
  */
 export const databaseBytesMax = 256 * 1024;
 
-/** What a write of chunks changes. The files come first, since the batch may put them into force. */
+/** The disk changes for some chunks. Write `filed` first, because `operations` may install the snapshot. */
 export interface SlotChanges {
   readonly filed: FiledChunk[];
   readonly operations: BatchOperation[];
@@ -25,11 +25,11 @@ export interface StoredChunk {
   readonly bytes: number;
   /** The CRC-32C of all chunks up to and including this one. */
   readonly checksum: number;
-  /** Its position in the file of its slot. Null when it is in the database. */
+  /** The chunk's offset in its slot's file, or null if it is stored in LevelDB. */
   readonly position: number | null;
 }
 
-/** Tracks the chunks of the snapshot in force, and the staged ones of the next snapshot. */
+/** Tracks the chunks of the current snapshot, and those staged for the next one. */
 export class SnapshotSlots {
   #slot: Slot;
   #installedChunks: readonly StoredChunk[];
@@ -40,7 +40,7 @@ export class SnapshotSlots {
     this.#installedChunks = installedChunks;
   }
 
-  /** The slot of the snapshot in force. */
+  /** The slot of the current snapshot. */
   get slot(): Slot {
     return this.#slot;
   }
@@ -67,7 +67,7 @@ export class SnapshotSlots {
     else filed.push({ slot, position, bytes });
   }
 
-  /** Replaces the snapshot in force by the staged one. */
+  /** Makes the staged snapshot the current one. */
   install({ operations }: SlotChanges): void {
     deleteChunks(this.#slot, this.#installedChunks, operations);
     this.#slot = otherSlot(this.#slot);
@@ -80,13 +80,13 @@ export function otherSlot(slot: Slot): Slot {
   return slot === 0 ? 1 : 0;
 }
 
-/** Returns how much of its file a snapshot takes. */
+/** Returns how many bytes of its chunk file a snapshot uses. */
 export function filedBytesOf(chunks: readonly StoredChunk[]): number {
   const last = chunks.at(-1);
   return last && last.position !== null ? last.position + last.bytes : 0;
 }
 
-/** Returns the `position` of the chunk that follows these. */
+/** Returns the file offset for the next chunk, or null if it should go to LevelDB. */
 function positionAfter(chunks: readonly StoredChunk[]): number | null {
   const end = filedBytesOf(chunks);
   const isSmall = end === 0 && chunks.reduce((sum, { bytes }) => sum + bytes, 0) < databaseBytesMax;

@@ -1,7 +1,6 @@
 /**
- * The content of an open database, as far as later writes depend on it: the meta record, and where
- * the chunks of snapshots are. It turns each write of a snapshot into one batch at most; the log is in
- * segment-log.ts.
+ * The in-memory state of an open database: the meta record and the locations of snapshot chunks. It turns each snapshot
+ * write into at most one LevelDB batch. segment-log.ts handles the log.
  */
 
 import { assert } from '../../../core/base/index.js';
@@ -19,7 +18,6 @@ import type { LogStart } from '../log/log-start.js';
 import type { VerifiedContent } from '../verify/verify-content.js';
 import { type SlotChanges, SnapshotSlots } from './snapshot-slots.js';
 
-/** Tracks the content of a database, and turns each write into its changes. */
 export class StoreContent {
   readonly slots: SnapshotSlots;
   readonly #writer = new ByteWriter();
@@ -34,7 +32,7 @@ export class StoreContent {
     return this.#meta;
   }
 
-  /** Returns the batch that gives a store without any write its first, empty snapshot. */
+  /** Returns the batch that writes a new store's initial empty snapshot. */
   initialize(base: LogBase): BatchOperation[] {
     assert(this.#meta.batches === 0, 'a store is initialized twice');
     this.#meta = { ...this.#meta, snapshot: emptySnapshot(base), base };
@@ -42,9 +40,8 @@ export class StoreContent {
   }
 
   /**
-   * Returns the changes that write chunks. The last chunk puts the snapshot into force, and cuts the
-   * log, which `cutLog` does. The content already reflects the write, so this object must not be used
-   * again when a change fails.
+   * Returns the disk changes that write some chunks. The last chunk also installs the snapshot and compacts the log
+   * through `cutLog`. The in-memory state is updated immediately, so this object must be discarded if a change fails.
    */
   prepareChunks(
     { chunks, install }: EncodedSnapshotPersist,

@@ -1,6 +1,6 @@
 /**
- * The node's end of the port to its disk, which is in another thread (disk-server.ts). It encodes what is written and
- * decodes what is read. Most writes never reach the port, but go to log-appender.ts.
+ * The node's client for the disk thread (disk-server.ts). It encodes writes and decodes reads. Most writes bypass the
+ * disk thread and go through log-appender.ts.
  */
 
 import type { MessagePort } from 'node:worker_threads';
@@ -21,27 +21,27 @@ import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/sna
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
 import { isInForce, type LogLoan } from './log-loan.js';
 
-/** The largest number of chunk reads under way, enough for a few per peer. */
+/** The maximum number of chunk reads in flight, enough for a few per peer. */
 const readsMax = 32;
 
-/** The disk thread hears of appended records in groups, early enough to prepare the next segment. */
+/** Appended records are reported to the disk thread in batches, early enough for it to prepare the next segment. */
 const untoldRecordsMax = 64;
 const untoldShareMax = 1 / 8;
 
-/** The handlers of the load or the write under way. */
+/** The callbacks of the load or write in flight. */
 interface ReplyHandlers {
   readonly onReply: (reply?: DiskReply) => void;
   readonly onFailed: (error: LetoError) => void;
 }
 
-/** A chunk read under way; all callers that ask for the same chunk share its promise. */
+/** A chunk read in flight. All callers that ask for the same chunk share its promise. */
 interface ChunkRead {
   readonly promise: Promise<SnapshotChunk | null>;
   readonly resolve: (chunk: SnapshotChunk | null) => void;
   readonly reject: (error: LetoError) => void;
 }
 
-/** Loads, writes and reads chunks. Only one load or write may be under way at a time. */
+/** Loads state, persists writes and reads snapshot chunks. Only one load or write may be in flight at a time. */
 export class DiskClient {
   readonly #port: MessagePort;
   readonly #onFailed: (error: LetoError) => void;
@@ -51,13 +51,13 @@ export class DiskClient {
   #failure: LetoError | null = null;
   #loan: LogLoan | null = null;
   #appender: LogAppender | null = null;
-  /** The records that the appender has synced, and of which the disk thread knows nothing yet. */
+  /** Records that the appender has synced, but that have not been reported to the disk thread yet. */
   #untold: LogRecord[] = [];
   #untoldBytes = 0;
-  /** Called when the disk waits until the process has file descriptors again. */
+  /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
-  /** `onFailed` is called at most once. After that, no write is confirmed any more. */
+  /** `onFailed` is called at most once. No write is acknowledged after that. */
   constructor(port: MessagePort, onFailed: (error: LetoError) => void) {
     this.#port = port;
     this.#onFailed = onFailed;
@@ -110,15 +110,14 @@ export class DiskClient {
       this.#appender ??= new LogAppender(loan.end);
       this.#appender.moveTo(loan.end);
     } catch {
-      // The disk thread makes the next write. It waits for file descriptors, and reports any other failure.
+      // Fall back to the disk thread for the next write. It waits for descriptors and reports other failures.
       this.#loan = null;
     }
   }
 
   /**
-   * Reads a chunk as `LogStore.readSnapshotChunk` does, also while a write is under way. At most 32
-   * different chunks may be asked for at a time. When the disk thread fails, the promise rejects
-   * with its error, and `onFailed` is called too.
+   * Like `LogStore.readSnapshotChunk`, but may overlap a write. At most 32 different chunks may be in flight. If the
+   * disk thread fails, the promise rejects with its error, and `onFailed` is called too.
    * @throws {LetoError} LETO_ASSERTION, synchronously, for too many chunks at a time
    */
   readSnapshotChunk(snapshotIndex: LogIndex, number: number): Promise<SnapshotChunk | null> {
@@ -135,7 +134,7 @@ export class DiskClient {
     return read;
   }
 
-  /** Detaches a node that stops by itself. Without this call, the disk thread assumes a kill. */
+  /** Detaches on a graceful stop. Without this call, the disk thread assumes that the node was killed. */
   async close(): Promise<void> {
     this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();

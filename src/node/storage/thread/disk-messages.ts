@@ -1,6 +1,6 @@
 /**
- * The messages between a disk thread (disk-worker.ts), the supervisor that starts it, the disks in it
- * (disk-server.ts), and the lives of their nodes (disk-client.ts).
+ * The messages that the disk thread (disk-worker.ts) and its per-node disks (disk-server.ts) exchange with the
+ * supervisor and with the nodes (disk-client.ts).
  */
 
 import type { MessagePort } from 'node:worker_threads';
@@ -15,8 +15,8 @@ import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import type { LogLoan } from './log-loan.js';
 
 /**
- * A message from the supervisor to a disk thread. It must not terminate the thread, and the process must
- * not exit before all disks in it are closed.
+ * A message from the supervisor to the disk thread. The supervisor must never terminate that thread, and the process
+ * must not exit until all its disks are closed.
  */
 export type DiskThreadCommand =
   /** Opens the disk of one more node, whose commands and reports go through `port`. */
@@ -25,11 +25,11 @@ export type DiskThreadCommand =
   | { readonly type: 'end' };
 
 /**
- * A message from the supervisor to a disk. The supervisor ends it with `close`, even after a failure. A
- * life may attach before the disk reports `opened`.
+ * A message from the supervisor to one node's disk. The supervisor must send `close` last, even after a failure. It may
+ * send `attach` before the disk reports `opened`.
  */
 export type DiskCommand =
-  /** Serves a new life of the node on `port`; the port of the last life is closed. */
+  /** Serves a newly started node on `port`, and closes the port of its previous run. */
   | { readonly type: 'attach'; readonly port: MessagePort }
   /** Sets the fault that applies from the next write on. `faultObeyed` is the answer. */
   | { readonly type: 'fault'; readonly fault: DiskFault }
@@ -39,21 +39,21 @@ export type DiskCommand =
 export type DiskReport =
   | { readonly type: 'opened' }
   | { readonly type: 'faultObeyed' }
-  /** The disk confirms no more writes; close it and open another one. */
+  /** The disk has failed and accepts no more writes. Close it and open a new one. */
   | { readonly type: 'failed'; readonly error: ErrorData }
   /** The database is closed and its lock is free; the port closes. */
   | { readonly type: 'closed' };
 
 /**
- * A request that a node posts to its port. The node may load or persist again only after the reply,
- * but it may ask for chunks of the snapshot in force at any time.
+ * A request from a node to its disk. A load or persist must wait for the reply to the previous one, but snapshot chunks
+ * may be requested at any time.
  */
 export type DiskRequest =
   | { readonly type: 'load'; readonly from: LogIndex }
   | ({ readonly type: 'persist' } & EncodedPersist)
-  /** The records that the node has synced itself. It has no reply, and precedes any other write or load. */
+  /** Reports records that the node synced itself. Must precede the next `persist` or `load`, and has no reply. */
   | { readonly type: 'appended'; readonly records: readonly LogRecord[] }
-  /** The last request of a life that stops by itself. A port that closes without it is a kill. */
+  /** The last request on a graceful stop. If the port closes without it, the node was killed. */
   | { readonly type: 'detach' }
   | { readonly type: 'readChunk'; readonly chunkId: ChunkId };
 

@@ -1,7 +1,6 @@
 /**
- * The disk of one node, seen from inside its thread, which holds other disks too. It serves
- * the lives of the node one after the other; disk-client.ts is the other end, and engines/cluster/threads/disk-handle.ts
- * starts it.
+ * Serves one node's storage inside the shared disk thread, across restarts of the node. disk-client.ts is the other
+ * end, and engines/cluster/threads/disk-handle.ts starts it.
  */
 
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
@@ -20,9 +19,9 @@ import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-mes
 import { LogLender, type LogLoan } from './log-loan.js';
 
 /**
- * Keeps the data of one node open while lives of the node come and go, as a real disk outlives a
- * process. All requests go through one queue, so a new life is served only after the writes of the
- * last one. The queue stays short, because a life has one write and a few reads under way.
+ * Keeps a node's data open across kills and restarts, as a real disk outlives a process. All requests share one queue,
+ * so a restarted node is served only after the writes of its previous run. The queue stays short, because a node has at
+ * most one write and a few reads in flight.
  */
 export class DiskServer {
   readonly #supervisor: MessagePort;
@@ -40,7 +39,7 @@ export class DiskServer {
     supervisor.on('message', (command: DiskCommand) => this.#handleCommand(command));
     this.#options = options;
     this.#enqueue(async () => {
-      // Whoever starts a node waits for it, and must hear immediately that the limit on open files is too low.
+      // Do not wait for free file descriptors here: a first start should fail fast if the open-file limit is too low.
       this.#use(await DataFolder.open(options));
       this.#report({ type: 'opened' });
     });
@@ -53,8 +52,8 @@ export class DiskServer {
   }
 
   /**
-   * Checks the data as a new process would. Files may have been removed or replaced while the node was down, and what
-   * it wrote through their old descriptors would be lost.
+   * Reopens and verifies the data as a new process would. Files may have been removed or replaced while the node was
+   * down, and writes through the old descriptors would then be lost.
    */
   async #reopen(): Promise<void> {
     const data = this.#data;
@@ -89,7 +88,7 @@ export class DiskServer {
     this.#hasServed = true;
     this.#port = port;
     port.on('message', (request: DiskRequest) => {
-      // A request that a dead life posted may arrive only now. It is lost, like any late message.
+      // Drop late requests from a previous run of the node.
       if (port === this.#port) this.#handleRequest(port, request);
     });
     port.on('close', () => {
@@ -97,7 +96,7 @@ export class DiskServer {
     });
   }
 
-  /** The supervisor's commands have a port of their own, and can overtake the last requests of a life. */
+  /** Drains the node's port. The supervisor's commands use another port, so they can overtake the node's requests. */
   #handleUnread(): void {
     for (let port = this.#port; port; port = this.#port) {
       const unread = receiveMessageOnPort(port);
@@ -112,7 +111,7 @@ export class DiskServer {
     this.#lender.endLoan();
   }
 
-  /** Handles a kill: a lying disk loses the writes that it has confirmed but not synced. */
+  /** Handles a killed node: writes that the `lying` fault acknowledged without syncing are lost. */
   #endLife(): void {
     this.#detach();
     this.#enqueue(async () => this.#data?.store.discardUnsynced());
@@ -157,7 +156,7 @@ export class DiskServer {
     }
   }
 
-  /** A life that has ended gets no loan. */
+  /** Grants the node on `port` the right to append to the log directly, unless it has since detached. */
   #lend(port: MessagePort, store: DiskStore): LogLoan | null {
     return port === this.#port ? this.#lender.lend(store.logEnd) : null;
   }

@@ -1,13 +1,14 @@
 /**
- * The node's right to append to its log itself (log-appender.ts). The disk thread ends it through shared memory, since
- * a disk fault must apply to the next write even if the node is paused, or has not read its messages yet.
+ * A loan is the node's permission to append to its log directly (log-appender.ts). The disk thread revokes it through
+ * shared memory, because a disk fault must apply to the very next write, even if the node is paused or has not read its
+ * messages yet.
  */
 
 import type { LogEnd } from '../log/log-appender.js';
 
 export interface LogLoan {
   readonly end: LogEnd;
-  /** Shared memory of one number, which the disk thread changes to end the loan. */
+  /** A shared counter. The loan is valid while it equals `number`; the disk thread increments it to revoke. */
   readonly cell: Int32Array;
   readonly number: number;
 }

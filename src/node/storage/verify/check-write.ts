@@ -75,7 +75,7 @@ function checkInstall(stored: StoredState, install: SnapshotInstall, currentTerm
 }
 
 /**
- * Checks that chunks continue the snapshot of which `staged` holds the chunks so far.
+ * Checks that `chunks` start a new snapshot or continue the `staged` one.
  * @throws {LetoError} LETO_ASSERTION
  */
 export function checkChunks(

@@ -1,6 +1,6 @@
 /**
- * Makes every check of a store, and changes no byte of it. A starting node and the offline readers both begin here,
- * so they refuse the same data with the same words.
+ * Runs all integrity checks on a store without modifying it. Node startup and the offline tools both use it, so they
+ * reject the same data with the same errors.
  */
 
 import { LetoError } from '../../../core/base/index.js';
@@ -10,7 +10,7 @@ import { lockDatabase } from '../leveldb/database-lock.js';
 import { type Version1Content, verifyVersion1 } from '../leveldb/version-1.js';
 import { type Expected, type VerifiedContent, verifyContent } from './verify-content.js';
 
-/** A sound store. `old` is set for data of format version 1, and `content` for any other. */
+/** A verified store. `old` is set for format version 1, and `content` otherwise. */
 type InspectedStore = { readonly database: StoredDatabase } & (
   | { readonly old: Version1Content; readonly content: null }
   | { readonly old: null; readonly content: VerifiedContent }
@@ -29,8 +29,9 @@ export async function inspectStore(location: string, expected: Expected): Promis
 }
 
 /**
- * Inspects a store without holding LevelDB's lock. The files of a node that runs change meanwhile, so damage counts
- * only when it is found again under that lock. Where that lock cannot be tested, the caller's claim must suffice.
+ * Inspects a store without taking LevelDB's lock. A running node could be changing the files, so any damage is
+ * confirmed by a second inspection under the lock. If the lock cannot be tested, we rely on the caller's folder lock
+ * and report the damage.
  * @throws {LetoError} as `inspectStore` does, and LETO_DATA_LOCKED
  */
 export async function inspectUnlocked(

@@ -1,6 +1,6 @@
 /**
- * Gives the data folder of a node that is not running to a reader, after the checks of a starting node
- * (data-folder.ts), and changes no byte of it. Its readers are verify-folder.ts and visit-state.ts.
+ * Read-only access to a stopped node's data folder, after the same checks as at startup (data-folder.ts). Used by
+ * verify-folder.ts and visit-state.ts.
  */
 
 import { mkdtemp } from 'node:fs/promises';
@@ -24,7 +24,7 @@ import { SegmentFile, segmentsName } from '../log/segment-file.js';
 import { inspectStore } from './inspect-store.js';
 import { verifyContent } from './verify-content.js';
 
-/** The content of a sound data folder. */
+/** The contents of a verified data folder. */
 export interface StoredFolder {
   readonly identity: Identity;
   readonly meta: MetaRecord;
@@ -38,12 +38,11 @@ export interface StoredFolder {
 }
 
 /**
- * Calls `read` with the content of `folder`, and resolves with what it returns. The files are read where they are.
- * Only the log of format version 1 is converted first, into the system's temporary folder.
- *
- * No node can start in the folder meanwhile, because its locks are held.
- * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the
- * folder holds no data
+ * Calls `read` with the contents of `folder`, and resolves with its result. Files are read in place, except that a
+ * version 1 log is first converted into a temporary folder. The folder is locked throughout, so no node can start in
+ * it.
+ * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_NODE_STATE when the folder holds no
+ * data
  */
 export async function readFolder<T>(
   folder: string,

@@ -17,17 +17,17 @@ import { readSynced } from '../log/synced-mark.js';
 import type { StoredChunk } from '../snapshots/snapshot-slots.js';
 import { verifySnapshot } from './verify-snapshot.js';
 
-/** The content of sound data, without the bytes of its log and its snapshot. */
+/** The metadata of a verified store, without the bytes of its log and snapshot. */
 export interface VerifiedContent {
   readonly meta: MetaRecord;
   readonly log: StoredLog;
   /** The chunks of the current snapshot. */
   readonly chunks: readonly StoredChunk[];
-  /** The keys of the chunks of a snapshot that was not written to its end. */
+  /** The keys of chunks left by an unfinished snapshot. */
   readonly leftovers: readonly Uint8Array[];
 }
 
-/** What the identity of a node says of its store. */
+/** The store id and minimum write counts that node.json expects. */
 export interface Expected {
   readonly storeId: string | null;
   readonly writes: number;
@@ -51,7 +51,7 @@ export async function verifyContent(
   checkStoreId(location, meta.storeId, expected);
   const mark = storeMarkOf(meta.storeId);
   const synced = await readSynced(location, mark);
-  // This comes first: an older meta record would make sound files look damaged.
+  // Check this first, because a stale meta record would make intact files look damaged.
   const batches = Math.max(synced.batches, expected.batches);
   if (meta.batches < batches) {
     throw damaged(

@@ -13,7 +13,7 @@ import type { SnapshotMeta } from '../leveldb/meta-record.js';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
 import { type StateVisitor, visitStored } from './visit-state.js';
 
-/** What a sound data folder holds. */
+/** A summary of a verified data folder. */
 interface DataFolderReport {
   readonly identity: Identity;
   readonly hardState: HardState;
@@ -22,15 +22,15 @@ interface DataFolderReport {
   readonly lastIndex: LogIndex;
   /** The number of records since the log was created. */
   readonly writes: number;
-  /** The number of runs of the log. */
+  /** The number of runs (groups of entries encoded together) in the log. */
   readonly runCount: number;
   /** The latest configuration in the log, or that of the snapshot. */
   readonly configuration: Configuration;
 }
 
 /**
- * Checks the data in `folder`, and changes no byte of it. `visitor` may check what the snapshot and the entries
- * mean.
+ * Verifies the data in `folder` without modifying it. `visitor` can additionally check the contents of the snapshot and
+ * the entries.
  * @throws {LetoError} as `readFolder` does
  */
 export function verifyFolder(folder: string, visitor?: StateVisitor): Promise<DataFolderReport> {

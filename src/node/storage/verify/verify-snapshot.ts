@@ -8,8 +8,8 @@ import { chunkFileNames, readChunkFile } from '../snapshots/chunk-files.js';
 import { databaseBytesMax, type StoredChunk } from '../snapshots/snapshot-slots.js';
 
 /**
- * Checks the numbers of the chunks of the snapshot in force, and their count, length and checksum
- * against the meta record. `records` are the chunks in the database, in order.
+ * Checks that the current snapshot's chunks are consecutive, and that their count, length and checksum match the meta
+ * record. `records` are the chunks in the database, in order.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 export async function verifySnapshot(
@@ -52,7 +52,7 @@ class SnapshotVerifier {
     this.chunks.push({ bytes: bytes.length, checksum: this.#checksum, position });
   }
 
-  /** Reads the other chunks from their file in `location`, and checks the whole. */
+  /** Reads the remaining chunks from the chunk file in `location`, and verifies the totals and the checksum. */
   async end(location: string): Promise<void> {
     const { chunkCount: chunks, bytes, checksum, slot } = this.#meta;
     const filedCount = chunks - this.chunks.length;

@@ -1,6 +1,6 @@
 /**
- * Reads the replicated state from the data folder of a node that is down, for a backup or a check: the snapshot,
- * and the log after it. What they mean is up to the visitor.
+ * Streams the snapshot and the subsequent log entries from a stopped node's data folder to a visitor, for a backup or a
+ * check.
  */
 
 import { type ByteString, LetoError } from '../../../core/base/index.js';
@@ -24,9 +24,8 @@ interface LogEnd {
 }
 
 /**
- * Passes all chunks and then all entries to the visitor, and changes no byte of the folder. The last
- * entries may not be committed, since no single node knows that. With `beforeIndex`, that entry and all later
- * ones are left out.
+ * Passes all snapshot chunks and then all entries to the visitor, without modifying the folder. The last entries may be
+ * uncommitted; one node's data cannot show that. Entries from `beforeIndex` on are skipped.
  * @throws {LetoError} as `readFolder` does, and LETO_BAD_OPTION when the folder lacks the state before that index
  */
 export function visitState(
@@ -59,7 +58,7 @@ function checkBeforeIndex(folder: string, { meta, log }: StoredFolder, beforeInd
   );
 }
 
-/** Visits a folder that is being read already. */
+/** Like `visitState`, for a folder that `readFolder` has already opened. */
 export async function visitStored(
   stored: StoredFolder,
   visitor: StateVisitor,
