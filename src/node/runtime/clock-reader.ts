@@ -30,7 +30,7 @@ export class ClockReader {
    * Passes the current time to the replica. Must be called at the start of each turn. `changeCount` is read before the
    * time, so a change between the two reads is reported in the next turn.
    */
-  tell(replica: Replica): void {
+  update(replica: Replica): void {
     const { changeCount } = this.#clock;
     replica.handle({ type: 'clock', nowMs: this.#clock.nowMs, dateMs: this.#dateMs() });
     if (changeCount === this.#knownChanges) return;

@@ -194,7 +194,7 @@ export class Driver {
     this.#push({ type: 'nodeAddress', node, address });
   }
 
-  /** Tells the replica the latest rule set that a peer supports; null when it has disconnected. */
+  /** Gives the replica the latest rule set that a peer supports; null when it has disconnected. */
   peerRuleSet(peer: NodeId, ruleSetMax: number | null): void {
     this.#push({ type: 'peerRuleSet', peer, ruleSetMax });
   }
@@ -247,7 +247,7 @@ export class Driver {
   #takeTurn(): void {
     this.#isTurnDue = false;
     if (!this.#isRunning) return;
-    this.#clockReader.tell(this.#replica);
+    this.#clockReader.update(this.#replica);
     while (this.#inbox.length > 0) this.#replica.handle(this.#inbox.take() as Input);
     this.#maybeTick();
     if (this.#requests.isDue) this.#handleRequests();

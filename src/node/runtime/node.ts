@@ -435,8 +435,8 @@ export class Node {
   #status(): NodeStatus {
     const { id, host, dataDir } = this.#settings;
     const { startedAtMs, uptimeMs } = this.#clients;
-    const lives = { state: 'running', error: null, startedAtMs, report: this.#report() } as const;
-    return toNodeStatus({ id, host, dataDir, ...this.#ports, ...lives }, startedAtMs + uptimeMs);
+    const running = { state: 'running', error: null, startedAtMs, report: this.#report() } as const;
+    return toNodeStatus({ id, host, dataDir, ...this.#ports, ...running }, startedAtMs + uptimeMs);
   }
 
   #report() {

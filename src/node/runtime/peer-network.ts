@@ -84,7 +84,7 @@ export async function openPeerNetwork(options: PeerNetworkOptions): Promise<Peer
   const comparison = new StateComparison(replica, (message) => telemetry.warn(message));
   const onMessage = (message: PeerMessage) => {
     clients.health.heard(message);
-    if (message.type === 'Digests') comparison.hear(message);
+    if (message.type === 'Digests') comparison.receive(message);
     else options.onMessage(message);
   };
   const open = settings.transport === 'tcp' ? openTcp : openPorts;

@@ -1,7 +1,4 @@
-/**
- * Loads the state with which a life begins: the log, and the state machine of the snapshot in
- * force.
- */
+/** Loads a node's state at startup: the log, and the state machine restored from the current snapshot. */
 
 import { assertPresent } from '../../core/base/index.js';
 import { type StateMachine, StateMachineRestorer } from '../../core/kv/index.js';
@@ -14,10 +11,7 @@ export interface Recovered {
   readonly machine: StateMachine | undefined;
 }
 
-/**
- * Loads the log, and restores the state machine from the current snapshot.
- * @throws {LetoError} the disk thread's error, or LETO_DATA_DAMAGED for a damaged snapshot
- */
+/** @throws {LetoError} the disk thread's error, or LETO_DATA_DAMAGED for a damaged snapshot */
 export async function recover(disk: DiskClient): Promise<Recovered> {
   const durable = await disk.load();
   const { index } = durable.snapshot;

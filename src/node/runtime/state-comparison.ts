@@ -47,7 +47,7 @@ export class StateComparison {
    * Compares a peer's digests with this node's.
    * @throws {LetoError} LETO_STATE_DIVERGED when a majority of the voters agree on a different state
    */
-  hear({ from, digests }: DigestReport): void {
+  receive({ from, digests }: DigestReport): void {
     const { raftState, digests: own } = this.#replica;
     this.#heard.set(from, digests);
     for (const peer of this.#heard.keys())
@@ -55,7 +55,7 @@ export class StateComparison {
     if (!this.#heard.has(from)) return;
     const newestFirst = [...own].reverse();
     this.#heard.set(raftState.id, own);
-    this.#judge(newestFirst);
+    this.#checkMajority(newestFirst);
     const [index, digest] = newestFirst.find(([at]) => digests.has(at)) ?? [];
     if (index === undefined) return;
     if (digests.get(index) === digest) this.#differing.delete(from);
@@ -63,7 +63,7 @@ export class StateComparison {
   }
 
   /** Checks only the newest index on which a majority agrees, because later writes may erase an earlier difference. */
-  #judge(newestFirst: readonly (readonly [LogIndex, number])[]): void {
+  #checkMajority(newestFirst: readonly (readonly [LogIndex, number])[]): void {
     const { id, configuration } = this.#replica.raftState;
     const { voters } = configuration;
     for (const [index, own] of newestFirst) {

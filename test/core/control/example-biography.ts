@@ -1,4 +1,4 @@
-/** The biography of an entry that n1 alone held and dropped, as a ledger tells it. */
+/** The history of an entry that n1 alone held and dropped, as a ledger records it. */
 
 import {
   type Biography,

@@ -96,6 +96,6 @@ export class SharedClock implements NodeClock {
   }
 
   tell(replica: Replica): void {
-    this.#reader.tell(replica);
+    this.#reader.update(replica);
   }
 }

@@ -8,7 +8,7 @@ import { preVoteReply, requestVoteReply } from '../../core/raft/messages.js';
 import { n1, n2, storeOf } from '../../core/raft/node.js';
 import { replicaDefaults } from '../../core/replica/replica-node.js';
 import { countUp } from './count-up.js';
-import { FakeWorld } from './fake-world.js';
+import { FakeHandlers } from './fake-handlers.js';
 import { ManualClock } from './manual-clock.js';
 
 /** Starts a driver of n1 in a cluster of these voters. */
@@ -18,16 +18,16 @@ export function drive(
   given: Partial<ReplicaOptions> = {},
 ) {
   const clock = new ManualClock();
-  const world = new FakeWorld();
+  const handlers = new FakeHandlers();
   const own = { ...replicaDefaults, id: n1, prngSeed: 1, maxMemoryBytes: 1e9 };
   const options = { ...defaultRaftOptions, ...own, ...given };
   const replica = new Replica(options, storeOf({ voters }).state, 0);
   const held = new HeldMessages(countUp());
-  const driver = new Driver(replica, clock, held, world);
+  const driver = new Driver(replica, clock, held, handlers);
   clock.onAdvance = () => driver.clockChanged();
   driver.start();
   t.after(() => driver.stop());
-  return { clock, world, replica, driver, held };
+  return { clock, handlers, replica, driver, held };
 }
 
 /** Changes the speed of time as the supervisor does. */
@@ -39,24 +39,24 @@ export function setSpeed({ clock, driver }: ReturnType<typeof drive>, speed: num
 /** Waits until n1 leads with its no-op on disk; n2, if it is a voter, grants its vote. */
 export async function lead({
   clock,
-  world,
+  handlers,
   replica,
   driver,
 }: ReturnType<typeof drive>): Promise<void> {
   clock.advance(600);
   while (replica.raftState.leadership === null) {
     await turnOfTheLoop();
-    world.sync();
-    for (const { type, term } of world.messages.splice(0)) {
+    handlers.sync();
+    for (const { type, term } of handlers.messages.splice(0)) {
       if (type === 'PreVote') driver.message(preVoteReply(n2, n1, term, true));
       if (type === 'RequestVote') driver.message(requestVoteReply(n2, n1, term, true));
     }
   }
-  while (world.persists.at(-1)?.entries.length !== 1) await turnOfTheLoop();
-  world.sync();
+  while (handlers.persists.at(-1)?.entries.length !== 1) await turnOfTheLoop();
+  handlers.sync();
   await turns(3);
-  world.persists.length = 0;
-  world.messages.length = 0;
+  handlers.persists.length = 0;
+  handlers.messages.length = 0;
 }
 
 export async function turns(count: number): Promise<void> {

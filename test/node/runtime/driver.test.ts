@@ -25,10 +25,10 @@ test('all inputs since the last turn are one write', async (t) => {
   await lead(node);
   const client = connection();
   for (let at = 0; at < 20; at += 1) node.driver.request(request(client, `set key${at} x`));
-  assert.equal(node.world.persists.length, 0, 'nothing is done before the turn');
+  assert.equal(node.handlers.persists.length, 0, 'nothing is done before the turn');
   await turns(2);
   assert.deepEqual(
-    node.world.persists.map(({ entries }) => entries.length),
+    node.handlers.persists.map(({ entries }) => entries.length),
     [20],
   );
 });
@@ -39,10 +39,10 @@ test('all effects of a turn come out at once', async (t) => {
   const client = connection();
   for (let at = 0; at < 20; at += 1) node.driver.request(request(client, `set key${at} x`));
   await turns(2);
-  node.world.sync();
+  node.handlers.sync();
   await turns(2);
   assert.deepEqual(
-    node.world.batches.map((answers) => answers.length),
+    node.handlers.batches.map((answers) => answers.length),
     [20],
   );
 });
@@ -56,19 +56,19 @@ test('while a write is in progress, the inputs gather for the next one', async (
     await turns(2);
   }
   assert.deepEqual(
-    node.world.persists.map(({ entries }) => entries.length),
+    node.handlers.persists.map(({ entries }) => entries.length),
     [1],
   );
-  node.world.sync();
+  node.handlers.sync();
   await turns(2);
   assert.deepEqual(
-    node.world.persists.map(({ entries }) => entries.length),
+    node.handlers.persists.map(({ entries }) => entries.length),
     [1, 2],
   );
-  assert.equal(node.world.answers.length, 1);
-  node.world.sync();
+  assert.equal(node.handlers.answers.length, 1);
+  node.handlers.sync();
   await turns(2);
-  assert.equal(node.world.answers.length, 3);
+  assert.equal(node.handlers.answers.length, 3);
 });
 
 /** Sends reads; a few thousand of them take far longer than one turn. */
@@ -82,11 +82,11 @@ test('requests that take longer than one turn are spread over several', async (t
   const node = drive(t);
   flood(node, 20_000);
   await turns(2);
-  const answered = node.world.answers.length;
+  const answered = node.handlers.answers.length;
   assert.ok(answered > 0);
   assert.ok(answered < 20_000, 'all were taken in one turn');
-  while (node.world.answers.length < 20_000) await turnOfTheLoop();
-  assert.ok(node.world.batches.length > 2);
+  while (node.handlers.answers.length < 20_000) await turnOfTheLoop();
+  assert.ok(node.handlers.batches.length > 2);
 });
 
 test('requests that take several turns are handled in their order of arrival', async (t) => {
@@ -94,8 +94,8 @@ test('requests that take several turns are handled in their order of arrival', a
   const client = connection('local');
   const sent = Array.from({ length: 20_000 }, () => request(client, `mget ${'a '.repeat(50)}a`));
   for (const each of sent) node.driver.request(each);
-  while (node.world.answers.length < sent.length) await turnOfTheLoop();
-  assert.ok(node.world.answers.every((answer, at) => answer.request === sent[at]));
+  while (node.handlers.answers.length < sent.length) await turnOfTheLoop();
+  assert.ok(node.handlers.answers.every((answer, at) => answer.request === sent[at]));
 });
 
 test('a leader sends its heartbeats during a flood of requests', async (t) => {
@@ -103,9 +103,9 @@ test('a leader sends its heartbeats during a flood of requests', async (t) => {
   await lead(node);
   flood(node, 50_000);
   node.clock.advance(defaultRaftOptions.heartbeatIntervalMs);
-  while (node.world.messages.length === 0) await turnOfTheLoop();
-  assert.equal(ofType(node.world.messages, 'AppendEntries').length, 2);
-  assert.ok(node.world.answers.length < 40_000, 'the heartbeats waited for the requests');
+  while (node.handlers.messages.length === 0) await turnOfTheLoop();
+  assert.equal(ofType(node.handlers.messages, 'AppendEntries').length, 2);
+  assert.ok(node.handlers.answers.length < 40_000, 'the heartbeats waited for the requests');
 });
 
 test('a follower receives heartbeats during a flood of requests', async (t) => {
@@ -113,7 +113,7 @@ test('a follower receives heartbeats during a flood of requests', async (t) => {
   flood(node, 50_000);
   node.driver.message(appendEntries(n2, n1, 1));
   while (node.replica.raftState.leaderId !== n2) await turnOfTheLoop();
-  assert.ok(node.world.answers.length < 40_000, 'the heartbeat waited for the requests');
+  assert.ok(node.handlers.answers.length < 40_000, 'the heartbeat waited for the requests');
 });
 
 test('after a stall, waiting heartbeats are handled before the election timer fires', async (t) => {
@@ -122,7 +122,7 @@ test('after a stall, waiting heartbeats are handled before the election timer fi
   port1.on('message', (message: Message) => node.driver.message(message));
   node.driver.message(appendEntries(n2, n1, 1));
   await turns(3);
-  node.world.sync();
+  node.handlers.sync();
   node.clock.advance(10_000);
   port2.postMessage(appendEntries(n2, n1, 1, { round: 2 }));
   stall(25);
@@ -142,9 +142,9 @@ test('timers fire without any other input', async (t) => {
   node.clock.advance(600);
   while (node.replica.raftState.role !== 'preCandidate') await turnOfTheLoop();
   await turns(1);
-  assert.equal(ofType(node.world.messages, 'PreVote').length, 2);
+  assert.equal(ofType(node.handlers.messages, 'PreVote').length, 2);
   assert.deepEqual(
-    node.world.events.map(({ type }) => type),
+    node.handlers.events.map(({ type }) => type),
     ['becamePreCandidate'],
   );
 });
@@ -155,14 +155,16 @@ test('more committed entries than one turn applies are applied in the next ones'
   const client = connection();
   const count = 3 * defaultRaftOptions.applyEntriesMax;
   for (let at = 0; at < count; at += 1) node.driver.request(request(client, `set key${at} x`));
-  while (node.world.answers.length < count) {
-    node.world.sync();
+  while (node.handlers.answers.length < count) {
+    node.handlers.sync();
     await turnOfTheLoop();
   }
-  assert.ok(node.world.batches.every(({ length }) => length <= defaultRaftOptions.applyEntriesMax));
+  assert.ok(
+    node.handlers.batches.every(({ length }) => length <= defaultRaftOptions.applyEntriesMax),
+  );
 });
 
-test('Raft is told of the loss of the connection to the leader', async (t) => {
+test('Raft is notified of the loss of the connection to the leader', async (t) => {
   const node = drive(t, [n1, n2, n3], { fastFailover: true });
   node.driver.message(appendEntries(n2, n1, 1));
   await turns(3);
@@ -177,12 +179,12 @@ test('a snapshot is written chunk by chunk, and its command is answered at the e
   await lead(node);
   const request = { command: { type: 'snapshot' } } as const;
   node.driver.admin(request);
-  while (node.world.adminAnswers.length === 0) {
+  while (node.handlers.adminAnswers.length === 0) {
     await turnOfTheLoop();
-    node.world.sync();
+    node.handlers.sync();
   }
-  assert.deepEqual(node.world.adminAnswers, [{ request, outcome: { type: 'done' } }]);
-  const chunks = node.world.persists.flatMap(
+  assert.deepEqual(node.handlers.adminAnswers, [{ request, outcome: { type: 'done' } }]);
+  const chunks = node.handlers.persists.flatMap(
     ({ snapshot }) => snapshot?.chunks.map(({ isLast }) => isLast) ?? [],
   );
   assert.deepEqual(chunks, [...Array(chunks.length - 1).fill(false), true]);
@@ -196,19 +198,19 @@ test('a chunk that Raft requests is read from disk and then sent', async (t) => 
   node.driver.admin({ command: { type: 'snapshot' } });
   while (node.replica.raftState.snapshot.index === 0) {
     await turnOfTheLoop();
-    node.world.sync();
+    node.handlers.sync();
   }
   const short = rejection(1, { term: null, index: 1 });
   node.driver.message(appendEntriesReply(n2, n1, 1, { rejection: short }));
   await turns(3);
-  const [read] = node.world.chunkReads;
+  const [read] = node.handlers.chunkReads;
   assert.deepEqual(read?.request, { peer: n2, snapshotIndex: 1, number: 0 });
-  assert.deepEqual(ofType(node.world.messages, 'InstallSnapshot'), []);
-  const chunk = node.world.persists.at(-1)?.snapshot?.chunks[0];
+  assert.deepEqual(ofType(node.handlers.messages, 'InstallSnapshot'), []);
+  const chunk = node.handlers.persists.at(-1)?.snapshot?.chunks[0];
   assert.ok(chunk);
   read?.onRead(chunk);
   await turns(3);
-  assert.deepEqual(theOnly(node.world.messages, 'InstallSnapshot').chunk, chunk);
+  assert.deepEqual(theOnly(node.handlers.messages, 'InstallSnapshot').chunk, chunk);
 });
 
 test('after stop, inputs have no effect', async (t) => {
@@ -219,13 +221,13 @@ test('after stop, inputs have no effect', async (t) => {
   await turns(2);
   node.driver.request(request(client, 'set a c'));
   node.driver.stop();
-  node.world.sync();
+  node.handlers.sync();
   node.driver.request(request(client, 'set a d'));
   node.driver.message(appendEntriesReply(n2, n1, 9));
   node.clock.advance(60_000);
   await turns(5);
-  assert.equal(node.world.persists.length, 1);
-  assert.equal(node.world.answers.length, 0);
+  assert.equal(node.handlers.persists.length, 1);
+  assert.equal(node.handlers.answers.length, 0);
 });
 
 test('while the clock is stopped, messages are held and no timer fires', async (t) => {
@@ -254,9 +256,9 @@ test('while the clock is stopped, client requests and disk results are handled',
   setSpeed(node, 0);
   node.driver.request(request(connection(), 'set a b'));
   await turns(2);
-  node.world.sync();
+  node.handlers.sync();
   await turns(2);
-  assert.equal(node.world.answers[0]?.outcome.type, 'simple');
+  assert.equal(node.handlers.answers[0]?.outcome.type, 'simple');
 });
 
 test('a forced election timeout has happened before the next message may pause the node', async (t) => {
@@ -272,9 +274,9 @@ test('a forced election timeout has happened before the next message may pause t
   const report = new Promise((resolve) => {
     forceEvent(timed, { type: 'electionTimeout' }, resolve);
   });
-  assert.equal(ofType(node.world.messages, 'PreVote').length, 1);
+  assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1);
   await report;
-  assert.equal(ofType(node.world.messages, 'PreVote').length, 1, 'it happens once');
+  assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
 test('a forced election timeout disturbs the time of all nodes, whose leases may rely on this one', async (t) => {
@@ -291,7 +293,7 @@ test('a node that trusts its clock hears of no disturbance', (t) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
     const types: string[] = [];
     clock.countChange();
-    reader.tell({ handle: ({ type }) => void types.push(type) } as Replica);
+    reader.update({ handle: ({ type }) => void types.push(type) } as Replica);
     return types;
   });
   assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
@@ -306,18 +308,18 @@ test('a node is idle when the disk operations of a message are done', async (t) 
     isIdle = true;
   });
   await turns(5);
-  assert.equal(node.world.persists.length, 1);
+  assert.equal(node.handlers.persists.length, 1);
   assert.ok(!isIdle, 'the write is still in progress');
-  node.world.sync();
+  node.handlers.sync();
   await turns(2);
   assert.ok(isIdle);
-  assert.equal(ofType(node.world.messages, 'AppendEntriesReply').length, 1);
+  assert.equal(ofType(node.handlers.messages, 'AppendEntriesReply').length, 1);
 });
 
 test('events are reported before the messages that follow from them are sent', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
-  const { sent } = node.world;
+  const { sent } = node.handlers;
   const at = sent.indexOf('becameLeader');
   assert.ok(at >= 0 && at < sent.indexOf('AppendEntries'), sent.join(' '));
 });
@@ -361,22 +363,22 @@ async function leadPromptly(t: TestContext) {
 }
 
 test('a node takes one turn at once for what it is given promptly, until it is busy', async (t) => {
-  const { world, write } = await leadPromptly(t);
+  const { handlers, write } = await leadPromptly(t);
   assert.equal(write(5), 5);
   assert.deepEqual(
-    world.persists.map(({ entries }) => entries.length),
+    handlers.persists.map(({ entries }) => entries.length),
     [5],
   );
   assert.equal(write(5), 0);
 });
 
 test('what piles up during a stall goes into one turn, though it is given promptly', async (t) => {
-  const { world, write, time } = await leadPromptly(t);
+  const { handlers, write, time } = await leadPromptly(t);
   time.nowMs += 100;
   assert.deepEqual([write(1), write(1)], [0, 0]);
   await turns(2);
   assert.deepEqual(
-    world.persists.map(({ entries }) => entries.length),
+    handlers.persists.map(({ entries }) => entries.length),
     [2],
   );
 });

@@ -27,7 +27,7 @@ function comparedCluster(peersRunSameVersion = true) {
       .flatMap((id) => reportsOf(id))
       .flatMap((report) => {
         try {
-          if (senders.includes(report.to)) comparisons.get(report.to)?.hear(report);
+          if (senders.includes(report.to)) comparisons.get(report.to)?.receive(report);
           return [];
         } catch (error) {
           const { code, message } = error as { code: string; message: string };
@@ -73,7 +73,7 @@ test('a difference is found while writes go on, although no two nodes report at 
   const hearAfterWrite = (id: NodeId) => {
     const report = reportsOf(id).find(({ to }) => to === n2) ?? assert.fail();
     write('incr n', 50);
-    comparisons.get(n2)?.hear(report);
+    comparisons.get(n2)?.receive(report);
   };
   for (let count = 0; count < 12; count += 1) write('incr n');
   hearAfterWrite(n1);

@@ -235,7 +235,7 @@ test('a close waits for the write under way', async (t) => {
   }
 });
 
-test('a node is told when its disk is closed', async (t) => {
+test('a node is notified when its disk is closed', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const gone = new Promise<LetoError>((resolve) => disk.attachClient(resolve));
   await disk.close();

@@ -134,8 +134,8 @@ function followerEventText(
   { leader, term, reason }: RaftEventOf<'becameFollower'>,
 ): string {
   if (leader !== null) return `${node} follows ${leader} in term ${term}`;
-  const isTold = ['noMajority', 'transferred', 'removed'].includes(reason.type);
-  const why = isTold ? '' : `: ${followerText(reason)}`;
+  const isExplained = ['noMajority', 'transferred', 'removed'].includes(reason.type);
+  const why = isExplained ? '' : `: ${followerText(reason)}`;
   return `${node} is a follower in term ${term} and knows no leader yet${why}`;
 }
 

@@ -141,7 +141,7 @@ export function isEndOfCluster({ event, node }: ClusterEvent): boolean {
 }
 
 /** The reason types of recurring events. For example, an isolated node keeps asking for votes forever. */
-const goingOn: readonly unknown[] = ['electionTimeout', 'leaderAlive', 'stored'];
+const recurringReasons: readonly unknown[] = ['electionTimeout', 'leaderAlive', 'stored'];
 
 /**
  * True if `event` repeats another event of the same node, so that both can be shown as one line. They may differ only
@@ -152,7 +152,10 @@ export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
   const isSameAct = event.event === other.event && event.candidate === other.candidate;
   const isSameReason = event.reason?.type === other.reason?.type;
   return (
-    isSameAct && isSameReason && event.term === other.term && goingOn.includes(event.reason?.type)
+    isSameAct &&
+    isSameReason &&
+    event.term === other.term &&
+    recurringReasons.includes(event.reason?.type)
   );
 }
 

@@ -3,8 +3,8 @@
 import type { ClusterEvent } from './events.js';
 
 /** The events worth predicting, each with the verb of its sentence and that verb's future tense. */
-const turns: Readonly<
-  Partial<Record<ClusterEvent['event'], readonly [told: string, foretold: string]>>
+const eventVerbs: Readonly<
+  Partial<Record<ClusterEvent['event'], readonly [verb: string, futureVerb: string]>>
 > = {
   becamePreCandidate: ['asks', 'will ask'],
   becameCandidate: ['is', 'will be'],
@@ -22,9 +22,9 @@ const turns: Readonly<
 
 /** Returns the event's sentence in the future tense, or null if the event is not worth predicting. */
 export function predictEvent({ event, node, text }: ClusterEvent): string | null {
-  const [told, foretold] = turns[event] ?? [];
-  const start = `${node} ${told} `;
+  const [verb, futureVerb] = eventVerbs[event] ?? [];
+  const start = `${node} ${verb} `;
   if (!text.startsWith(start)) return null;
   const rest = text.slice(start.length).replace('and votes for', 'and vote for');
-  return `${node} ${foretold} ${rest}`;
+  return `${node} ${futureVerb} ${rest}`;
 }

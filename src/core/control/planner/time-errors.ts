@@ -1,6 +1,4 @@
-/**
- * Errors for time intents that are invalid in the cluster's current state. time-intent.ts validates their arguments.
- */
+/** Errors for time intents that the cluster's current state rules out. time-intent.ts checks their arguments. */
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';

@@ -18,14 +18,14 @@ const emptyExcerpt = {
 };
 
 export function entryHistoryInView(view: ClusterView, index: number): Biography {
-  const told = view.dropped.find((biography) => biography.index === index);
-  if (told) return told;
+  const recorded = view.dropped.find((history) => history.index === index);
+  if (recorded) return recorded;
   const accounts = view.nodes.map((node) =>
     nodeAccountOf(node, index, emptyExcerpt, reportedEntry(node, index)),
   );
-  const biography = entryHistoryOf(index, accounts, String);
+  const history = entryHistoryOf(index, accounts, String);
   const isAhead = accounts.every(({ lastIndex }) => lastIndex < index);
-  return isAhead ? biography : { ...biography, note: noteOn(view, index) };
+  return isAhead ? history : { ...history, note: noteOn(view, index) };
 }
 
 /** Explains a missing history: a view keeps only the latest histories, and a version 1 recording has none. */

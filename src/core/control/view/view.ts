@@ -54,7 +54,7 @@ export interface ClusterView {
 }
 
 /** How many histories of dropped entries a view keeps. */
-const droppedToldMax = 50;
+const droppedKeptMax = 50;
 /** An intent that was carried out. */
 export interface Act {
   /** The verb with its arguments, as in `kill leader`. */
@@ -152,7 +152,7 @@ export function foldTelemetry(view: ClusterView, telemetry: Telemetry): ClusterV
     case 'dropped': {
       const { biography } = telemetry;
       const others = view.dropped.filter(({ index }) => index !== biography.index);
-      return { ...view, dropped: [...others, biography].slice(-droppedToldMax) };
+      return { ...view, dropped: [...others, biography].slice(-droppedKeptMax) };
     }
     case 'traffic':
       return foldTraffic(view, telemetry.from, telemetry.report);

@@ -39,7 +39,7 @@ export interface EntryBiography {
 }
 
 /** All nodes' traces of one entry. A node may contribute more than one. */
-type Life = readonly EntryTrace[];
+type TraceGroup = readonly EntryTrace[];
 
 type Facts = Omit<EntryBiography, 'title' | 'steps' | 'because'>;
 
@@ -52,42 +52,48 @@ export function entryHistoryOf(
   const traces = accounts.flatMap((account) => account.traces);
   const snapshots = accounts.flatMap(({ snapshot }) => snapshot ?? []);
   const terms = [...new Set(traces.map(({ term }) => term))].sort((a, b) => a - b);
-  const lives = terms.map((term) => traces.filter((trace) => trace.term === term));
-  const committed = lives.find((life) => isCommitted(life) && !isBetrayed(life, terms)) ?? null;
-  const entries = lives.map((life, at): EntryBiography => {
-    const facts = factsOf(life, committed, lives[at + 1] ?? null);
-    const steps = stepsOf(life, life === committed ? snapshots : [], facts.replacedBy, toDate);
-    const voterCount = Math.max(...life.map(({ voters }) => voters.length));
-    const commitTerm = leaderCommitOf(life)?.committed?.term ?? null;
-    const because = reasonFor({ ...facts, isCommitted: isCommitted(life), commitTerm, voterCount });
+  const groups = terms.map((term) => traces.filter((trace) => trace.term === term));
+  const committed =
+    groups.find((group) => isCommitted(group) && !isOverwritten(group, terms)) ?? null;
+  const entries = groups.map((group, at): EntryBiography => {
+    const facts = factsOf(group, committed, groups[at + 1] ?? null);
+    const steps = stepsOf(group, group === committed ? snapshots : [], facts.replacedBy, toDate);
+    const voterCount = Math.max(...group.map(({ voters }) => voters.length));
+    const commitTerm = leaderCommitOf(group)?.committed?.term ?? null;
+    const because = reasonFor({
+      ...facts,
+      isCommitted: isCommitted(group),
+      commitTerm,
+      voterCount,
+    });
     return { title: titleOf(index, facts), ...facts, steps, because };
   });
   return { index, entries, note: noteOn(index, traces, accounts) };
 }
 
-function isCommitted(life: Life): boolean {
-  return life.some(({ committed }) => committed !== null);
+function isCommitted(group: TraceGroup): boolean {
+  return group.some(({ committed }) => committed !== null);
 }
 
 /**
  * True if a committed entry was replaced by a leader of a later term. Leader Completeness (3.6.3) rules this out,
  * unless disks have lost synced writes.
  */
-function isBetrayed(life: Life, terms: readonly number[]): boolean {
-  const known = life.flatMap(({ committed }) => (committed?.term ? [committed.term] : []));
+function isOverwritten(group: TraceGroup, terms: readonly number[]): boolean {
+  const known = group.flatMap(({ committed }) => (committed?.term ? [committed.term] : []));
   return terms.some((term) => term > Math.min(...known));
 }
 
-function factsOf(life: Life, committed: Life | null, next: Life | null): Facts {
-  const fate = fateOf(life, committed);
+function factsOf(group: TraceGroup, committed: TraceGroup | null, next: TraceGroup | null): Facts {
+  const fate = fateOf(group, committed);
   const replacement = fate === 'dropped' ? (committed ?? next) : null;
   return {
-    term: life[0]?.term ?? 0,
-    command: commandOf(life),
+    term: group[0]?.term ?? 0,
+    command: commandOf(group),
     fate,
-    client: life.find(({ client }) => client !== null)?.client ?? null,
-    heldBy: life.filter(isDurable).map(({ node }) => node),
-    committedBy: leaderCommitOf(life)?.committed?.by ?? [],
+    client: group.find(({ client }) => client !== null)?.client ?? null,
+    heldBy: group.filter(isDurable).map(({ node }) => node),
+    committedBy: leaderCommitOf(group)?.committed?.by ?? [],
     replacedBy: replacement && {
       term: replacement[0]?.term ?? 0,
       command: commandOf(replacement),
@@ -107,8 +113,8 @@ function titleOf(index: number, { term, fate, command }: Facts): string {
   return `entry ${index} of term ${term} ${fateTexts[fate]}${what}`;
 }
 
-function commandOf(life: Life): string | null {
-  return life.find(({ command }) => command !== null)?.command ?? null;
+function commandOf(group: TraceGroup): string | null {
+  return group.find(({ command }) => command !== null)?.command ?? null;
 }
 
 /** True if the entry was synced, was recovered at startup, or is so old that only the log knows of it. */
@@ -116,12 +122,12 @@ function isDurable({ syncedMs, origin }: EntryTrace): boolean {
   return syncedMs !== null || origin === 'recovered' || origin === 'unknown';
 }
 
-function fateOf(life: Life, committed: Life | null): Fate {
-  const isGone = life.every(({ left }) => left !== null);
-  const isLost = isGone && life.every(({ left }) => left?.how === 'lost');
+function fateOf(group: TraceGroup, committed: TraceGroup | null): Fate {
+  const isGone = group.every(({ left }) => left !== null);
+  const isLost = isGone && group.every(({ left }) => left?.how === 'lost');
   if (isLost) return 'lost';
-  if (life === committed) return 'committed';
-  return committed || isGone || isCommitted(life) ? 'dropped' : 'pending';
+  if (group === committed) return 'committed';
+  return committed || isGone || isCommitted(group) ? 'dropped' : 'pending';
 }
 
 /** Returns a note on what is missing from the history of an index, or null if it is complete. */

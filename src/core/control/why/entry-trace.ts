@@ -12,7 +12,7 @@ import { isArrival, type Mark } from '../shared/mark-ring.js';
 import { nodesOfBits } from '../shared/node-bits.js';
 
 /** The answer that a client got: a reply, UNCERTAIN (`timedOut`, `deposed`), or `nothing` if the node died first. */
-export type Told = ReplyKind | 'timedOut' | 'deposed' | 'nothing';
+export type ClientAnswer = ReplyKind | 'timedOut' | 'deposed' | 'nothing';
 
 /** A timestamp in milliseconds, on the same clock as events. Null if unknown. */
 export type Moment = number | null;
@@ -46,7 +46,7 @@ export interface EntryTrace {
   /** The address of the client that submitted the entry to this node. Null if none did. */
   readonly client: string | null;
   /** The answer that the client got. Null if there is no client, or it is still waiting. */
-  readonly told: { readonly atMs: Moment; readonly what: Told } | null;
+  readonly answer: { readonly atMs: Moment; readonly what: ClientAnswer } | null;
 }
 
 /** An entry's current state in a node's log. `command` is null if the state comes from a status report. */
@@ -95,7 +95,7 @@ function newTrace(node: NodeId, origin: EntryTrace['origin'], mark: Partial<Mark
     applied: null,
     left: null,
     client: null,
-    told: null,
+    answer: null,
   };
 }
 
@@ -106,7 +106,7 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
       if (index > to) trace.left = { atMs, how: 'lost' };
       break;
     case 'ended':
-      if (!trace.applied) trace.told ??= { atMs, what: 'nothing' };
+      if (!trace.applied) trace.answer ??= { atMs, what: 'nothing' };
       break;
     case 'synced':
       trace.syncedMs ??= atMs;
@@ -122,7 +122,7 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
       break;
     case 'timedOut':
     case 'deposed':
-      trace.told ??= { atMs, what: kind };
+      trace.answer ??= { atMs, what: kind };
       break;
     case 'recovered':
     case 'proposed':
@@ -138,12 +138,12 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
 /** Adds the client's address, assuming the node's host, and its reply, timed at the moment the entry was applied. */
 function addClient(trace: Draft, client: EntryClient | null, host: string): void {
   if (!client) {
-    trace.told = null;
+    trace.answer = null;
     return;
   }
   const { port, reply } = client;
   trace.client = formatAddress({ host, port });
-  if (reply !== null) trace.told ??= { atMs: trace.applied?.atMs ?? null, what: reply };
+  if (reply !== null) trace.answer ??= { atMs: trace.applied?.atMs ?? null, what: reply };
 }
 
 /**

@@ -24,7 +24,7 @@ interface FateFacts {
   readonly voterCount: number;
 }
 
-const betrayal =
+const lostCommitText =
   'It was committed, and yet it is gone: disks confirmed what they did not keep, and Raft relies on them (dissertation 3.8).';
 
 const voteRestriction =
@@ -38,7 +38,7 @@ export function reasonFor(facts: FateFacts): string {
       return reasonForDrop(facts);
     case 'lost':
       return facts.isCommitted
-        ? betrayal
+        ? lostCommitText
         : 'No disk held it when its node died. It was never acknowledged, and it did not happen (dissertation 3.8).';
     case 'pending':
       return reasonToWait(facts);
@@ -59,7 +59,7 @@ function commitText({ term, commitTerm }: FateFacts): string {
 
 function reasonForDrop(facts: FateFacts): string {
   const { heldBy, voterCount, isCommitted } = facts;
-  if (isCommitted) return betrayal;
+  if (isCommitted) return lostCommitText;
   if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {
     return `It did not happen, although ${holdersText(facts)}. A majority alone commits nothing: a leader must count one for an entry of its own term, this one or a later one, and none did. So a node without the entry could still be elected, since its last entry had a newer term (dissertation 3.6.2).`;
   }

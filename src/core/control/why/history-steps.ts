@@ -5,7 +5,7 @@
 
 import { joinNames } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
-import { type EntryTrace, leaderCommitOf, type Moment, type Told } from './entry-trace.js';
+import { type ClientAnswer, type EntryTrace, leaderCommitOf, type Moment } from './entry-trace.js';
 
 /** The kinds of steps, in the order that applies when their times are equal. */
 const stepTypes = [
@@ -97,7 +97,7 @@ function byTime(a: SingleStep, b: SingleStep): number {
 }
 
 function* stepsIn(trace: EntryTrace, replacedBy: Replacement | null): Generator<SingleStep> {
-  const { node, term, origin, sinceMs, syncedMs, applied, left, client, told } = trace;
+  const { node, term, origin, sinceMs, syncedMs, applied, left, client, answer } = trace;
   const step = (type: StepType, atMs: Moment, text: string) => ({ type, atMs, node, text });
   const forWhom = client === null ? '' : ` for client ${client}`;
   if (origin === 'recovered')
@@ -106,13 +106,13 @@ function* stepsIn(trace: EntryTrace, replacedBy: Replacement | null): Generator<
     yield step('appended', sinceMs, `appended it as leader of term ${term}${forWhom}`);
   if (syncedMs !== null) yield step('synced', syncedMs, 'wrote it to disk');
   if (applied) yield step('applied', applied.atMs, 'applied it');
-  if (told) yield step('answered', told.atMs, toldTexts[told.what]);
+  if (answer) yield step('answered', answer.atMs, answerTexts[answer.what]);
   if (left?.how === 'dropped') yield step('dropped', left.atMs, droppedText(trace, replacedBy));
   if (left?.how === 'lost') yield step('lost', left.atMs, lostText(trace));
 }
 
 const uncertain = 'UNCERTAIN: the write may or may not happen';
-const toldTexts: Readonly<Record<Told, string>> = {
+const answerTexts: Readonly<Record<ClientAnswer, string>> = {
   simple: 'answered OK',
   error: 'answered with an error: the command changed nothing',
   integer: 'answered with a number',

@@ -129,9 +129,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#traffic.note(message, isLost);
   }
 
-  /**
-   * Starts timing a sync. The returned callback records the elapsed real milliseconds and passes them to `onSynced`.
-   */
+  /** Starts timing a sync. The returned callback records the elapsed real ms and passes them to `onSynced`. */
   timedSync(onSynced: (ms: number) => void): () => void {
     const startMs = performance.now();
     return () => {

@@ -1,6 +1,6 @@
 /**
- * Notices when a part of Raft's state that reports show has changed. It is asked after every turn,
- * also those of heartbeats, and so does without making a report (node-report.ts).
+ * Detects changes in the Raft state that a node reports. It runs after every turn of the event loop,
+ * even for heartbeats, so it avoids the cost of building a report (node-report.ts).
  */
 
 import type { RaftState } from '../../../core/raft/index.js';

@@ -91,9 +91,7 @@ export class BackupWriter {
     keepAtExit(this.#temporaryPath);
   }
 
-  /**
-   * Unless replacing, uses a hard link, which fails if the target has appeared meanwhile; a rename would overwrite it.
-   */
+  /** Uses a hard link unless replacing: unlike a rename, it fails if the target has appeared meanwhile. */
   async #publish(): Promise<void> {
     if (!this.#replaces) {
       const refusal = await link(this.#temporaryPath, this.#path).then(

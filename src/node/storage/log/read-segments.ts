@@ -63,7 +63,7 @@ export async function readSegments(
   if (!exists(folder)) throw damaged(`its folder ${basename(folder)} is missing`);
   const segments = await listSegments(folder);
   const reader = new LogReader(folder, mark, start);
-  for (let number = start.segment; reader.goesOn; number += 1) {
+  for (let number = start.segment; reader.hasMore; number += 1) {
     const segment = segments.find((each) => each.number === number);
     if (!segment) {
       const name = join(basename(folder), segmentName(number));
@@ -114,7 +114,7 @@ class LogReader {
   #hardState: HardState;
   #end: ChainEnd;
   #position = 0;
-  #goesOn = true;
+  #hasMore = true;
 
   constructor(folder: string, mark: number, { previous, hardState, discardedUpTo }: LogStart) {
     this.#folder = folder;
@@ -125,8 +125,8 @@ class LogReader {
   }
 
   /** False once the end of the log is found. */
-  get goesOn(): boolean {
-    return this.#goesOn;
+  get hasMore(): boolean {
+    return this.#hasMore;
   }
 
   get lastSegment(): number {
@@ -156,7 +156,7 @@ class LogReader {
       if (record === null || record === 'cut') break;
       this.#takeRecord(record);
     }
-    this.#goesOn = false;
+    this.#hasMore = false;
     const later = findLaterRecord(segment, this.#position, this.#mark, this.#end.number + 1);
     if (later !== null) throw this.#damagedBefore(later);
   }

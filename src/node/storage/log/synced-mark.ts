@@ -1,6 +1,7 @@
 /**
  * The file `synced.mark` records how far the log and the database have been synced. Without it, a log that has lost its
  * last records would look like one that simply ended there in a crash.
+ *
  * The mark is written after each sync and before the write is acknowledged, but is itself synced only in the
  * background. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
  * never decrease, so it remains a valid lower bound after a release that ignores it has used the data. It holds no node

@@ -19,14 +19,14 @@ import { gatherParts, type LogPart } from '../log/log-part.js';
 import type { LogRecord } from '../log/log-record.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
-import { isInForce, type LogLoan } from './log-loan.js';
+import { isLoanValid, type LogLoan } from './log-loan.js';
 
 /** The maximum number of chunk reads in flight, enough for a few per peer. */
 const readsMax = 32;
 
 /** Appended records are reported to the disk thread in batches, early enough for it to prepare the next segment. */
-const untoldRecordsMax = 64;
-const untoldShareMax = 1 / 8;
+const unreportedRecordsMax = 64;
+const unreportedShareMax = 1 / 8;
 
 /** The callbacks of the load or write in flight. */
 interface ReplyHandlers {
@@ -52,8 +52,8 @@ export class DiskClient {
   #loan: LogLoan | null = null;
   #appender: LogAppender | null = null;
   /** Records that the appender has synced, but that have not been reported to the disk thread yet. */
-  #untold: LogRecord[] = [];
-  #untoldBytes = 0;
+  #unreported: LogRecord[] = [];
+  #unreportedBytes = 0;
   /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
@@ -79,28 +79,28 @@ export class DiskClient {
     this.#awaitReply({ onReply: onPersisted, onFailed: this.#onFailed });
     const encoded = encodePersist(this.#writer, persist);
     if (this.#maybeAppend(encoded)) return;
-    this.#tellAppended();
+    this.#reportAppended();
     this.#post({ type: 'persist', ...encoded });
   }
 
   #maybeAppend(write: EncodedPersist): boolean {
     const loan = this.#loan;
-    if (write.snapshot || !loan || !isInForce(loan) || !this.#appender) return false;
+    if (write.snapshot || !loan || !isLoanValid(loan) || !this.#appender) return false;
     const onSynced = (record: LogRecord) => {
-      this.#untold.push(record);
-      this.#untoldBytes += record.length;
+      this.#unreported.push(record);
+      this.#unreportedBytes += record.length;
       if (this.#failure) return;
       this.#finishRequest();
-      const isDue = this.#untoldBytes >= untoldShareMax * loan.end.segmentBytes;
-      if (isDue || this.#untold.length >= untoldRecordsMax) this.#tellAppended();
+      const isDue = this.#unreportedBytes >= unreportedShareMax * loan.end.segmentBytes;
+      if (isDue || this.#unreported.length >= unreportedRecordsMax) this.#reportAppended();
     };
     return this.#appender.maybeAppend(write, onSynced, (error) => this.#fail(error));
   }
 
-  #tellAppended(): void {
-    if (this.#untold.length > 0) this.#post({ type: 'appended', records: this.#untold });
-    this.#untold = [];
-    this.#untoldBytes = 0;
+  #reportAppended(): void {
+    if (this.#unreported.length > 0) this.#post({ type: 'appended', records: this.#unreported });
+    this.#unreported = [];
+    this.#unreportedBytes = 0;
   }
 
   #takeLoan(loan: LogLoan | null): void {
@@ -139,7 +139,7 @@ export class DiskClient {
     this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();
     await this.#appender?.close();
-    this.#tellAppended();
+    this.#reportAppended();
     this.#post({ type: 'detach' });
     this.#port.close();
   }
@@ -154,7 +154,7 @@ export class DiskClient {
         if (reply?.type === 'loaded') resolve(reply.part);
       };
       this.#awaitReply({ onReply, onFailed: reject });
-      this.#tellAppended();
+      this.#reportAppended();
       this.#post({ type: 'load', from });
     });
   }

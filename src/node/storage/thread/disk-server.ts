@@ -83,7 +83,7 @@ export class DiskServer {
 
   #attach(port: MessagePort): void {
     this.#handleUnread();
-    if (this.#port) this.#endLife();
+    if (this.#port) this.#handleKill();
     if (this.#hasServed) this.#enqueue(() => this.#reopen());
     this.#hasServed = true;
     this.#port = port;
@@ -92,7 +92,7 @@ export class DiskServer {
       if (port === this.#port) this.#handleRequest(port, request);
     });
     port.on('close', () => {
-      if (port === this.#port) this.#endLife();
+      if (port === this.#port) this.#handleKill();
     });
   }
 
@@ -112,7 +112,7 @@ export class DiskServer {
   }
 
   /** Handles a killed node: writes that the `lying` fault acknowledged without syncing are lost. */
-  #endLife(): void {
+  #handleKill(): void {
     this.#detach();
     this.#enqueue(async () => this.#data?.store.discardUnsynced());
   }
@@ -211,6 +211,6 @@ export class DiskServer {
   }
 }
 
-function reply(port: MessagePort, message: DiskReply, transfer?: ArrayBuffer[]): void {
-  port.postMessage(message, transfer);
+function reply(port: MessagePort, message: DiskReply, transferList?: ArrayBuffer[]): void {
+  port.postMessage(message, transferList);
 }

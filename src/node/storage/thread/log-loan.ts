@@ -13,7 +13,7 @@ export interface LogLoan {
   readonly number: number;
 }
 
-export function isInForce({ cell, number }: LogLoan): boolean {
+export function isLoanValid({ cell, number }: LogLoan): boolean {
   return Atomics.load(cell, 0) === number;
 }
 

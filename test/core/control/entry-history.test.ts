@@ -1,4 +1,4 @@
-/** The biographies of entries: what the ledgers of all nodes tell together. */
+/** Entry histories, merged from the ledgers of all nodes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +26,7 @@ class Scene {
   /** What the logs of running nodes hold at the index. */
   readonly logs: Partial<Record<'n1' | 'n2' | 'n3', readonly [term: number, command: string]>> = {};
 
-  tell(index: number, ids: readonly ('n1' | 'n2' | 'n3')[] = ['n1', 'n2', 'n3']): Biography {
+  history(index: number, ids: readonly ('n1' | 'n2' | 'n3')[] = ['n1', 'n2', 'n3']): Biography {
     const accounts = ids.map((id) => {
       const [term, command] = this.logs[id] ?? [];
       const entry = command === undefined ? null : entryView(index, term ?? 0, command);
@@ -56,14 +56,14 @@ function sceneOfDrop(): Scene {
   return scene;
 }
 
-test('an entry that only its leader held was dropped, and the biography says for what and why', () => {
+test('an entry that only its leader held was dropped, and the history says for what and why', () => {
   const scene = sceneOfDrop();
   scene.n1.mark('deposed', 5, 5, 29);
   scene.n1.mark('dropped', 5, 5, 40, 1);
   scene.n1.keepDropped(5, 1, 'SET k v');
   scene.n1.mark('received', 5, 6, 40, 2, voters);
   scene.n1.clearClients(5, 6);
-  const { entries, note } = scene.tell(5);
+  const { entries, note } = scene.history(5);
   assert.equal(note, null);
   const [lost, kept] = entries;
   assert.equal(lost?.title, 'entry 5 of term 1 was dropped: SET k v');
@@ -85,7 +85,7 @@ test('an entry that only its leader held was dropped, and the biography says for
 });
 
 test('an entry that its node still holds is dropped already when another one is committed', () => {
-  const { entries } = sceneOfDrop().tell(5);
+  const { entries } = sceneOfDrop().history(5);
   assert.deepEqual(
     entries.map(({ fate }) => fate),
     ['dropped', 'committed'],
@@ -104,7 +104,7 @@ test('an entry on a majority may still be replaced: only its own leader could co
   }
   scene.n2.mark('proposed', 5, 5, 40, 3, voters);
   scene.n2.mark('committed', 5, 5, 60, 3, n2 | n1);
-  const [replaced] = scene.tell(5).entries;
+  const [replaced] = scene.history(5).entries;
   assert.equal(replaced?.fate, 'dropped');
   assert.match(
     replaced?.because ?? '',
@@ -118,7 +118,7 @@ test('an entry of an older term is committed together with one of the next leade
   scene.n2.mark('received', 5, 5, 11, 1, voters);
   scene.n2.mark('proposed', 6, 6, 20, 2, voters);
   scene.n2.mark('committed', 5, 6, 30, 2, n2 | n3);
-  const [entry] = scene.tell(5).entries;
+  const [entry] = scene.history(5).entries;
   const commit = entry?.steps.find(({ type }) => type === 'committed');
   assert.match(commit?.text ?? '', /n2 and n3 held it.*an entry of term 2 after it \(3\.6\.2\)/);
   assert.match(
@@ -133,7 +133,7 @@ test("a committed entry is safe by two premises: the leader's own term, and the 
   scene.n1.mark('received', 5, 6, 40, 2, voters);
   scene.n1.mark('committed', 5, 7, 90, 3, n1 | n3);
   const because = (ids: readonly ('n1' | 'n2' | 'n3')[]) =>
-    scene.tell(5, ids).entries.at(-1)?.because ?? '';
+    scene.history(5, ids).entries.at(-1)?.because ?? '';
   assert.match(
     because(['n1', 'n2', 'n3']),
     /^The leader of term 2 .*own term.*at least as up to date/,
@@ -149,7 +149,7 @@ test('an entry that waits says how many nodes hold it and how many it needs', ()
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('synced', 5, 5, 11);
-  const [entry] = scene.tell(5).entries;
+  const [entry] = scene.history(5).entries;
   assert.equal(entry?.fate, 'pending');
   assert.match(entry?.because ?? '', /only n1 held it, 1 of 3 voters, and 2 are needed/);
 });
@@ -160,7 +160,7 @@ test('an entry that a majority holds waits for a leader that knows it, not for a
   scene.n2.mark('received', 5, 5, 11, 1, voters);
   scene.n1.mark('synced', 5, 5, 12);
   scene.n2.mark('synced', 5, 5, 12);
-  const [entry] = scene.tell(5).entries;
+  const [entry] = scene.history(5).entries;
   assert.equal(entry?.fate, 'pending');
   assert.match(
     entry?.because ?? '',
@@ -173,9 +173,9 @@ test('an entry dies with a node whose disk did not hold it, and its client learn
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.setClient(5, 50_000);
   scene.n1.mark('ended', 0, 0, 12);
-  assert.equal(scene.tell(5).entries[0]?.fate, 'pending');
+  assert.equal(scene.history(5).entries[0]?.fate, 'pending');
   scene.n1.mark('began', 1, 4, 20);
-  const [entry] = scene.tell(5).entries;
+  const [entry] = scene.history(5).entries;
   assert.equal(entry?.fate, 'lost');
   assert.deepEqual(
     entry?.steps.map(({ type, at }) => [type, at]),
@@ -195,7 +195,7 @@ test('a disk that lied is named when a committed entry is gone', () => {
   scene.n1.mark('committed', 5, 5, 12, 1, n1);
   scene.n1.mark('ended', 0, 0, 13);
   scene.n1.mark('began', 1, 2, 20);
-  const [entry] = scene.tell(5).entries;
+  const [entry] = scene.history(5).entries;
   assert.equal(entry?.fate, 'lost');
   assert.match(entry?.because ?? '', /disks confirmed what they did not keep/);
   assert.match(entry?.steps.at(-1)?.text ?? '', /although the disk had confirmed it/);
@@ -209,12 +209,12 @@ test('a committed entry in whose place another one stands is gone, and no snapsh
   scene.n1.mark('committed', 5, 5, 13, 1, n1 | n2);
   scene.n2.mark('began', 1, 4, 20);
   scene.n2.mark('proposed', 5, 5, 30, 2, voters);
-  const [pending] = scene.tell(5).entries;
+  const [pending] = scene.history(5).entries;
   assert.equal(pending?.fate, 'dropped');
   scene.n2.mark('committed', 5, 5, 31, 2, n2 | n3);
   scene.n1.mark('dropped', 5, 5, 40, 1);
   scene.logs.n2 = [2, 'no-op'];
-  const [gone, kept] = scene.tell(5).entries;
+  const [gone, kept] = scene.history(5).entries;
   assert.equal(gone?.fate, 'dropped');
   assert.match(gone?.because ?? '', /was committed, and yet it is gone: disks confirmed/);
   assert.match(gone?.steps.at(-1)?.text ?? '', /n1 dropped it for the leader's entry of term 2/);
@@ -228,53 +228,56 @@ test('an entry that survives a restart is the same entry, with its history', () 
   scene.n1.mark('ended', 0, 0, 12);
   scene.n1.mark('began', 1, 5, 20);
   scene.n1.mark('recovered', 1, 5, 20, 1, voters);
-  const { entries } = scene.tell(5);
+  const { entries } = scene.history(5);
   assert.deepEqual(
     entries.map(({ steps }) => steps.map(({ type }) => type)),
     [['appended', 'synced']],
   );
 });
 
-test('a snapshot that covers the entry is part of its story, and a later one is not', () => {
+test('a snapshot that covers the entry is part of its history, and a later one is not', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('committed', 5, 5, 12, 1, n1 | n2);
   scene.n1.mark('compacted', 1, 8, 50);
   scene.n1.mark('compacted', 1, 80, 60);
   scene.n3.mark('installed', 1, 8, 55);
-  const texts = scene.tell(5).entries[0]?.steps.map(({ text }) => text) ?? [];
+  const texts = scene.history(5).entries[0]?.steps.map(({ text }) => text) ?? [];
   assert.deepEqual(texts.slice(-2), [
     'n1 took a snapshot up to 8, which has its effect',
     'n3 got a snapshot up to 8 in place of it',
   ]);
 });
 
-test('the knowledge of one node is told alone, and without the others it may be less', () => {
-  const { entries } = sceneOfDrop().tell(5, ['n1']);
+test('the knowledge of one node is reported alone, and without the others it may be less', () => {
+  const { entries } = sceneOfDrop().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),
     [['pending', 1]],
   );
 });
 
-test('the biography says where the knowledge ends', () => {
+test('the history says where the knowledge ends', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 3, 9, 10, 1, voters);
-  assert.match(scene.tell(10).note ?? '', /there is no entry 10 yet: the logs end at 9/);
-  assert.match(scene.tell(1).note ?? '', /from entry 3 on; a snapshot has the effect of entry 1/);
+  assert.match(scene.history(10).note ?? '', /there is no entry 10 yet: the logs end at 9/);
+  assert.match(
+    scene.history(1).note ?? '',
+    /from entry 3 on; a snapshot has the effect of entry 1/,
+  );
   scene.logs.n1 = [1, 'SET a 1'];
-  const old = scene.tell(1);
+  const old = scene.history(1);
   assert.equal(old.entries[0]?.title, 'entry 1 of term 1 is committed: SET a 1');
   assert.match(old.note ?? '', /from entry 3 on; for entry 1 there are only the logs/);
   const before = new Scene();
   before.n1.mark('recovered', 1, 9, 10, 1, voters);
-  assert.match(before.tell(5).note ?? '', /before the cluster started is not known/);
+  assert.match(before.history(5).note ?? '', /before the cluster started is not known/);
 });
 
-test('a recording tells dropped entries whole, and of others who had them at that moment', () => {
-  const told = droppedBiography(7, 'SET k v', '2026-01-02T03:04:05.000Z');
-  const view = foldTelemetry(clusterView(), { type: 'dropped', biography: told });
-  assert.equal(entryHistoryInView(view, 7), told);
+test('a recording shows dropped entries whole, and of others who had them at that moment', () => {
+  const recorded = droppedBiography(7, 'SET k v', '2026-01-02T03:04:05.000Z');
+  const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
+  assert.equal(entryHistoryInView(view, 7), recorded);
   const other = entryHistoryInView(view, 8);
   assert.equal(other.entries[0]?.title, 'entry 8 of term 2 is committed');
   assert.deepEqual(other.entries[0]?.heldBy, ['n1', 'n2', 'n3']);

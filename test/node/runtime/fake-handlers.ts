@@ -1,4 +1,4 @@
-/** The world around a driver, for its tests. */
+/** Fake effect handlers for the tests of the driver. */
 
 import assert from 'node:assert/strict';
 import type {
@@ -12,7 +12,7 @@ import type { AdminAnswer, Answer } from '../../../src/core/replica/index.js';
 import type { EffectHandlers } from '../../../src/node/runtime/driver.js';
 
 /** Records all effects; a write is finished when the test calls `sync`. */
-export class FakeWorld implements EffectHandlers {
+export class FakeHandlers implements EffectHandlers {
   readonly persists: Persist[] = [];
   readonly messages: Message[] = [];
   readonly batches: (readonly Answer[])[] = [];
