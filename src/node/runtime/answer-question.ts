@@ -3,10 +3,13 @@
  * behind the others, so an answer may be stale.
  */
 
-import type { NodeAnswer, NodeQuestion } from '../../core/control/index.js';
+import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
+import type { ByteString } from '../../core/base/index.js';
+import type { KeysAnswer, NodeAnswer, NodeQuestion } from '../../core/control/index.js';
+import type { Store } from '../../core/kv/index.js';
 import type { Replica } from '../../core/replica/index.js';
-import { hiddenText, readLog } from '../../core/telemetry/index.js';
-import { searchKeys } from './key-search.js';
+import { findKeys, hiddenText, readLog } from '../../core/telemetry/index.js';
 
 export async function answerQuestion(
   replica: Replica,
@@ -18,4 +21,24 @@ export async function answerQuestion(
   const found = await searchKeys(replica.machine.store, prefix, max);
   if (!hideValues) return found;
   return { ...found, pairs: found.pairs.map(({ key }) => ({ key, value: hiddenText })) };
+}
+
+/** How long one slice scans keys before it yields to the event loop. */
+const sliceMsMax = 2;
+
+/** Runs `findKeys` in time slices, so that searching a large store does not block the node. */
+export async function searchKeys(
+  store: Store,
+  prefix: ByteString,
+  max: number,
+): Promise<KeysAnswer> {
+  const search = findKeys(store, prefix, max);
+  let endMs = performance.now() + sliceMsMax;
+  for (;;) {
+    const { done, value } = search.next();
+    if (done) return value;
+    if (performance.now() < endMs) continue;
+    await setImmediate();
+    endMs = performance.now() + sliceMsMax;
+  }
 }

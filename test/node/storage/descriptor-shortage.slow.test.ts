@@ -5,8 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { toDataError } from '../../../src/node/storage/data-errors.js';
+import { writeSyncedBatch } from '../../../src/node/storage/files/faulty-disk.js';
 import type { Database } from '../../../src/node/storage/leveldb/database.js';
-import { writeSyncedBatch } from '../../../src/node/storage/leveldb/synced-batch.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
 /** Shorter than a disk waits for descriptors. */

@@ -15,8 +15,7 @@ import {
   victoryText,
 } from './describe-reason.js';
 import { describeDisk } from './disk-fault.js';
-import { reasonOf } from './event-reason.js';
-import type { ClusterEvent, EventPlace, RawEvent } from './events.js';
+import type { ClusterEvent, EventPlace, EventReason, RawEvent } from './events.js';
 import { describeLink } from './link-fault.js';
 
 type RaftEventOf<Type> = Extract<RaftEvent, { readonly type: Type }>;
@@ -156,4 +155,38 @@ function writesText({ from, to }: { readonly from: number; readonly to: number }
 function membersText({ voters, learners }: RaftEventOf<'configurationChanged'>): string {
   const learnersText = learners.length === 0 ? '' : `; learners ${learners.join(', ')}`;
   return `voters ${voters.join(', ')}${learnersText}`;
+}
+
+/** Returns an event's explicit `reason`, or else the reason implied by its type. */
+function reasonOf(event: RawEvent): EventReason {
+  if ('reason' in event) return event.reason;
+  switch (event.type) {
+    case 'started':
+    case 'restarted':
+    case 'stopped':
+    case 'killed':
+    case 'removed':
+    case 'paused':
+    case 'resumed':
+    case 'linkChanged':
+    case 'diskChanged':
+    case 'speedChanged':
+    case 'timersAligned':
+    case 'recordingStarted':
+    case 'recordingStopped':
+    case 'transferStarted':
+      return { type: 'requested' };
+    case 'ready':
+      return { type: 'allApplied' };
+    case 'snapshotTaken':
+      return { type: 'logCompaction', index: event.index };
+    case 'snapshotInstalled':
+      return { type: 'entriesDiscarded', leader: event.leader };
+    case 'configurationChanged':
+      return { type: 'latestConfiguration', index: event.index };
+    case 'transferFailed':
+      return { type: 'targetTooSlow', target: event.target };
+    default:
+      return unreachable(event);
+  }
 }

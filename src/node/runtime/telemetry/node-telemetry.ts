@@ -14,11 +14,10 @@ import type { Message, NodeId, RaftState } from '../../../core/raft/index.js';
 import type { Effects } from '../../../core/replica/index.js';
 import { NodeNews, SyncTimes } from '../../../core/telemetry/index.js';
 import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.js';
-import type { Transport } from '../../transport/index.js';
+import { isOfRaft, type Transport } from '../../transport/index.js';
 import { eventNowMs } from '../real-time.js';
 import type { ClientWatch } from './client-watch.js';
 import { HeldNotice } from './held-notice.js';
-import { LinkCounts } from './link-counts.js';
 import { RaftChanges } from './raft-changes.js';
 import { Reporter } from './reporter.js';
 import { Traffic } from './traffic.js';
@@ -151,4 +150,40 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
 
 function sumOf(counts: MessageCounts): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+/**
+ * Counts the messages exchanged with each peer since the node started, so that one node's sent count can be compared
+ * with another's received count.
+ */
+class LinkCounts {
+  readonly #sent = new Map<NodeId, number>();
+  readonly #received = new Map<NodeId, number>();
+
+  get sent(): MessageCounts {
+    return this.#sent;
+  }
+
+  get received(): MessageCounts {
+    return this.#received;
+  }
+
+  /** Returns `transport` wrapped so that every Raft message it is asked to send counts as sent. */
+  counted(transport: Transport): Transport {
+    return {
+      send: (messages) => {
+        for (const message of messages) if (isOfRaft(message)) increase(this.#sent, message.to);
+        transport.send(messages);
+      },
+      close: () => transport.close(),
+    };
+  }
+
+  countReceived({ from }: Message): void {
+    increase(this.#received, from);
+  }
+}
+
+function increase(counts: Map<NodeId, number>, peer: NodeId): void {
+  counts.set(peer, (counts.get(peer) ?? 0) + 1);
 }

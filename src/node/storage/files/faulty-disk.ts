@@ -6,7 +6,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type DiskFault, diskErrorTexts } from '../../../core/control/index.js';
 import type { BatchOperation, Database } from '../leveldb/database.js';
-import { writeSyncedBatch } from '../leveldb/synced-batch.js';
 import type { BlockingFile } from './blocking-file.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 
@@ -153,4 +152,26 @@ function overlay(bytes: Uint8Array, from: number, record: AppendChange): void {
   const skipped = Math.max(0, -at);
   const part = record.bytes.subarray(skipped, Math.max(skipped, bytes.length - at));
   if (part.length > 0) bytes.set(part, at + skipped);
+}
+
+/**
+ * Writes and syncs one atomic batch, retrying while file descriptors are exhausted; `onShortage` is called if it has to
+ * wait. A retry reopens the database, because LevelDB may refuse all writes after a failed one. The failed attempt may
+ * have been applied, but repeating it is idempotent.
+ */
+export async function writeSyncedBatch(
+  database: Database,
+  operations: readonly BatchOperation[],
+  onShortage: () => void,
+): Promise<void> {
+  let hasFailed = false;
+  const write = async () => {
+    if (hasFailed) {
+      await database.close();
+      await database.open();
+    }
+    hasFailed = true;
+    await database.batch([...operations], { sync: true });
+  };
+  await waitOutShortage(write, onShortage);
 }
