@@ -1,6 +1,6 @@
-/** Waits for work on several nodes. */
+/** Waits for operations that run on several nodes in parallel. */
 
-/** Resolves with all results. Rejects with the first error, but only when nothing goes on any more. */
+/** Like `Promise.all`, but rejects only after every promise has settled. */
 export async function allDone<T>(works: readonly Promise<T>[]): Promise<T[]> {
   await Promise.allSettled(works);
   return Promise.all(works);

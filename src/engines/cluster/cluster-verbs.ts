@@ -1,6 +1,6 @@
 /**
- * One method for each thing that a user can do to a cluster. Each only makes an intent of its
- * arguments; whoever extends the class carries it out.
+ * One method for each action on a cluster, such as `kill` or `partition`. Each turns its arguments into an `Intent`
+ * (the action as plain data), which the subclass executes in `carryOut`.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -8,7 +8,7 @@ import { checkOptionNames, type DiskFault, type Intent } from '../../core/contro
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
 export interface MetNodes {
-  /** Empty for links and time, which affect no single node. */
+  /** Empty for calls that change links or time, because they affect no single node. */
   readonly nodes: readonly string[];
 }
 

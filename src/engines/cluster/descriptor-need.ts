@@ -1,13 +1,13 @@
-/** Refuses a cluster that cannot serve under the limit on open files, with one message however the shortage shows. */
+/** Checks that a cluster fits the limit on open files, and gives the same error wherever descriptors run out. */
 
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterPlan } from '../../core/control/index.js';
 import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/index.js';
 
 const processDescriptors = 25;
-/** A node has a thread with an event loop, the files of its data, and its ports. */
+/** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** Nodes keep the rest from clients (node/server/descriptors.ts), so a cluster that needs more could serve nobody. */
+/** Above this fraction of the descriptor limit, nodes refuse new clients (node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 
@@ -19,7 +19,7 @@ export function checkDescriptors(nodes: number, transport: ClusterPlan['transpor
     throw tooFewDescriptors(nodes);
 }
 
-/** Returns the error of a start that has failed. A lack of descriptors may have hit a thread, a file or a port. */
+/** Replaces a startup error with advice on `ulimit` if it was caused by running out of file descriptors. */
 export function explainShortage(error: unknown, nodes: number): unknown {
   return isDescriptorShortage(error) ? tooFewDescriptors(nodes) : error;
 }

@@ -1,7 +1,7 @@
 /**
- * The interface of an engine that runs in real time: our node threads, Redis with Sentinel, or `leto` processes
- * elsewhere. An engine carries out the planner's orders, and publishes what it sees on its board. Its view lists what it
- * supports, and it is given nothing else. `LocalCluster` in local-cluster.ts connects it to the planner.
+ * The interface of an engine, the backend that runs a cluster in real time: our node threads, Redis with Sentinel, or
+ * remote `leto` processes. `LocalCluster` (local-cluster.ts) plans each user action as orders, which the engine
+ * executes. The engine publishes the cluster's state on its `board`, and only gets requests listed in `view.supports`.
  */
 
 import type {
@@ -20,19 +20,19 @@ export interface ClusterEngine {
   readonly dataDir: string;
   /** True when closing the engine deletes its data. */
   readonly isTemporary: boolean;
-  /** Resolves with the nodes that a `MemberIntent` affected, and with none for any other order. */
+  /** Executes an order. Resolves with the affected nodes for a `MemberIntent`, and with `[]` otherwise. */
   carryOut(order: Order): Promise<readonly NodeId[]>;
   answer(question: Question): Promise<Answers[Question['type']]>;
-  /** The board is closed before this is called. A second call, with `isForced`, hurries the first. */
+  /** Stops the engine; `board` is already closed. A second call with `isForced` cuts a graceful close short. */
   close(isForced: boolean): Promise<void>;
 
   readonly stateOf?: StateLookup;
-  /** Resolves when the orders so far are in force and in the view, for an engine that needs time for that. */
+  /** Resolves when all earlier orders have taken effect and show in the view. Omitted if that is immediate. */
   settle?(): Promise<void>;
-  /** For an engine that reports more while somebody watches. Returns a function that unsubscribes. */
+  /** Subscribes to telemetry, if the engine collects extra data for watchers. Returns a function that unsubscribes. */
   watch?(listener: (telemetry: Telemetry) => void): () => void;
-  /** For an engine that has the nodes' log lines. Returns a function that unsubscribes. */
+  /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;
-  /** For an engine that can stop time: moves it on by at most `ms`. */
+  /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */
   passTime?(ms: number): Promise<void>;
 }

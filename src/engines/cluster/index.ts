@@ -1,6 +1,6 @@
 /**
- * The cluster in this process, its control socket and its place in the user's home. The programs use
- * it directly, and users of the package through src/programs/library.
+ * Runs a cluster in this process, with its control socket and its entry in `~/.leto-cluster`. The command-line programs
+ * import this module directly; users of the package go through src/programs/library.
  */
 
 export { ClusterVerbs, type MetNodes } from './cluster-verbs.js';

@@ -1,6 +1,6 @@
 /**
- * Loads the packages of this folder when they are first used. Most verbs start no threads, and the library rarely
- * opens a control socket. Both packages are CommonJS, which `require` loads in half the time of `import`.
+ * Lazily loads piscina and vscode-jsonrpc: most subcommands start no threads, and the library rarely opens a control
+ * socket. Both packages are CommonJS, which `require` loads in half the time of `import`.
  */
 
 import { createRequire } from 'node:module';
@@ -21,8 +21,8 @@ export function loadJsonRpc(): typeof JsonRpc {
 }
 
 /**
- * The package handles each message after the global `setImmediate`, which a user's test may have mocked. In the
- * library that name is bound to the real timer (tools/bundle.mjs), so the package gets ours.
+ * Makes vscode-jsonrpc work under a user's fake timers. It dispatches messages through the global `setImmediate`, so we
+ * give it this module's `setImmediate`, which tools/bundle.mjs binds to the real timer in the library.
  */
 function withRealTime(loaded: typeof JsonRpc): typeof JsonRpc {
   const runtime = loaded.RAL();

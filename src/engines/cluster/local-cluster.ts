@@ -1,6 +1,6 @@
 /**
- * A cluster in this process, for the programs and for src/programs/library, which is what users import. It only
- * turns calls into intents and questions; an engine (engine.ts) runs the nodes.
+ * The facade of a cluster in this process, used by the command-line programs and by src/programs/library. It validates
+ * and plans actions and queries, and passes them to an engine (engine.ts), which runs the nodes.
  */
 
 import {
@@ -34,23 +34,23 @@ import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
 
-/** The bundles, also for a cluster that a test starts from the compiled sources: they load far sooner. */
+/** Threads always run the bundles, even in tests of the unbundled sources, because bundles load much faster. */
 const defaultThreads: Threads = {
   node: packageFile('dist/app/node/worker.js'),
   disk: packageFile('dist/app/storage/disk-worker.js'),
   keeper: packageFile('dist/app/sentinel/index.js'),
 };
 
-/** The only place that tells engines apart. */
+/** The start function of each engine. No other code branches on the kind of engine. */
 const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
 
 const readyMsMaxDefault = 30_000;
 
-/** An intent that was carried out. */
+/** The result of `dispatchFault`. */
 interface DispatchedIntent {
-  /** The nodes that it named or met. */
+  /** The ids of the affected nodes. */
   readonly nodes: readonly string[];
-  /** Takes the fault back, whatever was done since. Null when the intent made no fault. */
+  /** Reverts the injected fault, regardless of later actions. Null when the intent injected no fault. */
   readonly undo: (() => Promise<void>) | null;
 }
 
@@ -71,7 +71,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     this.#planner = new Planner(engine.board, engine.stateOf);
   }
 
-  /** Returns the cluster of an engine that runs. */
+  /** Wraps an engine that is already running. */
   static on(engine: ClusterEngine): LocalCluster {
     return new LocalCluster(engine);
   }
@@ -98,7 +98,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     return this.#engine.dataDir;
   }
 
-  /** True from the call of `close` on. */
+  /** True once `close` has been called. */
   get isClosed(): boolean {
     return this.#closing !== null;
   }
@@ -124,7 +124,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     return sharedNowMs();
   }
 
-  /** @internal For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  /** @internal For lessons: advances the stopped clock by at most `ms`, but not up to the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#engine.passTime?.(ms);
   }
@@ -137,17 +137,16 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Carries out an intent. The methods from `kill` to `align` are shorthands for it. Resolves with
-   * the ids of the nodes that it concerned, such as the one that was `leader`. Empty for links and
-   * time.
-   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT,
-   * LETO_CLUSTER_GONE, or the error that keeps a node from starting
+   * Executes an intent; the methods from `kill` to `align` are shorthands for this. Resolves with the ids of the
+   * affected nodes, such as the node that was `leader`, or with `[]` for changes to links and time.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT, LETO_CLUSTER_GONE, or the
+   * error that keeps a node from starting
    */
   async dispatch(intent: Intent): Promise<readonly string[]> {
     return (await this.dispatchFault(intent)).nodes;
   }
 
-  /** Carries out an intent as `dispatch` does, and tells how to take its fault back. */
+  /** Like `dispatch`, but also returns a function that reverts the injected fault. */
   async dispatchFault(given: Intent): Promise<DispatchedIntent> {
     this.#engine.board.checkOpen();
     const plan = this.#planner.plan(given);
@@ -169,8 +168,8 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Calls `listener` with each intent that has been carried out, whoever asked for it, and with the object
-   * that was dispatched, whose names may differ in case. Returns a function that unsubscribes.
+   * Calls `listener` after each executed intent, from any caller. `intent` is normalized; `given` is the original
+   * object, whose node names may differ in case. Returns a function that unsubscribes.
    */
   onIntent(listener: (intent: Intent, given: Intent) => void): () => void {
     this.#intentListeners.add(listener);
@@ -195,10 +194,8 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Asks one node for entries of its log, its log lines or its keys. The answer is what that node
-   * alone knows.
-   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused,
-   * LETO_BAD_OPTION, LETO_TIMED_OUT
+   * Queries one node for its Raft log entries, log output or keys. The answer reflects only that node's local state.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_BAD_OPTION, LETO_TIMED_OUT
    */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     this.#engine.board.checkOpen();
@@ -208,10 +205,10 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Tells what happened to the entry at a log index, and why: who proposed it for which client, who held
-   * it, whether it was committed or dropped, and what the client was told. It reaches back at least
-   * 10,000 entries, also past the death of nodes. Several entries may have stood at the index.
-   * @throws {LetoError} LETO_BAD_OPTION when `index` is no log index
+   * Returns the history of each entry that has occupied a log index: which leader proposed it for which client, which
+   * nodes stored it, whether it was committed or dropped and why, and the client's reply. Histories cover at least the
+   * last 10,000 entries, and survive the death of nodes.
+   * @throws {LetoError} LETO_BAD_OPTION when `index` is not a log index
    */
   why(index: number): Promise<Biography> {
     return this.ask({ type: 'why', index, node: null });
@@ -263,7 +260,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     );
   }
 
-  /** Stops all nodes gracefully, or at once with `force`, and deletes temporary data. */
+  /** Stops all nodes gracefully, or immediately with `force`, and deletes temporary data. */
   close({ force = false } = {}): Promise<void> {
     if (force && !this.#isForced && this.#closing) this.#engine.close(true).catch(() => {});
     this.#isForced ||= force;

@@ -22,12 +22,12 @@ import type { ClusterFolder } from './data/cluster-folder.js';
 import type { NodeHandle } from './threads/node-handle.js';
 import type { Board } from './watch/board.js';
 
-/** How long a new voter may take to hear that it is one. Somebody may have cut it off meanwhile. */
+/** How long to wait for a promoted node to learn that it is a voter. It may have been partitioned meanwhile. */
 const hearMsMax = 4000;
 
 /**
- * How long a cluster may be without a leader before a verb that needs one fails (real time). A command
- * line is answered within 5 s, and starting its program takes a part of them.
+ * How long an action that needs a leader waits for one, in real time. A CLI command must answer within 5 s, including
+ * the time to start its process.
  */
 const leaderWaitMsMax = 4000;
 
@@ -36,14 +36,14 @@ export interface Members {
   readonly board: Board;
   readonly folder: ClusterFolder;
   readonly nodes: ReadonlyMap<NodeId, NodeHandle>;
-  /** Creates a node with a disk and a row on the board, without starting it. */
+  /** Creates a node, opens its disk and adds it to the view, without starting it. */
   createNode(id: NodeId): NodeHandle;
   /** Removes all traces of a node that was removed and whose disk is closed. */
   forget(id: NodeId): void;
 }
 
 /**
- * Carries out a membership intent. Resolves with the nodes that it concerned.
+ * Executes add, promote, remove, transfer or snapshot. Resolves with the affected nodes.
  * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT, LETO_BAD_OPTION
  */
 export async function changeMembers(members: Members, intent: MemberIntent): Promise<NodeId[]> {
@@ -100,19 +100,19 @@ async function addMember(members: Members, staysLearner: boolean): Promise<NodeI
     await takeBack(members, id, isFormer);
     throw error;
   }
-  // From here on the node may become a member even when the answer is an error.
+  // No rollback from here on: the node may become a member even if the command reports an error.
   await submit(members, { type: staysLearner ? 'addLearner' : 'addVoter', id });
   if (!staysLearner) await untilVoter(members.board, id);
   return id;
 }
 
-/** The leader makes a voter with a majority, to which that node need not belong. */
+/** Waits until the node knows that it is a voter. The majority that committed the change need not include it. */
 async function untilVoter(board: Board, id: NodeId): Promise<void> {
   const hasHeard = () => board.node(id)?.report?.voter !== false || board.view.speed === 0;
   if (!hasHeard()) await board.untilChange(hasHeard, hearMsMax);
 }
 
-/** Removes a node that never asked to join. Data of an earlier membership stays (3.8). */
+/** Undoes an `add` that failed before it reached the leader. Data of an earlier membership is kept (3.8). */
 async function takeBack(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
   await members.nodes.get(id)?.close(true);
   if (isFormer) await members.folder.removeNode(id);
@@ -134,7 +134,7 @@ function freeId({ folder }: Members): NodeId {
 async function removeMember(members: Members, id: NodeId): Promise<void> {
   await submit(members, { type: 'remove', id });
   const node = members.nodes.get(id);
-  // Its clients get the answers to what is under way.
+  // Stop gracefully, so that the node's clients get replies to their requests in flight.
   if (node?.state === 'running') await node.stop();
   await node?.close(false);
   await members.folder.removeNode(id);
@@ -159,10 +159,9 @@ export async function untilLeader(board: Board): Promise<void> {
 }
 
 /**
- * Has the leader carry out an admin command. When it is deposed, the next leader is asked again,
- * which is safe: a command whose effect exists already succeeds.
- * @throws {LetoError} LETO_TIMED_OUT, or LETO_NODE_STATE when the command is refused or there is no
- * leader
+ * Sends an admin command to the leader, and retries on the next leader if it is deposed. Retrying is safe because the
+ * commands are idempotent.
+ * @throws {LetoError} LETO_TIMED_OUT, or LETO_NODE_STATE when the command is refused or there is no leader
  */
 async function submitToLeader(
   board: Board,

@@ -1,4 +1,4 @@
-/** Starts our own engine: opens the data folder and starts the nodes, or leaves nothing behind. */
+/** Starts the `raft` engine: opens the data folder and starts the nodes. Cleans up if that fails. */
 
 import type { ClusterPlan } from '../../core/control/index.js';
 import { openClusterFolder } from './data/cluster-folder.js';
@@ -10,7 +10,7 @@ import { DiskThread } from './threads/disk-thread.js';
 import type { Threads } from './threads/threads.js';
 
 export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {
-  // Of all threads it has the most to do before a node can run.
+  // Start the disk thread first, because it has the most to do before a node can run.
   DiskThread.start(threads.disk);
   const folder = await openClusterFolder(plan).catch((error) => {
     throw explainShortage(error, plan.ids.length);

@@ -1,6 +1,6 @@
 /**
- * Our own engine. It runs the nodes of one cluster: creates their threads and disks, and sends each intent to the part
- * that carries it out. What the nodes report is handled in node-event-router.ts.
+ * The `raft` engine, which runs a cluster's nodes as threads of this process. It creates the threads and disks, and
+ * routes each user action to the component that handles it. Messages from nodes go to watch/node-event-router.ts.
  */
 
 import { join } from 'node:path';
@@ -48,7 +48,7 @@ import { NodeLines } from './watch/node-lines.js';
 import { RunRecording } from './watch/run-recording.js';
 import { Watchers } from './watch/watchers.js';
 
-/** How each intent about the life of a node is carried out. */
+/** Maps each lifecycle action to the `NodeHandle` method that performs it. */
 const lifeActions: {
   readonly [T in NodeIntent['type']]: (node: NodeHandle) => Promise<void>;
 } = {
@@ -146,14 +146,14 @@ export class Supervisor implements ClusterEngine {
   }
 
   /**
-   * Makes one change at a time (4.1). A snapshot is a node's own matter and does not wait. Without a
-   * leader a change fails before it has begun, and before it waits for others.
+   * Queues membership changes, to run one at a time (4.1). Snapshots are local to a node and skip the queue. Without a
+   * leader, a change fails before it is queued.
    */
   async #changeMembers(intent: MemberIntent): Promise<NodeId[]> {
     if (intent.type === 'snapshot') return changeMembers(this.#members, intent);
     await untilLeader(this.board);
     const change = this.#lastChange.then(async () => {
-      // The changes before this one may have taken long.
+      // Check again: the leader may have been lost while this change was queued.
       await untilLeader(this.board);
       return changeMembers(this.#members, intent);
     });
@@ -212,7 +212,9 @@ export class Supervisor implements ClusterEngine {
     }
   }
 
-  /** An unknown error, such as EIO, concerns one node if that node has run before and another one can open its data. */
+  /**
+   * True when a disk error is local to one node. An unknown one, such as EIO, is if another node's existing data opens.
+   */
   async #isAboutOneNode({ code }: LetoError): Promise<boolean> {
     if (code === 'LETO_DATA_DAMAGED' || code === 'LETO_DATA_FOREIGN') return true;
     if (code !== 'LETO_UNEXPECTED' || !this.#folder.isComplete) return false;
@@ -220,7 +222,7 @@ export class Supervisor implements ClusterEngine {
     return disks.some(({ status }) => status === 'fulfilled');
   }
 
-  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  /** Advances the stopped clock by at most `ms`, but not up to the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#time.pass(ms);
     await this.board.eventsComplete();
@@ -318,10 +320,10 @@ export class Supervisor implements ClusterEngine {
   /** Stops all nodes, immediately if `isForced`. Their disks are closed properly either way. */
   async endNodes(isForced: boolean): Promise<void> {
     await this.#closeNodes(isForced);
-    // A change of members may have added a node meanwhile, and writes to the cluster's folder.
+    // Wait for a pending membership change: it writes to the cluster's folder, and may add a node to close.
     await this.#lastChange;
     await this.#closeNodes(isForced);
-    // What replaces the threads of killed nodes has loaded nothing yet.
+    // After a forced close the pool is not worth keeping: the killed threads' replacements have no code loaded.
     await (isForced ? this.#pool.end() : this.#pool.release());
     this.board.record(null, { type: 'stopped' });
     this.board.flushEvents();

@@ -1,14 +1,14 @@
-/** Waits until something is true of a cluster's view. The predicate is a user's and may do anything. */
+/** Waits until a predicate holds for a cluster's view. The predicate is user code, so it may throw. */
 
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 
-/** Nodes report small changes up to 100 ms late, but their rows show them at once. */
+/** How often to poll the nodes' state in shared memory. Their messages report small changes up to 100 ms late. */
 const refreshIntervalMs = 5;
 
 interface Watched {
   view(): ClusterView;
-  /** Brings the view up to date with the rows of all nodes. */
+  /** Updates the view from the state that the nodes publish in shared memory. */
   refresh(): void;
   /** Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
@@ -16,8 +16,8 @@ interface Watched {
 }
 
 /**
- * Resolves once `predicate` is true of the view. It runs after a change, never inside what makes the
- * change, so that one that throws only rejects this promise.
+ * Resolves once `predicate` is true of the view. The predicate runs in a microtask after each change, so an exception
+ * in it only rejects this promise.
  * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, and whatever `predicate` throws
  */
 export function waitUntil(

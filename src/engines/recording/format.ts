@@ -15,10 +15,7 @@ export interface RecordingHead {
   readonly cluster: string;
   /** An ISO time. The `t` of every line is relative to it. */
   readonly startedAt: string;
-  /**
-   * The same time on the clock of the views' `startedAtMs`, which a change of the date leaves alone.
-   * Absent where the two are equal.
-   */
+  /** `startedAt` on the monotonic clock that the views' `startedAtMs` uses. If absent, the two clocks agree. */
   readonly clockMs?: number;
 }
 
@@ -31,9 +28,7 @@ export type RecordingLine =
 
 /** Counts what was dropped since the last line because the disk was too slow. */
 export interface Missed {
-  /**
-   * The number of dropped reports of messages between nodes. The view stays correct without them.
-   */
+  /** The number of dropped reports of messages between nodes. The view stays correct without them. */
   readonly messages: number;
   /** The number of dropped changes of any other kind. The next line is a full view. */
   readonly changes: number;

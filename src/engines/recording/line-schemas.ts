@@ -8,19 +8,19 @@ import { isValidName } from '../../core/control/index.js';
 
 const number = v.pipe(v.number(), v.finite());
 const name = v.pipe(v.string(), v.check(isValidName));
-/** A duration can be added to such a date. */
+/** Dates are capped at the year 10000, so that adding a recording's duration cannot overflow `Date`. */
 const dateMsMax = Date.UTC(10_000, 0);
 const date = v.pipe(
   v.string(),
   v.check((text) => Math.abs(Date.parse(text)) <= dateMsMax),
 );
 
-/** valibot takes an array for an object. */
+/** Matches any object except an array, which valibot's own object schema would accept. */
 export const anyObject = v.custom<Readonly<Record<string, unknown>>>(
   (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 );
 
-/** JSON writes a number that is not finite as null. */
+/** A number or null, because JSON serializes NaN and Infinity as null. */
 const figure = v.nullable(number);
 const text = v.string();
 const names = v.array(name);
@@ -88,7 +88,7 @@ const event = v.object({
   at: date,
   order: number,
   node: v.nullable(name),
-  // Tables of words and signs are looked up by it.
+  // The type is used as a key of lookup tables, so reject names such as `constructor`.
   event: v.pipe(
     text,
     v.check((type) => !(type in Object.prototype)),

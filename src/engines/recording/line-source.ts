@@ -1,4 +1,6 @@
-/** Where a recording is read from, line by line: a text here, and a file in cli. */
+/**
+ * The interface for reading a recording line by line, and its implementation for strings. The CLI has one for files.
+ */
 
 /** A line without its newline. Offsets are in the unit of its source: bytes of a file, chars of a text. */
 export interface TextLine {
@@ -25,7 +27,7 @@ export interface LineSource {
 /** The limit of a recording that cannot be streamed: one from a pipe, or one that is dropped onto the page. */
 export const recordingInMemoryBytesMax = 256 * 1024 ** 2;
 
-/** Examines a last line without a newline: either an editor has removed that, or the writer was killed in mid-line. */
+/** True when a final line without a newline is complete JSON, and was not cut short by killing the writer. */
 export function isCompleteLine(text: string): boolean {
   if (!text.trimEnd().endsWith('}')) return false;
   try {

@@ -31,8 +31,7 @@ export function parseHead(path: string, text: string): RecordingHead {
 }
 
 /**
- * Parses a line after the head into lines of today's version; `number` is its line number in the file,
- * for the error.
+ * Parses a line after the header, and migrates it to the current format. `number` is its line number, for errors.
  * @throws {LetoError} LETO_DATA_DAMAGED when it is not a line of a recording
  */
 export type LineParser = (number: number, text: string) => readonly RecordingLine[];
@@ -56,7 +55,7 @@ function* oldLines(source: LineSource, offset: number): Generator<OldLine | null
   }
 }
 
-/** Returns null for a line that lacks what version 1 wrote. */
+/** Migrates a version 1 line. Returns null if the line is malformed. */
 function migrated(migration: Version1Migration, line: object): readonly unknown[] | null {
   try {
     return migration.migrate(line as OldLine);

@@ -49,7 +49,7 @@ export class Player implements ClusterHandle {
     }, tickMs);
   }
 
-  /** Stops that timer. */
+  /** Stops the playback timer. */
   stop(): void {
     if (this.#timer) clearInterval(this.#timer);
     this.#timer = null;
@@ -72,7 +72,7 @@ export class Player implements ClusterHandle {
     return !this.#isPaused && !this.#isOver;
   }
 
-  /** A player replaces its view at each step, so it reports no single changes. */
+  /** Calls only `onReplaced`, because a player replaces the whole view at each step and has no incremental changes. */
   watch(_listener: unknown, onReplaced = () => {}): () => void {
     return this.subscribe(onReplaced);
   }
@@ -81,7 +81,7 @@ export class Player implements ClusterHandle {
     throw readOnlyError();
   }
 
-  /** A recording has the history of entries, but no node that could answer another question. */
+  /** Answers only `why`, from the recorded entry histories. Other queries need a live node. */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     if (question.type !== 'why') throw readOnlyError();
     return entryHistoryInView(this.view(), question.index) as AnswerTo<Q>;
@@ -121,7 +121,7 @@ export class Player implements ClusterHandle {
     this.#goTo(this.#t + ms);
   }
 
-  /** Goes to a position and stays there. */
+  /** Seeks to `t` and pauses. */
   pauseAt(t: number): void {
     this.#isPaused = true;
     this.#goTo(t);
@@ -163,9 +163,7 @@ export class Player implements ClusterHandle {
     return this.#t >= this.#recording.durationMs;
   }
 
-  /**
-   * Always creates a new view object, so that subscribers redraw even when only the time changed.
-   */
+  /** Always creates a new view object, so that subscribers redraw even when only the time changed. */
   #goTo(t: number): void {
     this.#t = Math.max(0, Math.min(t, this.#recording.durationMs));
     this.#view = { ...this.#recording.viewAt(this.#t) };

@@ -1,7 +1,7 @@
 /**
- * Records a cluster's telemetry as lines of a recording, from `begin` to `close`. It never slows
- * the cluster down: what a slow disk cannot take is dropped, counted in the file, and reported by
- * `warn`. TelemetryFilter leaves out what a replay does not need; engines/cluster/watch/recording-file.ts is the sink.
+ * Writes a cluster's telemetry as lines of a recording, from `begin` to `close`. It applies no backpressure: if the
+ * disk is too slow, lines are dropped, counted in the file, and reported by `warn`. `TelemetryFilter` omits what a
+ * replay does not need; engines/cluster/watch/recording-file.ts is the sink.
  */
 
 import { thrownMessage } from '../../core/base/index.js';
@@ -24,12 +24,9 @@ export type RecordingSource = Pick<ClusterHandle, 'view' | 'nowMs' | 'watch'>;
 
 /** The interval between writes. A killed process loses at most this much of its recording. */
 const flushEveryMs = 100;
-/** The number of queued characters from which on reports of messages between nodes are dropped. */
+/** With more characters than this in the write queue, reports of messages between nodes are dropped. */
 export const messagesQueuedCharsMax = 1024 ** 2;
-/**
- * The number of queued characters from which on all other changes are dropped too. A full view
- * follows once the queue has drained.
- */
+/** With more characters than this queued, all changes are dropped. A full view follows once the queue drains. */
 export const changesQueuedCharsMax = 8 * 1024 ** 2;
 
 export class Recorder {
@@ -59,12 +56,12 @@ export class Recorder {
     this.#now = now;
   }
 
-  /** True once the recording was given up. */
+  /** True once a write error has stopped the recording. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }
 
-  /** Starts recording. `nowMs` is the date, and `startMs` the one from which times count. */
+  /** Starts recording. `nowMs` is the current Unix time, and `startMs` the Unix time that becomes `t` = 0. */
   begin(source: RecordingSource, nowMs: number, startMs: number): void {
     const view = source.view();
     const sinceMs = Math.max(0, nowMs - startMs);
@@ -140,9 +137,7 @@ export class Recorder {
     this.#timer ??= setTimeout(() => void this.#flush(), flushEveryMs);
   }
 
-  /**
-   * Once the queue has drained enough, records the gap and, when changes are missing, a full view.
-   */
+  /** Once the queue has drained enough, records the gap and, when changes are missing, a full view. */
   #catchUp(): void {
     if (!this.#source || !this.#isBehind()) return;
     if (this.#queuedChars > messagesQueuedCharsMax / 2) return;

@@ -1,13 +1,13 @@
-/** The limits of a recording, far above what a cluster writes. A recording may come from anybody. */
+/** Limits for reading a recording, which is untrusted input. They are far above what a cluster writes. */
 
 import type { ShapeLimits } from '../../core/base/index.js';
 
 export const recordingLimits = {
   lineLengthMax: 16 * 1024 ** 2,
-  /** Of the JSON of one line. */
+  /** Limits on the JSON value of one line. */
   shape: { depthMax: 32, itemsMax: 10_000, textLengthMax: 65_536 } satisfies ShapeLimits,
   /** Ten years. */
   durationMsMax: 3650 * 24 * 3_600_000,
-  /** The nodes at one time, and the different ids in all. */
+  /** Limits both the nodes in one view and the distinct node ids in the whole recording. */
   nodeIdsMax: 64,
 } as const;

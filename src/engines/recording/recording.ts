@@ -1,7 +1,6 @@
 /**
- * Reads what `up --record` has written and returns the view at any time. Only keyframes and the
- * lines after one of them are in memory, however long the file is. Player plays it; screens/report/summary.ts sums
- * it up.
+ * Reads a file written by `up --record`, and reconstructs the cluster's view at any time. However long the file is,
+ * memory holds only keyframes and the lines between two of them. Used by `Player` and screens/report/summary.ts.
  */
 
 import { assertPresent } from '../../core/base/index.js';
@@ -31,11 +30,11 @@ interface Moment {
   readonly missed: Missed | null;
 }
 
-/** The maximum number of keyframes. Views between two keyframes are folded again when needed. */
+/** The maximum number of keyframes. Views between two keyframes are recomputed on demand. */
 const keyframesMax = 256;
 const keyframeEveryBytesMin = 64 * 1024;
 
-/** A position in the file with the view before it, from which later views can be folded. */
+/** A file position and the view just before it. Later views are computed by replaying lines from here. */
 interface Keyframe {
   readonly offset: number;
   readonly lineNumber: number;
@@ -56,10 +55,7 @@ interface FoldedLine extends NumberedLine {
   readonly view: ClusterView;
 }
 
-/**
- * The last position read: the lines after one keyframe, and how many of them (`at`) are folded into
- * the view.
- */
+/** Caches the last seek: the lines after one keyframe, and how many of them (`at`) are applied to `view`. */
 interface Cursor {
   readonly keyframe: number;
   readonly lines: readonly RecordingLine[];
@@ -188,7 +184,7 @@ export class Recording {
     if (this.#keyframes.length === 0) throw emptyRecordingError(this.path);
   }
 
-  /** The work for each line, and the size of a report, grow with the nodes. `ids` collects those seen so far. */
+  /** Rejects too many nodes, which would make replay slow and reports huge. `ids` collects the ids seen so far. */
   #checkNodes({ nodes, rates }: ClusterView, ids: Set<string>, number: number): void {
     const { nodeIdsMax } = recordingLimits;
     for (const { id } of nodes) ids.add(id);

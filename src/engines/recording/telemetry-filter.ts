@@ -1,6 +1,6 @@
 /**
- * Leaves out telemetry that a replay does not need. In an idle cluster nearly all of it is
- * heartbeats and the election timers that they refill, thirty times a second.
+ * Filters out telemetry that a replay does not need. In an idle cluster nearly all of it is heartbeats and the
+ * resulting election timer resets, thirty times a second.
  */
 
 import type {
@@ -16,7 +16,7 @@ type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
 
 /** The minimum interval between recorded reports of a node that repeat the same messages. */
 const sameMessagesEveryMs = 1000;
-/** The maximum number of message notes kept per report: the latest ones. */
+/** Only this many of the latest messages in a traffic report are recorded. */
 export const notesRecordedMax = 8;
 /** An election timer with at least this share left counts as full: heartbeats keep refilling it. */
 const fullTimerShare = 3 / 4;
@@ -43,7 +43,7 @@ export class TelemetryFilter {
     return true;
   }
 
-  /** A report that a node has fallen silent is always kept: it is sent only once. */
+  /** Throttles repetitive traffic reports. An empty report (the node fell silent) is kept, as it is sent only once. */
   #filterTraffic(t: number, { type, from, report }: Traffic): Traffic | null {
     const notes = report.notes.slice(-notesRecordedMax);
     const texts = new Set(notes.map(textOf));

@@ -1,7 +1,7 @@
 /**
- * Turns the lines of a recording of version 1 into today's; parse-line.ts validates the result. What
- * version 1 did not record stays absent: the reasons of Raft's decisions, counts of votes, the stories of
- * dropped entries, and whether an alignment waits.
+ * Migrates the lines of a version 1 recording to the current format; parse-line.ts validates the result. Data that
+ * version 1 did not record stays absent: the reasons for Raft's decisions, vote counts, the histories of dropped
+ * entries, and whether a split vote is scheduled.
  */
 
 import { unreachable } from '../../core/base/index.js';
@@ -20,7 +20,7 @@ import {
 import type { RecordingLine } from './format.js';
 import { recordingLimits } from './recording-limits.js';
 
-/** An event had no order and no text, and a reason only when it was a crash or a warning. */
+/** A version 1 event has no `order` or `text`, and has a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };
 
 /** `later` is the number of recorded events that happened after this one. */
@@ -30,7 +30,7 @@ type OldTelemetry =
 
 type OldView = Omit<ClusterView, 'events'> & { readonly events: readonly OldEvent[] };
 
-/** A line as it was parsed. Nothing has checked it, so whatever reads it may throw. */
+/** A parsed version 1 line. It is not validated, so code that reads it may throw. */
 export interface OldLine {
   readonly t: number;
   readonly view?: OldView;
@@ -38,19 +38,19 @@ export interface OldLine {
 }
 
 export class Version1Migration {
-  /** The order of each event of the recording, by its JSON. */
+  /** Maps each event, as JSON, to its sequence number. */
   readonly #orders: ReadonlyMap<string, number>;
-  /** Version 1 told the faults of disks by events alone. These are the faults after each order, from 0. */
+  /** The disk faults after each event, indexed by sequence number. Version 1 recorded them only as events. */
   readonly #disks = [noArmedFaults.disks];
 
-  /** Takes all lines, since a later one may put its event before those of earlier ones. */
+  /** Needs all lines up front, because version 1 could record events out of order. */
   constructor(lines: Iterable<OldLine | null>) {
     const events = eventsInOrder(lines);
     this.#orders = new Map(events.map((event, at) => [JSON.stringify(event), at + 1]));
     for (const event of events) this.#disks.push(disksAfter(this.#disksAt(events.length), event));
   }
 
-  /** Returns the lines that stand for an old one. It does not depend on earlier calls. */
+  /** Converts a version 1 line into one or more current lines. Lines may be converted in any order. */
   migrate(line: OldLine): readonly RecordingLine[] {
     const { t, view, telemetry } = line;
     if (view) return [{ t, view: this.#view(view) }];
@@ -104,11 +104,11 @@ export class Version1Migration {
   }
 
   #event(old: OldEvent): ClusterEvent {
-    // The last builds that wrote version 1 had today's events.
+    // The last builds that wrote version 1 already used the current event format.
     if ('text' in old) return old as unknown as ClusterEvent;
     const { reason: message, ...facts } = old;
     const order = this.#orderOf(old);
-    // Version 1 names the term that a pre-candidate is in, and not the one that it asks about.
+    // Version 1 stored a pre-candidate's current term; the current format stores the term it campaigns for.
     if (old.event === 'becamePreCandidate') facts.term = Number(old.term) + 1;
     const text = textsWithoutReason[old.event]?.(facts);
     if (text !== undefined) return { ...facts, order, text };
@@ -134,7 +134,7 @@ function disksAfter(disks: ArmedFaults['disks'], event: OldEvent | null): ArmedF
   return after.slice(-recordingLimits.nodeIdsMax);
 }
 
-/** A full view repeats the events before it, and adds those that a slow disk has missed. */
+/** Collects events in order, without duplicates. Full views repeat earlier events, but may also hold dropped ones. */
 function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
   const events: OldEvent[] = [];
   const seen = new Set<string>();
@@ -155,7 +155,7 @@ function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
 
 type Sentence = (event: Omit<OldEvent, 'reason'>) => string;
 
-/** Today's sentences for these events go on with a reason, which version 1 lacks. */
+/** Texts for version 1 events whose usual text includes a reason, which version 1 did not record. */
 const textsWithoutReason: Partial<Record<OldEvent['event'], Sentence>> = {
   becamePreCandidate: ({ node, term }) => `${node} asks for PreVotes for term ${term}`,
   becameCandidate: ({ node, term }) =>
@@ -175,7 +175,7 @@ function withVotes<Node extends Partial<NodeView>>(node: Node): Node {
   return node.report ? { ...node, report: { ...node.report, votes: null } } : node;
 }
 
-/** Held messages had no numbers. In a replay these only tell the lines of one list apart. */
+/** Numbers the pending messages, which version 1 did not. In a replay the numbers need only be unique per list. */
 function numbered(held: readonly HeldEvent[]): HeldEvent[] {
   return held.map((event, at) => (event.type === 'message' ? { ...event, number: at + 1 } : event));
 }

@@ -1,4 +1,4 @@
-/** A recording is passed around, so its file leaves out the commands, replies and keys that the stage shows. */
+/** Strips client commands, replies and keys from the telemetry to record, because recordings get shared. */
 
 import type { NodeView } from '../../core/control/index.js';
 import type { RecordingSource } from './recorder.js';

@@ -1,4 +1,4 @@
-/** Opens a connection to a member, and says in the words of `attach` why that or a command has failed. */
+/** Connects and logs in to a remote cluster member, and turns failures into messages for users of `attach`. */
 
 import type { ConnectionOptions } from 'node:tls';
 import { thrownMessage } from '../../core/base/index.js';
@@ -14,10 +14,10 @@ export interface MemberAccess extends Passwords {
   readonly tls: ConnectionOptions | null;
 }
 
-/** What listens at the address has answered, but not as a member of the cluster would. Asking again will hardly help. */
+/** The server answered, but rejected us or is not a member of this cluster. A retry is unlikely to help. */
 export class MemberRefusal extends Error {}
 
-/** Resolves with the connection, and with the reading of the password file that the member has accepted. */
+/** Connects and logs in. Also returns which password the member accepted: `password` or `passwordAlias`. */
 export async function connectToMember(
   address: Address,
   access: MemberAccess,
@@ -52,7 +52,7 @@ const refusals: readonly (readonly [reply: RegExp, words: string])[] = [
 
 const replyCharsMax = 200;
 
-/** Returns the error for an error reply. */
+/** Converts a RESP error reply to an Error, or to a `MemberRefusal` with advice if the reply is a known one. */
 export function refusalOfReply(text: string): Error {
   const words = refusals.find(([reply]) => reply.test(text))?.[1];
   return words ? new MemberRefusal(words) : new Error(`it answered ${printableReply(text)}`);
@@ -75,7 +75,7 @@ const causes: readonly (readonly [code: RegExp, words: string])[] = [
   [/CERT|SIGNATURE/, 'its certificate is not signed by the CA of --tls-ca'],
 ];
 
-/** Completes "n1 is unreachable: ". A connection that has worked before is not suspected of wrong options. */
+/** Returns the reason after "n1 is unreachable: ". If `hasWorked`, a closed connection gets no advice on options. */
 export function failureWords(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const cause = causes.find(([pattern]) => pattern.test(code))?.[1];

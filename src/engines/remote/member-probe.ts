@@ -1,4 +1,6 @@
-/** Keeps asking whichever member listens at one address. Behind a Service or a forwarded port that may change. */
+/**
+ * Polls the member at one address. Behind a Kubernetes Service or a forwarded port, which member that is may change.
+ */
 
 import { setTimeout } from 'node:timers/promises';
 import type { Address, NodeReport, TermRun } from '../../core/control/index.js';
@@ -14,7 +16,7 @@ import { findTermRuns } from './term-runs.js';
 
 /** A member that is silent for this long is unreachable. */
 export const memberSilenceMsMax = 3000;
-/** The pause before the next question. A refusal ends up in the member's log, so it is provoked less often. */
+/** The delay before the next poll, by outcome. It is longest after a refusal, because the member logs each one. */
 const pauseMs = { answered: 250, failed: 1000, refused: 10_000 };
 
 interface ProbeOptions {
@@ -25,7 +27,7 @@ interface ProbeOptions {
 
 export class MemberProbe {
   readonly address: Address;
-  /** Both are null until the first attempt has ended, and then one of them is. */
+  /** The latest poll sets either `reading` or `failure`. Both are null until the first poll ends. */
   reading: MemberReading | null = null;
   failure: string | null = null;
   readonly #options: ProbeOptions;
@@ -87,7 +89,7 @@ function foreignNodeError({ report }: MemberReading): Error {
     : new MemberRefusal('the node there belongs to another cluster');
 }
 
-/** Logs that end in the same term agree on all before it (3.5), so the search is needed once for each term. */
+/** Finds where each term starts in the log. By Log Matching (3.5), `known` is valid until the last term changes. */
 async function termRunsOf(
   connection: ClientConnection,
   report: NodeReport,

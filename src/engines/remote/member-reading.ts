@@ -23,18 +23,18 @@ import { MemberRefusal, refusalOfReply } from './member-connection.js';
 
 export interface MemberReading {
   readonly id: NodeId;
-  /** Null in a cluster of `leto-cluster up`. It admits peers to the Raft port, so it is never shown. */
+  /** Null in a cluster of `leto-cluster up`. Never display it, because it grants access to the Raft port. */
   readonly clusterId: string | null;
   /** Differs for each start of the node. */
   readonly runId: string;
   readonly uptimeMs: number;
-  /** Without `logTerms`, which take more questions: see term-runs.ts. */
+  /** Lacks `logTerms`, which needs further queries: see term-runs.ts. */
   readonly report: NodeReport;
-  /** Where the member says that clients reach its peers. */
+  /** The client addresses of the member's peers, as the member reports them. */
   readonly advertised: ReadonlyMap<NodeId, Address>;
 }
 
-/** RAFT STATUS has only the Raft addresses of the peers. Those for clients are the ones of their Sentinels. */
+/** The commands of one poll. SENTINEL SENTINELS gives the peers' client addresses, which RAFT STATUS lacks. */
 const questions = [
   ['raft', 'status'],
   ['raft', 'leader'],
@@ -118,7 +118,7 @@ function idIn(reply?: RespReply): NodeId | null {
   return isValidName(text) ? nodeId(text) : null;
 }
 
-/** Reads a map as RESP2 has it: an array of names and values in turn. */
+/** Parses a RESP2 map: an array of alternating names and values. */
 function replyFields(reply?: RespReply): Fields {
   const items = itemsIn(reply);
   return new Map(

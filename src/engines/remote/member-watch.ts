@@ -1,4 +1,6 @@
-/** Probes the address that the user gave and those that members advertise, and keeps the board up to date with them. */
+/**
+ * Polls the address that the user gave and the addresses that members advertise, and publishes the results in the view.
+ */
 
 import {
   type Address,
@@ -19,13 +21,13 @@ export class MemberWatch {
   readonly #access: MemberAccess;
   readonly #clusterId: string | null;
   readonly #given: MemberProbe;
-  /** At the address that each member advertises. */
+  /** One probe per member, at its advertised address. */
   readonly #probes = new Map<NodeId, MemberProbe>();
   readonly #runIds = new Map<NodeId, string>();
-  /** The report with the newest log so far, whose configuration counts: a node that lags may list former members. */
+  /** The report with the most up-to-date log. It defines the membership, as a lagging node may list former members. */
   #newest: NodeReport;
   #hasExplainedAddresses = false;
-  /** The peers of a new member need a moment to learn its client address. */
+  /** When a member was last added. Starts a grace period in which its peers can learn its client address. */
   #lastAddedAtMs = 0;
 
   constructor(board: Board, given: Address, access: MemberAccess, first: MemberReading) {
@@ -77,7 +79,7 @@ export class MemberWatch {
     }
   }
 
-  /** An address that works is kept. Otherwise the member with the newest log is believed. */
+  /** Keeps a node's address if it works. Otherwise uses the one advertised by the member with the newest log. */
   #followAddress(id: NodeId, readings: readonly MemberReading[]): void {
     const probe = this.#probes.get(id);
     if (probe && (probe.reading ? probe.reading.id === id : probe.failure === null)) return;
@@ -108,7 +110,7 @@ export class MemberWatch {
       this.#observe(id, text);
   }
 
-  /** Says once why only the given node is seen, when no advertised address has ever worked. */
+  /** Warns once if only the address that the user gave answers, and no advertised address has ever worked. */
   #explainAddresses(): void {
     const probes = [...this.#probes.values()];
     this.#hasExplainedAddresses ||= probes.some(({ reading }) => reading);
@@ -137,7 +139,7 @@ function isNewer(one: NodeReport, other: NodeReport): boolean {
   return (one.lastLogTerm - other.lastLogTerm || one.lastLogIndex - other.lastLogIndex) > 0;
 }
 
-/** The uptime is in whole seconds, so the start is reckoned only once. */
+/** The view update for a reachable node. The start time is computed once per run, as uptime has only whole seconds. */
 function answering(
   before: NodeView,
   { host, port }: Address,
@@ -148,7 +150,7 @@ function answering(
   return { state: 'running', error: null, host, respPort: port, startedAtMs, report };
 }
 
-/** Changes nothing while the first attempt at an address is in flight. */
+/** The view update for a node that has not answered. Empty while the first poll is still in flight. */
 function silent(id: NodeId, probe: MemberProbe | undefined): Partial<NodeView> {
   const unreachable = { state: 'unreachable', startedAtMs: null } as const;
   if (!probe)

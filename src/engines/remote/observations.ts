@@ -1,4 +1,4 @@
-/** Puts into words what has changed between two looks at the cluster. Nodes do not say why, and brief states go unseen. */
+/** Describes what changed between two polls of a remote cluster. Polling shows no causes, and misses brief states. */
 
 import type { NodeId, NodeReport, NodeView } from '../../core/control/index.js';
 
@@ -25,7 +25,7 @@ export function nodeObservations(
   ];
 }
 
-/** A node that is cut off goes back and forth between waiting and asking for PreVotes, which is no news. */
+/** Describes a node's role. Pre-candidates read like followers, because an isolated node flaps between the two. */
 function standingText(id: NodeId, { role, term, leader }: NodeReport): string {
   if (role === 'leader') return `${id} is the leader of term ${term}`;
   if (role === 'candidate') return `${id} is a candidate in term ${term}`;

@@ -1,4 +1,4 @@
-/** The engine of `leto` processes elsewhere. It is one of their Redis clients, and knows what a client can ask. */
+/** The engine for remote `leto` processes. It connects as a Redis client, so it sees only what a client can query. */
 
 import { assert, LetoError } from '../../core/base/index.js';
 import {
@@ -33,11 +33,11 @@ const supports: readonly Capability[] = [
   ...(['transfer', 'snapshot', 'log', 'getAndSet', 'allCommands'] as const),
 ];
 
-/** A member answers an admin command within a minute. */
+/** The reply timeout for admin commands: the member's own limit of one minute, plus a margin. */
 const adminReplyMsMax = 75_000;
 
 /**
- * Resolves once the member at `address` has answered, also with the reading of the password file that it accepts.
+ * Connects to the member at `address`. Resolves with the engine and the password that the member accepted.
  * @throws {LetoError} LETO_NODE_STATE, which says what to check
  */
 export async function attachToMembers(
@@ -131,13 +131,13 @@ class RemoteEngine implements ClusterEngine {
     };
   }
 
-  /** The cluster keeps running. */
+  /** Only disconnects; the remote cluster keeps running. */
   async close(): Promise<void> {
     this.#watch.stop();
     this.#closing.abort();
   }
 
-  /** Sends a command on a new connection, after making sure that it has reached this node. */
+  /** Sends a command on a new connection, after verifying that the node at the other end is `id`. */
   async #send(id: NodeId, words: readonly string[], replyMsMax: number) {
     const { state, host = '', respPort: port, error } = this.board.node(id) ?? {};
     const failure = (why: string) => new LetoError('LETO_NODE_STATE', `${id}: ${why}`);

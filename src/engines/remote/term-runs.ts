@@ -1,10 +1,10 @@
-/** Finds where each of the latest terms begins in a member's log. Terms never fall along a log, so a search finds that. */
+/** Finds where each recent term starts in a remote log. Terms never decrease along a log, so a k-ary search works. */
 
 import type { NodeReport, TermRun } from '../../core/control/index.js';
 
-/** Each run costs a few round trips. The screens show `?` for the terms of older entries. */
+/** How many terms to locate, at a few round trips each. The UI shows `?` as the term of older entries. */
 const runsSoughtMax = 8;
-/** The entries asked for in one round trip. Four of them search a million entries. */
+/** Entries sampled per round trip. Four round trips can search a million entries. */
 const samplesMax = 32;
 
 /** Resolves with the term of each entry, and with 0 for one that the log no longer has. */
@@ -21,7 +21,7 @@ export async function findTermRuns(
   const runs: TermRun[] = [];
   let [last, term]: [number, number] = [lastLogIndex, lastLogTerm];
   while (term > 0 && runs.length < runsSoughtMax) {
-    // The run begins after `before`, and at `from` or earlier.
+    // Invariant: the first entry of `term` is in (before, from].
     let [before, termBefore, from] = [firstLogIndex - 1, 0, last];
     while (from - before > 1) {
       const indexes = indexesBetween(before, from);

@@ -1,14 +1,14 @@
-/** The configuration of a node's server and Sentinel. Both rewrite their files, so these are only written once. */
+/** Generates the config files of a node's Redis server and Sentinel. Written only once, because Redis rewrites them. */
 
 import { createHash } from 'node:crypto';
 import type { KeeperPlan, NodeId } from '../../core/control/index.js';
 
 export const redisHost = '127.0.0.1';
 
-/** A node, with the ports that it has got. */
+/** A node's id, timeouts and assigned ports. */
 export type RedisMember = KeeperPlan['nodes'][number];
 
-/** The names of the two programs of a node, and of their files. */
+/** One of a node's two processes. Also the base name of its config file and socket. */
 export type Part = 'server' | 'sentinel';
 
 /** Relative to the node's folder, because the path of a socket has at most 103 bytes. */
@@ -20,13 +20,13 @@ export function sentinelIdOf(id: NodeId): string {
   return createHash('sha1').update(id).digest('hex');
 }
 
-/** A promotion is noticed by an INFO that is sent once a second, and must fit in. */
+/** Must be long enough for Sentinel to notice the promotion, which it polls with INFO once a second. */
 const failoverTimeoutMs = 2000;
 
 /**
- * Sentinel's periods, in milliseconds. It forgets them at a restart. A replica whose INFO is older than five pings is
- * not promoted, and other Sentinels take a promotion back that is not announced within four publish periods. So
- * these two must not be shorter.
+ * Arguments for SENTINEL DEBUG, in ms, to be sent after every start. Do not shorten the ping or publish period: a
+ * replica whose INFO is older than five ping periods is not promoted, and other Sentinels revert a promotion that is
+ * not announced within four publish periods.
  */
 export function sentinelPeriods({ askPeriodMs }: RedisMember): string[] {
   return [
@@ -38,12 +38,12 @@ export function sentinelPeriods({ askPeriodMs }: RedisMember): string[] {
   ];
 }
 
-/** Only the relay reaches a program, so that no link escapes a cut. */
+/** Listen only on a Unix socket, so that all traffic passes our TCP relay (network.ts), which can cut links. */
 function common(part: Part): string[] {
   return ['port 0', `unixsocket ${socketNameOf(part)}`, 'unixsocketperm 700', 'logfile ""'];
 }
 
-/** Redis syncs every write before it answers, as we do. What it loses is therefore lost by replication alone. */
+/** Like our nodes, Redis is set to fsync each write before replying, so any lost write is due to replication. */
 export function serverConfig(own: RedisMember, master: RedisMember): string[] {
   return [
     ...common('server'),
@@ -53,14 +53,14 @@ export function serverConfig(own: RedisMember, master: RedisMember): string[] {
     'appendfsync always',
     'save ""',
     'hz 100',
-    // After a diskless sync, a replica says that it is up before it gets any write.
+    // Disabled, because after a diskless sync a replica reports its link as up before it receives writes.
     'repl-diskless-sync no',
     'enable-debug-command local',
     ...(own === master ? [] : [`replicaof ${redisHost} ${master.port}`]),
   ];
 }
 
-/** It knows all others from the start, so that nothing waits for their discovery. */
+/** The config lists all replicas and Sentinels, so that startup need not wait for discovery. */
 export function sentinelConfig(
   own: RedisMember,
   [master = own, ...replicas]: readonly RedisMember[],

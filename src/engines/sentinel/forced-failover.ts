@@ -1,4 +1,4 @@
-/** `transfer`, as an operator of Redis does it: gives the target the best priority, and forces a failover. */
+/** Leadership transfer for Redis with Sentinel: gives the target the best replica priority, and forces a failover. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LetoError } from '../../core/base/index.js';
@@ -9,7 +9,7 @@ import type { RedisHost } from './redis-host.js';
 
 const transferMsMax = 20_000;
 const retryMs = 25;
-/** The lowest number wins. */
+/** Values of `replica-priority`. Sentinel promotes the replica with the lowest. */
 const priorities = { best: '1', usual: '100' };
 
 interface Scene {
@@ -20,7 +20,7 @@ interface Scene {
 }
 
 /**
- * Resolves when the target is the master, and every running node that it reaches has stopped being one.
+ * Resolves when the target is the only master among the running nodes that it can reach.
  * @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT
  */
 export async function forceFailover(target: RedisHost, scene: Scene): Promise<void> {
@@ -38,7 +38,7 @@ export async function forceFailover(target: RedisHost, scene: Scene): Promise<vo
   };
   const isMaster = (id: NodeId) => reportOf(id)?.role === 'leader';
   const termOf = (id: NodeId) => reportOf(id)?.term ?? 0;
-  // A master of an earlier epoch must first be made a replica.
+  // If the target is a stale master from an earlier epoch, wait until Sentinel demotes it.
   await until(
     () => !isMaster(target.id) || hosts.every(({ id }) => termOf(id) <= termOf(target.id)),
   );
@@ -52,7 +52,7 @@ export async function forceFailover(target: RedisHost, scene: Scene): Promise<vo
   }
 }
 
-/** A Sentinel in the minority would obey too, and make a second master. */
+/** Requires a running target that reaches a majority. Forcing a failover in a minority would create a second master. */
 function checkFit({ id, state }: RedisHost, hasMajority: boolean): void {
   const refuse = (why: string) => new LetoError('LETO_NODE_STATE', `can't transfer: ${id} ${why}`);
   if (state !== 'running')
@@ -60,7 +60,7 @@ function checkFit({ id, state }: RedisHost, hasMajority: boolean): void {
   if (!hasMajority) throw refuse('reaches no majority; heal the links, or restart a node');
 }
 
-/** Sentinel has the file rewritten at a promotion, so the usual priority must be written back too. */
+/** Also rewrites the config file, because a promotion saves the temporary priority there. */
 async function setPriority(host: RedisHost, priority: string): Promise<boolean> {
   const commands = [
     ['CONFIG', 'SET', 'replica-priority', priority],

@@ -1,10 +1,12 @@
-/** The keeper's process. The engine starts it in the cluster's data folder, and gives it orders. */
+/**
+ * Entry point of the keeper, the child process that runs Redis. Its cwd is the data folder; commands arrive over IPC.
+ */
 
 import { toErrorData } from '../../core/base/index.js';
 import type { FromKeeper, ToKeeper } from '../../core/control/index.js';
 import { Keeper } from './keeper.js';
 
-/** The callback takes the error of a channel that has closed. */
+/** The empty callback swallows the error when the IPC channel has closed. */
 const post = (message: FromKeeper) => process.send?.(message, undefined, undefined, () => {});
 const keeper = new Keeper(post);
 

@@ -61,7 +61,9 @@ export class Keeper {
     }
   }
 
-  /** A replica that finds no master, and a Sentinel that finds no replica, would wait a second before they try again. */
+  /**
+   * Starts the master, then replicas, then Sentinels. In another order, failed connections would each cost a second.
+   */
   async #start({ program, masterName, nodes }: KeeperPlan): Promise<void> {
     const context = {
       program,
@@ -112,7 +114,7 @@ export class Keeper {
     return transfer;
   }
 
-  /** A node that does not run stays as it was last seen. */
+  /** Posts each running node's status if it changed. Dead and paused nodes keep their last status. */
   #report(): void {
     for (const { id } of this.#hosts.filter(({ state }) => state === 'running')) {
       const report = this.#roles.reportOf(id);
@@ -125,7 +127,7 @@ export class Keeper {
 
   #hearLine(id: NodeId, part: Part, line: string): void {
     this.#post({ type: 'lines', id, lines: [`${new Date().toISOString()} ${part} ${line}`] });
-    // The first sync of each replica is no news.
+    // Emit no events during startup, such as for a replica's initial sync.
     if (!this.#reported.has(id)) return;
     const nameOf = (port: number) =>
       this.#members().find((member) => member.port === port)?.id ?? `port ${port}`;

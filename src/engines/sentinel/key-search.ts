@@ -6,7 +6,7 @@ import { itemsIn, stringIn } from '../../node/client/index.js';
 import type { RedisHost } from './redis-host.js';
 
 const keysPerScan = '1000';
-/** A larger store is searched only in part. */
+/** The limit on SCAN calls per search. Keys beyond it are not found. */
 const scansMax = 1000;
 
 /** @throws {LetoError} LETO_NODE_STATE */

@@ -1,8 +1,8 @@
-/** Puts the lines that tell the story of a failover into words. Each sentence ends with the name of Sentinel's event. */
+/** Turns Redis and Sentinel log lines about a failover into sentences, each followed by the original event name. */
 
 import type { NodeId } from '../../core/control/index.js';
 
-/** `own` is the node that wrote the line, and `nodes` are those whose addresses stand in it, in order. */
+/** `own` is the node that logged the line, and `nodes` are the nodes whose addresses appear in it, in order. */
 type Sentence = (own: NodeId, nodes: readonly string[]) => string;
 
 const sentences: readonly (readonly [RegExp, Sentence])[] = [
@@ -30,7 +30,7 @@ const sentences: readonly (readonly [RegExp, Sentence])[] = [
   [/ sync: (Flushing old data)/, (own) => `${own} discards its data, and loads its master's`],
 ];
 
-/** Returns null for a line that is no news. `nameOf` gives the node of a server's port. */
+/** Returns the sentence for a log line, or null if it is not about failover. `nameOf` maps a port to its node. */
 export function newsOfLine(
   own: NodeId,
   line: string,

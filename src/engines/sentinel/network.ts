@@ -1,7 +1,7 @@
 /**
- * The network between the nodes. Each port is a relay to a program's Unix socket, so a link can be cut without root
- * and without a firewall. All callers come from 127.0.0.1, so a node is known by how it introduces itself. Any other
- * caller is a client, and is never cut off.
+ * The network between the Redis nodes. Each TCP port is a relay to a process's Unix socket, so links can be cut without
+ * root or a firewall. All connections come from 127.0.0.1, so nodes are identified by their handshake. Any other
+ * connection is a client's, and is never cut.
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -9,7 +9,7 @@ import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/inde
 import { listen } from '../../node/platform/index.js';
 import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
 
-/** A replica and a Sentinel say who they are within this many bytes. */
+/** How much of a connection's start is searched for the handshake that identifies a replica or a Sentinel. */
 const greetingBytesMax = 512;
 const sentinelGreeting = /^\*3\r\n\$6\r\nCLIENT\r\n\$7\r\nSETNAME\r\n\$\d+\r\nsentinel-(\w{8})-/;
 const replicaGreeting = /\r\nREPLCONF\r\n[\s\S]*\r\nlistening-port\r\n\$\d+\r\n(\d+)\r\n/;
@@ -18,9 +18,9 @@ interface Call {
   readonly to: NodeId;
   readonly caller: Socket;
   readonly program: Socket;
-  /** Null for a client, and until a node has introduced itself. */
+  /** The connecting node. Null for a client, and until a node's handshake has identified it. */
   from: NodeId | null;
-  /** A cut drops bytes, so that the connection cannot go on after it. */
+  /** True once the link was cut. Bytes are dropped, so the connection must be closed when the link heals. */
   isCut: boolean;
 }
 
@@ -94,7 +94,7 @@ export class RelayedNetwork {
   }
 }
 
-/** Neither end is told, as on a real network. */
+/** Silently discards traffic in both directions. As in a real partition, neither end is notified. */
 function cut(call: Call): void {
   call.isCut = true;
   call.caller.resume();

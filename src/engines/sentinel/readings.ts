@@ -1,4 +1,4 @@
-/** Reads what a server and a Sentinel say about themselves. */
+/** Queries and parses the replication state of a Redis server and of a Sentinel. */
 
 import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 
@@ -31,7 +31,9 @@ export function readServer([reply]: readonly RespReply[]): ServerReading | null 
   };
 }
 
-/** While a failover is in progress, MASTER has the new epoch but still the old address. */
+/**
+ * The address is queried separately, because during a failover SENTINEL MASTER has the new epoch but the old address.
+ */
 export function sentinelQuestions(name: string): string[][] {
   return [
     ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],

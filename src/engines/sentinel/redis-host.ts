@@ -34,7 +34,7 @@ interface HostContext {
 }
 
 export class RedisHost {
-  /** Its ports are final once they were opened. */
+  /** The node's settings. `openPorts` replaces the requested ports with the bound ones. */
   member: RedisMember;
   state: LifeState = 'dead';
   readonly #context: HostContext;
@@ -83,7 +83,7 @@ export class RedisHost {
       await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
   }
 
-  /** Shows the node as running, and watches it until its life ends. */
+  /** Reports the node as running, and polls its server and Sentinel until they exit. */
   async begin(event: 'started' | 'restarted'): Promise<void> {
     const { port: respPort, sentinelPort } = this.member;
     await this.read();
@@ -120,7 +120,7 @@ export class RedisHost {
     });
   }
 
-  /** Resolves with null when the part does not answer. */
+  /** Sends commands to the server or the Sentinel. Resolves with null if that process is unreachable. */
   async ask(part: Part, commands: string[][]): Promise<readonly RespReply[] | null> {
     return (await this.#processes.get(part)?.ask(commands)) ?? null;
   }
@@ -160,7 +160,7 @@ export class RedisHost {
     }
   }
 
-  /** Each part has its own loop, so that a server that sleeps does not hide what its Sentinel says. */
+  /** The server and the Sentinel are polled separately, so that a blocked server does not delay Sentinel updates. */
   async #poll(part: Part, isCurrent: () => boolean): Promise<void> {
     while (isCurrent()) {
       await this.read([part]);
@@ -168,7 +168,7 @@ export class RedisHost {
     }
   }
 
-  /** A client may have sent SHUTDOWN. */
+  /** Marks the node as crashed when either process exits unexpectedly, for example after a client's SHUTDOWN. */
   async #crash(how: string): Promise<void> {
     await this.end();
     const reason = { type: 'error', ...toErrorData(new Error(how)), message: how } as const;

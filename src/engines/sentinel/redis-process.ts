@@ -1,4 +1,4 @@
-/** One life of a node's server or Sentinel. */
+/** One Redis server or Sentinel child process, and a connection to it. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -9,7 +9,7 @@ import { type Part, redisHost } from './config-files.js';
 
 const startMsMax = 30_000;
 const retryMs = 10;
-/** A program that is paused or asleep answers when it wakes. */
+/** Practically no timeout, because a paused or sleeping Redis will answer when it wakes. */
 const replyMsMax = 3_600_000;
 
 interface ProcessOptions {
@@ -68,7 +68,7 @@ export class RedisProcess {
     throw new LetoError('LETO_TIMED_OUT', `Redis did not start within ${startMsMax / 1000} s`);
   }
 
-  /** Resolves with null when the connection fails. Sentinel closes all of them when it changes a server's role. */
+  /** Resolves with null if the connection fails, as it does whenever Sentinel changes the server's role. */
   ask(commands: readonly (readonly string[])[]): Promise<readonly RespReply[] | null> {
     const asked = this.#lastAsk
       .then(async () => {

@@ -1,4 +1,4 @@
-/** Turns what the servers and Sentinels say into the reports of the view, where a master is a leader and an epoch a term. */
+/** Maps Redis and Sentinel state to Raft-style node reports: a master becomes a leader, and a config epoch a term. */
 
 import { emptyReport, type NodeId, type NodeReport } from '../../core/control/index.js';
 import type { RedisMember } from './config-files.js';
@@ -7,7 +7,7 @@ import type { SentinelReading, ServerReading } from './readings.js';
 export class RedisRoles {
   readonly #members: () => readonly RedisMember[];
   readonly #servers = new Map<NodeId, ServerReading>();
-  /** The epoch in which each master was named. A master keeps it until it is made a replica, also through a restart. */
+  /** The epoch in which Sentinel announced each master. Kept across restarts, until the master is demoted. */
   readonly #reigns = new Map<NodeId, number>();
   readonly #epochs = new Map<NodeId, number>();
 
@@ -26,7 +26,7 @@ export class RedisRoles {
     this.#reigns.set(id, Math.max(epoch, this.#reigns.get(id) ?? 0));
   }
 
-  /** A server that was promoted is a candidate until a Sentinel names it. A replica has a leader while its link is up. */
+  /** A master counts as a candidate until a Sentinel announces it. A replica has a leader only while its link is up. */
   reportOf(id: NodeId): NodeReport | null {
     const server = this.#servers.get(id);
     if (!server) return null;

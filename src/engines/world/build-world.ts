@@ -1,4 +1,4 @@
-/** Puts the parts of a world together, and starts its nodes. */
+/** Wires up the components of a simulated cluster (a `World`), and starts its nodes. */
 
 import { memoryBudget, newClusterView } from '../../core/control/index.js';
 import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
@@ -13,7 +13,7 @@ import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
-/** `version` is that of the world's recipe. */
+/** `version` is the `WorldRecipe` format version. Version 1 selects the replica behaviour of release 0.1.0. */
 export function buildWorld(
   plan: WorldPlan,
   version: number,

@@ -1,6 +1,6 @@
 /**
- * Checks the shape of a recipe before it is replayed; the world itself checks each action. It does not use valibot,
- * because browsers load `leto-cluster/world` without any npm package.
+ * Validates the shape of a `WorldRecipe`, a saved simulation, before it is replayed; `World` validates each action.
+ * This avoids valibot, because browsers load `leto-cluster/world` without any npm package.
  */
 
 import {
@@ -13,14 +13,14 @@ import {
 import { planWorld } from './options.js';
 import { actsMax, passedTimeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 
-/** The limits of the options, and of each act apart from its command. */
+/** Size limits for a recipe's options and for each recorded action, not counting a command's `words`. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };
 
 const hourMs = 3_600_000;
 
 /**
- * Returns the latest moment that may be replayed. Heartbeats are most of the work, so the limit, which is given for the
- * default heartbeat, is proportional to their interval.
+ * Returns the limit on simulated time in a replay. Heartbeats are most of the work, so `usualMsMax`, the limit at the
+ * default heartbeat interval, is scaled by the recipe's interval.
  */
 export function replayMsMaxOf({ options }: WorldRecipe, usualMsMax: number): number {
   const share = planWorld(options).heartbeatIntervalMs / planWorld({}).heartbeatIntervalMs;

@@ -9,7 +9,7 @@ export interface Scheduled<Node, Kind extends string> {
   readonly sequence: number;
   readonly kind: Kind;
   readonly node: Node | null;
-  /** What it belongs to: the life of `node`, or the number of a write, a client or a peer. */
+  /** Depending on `kind`: the incarnation of `node`, or the number of a write, a client or a peer. */
   readonly detail: number;
   readonly message: Message | null;
   readonly chunkRequest: ChunkRequest | null;

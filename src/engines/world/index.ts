@@ -1,4 +1,4 @@
-/** The public interface of world: a cluster in simulated time (world.ts). */
+/** The public interface of `World`, a cluster in simulated time (world.ts). */
 
 export type { WorldOptions } from './options.js';
 export { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';

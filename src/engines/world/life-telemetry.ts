@@ -1,4 +1,4 @@
-/** What one life of a node tells: the parts that a real node has too, on simulated time. */
+/** Collects the telemetry of one incarnation of a simulated node, with the same components that a real node uses. */
 
 import type {
   ClusterRows,
@@ -31,7 +31,7 @@ export class LifeTelemetry {
   readonly #syncTimes = new SyncTimes();
   #lastReport = '';
 
-  /** `nowMs` reads the simulated time, and `watchedMs` is that of who watches. `takeOrder` counts across all nodes. */
+  /** `nowMs` reads simulated time; `watchedMs` is the viewer's time; `takeOrder` issues global sequence numbers. */
   constructor(
     ledger: Ledger,
     replica: Replica,
@@ -50,7 +50,7 @@ export class LifeTelemetry {
     this.#sent = new SentMessages(watchedMs);
   }
 
-  /** Must be called before anything of a turn leaves the node. Returns the events of the turn. */
+  /** Records a batch of the replica's effects, and returns its events. Must be called before they are carried out. */
   turnTaken(effects: Effects): readonly NodeEvent[] {
     this.#ledgerWriter.turnTaken(this.#replica, effects);
     for (const { request, outcome } of effects.answers)

@@ -1,4 +1,4 @@
-/** The links of a world, with the faults that users give them, and the messages on their way. */
+/** The simulated network: links between nodes, their injected faults, and the messages in flight. */
 
 import type { Prng } from '../../core/base/index.js';
 import type { FaultyLink } from '../../core/control/index.js';
@@ -6,13 +6,13 @@ import type { Message, NodeId } from '../../core/raft/index.js';
 import { linkPrng } from './seeds.js';
 import type { VirtualNode } from './virtual-node.js';
 
-/** A message on its way. */
+/** A message in flight. */
 export interface LinkMessage {
   readonly number: number;
   readonly message: Message;
   readonly sentAtMs: number;
   dueAtMs: number;
-  /** True when a fault of the link has lost it. It is shown until it would have arrived. */
+  /** True when a link fault has dropped the message. It is still displayed until it would have arrived. */
   isLost: boolean;
 }
 
@@ -21,7 +21,7 @@ interface Link {
   lastDueMs: number;
 }
 
-/** The most messages on their way. Further ones are lost, as on any network. */
+/** The limit on messages in flight. Further messages are dropped. */
 const flightsMax = 10_000;
 
 /** All times are simulated milliseconds. */
@@ -39,12 +39,12 @@ export class Links {
     this.#latencyMs = latencyMs;
   }
 
-  /** The messages on their way, in the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   get flights(): Iterable<LinkMessage> {
     return this.#flights.values();
   }
 
-  /** Replaces all faults. A cut also loses the messages on their way. */
+  /** Replaces all faults. Cutting a link also drops the messages in flight on it. */
   setFaults(links: readonly FaultyLink[]): void {
     this.#faults = new Map(links.map((link) => [nameOf(link), link]));
     for (const flight of this.#flights.values()) {
@@ -59,7 +59,7 @@ export class Links {
     const luck = link.prng.next();
     let dueAtMs = nowMs + min + link.prng.next() * (max - min);
     if (fault) dueAtMs += fault.delayMs + link.prng.next() * fault.jitterMs;
-    // A connection keeps the order of its messages. Jitter is there to break it.
+    // Deliver in order, as TCP does, unless jitter was injected to reorder messages.
     if (!fault?.jitterMs) dueAtMs = Math.max(dueAtMs, link.lastDueMs);
     link.lastDueMs = dueAtMs;
     const isLost = fault !== undefined && (fault.cut || luck < fault.drop);
@@ -69,7 +69,7 @@ export class Links {
     return flight;
   }
 
-  /** Ends the way of a message that is due now. Null when it was delayed or has ended before. */
+  /** Removes and returns a message that is due. Null if it was postponed or already removed. */
   arrive(number: number, nowMs: number): LinkMessage | null {
     const flight = this.#flights.get(number);
     if (!flight || flight.dueAtMs > nowMs) return null;
@@ -81,7 +81,7 @@ export class Links {
     return this.#flights.get(number);
   }
 
-  /** Puts a message behind all others on their way. */
+  /** Postpones a message until all others in flight have arrived. */
   delay(flight: LinkMessage): void {
     for (const { dueAtMs } of this.#flights.values()) {
       flight.dueAtMs = Math.max(flight.dueAtMs, dueAtMs);

@@ -1,4 +1,4 @@
-/** Admin commands of users. They are for the leader, and are carried out one at a time (4.1). */
+/** Queues admin commands in a simulated cluster, and submits them to the leader one at a time (4.1). */
 
 import type { LetoError } from '../../core/base/index.js';
 import {
@@ -19,7 +19,7 @@ interface MemberChange {
   readonly onEnd: (error: LetoError | null) => void;
 }
 
-/** A request to one life of a leader, which ends with that life. */
+/** A request in flight to a leader. It is void once that incarnation (`life`) of the node has ended. */
 interface Asked {
   readonly request: AdminRequest;
   readonly node: WorldNode;
@@ -41,14 +41,14 @@ export class MemberChanges {
     this.proceed();
   }
 
-  /** Must be called after each turn. Asks the leader, and the next one when the leader has changed. */
+  /** Submits the first queued command, and retries if the leader changes. Call it whenever a node has handled input. */
   proceed(): void {
     const [change] = this.#waiting;
     if (!change) return;
     const { nowMs } = this.#cluster;
     if (nowMs >= change.untilMs) this.#end(adminLateError(change.command));
     if (this.#asked && this.#asked.node.life !== this.#asked.life) this.#asked = null;
-    // A leader that refused has a reason that passes, but not at the same instant.
+    // Retry only after time has advanced: at the same instant the leader would refuse again.
     if (this.#asked || nowMs <= this.#askedAtMs) return;
     const leader = this.#cluster.leader;
     if (!leader) return;

@@ -1,4 +1,7 @@
-/** The options of a world. A real cluster has the same ones, apart from the first two (core/control/setup/options.ts). */
+/**
+ * The options of a simulated cluster: `seed`, `latencyMs`, and some of a real cluster's
+ * (core/control/setup/options.ts).
+ */
 
 import { badOption, isWithin } from '../../core/base/index.js';
 import {
@@ -40,8 +43,8 @@ export interface WorldPlan extends ClusterPlan {
 }
 
 /**
- * Slow enough to be seen at a tenth of the speed. The slowest message takes less than one and a half times
- * as long as the fastest, so that aligned timers split the vote.
+ * Slow enough to watch at 0.1x speed. The maximum is below 1.5 times the minimum, so that election timers that expire
+ * together split the vote.
  */
 const defaultLatencyMs = [9, 12] as const;
 const latencyMsMax = 10_000;

@@ -1,10 +1,10 @@
-/** All that a world is made of. The same recipe gives the same world, on every machine. */
+/** A recipe holds the options and timed actions of a simulated cluster. It replays identically on every machine. */
 
 import type { Intent } from '../../core/control/index.js';
 import type { WorldOptions } from './options.js';
 import type { RequestOptions } from './world-request.js';
 
-/** Something that was done to a world. `atMs` is in simulated milliseconds since the world began. */
+/** A recorded user action or client command. `atMs` is in simulated milliseconds since the start. */
 export type WorldAct =
   | { readonly atMs: number; readonly intent: Intent }
   | {
@@ -15,28 +15,27 @@ export type WorldAct =
     };
 
 /**
- * A recipe holds no results: the code that replays it decides them. So a change of that code which gives
- * a recipe other terms, leaders, logs or keys needs a new version, and must leave older recipes as they
- * were. test/product/releases/world-links.test.ts finds such a change. Version 2 has the log clock and the repair
- * of followers of 0.2.0; version-1-replica.ts keeps version 1 as it was.
+ * A recipe stores inputs only, so its outcome depends on the code that replays it. A code change that alters the
+ * resulting terms, leaders, logs or keys needs a new version, and must keep the outcome of older recipes;
+ * test/product/releases/world-links.test.ts detects such changes. Version 2 has the log clock and the follower repair
+ * of 0.2.0; version-1-replica.ts preserves version 1.
  */
 export const recipeVersion = 2;
 
 /**
- * Version 3 is that of a world in which a lesson has let stopped time pass between two acts. Other worlds keep
- * version 2, so that earlier releases open them.
+ * Used only if a lesson advanced the stopped clock. Other recipes keep version 2, so earlier releases can open them.
  */
 export const passedTimeVersion = 3;
 
-/** The most that may be done to one world, since all of it is kept. */
+/** The limit on actions in one simulation, because all of them are kept for replay. */
 export const actsMax = 100_000;
 
-/** It is plain data, so that it can be kept as JSON, in a file or a link. */
+/** The inputs that reproduce a simulated cluster. Plain data, so it can be stored as JSON in a file or a URL. */
 export interface WorldRecipe {
   /** The version of the format. Absent means 1. */
   readonly version?: number;
   readonly options: WorldOptions;
-  /** What was done, in order. */
+  /** The actions and client commands, in order. */
   readonly acts: readonly WorldAct[];
   /** The simulated time that the world has reached. */
   readonly nowMs: number;

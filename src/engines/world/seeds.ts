@@ -1,15 +1,15 @@
 /**
- * Gives each link, disk and life a generator of its own, so that what a user changes at one place leaves
- * the chance at all others as it was.
+ * Derives a separate PRNG for each link, disk and node incarnation, so that a user's change to one does not shift the
+ * random numbers of the others.
  */
 
 import { Prng } from '../../core/base/index.js';
 import type { VirtualNode } from './virtual-node.js';
 
-/** Seeds are whole numbers below this one. */
+/** The exclusive upper bound of seeds. */
 export const seedsMax = 2 ** 32;
 
-/** The numbers of the streams stay apart for up to 9 nodes, whose indexes are digits. */
+/** Base numbers of the PRNG streams. The ranges do not overlap as long as node indexes have one digit. */
 const linksAt = 100;
 const disksAt = 200;
 const livesAt = 1000;
@@ -22,7 +22,7 @@ export function diskPrng(seed: number, { index }: VirtualNode): Prng {
   return new Prng(streamOf(seed, disksAt + index));
 }
 
-/** Returns the seed of the replica that runs in the present life of a node. */
+/** Returns the PRNG seed for the node's current incarnation. */
 export function lifeSeed(seed: number, { index, life }: VirtualNode): number {
   return streamOf(seed, livesAt + 10 * life + index);
 }

@@ -1,4 +1,4 @@
-/** Hands a command of a client to a node. */
+/** Sends a client's command to a simulated node. */
 
 import { errorReply, type Reply } from '../../core/base/index.js';
 import { findCommand, hasRightArity, unknownCommand, wrongArity } from '../../core/kv/index.js';
@@ -13,10 +13,10 @@ import {
 } from './world-request.js';
 
 const unreachableReply = errorReply('ERR the node does not run: no connection');
-/** The first port of clients, which biographies name. */
+/** The base of the made-up client ports that appear in entry histories. */
 const clientPortMin = 50_000;
 
-/** Returns the request, which is settled already when no live node has it. */
+/** Returns the request. It is already settled if the node is dead, or the command's name or arity is wrong. */
 export function sendRequest(
   cluster: WorldCluster,
   node: WorldNode,

@@ -1,19 +1,19 @@
 /**
- * The replica of a world whose recipe has version 1. Release 0.1.0 had two faults that change what happens when, so
- * its links reach their moment only with them: a follower's log clock could keep a lead, and a follower that lost
- * acknowledged entries was not repaired. Both are put back from outside. No other world or cluster uses this.
+ * Reproduces two bugs of release 0.1.0, so that simulations saved by it (recipe version 1) replay identically: a
+ * follower's log clock could stay ahead of the leader's, and a follower that lost acknowledged entries was not
+ * repaired. This subclass adds both without touching the core, and is used for nothing else.
  */
 
 import { type Message, successor } from '../../core/raft/index.js';
 import { type Input, Replica } from '../../core/replica/index.js';
 
-/** The lead over its leader that the log clock of a follower kept. */
+/** How far a follower's log clock could stay ahead of its leader's in release 0.1.0. */
 const leadMsMax = 500;
 
 export class Version1Replica extends Replica {
   /** Log time was `logTimeMs` when the node's clock showed `atMs`. */
   #reading = { logTimeMs: this.machine.logTimeMs, atMs: this.raftState.nowMs };
-  /** When the leader was last heard, the latest time that it told then, and what the clock showed before. */
+  /** When the last AppendEntries arrived, the leader's log time in it, and our own log time just before. */
   #heard = { atMs: Number.NEGATIVE_INFINITY, toldMs: 0, shownMs: 0 };
 
   override get logTimeMs(): number {
@@ -52,7 +52,9 @@ export class Version1Replica extends Replica {
     this.#reading = { logTimeMs: isKept ? heard.shownMs : heard.toldMs, atMs };
   }
 
-  /** Changes a rejection so that it denies no acknowledged entry. That of such an entry becomes a late one. */
+  /**
+   * Hides a follower's loss of acknowledged entries: moves its rejection above `matchIndex`, or makes it look stale.
+   */
   #withoutLoss(message: Message): Message {
     const progress = this.raftState.leadership?.progress.get(message.from);
     if (message.type !== 'AppendEntriesReply' || !message.rejection || !progress) return message;

@@ -1,7 +1,7 @@
 /**
- * Runs nodes in simulated time: an event gives a node its inputs, and the effects that the node returns
- * become new events. What a turn does with the effects, and what may go wrong, is up to the subclass:
- * world-cluster.ts for the world that ships, and test/core/sim for the simulator of the tests.
+ * A discrete-event simulation of nodes: an event gives a node its inputs, and the effects that the node returns become
+ * new events. Subclasses carry out the effects and inject faults: world-cluster.ts for the public `World`, and
+ * test/core/sim for the test simulator.
  */
 
 import type { ChunkRequest, Persist } from '../../core/raft/index.js';
@@ -9,10 +9,10 @@ import type { Input, Replica } from '../../core/replica/index.js';
 import { EventQueue, type Scheduled } from './event-queue.js';
 import { nodeIdOf, type VirtualNode } from './virtual-node.js';
 
-/** The events that every cluster has. */
+/** The kinds of event that the base class handles. */
 type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'chunk' | 'peerLost';
 
-/** `Kind` has the events that a subclass adds. */
+/** `Kind` lists the extra kinds of event that a subclass schedules. */
 export abstract class VirtualCluster<Node extends VirtualNode, Kind extends string = never> {
   readonly queue = new EventQueue<Node, NodeEventKind | Kind>();
   /** The simulated time in milliseconds, from 0. */
@@ -22,7 +22,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
   protected abstract takeTurn(node: Node, replica: Replica): void;
   /** Schedules the event `tick` for the replica's next deadline. */
   protected abstract scheduleTick(node: Node, replica: Replica): void;
-  /** Returns how long a turn has kept the node busy. */
+  /** Returns how long the node stays busy after handling a batch of inputs. */
   protected abstract busyMsAfter(node: Node): number;
   /** Handles the arrival of a message. */
   protected abstract receive(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void;
@@ -37,7 +37,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     this.queue.add(this.nowMs + ms, 'written', node, node.disk.begin(persist));
   }
 
-  /** Reads a chunk of the snapshot in force, which takes `ms`. */
+  /** Reads a chunk of the current snapshot, which takes `ms`. */
   read(node: Node, request: ChunkRequest, ms: number): void {
     this.queue.add(this.nowMs + ms, 'chunk', node, node.life, null, request);
   }
@@ -48,7 +48,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     if (kind === 'message') this.receive(event, node);
     else if (kind === 'written') this.#completeWrite(node, detail);
     else if (kind === 'peerLost') this.#losePeer(node, detail);
-    // All other events belong to one life of the node.
+    // Other events are dropped if the node has died since they were scheduled.
     else if (detail === node.life) this.continueLife(event, node);
   }
 
@@ -87,7 +87,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     if (node.replica === replica) this.scheduleTick(node, replica);
   }
 
-  /** An earlier event may have moved the tick. */
+  /** Runs the node's timers, unless this tick was rescheduled in the meantime. */
   #maybeTick(node: Node, atMs: number): void {
     const { replica } = node;
     if (replica === null || atMs !== node.tickAtMs) return;
@@ -95,7 +95,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     this.tick(node, replica);
   }
 
-  /** A crash may have lost the write. */
+  /** Completes a disk write, unless a crash has discarded it. */
   #completeWrite(node: Node, number: number): void {
     if (number !== node.disk.writeNumber) return;
     this.finishWrite(node);

@@ -1,4 +1,4 @@
-/** A simulated node outside its replica: its disk, and the inputs that wait for its next turn. */
+/** The simulated machine around a replica: its disk, and its queue of unhandled inputs. */
 
 import {
   type Configuration,
@@ -18,19 +18,19 @@ export class VirtualNode {
   readonly id: NodeId;
   disk: MemoryDisk;
   replica: Replica | null = null;
-  /** Counts the lives of the node. Events of an earlier life are dropped. */
+  /** The incarnation number, incremented at each death. Events of an earlier incarnation are dropped. */
   life = 0;
   /** The node is busy or paused until then, and handles no input. */
   busyUntilMs = 0;
   /** When the node's next tick comes. */
   tickAtMs = Number.POSITIVE_INFINITY;
-  /** True when effects are ready that the last turn did not take. */
+  /** True when the replica has more effects ready than its last batch returned. */
   hasMore = false;
   #inbox: Input[] = [];
   #inboxMessages = 0;
   #hasTick = false;
 
-  /** `configuration` has the members that the node knows before its first life. */
+  /** `configuration` is the initial membership on the node's disk. */
   constructor(index: number, configuration: Configuration) {
     this.index = index;
     this.id = nodeIdOf(index);
@@ -41,7 +41,7 @@ export class VirtualNode {
     return this.#inbox.length > 0;
   }
 
-  /** Ends the life of the node. Only its disk survives. */
+  /** Kills the node. Only its disk survives. */
   die(): void {
     this.replica = null;
     this.life += 1;

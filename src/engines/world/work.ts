@@ -1,9 +1,9 @@
-/** Long work that its caller can do in slices. */
+/** Long computations written as generators, so that callers can run them in time slices. */
 
-/** It yields wherever it can be paused. */
+/** A computation that yields at each point where it can be paused. */
 export type Work<Result, Progress = unknown> = Generator<Progress, Result, undefined>;
 
-/** Does work to its end, without a pause. */
+/** Runs `work` to completion synchronously, and returns its result. */
 export function finished<Result>(work: Work<Result>): Result {
   for (;;) {
     const step = work.next();

@@ -1,4 +1,4 @@
-/** What watchers of a world are told: its view, and the changes since they last asked. */
+/** Holds the view of a simulated cluster, and buffers its changes until `takeChanges` is called. */
 
 import {
   type ClusterView,
@@ -12,8 +12,7 @@ import {
 } from '../../core/control/index.js';
 
 /**
- * How many changes wait for a watcher. Then the older half is dropped: who comes so late must begin with
- * the view.
+ * The limit on buffered changes. On overflow the older half is dropped, and the reader must start from the full view.
  */
 const changesMax = 20_000;
 
@@ -42,7 +41,7 @@ export class WorldBoard implements EngineBoard {
     this.publish({ type: 'node', id, change });
   }
 
-  /** Publishes an event at a time in simulated milliseconds. Null stands for the whole cluster. */
+  /** Publishes an event at a time in simulated milliseconds. `id` is null for cluster-wide events. */
   record(id: NodeId | null, event: RawEvent, atMs = this.nowMs()): void {
     this.#lastOrder += 1;
     const place = { at: dateOf(atMs), node: id, order: this.#lastOrder };
@@ -56,7 +55,7 @@ export class WorldBoard implements EngineBoard {
   }
 }
 
-/** Returns the ISO time of a moment. A world begins at 1970-01-01T00:00:00.000Z. */
+/** Formats a simulated time as an ISO date. Simulated time starts at 1970-01-01T00:00:00.000Z. */
 export function dateOf(atMs: number): string {
   return new Date(atMs).toISOString();
 }

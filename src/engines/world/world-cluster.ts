@@ -1,6 +1,5 @@
 /**
- * The machinery of a world: replicas whose links and disks work until a user breaks them. What users
- * want, and what they are shown, is in world.ts.
+ * Runs replicas on simulated links and disks, which fail only when a user injects a fault. world.ts has the public API.
  */
 
 import { type ErrorData, toErrorData } from '../../core/base/index.js';
@@ -22,7 +21,7 @@ import type { WorldNode } from './world-node.js';
 import type { OpenRequest } from './world-request.js';
 
 interface ClusterSettings {
-  /** The class of the replicas, which depends on the version of the recipe. */
+  /** `Replica`, or `Version1Replica` to replay a simulation that release 0.1.0 saved. */
   readonly replicaClass: typeof Replica;
   readonly seed: number;
   readonly latencyMs: readonly [min: number, max: number];
@@ -30,23 +29,23 @@ interface ClusterSettings {
   readonly options: Omit<ReplicaOptions, 'id' | 'prngSeed'>;
 }
 
-/** Told what happens at the nodes. */
+/** Callbacks for node activity. A turn is one pass in which a node handles its inputs and produces effects. */
 interface ClusterListener {
-  /** Called before anything of a turn leaves the node. */
+  /** Called before the node's effects (messages, replies, disk writes) are carried out. */
   turnTaken(node: WorldNode, effects: Effects): void;
-  /** Called when all effects of a turn are on their way. */
+  /** Called after the node's messages have been sent. */
   turnEnded(effects: Effects): void;
-  /** The node ends by itself. */
+  /** Called when the replica throws or its disk fails. */
   crashed(node: WorldNode, error: ErrorData): void;
 }
 
 /** How long a disk takes for a write, or for reading a chunk of a snapshot. */
 const diskMs = { min: 0.5, max: 1.5 } as const;
 
-/** A timer that is still due after a turn gets another one so much later. */
+/** The retry delay for a timer that is still due after the node has run. */
 const overdueMs = 1;
 
-/** The shortest time that `pass` lets pass. */
+/** The smallest step by which `pass` advances the clock. */
 const instantMs = 0.001;
 
 type WorldEvent = Scheduled<WorldNode, string>;
@@ -55,7 +54,7 @@ type WorldEvent = Scheduled<WorldNode, string>;
 export class WorldCluster extends VirtualCluster<WorldNode> {
   readonly nodes = new Map<NodeId, WorldNode>();
   readonly links: Links;
-  /** How clients read. */
+  /** The default consistency of client reads. */
   readonly reads: ReadMode;
   readonly #replicaClass: typeof Replica;
   readonly #seed: number;
@@ -73,12 +72,12 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.#listener = listener;
   }
 
-  /** The nodes that neither are dead nor paused. */
+  /** The nodes that are neither dead nor paused. */
   get running(): readonly WorldNode[] {
     return [...this.nodes.values()].filter(({ state }) => state === 'running');
   }
 
-  /** The running leader of the highest term: a deposed leader may not know that it is. */
+  /** The running leader with the highest term. A deposed leader may still consider itself the leader. */
   get leader(): WorldNode | null {
     const termOf = ({ replica }: WorldNode) => replica?.raftState.currentTerm ?? 0;
     const leaders = this.running.filter(({ replica }) => replica?.raftState.leadership);
@@ -88,14 +87,14 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     );
   }
 
-  /** Gives the node an input for a turn of its own, also when a turn is in progress. */
+  /** Queues an input for a later event. Unlike `deliver`, this is safe while the node is handling other input. */
   submit(node: WorldNode, input: Input): void {
     if (node.replica !== null && node.offer(input)) {
       this.queue.add(this.nowMs, 'wake', node, node.life);
     }
   }
 
-  /** Begins a life from what the disk of the node holds. */
+  /** Starts a new replica on the node, from the state on its disk. */
   begin(node: WorldNode): Replica {
     const options = { ...this.#options, id: node.id, prngSeed: lifeSeed(this.#seed, node) };
     const replica = new this.#replicaClass(
@@ -109,7 +108,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     return replica;
   }
 
-  /** Ends the life of a node at once. The others notice that their connection to it breaks. */
+  /** Kills a node: its open requests fail, and its peers are notified of the lost connection. */
   end(node: WorldNode): void {
     for (const request of node.openRequests) request.lose(this.nowMs);
     node.openRequests.clear();
@@ -131,7 +130,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.deliver(node, { type: 'tick' });
   }
 
-  /** Runs everything that is due until then. */
+  /** Runs all events that are due by `untilMs`, and advances the clock to that time. */
   runUntil(untilMs: number): void {
     while (this.queue.nextAtMs <= untilMs) this.#runNext();
     this.nowMs = Math.max(this.nowMs, untilMs);
@@ -154,7 +153,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     }
   }
 
-  /** Lets disks and nodes work for at most `ms`, and stops short of the next arrival or timer. */
+  /** Advances the clock by at most `ms`, so disk writes complete, but stops just before the next message or timer. */
   pass(ms: number): void {
     const endMs = this.nowMs + ms;
     const limitMs = () => Math.min(endMs, this.#nextHeldAtMs() - instantMs);
@@ -173,13 +172,13 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     );
   }
 
-  /** Lets a message arrive now. */
+  /** Delivers a message in flight now. */
   run(flight: LinkMessage): void {
     flight.dueAtMs = this.nowMs;
     this.#arrive(flight.number);
   }
 
-  /** Lets a message arrive after all others that are on their way. */
+  /** Postpones a message until all others in flight have arrived. */
   delay(flight: LinkMessage): void {
     this.links.delay(flight);
     const to = this.nodes.get(flight.message.to);
@@ -191,7 +190,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     return state === 'running' && replica ? replica.nextDeadlineMs : Number.POSITIVE_INFINITY;
   }
 
-  /** Moves the time on to the next timer of a running node, and lets it expire before all else. */
+  /** Advances the clock to the node's next timer, and fires it ahead of any other due event. */
   runTimer(node: WorldNode): void {
     this.nowMs = Math.max(this.nowMs, this.timerAtMs(node));
     this.deliver(node, { type: 'tick' });
@@ -210,13 +209,13 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   }
 
   /**
-   * Returns null when the node has crashed. After a disk has lied, the log of a node may contradict what the
-   * others know to be committed, and Raft goes no further then.
+   * Feeds the node its inputs and returns the effects, or null if the replica threw. That can happen after a disk has
+   * lost synced writes: the log may then contradict committed entries, and Raft refuses to continue.
    */
   #effectsOf(node: WorldNode, replica: Replica): Effects | null {
     try {
       replica.handle({ type: 'clock', nowMs: this.nowMs });
-      // After a pause the election timer has expired while heartbeats wait, and those count first.
+      // Handle messages before timers, so that heartbeats queued during a pause reset the expired election timer.
       for (const input of node.takeInbox()) if (input.type !== 'tick') replica.handle(input);
       if (replica.nextDeadlineMs <= this.nowMs) replica.handle({ type: 'tick' });
       return replica.takeEffects();
@@ -226,14 +225,14 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     }
   }
 
-  /** A timer that has been put off meanwhile needs no turn. `resume` looks at those of a paused node. */
+  /** Only reschedules if the deadline has moved. Skips a paused node, whose timers `resume` checks. */
   protected override tick(node: WorldNode, replica: Replica): void {
     if (node.isPaused) return;
     if (replica.nextDeadlineMs <= this.nowMs) super.tick(node, replica);
     else this.scheduleTick(node, replica);
   }
 
-  /** An earlier tick stays. It is put off when it comes. */
+  /** Keeps a tick that is already scheduled earlier; `tick` reschedules it when it fires. */
   protected override scheduleTick(node: WorldNode, { nextDeadlineMs }: Replica): void {
     const atMs = nextDeadlineMs > this.nowMs ? nextDeadlineMs : this.nowMs + overdueMs;
     if (atMs >= node.tickAtMs || atMs === Number.POSITIVE_INFINITY) return;

@@ -1,6 +1,6 @@
 /**
- * The engine of a simulated world: it carries out the planner's orders. A change that needs the leader continues as time
- * advances, and reports a failure as an event. Orders about time are in world-time.ts.
+ * Executes user actions on a simulated cluster. An action that needs the leader completes as simulated time advances,
+ * and reports failure as an event. Actions that control time are in world-time.ts.
  */
 
 import { LetoError, unreachable } from '../../core/base/index.js';
@@ -33,7 +33,7 @@ import { WorldNode } from './world-node.js';
 import type { WorldTime } from './world-time.js';
 import { viewOfNode, type WorldWatch } from './world-watch.js';
 
-/** The parts of a world. */
+/** The components of a simulated cluster. */
 export interface WorldParts {
   readonly seed: number;
   readonly cluster: WorldCluster;
@@ -55,7 +55,7 @@ export class WorldEngine {
   }
 
   /**
-   * Returns the affected nodes, and the intent as a recipe stores it. It yields only during a `step`.
+   * Executes an intent. Returns the affected nodes, and the normalized intent for replay. Yields only during a `step`.
    * @throws {LetoError} when the intent is refused
    */
   *act(given: Intent): Work<Pick<IntentPlan, 'intent' | 'nodes'>, number> {
@@ -199,7 +199,7 @@ export class WorldEngine {
     });
   }
 
-  /** A node that comes back has the data of its earlier membership (3.8). */
+  /** Adds a node under the first free id. A node that was removed earlier rejoins with its old disk (3.8). */
   #add(isLearner: boolean): NodeId {
     const { cluster, board, watch, seed } = this.#parts;
     const ids = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`));
@@ -216,7 +216,7 @@ export class WorldEngine {
     return id;
   }
 
-  /** Two users may have removed the same node. */
+  /** Does nothing if the node is already gone, because its removal may have been requested twice. */
   #remove(id: NodeId): void {
     const { cluster, board, watch } = this.#parts;
     const node = cluster.nodes.get(id);

@@ -1,4 +1,4 @@
-/** A node of a world through all its lives: what it keeps, and what a user has done to it. */
+/** A simulated node across restarts: its disk, its open client requests and its injected faults. */
 
 import type { Prng } from '../../core/base/index.js';
 import { type DiskFault, Ledger, type LifeState } from '../../core/control/index.js';
@@ -11,14 +11,14 @@ import type { OpenRequest, WorldConnection } from './world-request.js';
 export class WorldNode extends VirtualNode {
   readonly ledger = new Ledger();
   readonly diskPrng: Prng;
-  /** What the present life tells. Null while the node is dead. */
+  /** The telemetry of the current incarnation. Null while the node is dead. */
   telemetry: LifeTelemetry | null = null;
   isPaused = false;
-  /** The connection of clients to the present life. */
+  /** The connection that all clients share. It is dropped when the node dies. */
   connection: WorldConnection | null = null;
   readonly openRequests = new Set<OpenRequest>();
   #diskFault: DiskFault = { type: 'ok' };
-  /** What a lying disk has really written. */
+  /** The data that is really durable while the disk lies about fsync. Null without that fault. */
   #written: MemoryDisk | null = null;
 
   constructor(index: number, configuration: Configuration, seed: number) {
@@ -35,14 +35,14 @@ export class WorldNode extends VirtualNode {
     return this.#diskFault;
   }
 
-  /** A disk that stops lying writes what it holds back. */
+  /** Ending the `lying` fault, in which the disk fakes fsync, makes all writes so far durable. */
   set diskFault(fault: DiskFault) {
     this.#diskFault = fault;
     if (fault.type === 'lying') this.#written ??= this.disk.copy();
     else this.#written = null;
   }
 
-  /** The disk completes its write, since it does not die with the node. */
+  /** A write in progress still completes, because the disk outlives the node. */
   override die(): void {
     if (this.disk.writing) this.disk.finish();
     super.die();
@@ -51,10 +51,10 @@ export class WorldNode extends VirtualNode {
     this.connection = null;
   }
 
-  /** Loses what a lying disk has not written. */
+  /** Discards the writes that a `lying` disk reported as synced without storing them. */
   losePower(): void {
     if (!this.#written) return;
-    // Writes that were in progress must not be taken for those of the next life.
+    // Keep the write counter, so that completions of old writes are not mistaken for writes after the restart.
     const { writeNumber } = this.disk;
     this.disk = this.#written.copy();
     this.disk.writeNumber = writeNumber;

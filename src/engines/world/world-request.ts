@@ -1,4 +1,4 @@
-/** The command of a client to one node of a world, and what became of it. */
+/** A client's command to a simulated node, and its outcome. */
 
 import { errorReply, isWithin, LetoError, type Reply, unreachable } from '../../core/base/index.js';
 import { checkOptionNames } from '../../core/control/index.js';
@@ -30,9 +30,9 @@ export interface WorldRequest {
   readonly reply: Reply | null;
 }
 
-/** How a command is sent. Each part has a default. */
+/** Options for `world.request`. All are optional. */
 export interface RequestOptions {
-  /** The guarantee behind a read, instead of that of the world. */
+  /** The consistency of this read. Overrides the `reads` option of the world. */
   readonly reads?: ReadMode;
   /** Makes a write take effect once, however often it is sent with this id and serial (6.3). */
   readonly session?: SessionSerial;
@@ -41,7 +41,7 @@ export interface RequestOptions {
 const readModes: readonly unknown[] = ['linearizable', 'lease', 'local'] satisfies ReadMode[];
 
 /**
- * What a real node refuses when it reads RAFT SESSION and RAFT READS would end the life of a simulated one.
+ * Validates options as a real node validates RAFT SESSION and RAFT READS. Bad values would crash a simulated node.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkRequestOptions(options: RequestOptions): void {
@@ -59,15 +59,15 @@ export function checkRequestOptions(options: RequestOptions): void {
   throw new LetoError('LETO_BAD_OPTION', message);
 }
 
-/** The one connection of clients to a life of a node. */
+/** The single connection that all clients of a simulated node share, until the node dies. */
 export class WorldConnection {
   lastWriteIndex = 0 as LogIndex;
 
-  /** `port` names the connection in the biographies of entries. */
+  /** `port` identifies the client in entry histories. */
   constructor(readonly port: number) {}
 }
 
-/** The connection as the replica knows it, for one command. */
+/** The client of one command, as the replica sees it: the shared connection, plus the command's read mode. */
 export class WorldClient implements RequestClient {
   readonly #connection: WorldConnection;
 
@@ -91,7 +91,7 @@ export class WorldClient implements RequestClient {
   }
 }
 
-/** A request that a node has taken. */
+/** A request that was delivered to a live node. */
 export class OpenRequest implements WorldRequest, Request {
   answeredAtMs: number | null = null;
   state: RequestState = 'pending';
@@ -111,7 +111,7 @@ export class OpenRequest implements WorldRequest, Request {
     this.answeredAtMs = atMs;
   }
 
-  /** The node has died, and with it the connection. */
+  /** Fails the request because its node died. A write may still have taken effect. */
   lose(atMs: number): void {
     this.state = this.command.spec.kind === 'write' ? 'uncertain' : 'refused';
     this.reply = errorReply('ERR the connection to the node was lost');

@@ -1,6 +1,6 @@
 /**
- * The intents about time. A world has one time for everything: messages and disks slow down and stop with
- * it, and neither speed nor steps change what happens.
+ * Executes the actions that control simulated time, such as `speed` and `step`. Timers, messages and disks share one
+ * clock, so changing the speed or single-stepping does not change the outcome.
  */
 
 import { unreachable } from '../../core/base/index.js';
@@ -57,7 +57,7 @@ export class WorldTime {
     this.#showTrigger();
   }
 
-  /** Must be called when a node or a link may have failed. */
+  /** Forces the scheduled split vote if the leader is lost. Must be called when a node or a link may have failed. */
   maybeExpireTimers(): void {
     if (!this.#trigger.isArmed) return;
     const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
@@ -99,11 +99,11 @@ export class WorldTime {
     if (!this.#trigger.isArmed) this.#expireTimers();
   }
 
-  /** All timers expire at one instant, and what a lease relied on is void (6.4.1). */
+  /** Expires all election timers together. That breaks the timing that leases assume, so they are revoked (6.4.1). */
   #expireTimers(): void {
     const isLeader = ({ replica }: WorldNode) => Boolean(replica?.raftState.leadership);
     const followers = this.#cluster.running.filter((node) => !isLeader(node));
-    // Delivered later, a message of the lost leader would make a candidate a follower again.
+    // Deliver the old leader's messages first. Later they would turn a candidate back into a follower.
     for (const flight of [...this.#cluster.links.flights]) {
       if (!followers.some(({ id }) => id === flight.message.from)) this.#cluster.run(flight);
     }

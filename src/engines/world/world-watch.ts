@@ -1,7 +1,4 @@
-/**
- * Tells watchers what happens in a world, as the supervisor of a real cluster does: events at once, and
- * the state of the nodes whenever somebody looks.
- */
+/** Publishes the telemetry of a simulated cluster: events as they happen, and node state whenever the view is read. */
 
 import type { ErrorData } from '../../core/base/index.js';
 import {
@@ -23,15 +20,15 @@ import { dateOf, type WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
-/** The least time of who watches between two reports of the messages. */
+/** The minimum interval between reports of message traffic, in the viewer's time (not simulated time). */
 const trafficMsMin = 100;
-/** How many of the entries that a node drops at once are told without being asked for. */
+/** When a node truncates its log, histories are published for at most this many of the dropped entries. */
 const toldAtOnceMax = 10;
 
-/** What biographies and views name as the host of all nodes. */
+/** The host name shown for every simulated node. */
 const host = 'world';
 
-/** Returns what the view shows of a node before its first life. */
+/** Returns the initial view of a node that has not started yet. */
 export function viewOfNode(id: NodeId): NodeView {
   return newNodeView(id, host, '');
 }
@@ -40,7 +37,7 @@ export class WorldWatch {
   readonly #cluster: WorldCluster;
   readonly #board: WorldBoard;
   readonly #rows = new ClusterRows();
-  /** How long somebody has watched: simulated time divided by the speed. */
+  /** The time that has passed for the viewer: simulated time divided by the speed. */
   #watchedMs = 0;
   #trafficAtMs = 0;
   #lastRequestOrder = 0;
@@ -77,7 +74,7 @@ export class WorldWatch {
     this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
   }
 
-  /** `error` is why the node ends by itself. Null when a user ends it. */
+  /** Ends a node and publishes its death. `error` is the cause of a crash, or null for a kill or a stop. */
   lifeEnds(node: WorldNode, type: 'killed' | 'stopped', error: ErrorData | null): void {
     const { nowMs } = this.#cluster;
     this.refresh();
@@ -92,7 +89,7 @@ export class WorldWatch {
     }
   }
 
-  /** Must be called before anything of a turn leaves the node. */
+  /** Publishes the events in a node's effects. Must be called before the effects are carried out. */
   turnTaken(node: WorldNode, effects: Effects): void {
     const { nowMs } = this.#cluster;
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
@@ -117,7 +114,7 @@ export class WorldWatch {
     this.#board.record(null, { type: 'ready' }, this.#cluster.nowMs);
   }
 
-  /** Returns what the nodes know of an index, or what one of them knows. */
+  /** Returns the history of a log index, merged from all nodes, or from the node `only` if given. */
   biography(index: number, only: NodeId | null): Biography {
     const asked = [...this.#cluster.nodes.values()].filter(
       ({ id }) => only === null || id === only,
@@ -132,7 +129,7 @@ export class WorldWatch {
     return entryHistoryOf(index, accounts, dateOf);
   }
 
-  /** Publishes the present state of the nodes, of their messages, and of what is held. */
+  /** Publishes the current node states, message traffic and, while time is stopped, the pending events. */
   refresh(): void {
     const alive = [...this.#cluster.nodes.values()].filter(({ telemetry }) => telemetry !== null);
     for (const { telemetry } of alive) telemetry?.writeRow();
@@ -157,7 +154,7 @@ export class WorldWatch {
     }
   }
 
-  /** Steps take no time of who watches, and yet the messages that they lose must be shown. */
+  /** Reports traffic while single-stepping, when no viewer time passes, so that lost messages still show. */
   #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
     if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
     this.#watchedMs += trafficMsMin;

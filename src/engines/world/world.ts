@@ -1,6 +1,6 @@
 /**
- * A whole cluster in simulated time, for pages and for tests: the replicas that ship, on simulated links,
- * disks and clocks. It takes the intents that a real cluster takes, and tells the same changes.
+ * A whole cluster in simulated time, for web pages and tests: production replicas on simulated links, disks and clocks.
+ * It accepts the same actions (intents) as a real cluster, and reports the same telemetry.
  */
 
 import {
@@ -45,21 +45,21 @@ import { checkRequestOptions, type RequestOptions, type WorldRequest } from './w
 
 /** A message between two nodes, from when it is sent until it is due. */
 export interface MessageOnItsWay extends MessageNote {
-  /** The name by which the intents `run`, `lose` and `delay` know it. */
+  /** Identifies the message in the intents `run`, `lose` and `delay`. */
   readonly number: number;
   /** In simulated milliseconds since the world began. */
   readonly sentAtMs: number;
   readonly dueAtMs: number;
 }
 
-/** The rebuilding of a world, which yields the simulated time that it has reached. */
+/** A replay in progress: a generator that yields the simulated time reached, and returns the rebuilt `World`. */
 export type WorldReplay = Work<World, number>;
 
-/** The longest time that `replayWorld` replays. It blocks its caller meanwhile. */
+/** The limit on simulated time in `replayWorld`, which blocks its caller while it runs. */
 export const replayMsMax = 24 * 3_600_000;
-/** The longest time that one call of `advance` lets pass. */
+/** The largest argument that `advance` accepts. */
 export const advanceMsMax = 3_600_000;
-/** Times in recipes are whole microseconds, so that they stay short. */
+/** Times are rounded to microseconds, to keep a saved `WorldRecipe` short. */
 const stepsPerMs = 1000;
 
 /**
@@ -241,7 +241,7 @@ export class World {
     return finished(forkInSteps(this, atMs));
   }
 
-  /** Rebuilds a world from its recipe, as it was at a moment. Steps can pass that moment, but not `msMax`. */
+  /** Replays a recipe up to `untilMs`. A recorded `step` may overshoot that time, but throws beyond `msMax`. */
   static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
     for (const [at, act] of recipe.acts.entries()) {
@@ -262,10 +262,7 @@ export class World {
     return world;
   }
 
-  /**
-   * Must be called before an act: lets happen what is due by now, so that the recipe tells what came first.
-   * Returns the time.
-   */
+  /** Must precede each action: runs the events due by now, so a replay has the same order. Returns the time. */
   #settle(): number {
     if (this.#acts.length >= actsMax) {
       const message = `this world has taken ${actsMax} acts; begin a new one`;
@@ -309,14 +306,14 @@ export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
 }
 
 interface ReplayBounds {
-  /** The moment to reach, by default the end. */
+  /** The simulated time to replay to. Defaults to the end of the recipe. */
   readonly atMs?: number | undefined;
-  /** The limit of that moment at the default heartbeat. */
+  /** The limit on `atMs` at the default heartbeat interval. It scales with the recipe's interval. */
   readonly msMax: number;
 }
 
 /**
- * Checks a recipe immediately, and returns the work of replaying it.
+ * Validates a recipe immediately, and returns a generator that replays it incrementally.
  * @throws {LetoError} as `replayWorld` does
  */
 export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldReplay {
@@ -328,13 +325,13 @@ export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldR
   return World.again(recipe, atMs, msMax);
 }
 
-/** Does what `world.fork` does, in steps. */
+/** Like `world.fork`, but returns a generator that does the work incrementally. */
 export function forkInSteps(world: World, atMs: number): WorldReplay {
   checkMoment(atMs, world.nowMs);
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
 }
 
-/** For lessons: moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+/** For lessons: advances the stopped clock by at most `ms`, but not up to the next message or timer. */
 export function passStoppedTime(world: World, ms: number): void {
   World.pass(world, ms);
 }

@@ -10,7 +10,7 @@ const key = 'trickle';
 interface WrittenCluster {
   /** Null while no view has arrived. */
   readonly view: () => ClusterView | null;
-  /** The words need no quotes. */
+  /** Sends a command to a node. The words that this writer passes never need quoting. */
   readonly send: (
     node: NodeView['id'],
     words: readonly string[],

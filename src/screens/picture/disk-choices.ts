@@ -1,6 +1,6 @@
 import type { DiskFault } from '../../core/control/index.js';
 
-/** The faults of a disk that the screens offer, with their labels on the page. The verb `disk` takes any delay. */
+/** The disk faults that the UIs offer, with their labels on the web page. Other delays need `leto-cluster disk`. */
 export const diskChoices: readonly { readonly label: string; readonly fault: DiskFault }[] = [
   { label: 'Disk is fine', fault: { type: 'ok' } },
   { label: 'Disk is slow', fault: { type: 'slow', delayMs: 100 } },

@@ -1,7 +1,7 @@
 /**
- * Asks for the commands of the entries that a grid of logs shows, which a view does not hold. An entry is known
- * by its index and term, and never changes (3.5), so each is asked for once. That does not hold for a node that
- * may be faulty: its latest commands are in the view, and its others are kept apart from those of other nodes.
+ * Fetches and caches the commands of the entries in the log grid, which the cluster view lacks. Index and term identify
+ * an entry (3.5), so each is fetched once. A node with a possibly buggy Raft may break that rule: the view has its
+ * latest commands (`lastCommands`), and its older ones are cached per node.
  */
 
 import type { AnswerTo, ClusterView, NodeView, Question } from '../../core/control/index.js';
@@ -10,7 +10,7 @@ import { isFold, type LogGrid, type LogRow } from './log-grid.js';
 import type { CommandOf } from './log-labels.js';
 
 const commandsKeptMax = 2000;
-/** The pause after a round of questions, and after one in which a node did not answer. */
+/** The delay between rounds of fetches: after a success, and after a node failed to answer. */
 const pauseMs = { answered: 80, failed: 1000 };
 
 type Ask = <Q extends Question>(question: Q) => Promise<AnswerTo<Q>>;
@@ -23,7 +23,7 @@ interface Wanted {
 const keyOf = ({ index, term }: Wanted) => `${index} ${term}`;
 const ownKeyOf = (entry: Wanted, { id }: NodeView) => `${keyOf(entry)} ${id}`;
 
-/** Looks among the `known` commands, and then in the histories of dropped entries. */
+/** Returns a lookup of entries' commands that tries the cache `known`, then the histories of dropped entries. */
 export function commandsIn(
   { dropped }: ClusterView,
   known: ReadonlyMap<string, string>,
@@ -46,14 +46,14 @@ export class EntryCommands {
   #isBusy = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Adds to `known`, by `index term`. Its owner clears it when the cluster is replaced by another. */
+  /** Fills the cache `known`, keyed by `index term`. The caller must clear it when it switches clusters. */
   constructor(known: Map<string, string>, ask: Ask, onLearned: () => void) {
     this.#known = known;
     this.#ask = ask;
     this.#onLearned = onLearned;
   }
 
-  /** Learns the commands of this grid. Null stops that. */
+  /** Starts fetching the commands that `grid` shows. Null stops fetching. */
   follow(grid: LogGrid | null): void {
     this.#grid = grid;
     if (!grid && this.#timer !== undefined) this.#endPause();
@@ -105,7 +105,7 @@ export class EntryCommands {
         const to = wanted.find((one) => one.index >= index && !isWanted(one.index + 1))?.index;
         await this.#askLog(node, index, to ?? index);
       }
-      // What a node no longer knows is not asked of it again.
+      // Cache a miss as '', so that this node is not asked for the entry again.
       if (!this.#isKnown({ index, term }, node)) this.#keep(ownKeyOf({ index, term }, node), '');
     }
     if (wanted.length > 0 && this.#grid) this.#onLearned();
@@ -119,7 +119,7 @@ export class EntryCommands {
     }
   }
 
-  /** The ledger of a node outlives it, and has the commands of its latest entries. */
+  /** Fetches a command from a dead or paused node, through its recent entry history, which stays readable. */
   async #askLedger(node: string, index: number): Promise<void> {
     const { entries } = await this.#ask({ type: 'why', node, index });
     for (const { term, command } of entries) {

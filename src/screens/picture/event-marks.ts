@@ -1,4 +1,4 @@
-/** How drawings mark events: with a sign, with a few words, and in red if it is a fault or a loss. */
+/** How diagrams mark events: a glyph, a short label, and red for a fault or a loss. */
 
 import type { ClusterEvent } from '../../core/control/index.js';
 import type { EventRun } from './event-runs.js';
@@ -8,7 +8,7 @@ interface EventMark {
   readonly label: string;
 }
 
-/** Changes of roles and links have no sign: they are drawn as bars and lines. */
+/** Role and link changes have no glyph, because they are drawn as bars and lines. */
 const marks: Partial<Record<ClusterEvent['event'], EventMark>> = {
   killed: { glyph: '✗', label: 'killed' },
   crashed: { glyph: '!', label: 'crashed' },
@@ -64,7 +64,7 @@ const words: Partial<Record<ClusterEvent['event'], (event: ClusterEvent) => stri
   timersAligned: () => 'timers aligned',
 };
 
-/** Returns a few words for the events of a run, to stand beside their node. */
+/** Returns a short label for a group of repeated events, to be drawn beside their node. */
 export function briefWords({ last, count, failures }: EventRun): string {
   if (last.event === 'linkChanged') {
     const change = last.cut ? 'cut' : isFaultyChange(last) ? 'faulty' : 'healed';

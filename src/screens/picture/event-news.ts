@@ -1,10 +1,10 @@
-/** Tells the events that people want to read from those that only programs need. */
+/** Filters routine events out of the event lists that users see. */
 
 import type { ClusterEvent } from '../../core/control/index.js';
 
 type EventType = ClusterEvent['event'];
 
-/** What happens whenever a cluster starts and nobody interferes. */
+/** The events of a normal, undisturbed cluster start. */
 const routineOfStart: ReadonlySet<EventType> = new Set([
   'started',
   'configurationChanged',
@@ -19,12 +19,12 @@ const routineOfStart: ReadonlySet<EventType> = new Set([
   'entryCommitted',
 ]);
 
-/** What neither belongs to the start nor disturbs it. */
+/** Events unrelated to startup. They are always shown, and do not make a start count as disturbed. */
 const asides: ReadonlySet<EventType> = new Set(['recordingStarted', 'warned']);
 
 /**
- * Leaves out that the first nodes started, that the cluster is ready, and changes of the speed: every screen shows
- * the speed anyway, and a lesson changes it at each step.
+ * Drops the initial `started` events, `ready`, and speed changes. Every screen shows the speed anyway, and a lesson
+ * changes it at each step.
  */
 export function withoutChatter(events: readonly ClusterEvent[]): ClusterEvent[] {
   const readyAt = events.findIndex(({ event }) => event === 'ready');
@@ -37,8 +37,8 @@ export function withoutChatter(events: readonly ClusterEvent[]): ClusterEvent[] 
 }
 
 /**
- * Leaves out the chatter, and of a start that is over and took its usual course all but who won. If somebody slowed
- * or disturbed the first election, they want to see it.
+ * Like `withoutChatter`, but also reduces a completed, normal startup to its `becameLeader` event. If the user slowed
+ * or disturbed the first election, all its events are kept.
  */
 export function newsAmong(events: readonly ClusterEvent[]): ClusterEvent[] {
   const readyAt = events.findIndex(({ event }) => event === 'ready');

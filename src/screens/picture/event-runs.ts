@@ -1,6 +1,5 @@
 /**
- * Groups repeated events, so that those that matter stay in sight. The terminal UI and the page show the
- * groups.
+ * Collapses repeated events into groups for the terminal UI and the web page, so that important events stay visible.
  */
 
 import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/index.js';
@@ -12,14 +11,14 @@ export interface EventRun {
   readonly first: ClusterEvent;
   readonly last: ClusterEvent;
   readonly count: number;
-  /** The failures of all candidates of a term that nobody won. Empty for any other event. */
+  /** For a split vote, the failed election of each candidate in the term. Otherwise empty. */
   readonly failures: readonly ClusterEvent[];
 }
 
-/** A change that several links or nodes undergo alike. */
+/** How to group a kind of event that applies the same change to several links or nodes. */
 interface SharedChange extends Pick<Group, 'isSame'> {
   readonly subject: string;
-  /** Where the sentence about the first one mentions the others. */
+  /** Where to insert "; same for N more ..." in the first event's text. */
   readonly othersAt: RegExp;
 }
 
@@ -31,7 +30,7 @@ const sharedChanges = new Map<ClusterEvent['event'], SharedChange>([
   ],
 ]);
 
-/** Returns what a list of events shows: the news, or with a filter all events that match it. */
+/** Returns the groups for an event list: all events that match `filter`, or the non-routine ones if it is empty. */
 export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
   return groupEvents(filter === '' ? newsAmong(events) : events, filter);
 }
@@ -68,18 +67,18 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
   return runs;
 }
 
-/** Returns the event in whose place a run stands. A run of commits names the latest entry, so it is that one. */
+/** Returns the event that gives a group its position: the first, or the last for commits, whose text is shown. */
 export function placeOfRun({ first, last }: EventRun): ClusterEvent {
   return last.event === 'entryCommitted' ? last : first;
 }
 
 interface RunWords {
   readonly text: string;
-  /** How often this happened. 1 also when the text speaks for all events of the run. */
+  /** The repeat count to display. It is 1 when `text` already summarizes the whole group. */
   readonly times: number;
 }
 
-/** Returns what a run says in place of its events. */
+/** Returns the text and the repeat count to display for a group of events. */
 export function runWords({ first, last, count, failures }: EventRun): RunWords {
   if (count === 1) return { text: first.text, times: 1 };
   if (failures.length > 0) return { text: splitVoteText(failures), times: 1 };
@@ -88,7 +87,7 @@ export function runWords({ first, last, count, failures }: EventRun): RunWords {
     const others = `; same for ${pluralize(count - 1, `more ${shared.subject}`)}`;
     return { text: first.text.replace(shared.othersAt, others), times: 1 };
   }
-  // Each commit is of another entry, and under load not every one is told.
+  // Commits get no count: each is of a different entry, and under load not all are reported.
   if (first.event === 'entryCommitted') {
     return { text: last.text.replace(/(?=: |$)/, ', after earlier ones'), times: 1 };
   }
@@ -105,7 +104,7 @@ function splitVoteText(failures: readonly ClusterEvent[]): string {
 
 interface Group {
   readonly source: string;
-  /** True when the event is one with an earlier one of the same source. */
+  /** True when `event` should be merged with `other`, an earlier event from the same source. */
   readonly isSame: (event: ClusterEvent, other: ClusterEvent) => boolean;
 }
 
@@ -118,7 +117,7 @@ function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
   return { source: event.node ?? '', isSame: isRepeatOf };
 }
 
-/** True when two links have changed alike. */
+/** True when two link events describe the same change, ignoring which link. */
 function isSameChange(event: ClusterEvent, other: ClusterEvent): boolean {
   const textOf = (change: ClusterEvent) => describeLink({ ...change, from: '', to: '' });
   return textOf(event) === textOf(other);

@@ -1,6 +1,6 @@
 /**
- * The style sheet of the figures that the page and the report draw alike. Both name the other colours: `--ink`,
- * `--quiet`, `--alert` and `--panel`. What has no term, such as a sample of the legend, is grey.
+ * CSS for the figures that the web page and the HTML report share. Each of those defines `--ink`, `--quiet`, `--alert`
+ * and `--panel`. Shapes without a Raft term, such as legend samples, are grey.
  */
 export const figureStyle = `
 .figure { --term: var(--quiet); margin: 6px 0 0; }

@@ -1,4 +1,4 @@
-/** Measures, cuts and wraps text in terminal columns, for the terminal UI and for what verbs print. */
+/** Measures, truncates and wraps text in terminal columns, for the terminal UI and for CLI output. */
 
 /** The characters of one UTF-16 code unit that take two cells: East Asian ones, and some emoji. */
 const widePattern =

@@ -1,4 +1,4 @@
-/** What the terminal UI, the page and the report have in common: words, layouts and background writes. */
+/** Code shared by the terminal UI, the web page and the HTML report: labels, layouts and background writes. */
 
 export { BackgroundWriter } from './background-writer.js';
 export { diskChoices } from './disk-choices.js';

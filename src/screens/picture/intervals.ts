@@ -1,4 +1,4 @@
-/** Values that last for a time. */
+/** Represents a value that changes over time as a list of intervals. */
 
 /** A value and how long it lasted, in milliseconds. */
 export interface Interval<T> {

@@ -1,15 +1,19 @@
-/** Reads the fragment of an address as `name=value&name=value`, and undoes what mail programs do to links. */
+/** Parses a URL fragment as `name=value&name=value`, and repairs the damage that mail programs do to links. */
 
 import { badOption } from '../../core/base/index.js';
 
 export const linkLimits = {
-  /** More than `replayWorld` accepts: a tab can stay open for days, and its replay can be watched and abandoned. */
+  /**
+   * Higher than the limit of `replayWorld`: a tab can run for days, and its replay shows progress and can be cancelled.
+   */
   replayMsMax: 7 * 24 * 3_600_000,
   /** Some mail programs cut longer links. */
   mailedLengthMax: 2000,
-  /** Chromium opens no address of more than 2 MiB. */
+  /** The longest link that we create. Chromium does not open URLs over 2 MiB. */
   madeLengthMax: 2_000_000,
-  /** Other browsers open the longer links that earlier releases made. A recipe unpacks to as many bytes. */
+  /**
+   * The longest link that we open, as earlier releases made longer ones. Also limits its decompressed size in bytes.
+   */
   openedLengthMax: 32_000_000,
 } as const;
 
@@ -25,7 +29,7 @@ export function fieldsOfLink(fragment: string): ReadonlyMap<string, string | nul
   checkLinkLength(fragment.length, linkLimits.openedLengthMax);
   let text = fragment.replace(/^#/, '');
   for (let round = 0; round < encodingsMax; round += 1) text = percentDecoded(text);
-  // A long link is broken into lines, which a reply marks with `>`.
+  // Mail programs wrap long links, and prefix quoted lines with `>`.
   const whole = text.replace(/[\s>\u00ad\u200b]/g, '').replace(/&(?:amp;)+/g, '&');
   const pairs = whole.split(/[&?]/, fieldsMax).map((field) => field.split('=', 2).map(firstWord));
   return new Map(pairs.flatMap(([name, value = null]) => (name ? [[name, value]] : [])));
@@ -53,7 +57,7 @@ function percentDecoded(text: string): string {
   });
 }
 
-/** Drops the punctuation of the sentence in which a link stood. So no link that the page makes ends in any. */
+/** Strips punctuation picked up from the sentence around a link. Our own links must therefore not end in any. */
 function firstWord(text: string): string {
   const end = text.search(/[^\p{L}\p{M}\p{N}._-]/u);
   return (end < 0 ? text : text.slice(0, end)).replace(/\.{1,9}$/, '');

@@ -1,7 +1,4 @@
-/**
- * Chooses the indexes that the picture of the logs shows, and folds the others. log-grid.ts fills the
- * columns with cells.
- */
+/** Chooses which log indexes get a column in the log grid (log-grid.ts), and collapses the ranges between them. */
 
 /** One index, or several that are folded into one column. */
 export interface IndexRange {
@@ -23,8 +20,8 @@ export function columnsAround(indexes: Iterable<number>, end: number): IndexRang
 }
 
 /**
- * Returns at most `countMax` columns from 1 to `end`. The `wanted` indexes get their own, the first ones first.
- * The columns that are left go to the neighbours of `centre`.
+ * Returns at most `countMax` columns that cover indexes 1 to `end`. The `wanted` indexes, in priority order, get a
+ * column each. Any remaining columns go to the indexes nearest `centre`.
  */
 export function chooseColumns(
   wanted: readonly number[],

@@ -1,4 +1,4 @@
-/** What the picture of the logs points out: where they diverge, and what nodes have dropped. */
+/** Finds what the log grid highlights: where the nodes' logs diverge, and which entries they have dropped. */
 
 import {
   type ClusterView,
@@ -21,12 +21,12 @@ export function reportedTerm(report: NodeReport | null, index: number): number |
   return report.logTerms.findLast(({ from }) => from <= index)?.term ?? null;
 }
 
-/** Returns the command of an entry from the view, which has those of nodes that may be faulty. */
+/** Returns an entry's command from `lastCommands`, which only nodes with a possibly buggy Raft report. */
 export function reportedCommand({ report, lastCommands }: NodeView, index: number): string | null {
   return lastCommands?.[lastCommands.length - 1 - ((report?.lastLogIndex ?? 0) - index)] ?? null;
 }
 
-/** Returns the digits of the longest term in any log. A faulty node may hold entries from beyond its own term. */
+/** Returns the number of digits of the highest term. A buggy node's log may have terms above its current term. */
 export function termDigitsOf(view: ClusterView): number {
   const terms = view.nodes.flatMap(({ report }) => report?.logTerms.map(({ term }) => term) ?? []);
   return String(Math.max(termOf(view), ...terms)).length;
@@ -34,7 +34,7 @@ export function termDigitsOf(view: ClusterView): number {
 
 /** Returns the first index at which two logs hold different entries. Null when there is none. */
 export function divergenceOf({ nodes }: ClusterView): number | null {
-  // Correct logs can begin to differ only where a term, or what is known of a log, begins.
+  // Correct logs can first differ only at the start of a term, or at the first index that a node reports.
   const starts = nodes.flatMap(({ report, lastCommands = [] }) => {
     if (!report) return [];
     const known = lastCommands.map((_, back) => report.lastLogIndex - back);
@@ -47,8 +47,8 @@ export function divergenceOf({ nodes }: ClusterView): number | null {
 }
 
 /**
- * Returns what the latest leader has made nodes drop, oldest first. No clock ends that, so that a class can
- * talk about it for as long as it likes.
+ * Returns the log truncations since the latest election, oldest first. They do not time out, so that they stay on
+ * screen while a teacher discusses them.
  */
 export function dropsOf({ events }: ClusterView): LogDrop[] {
   const elected = events.findLastIndex(({ event }) => event === 'becameLeader');

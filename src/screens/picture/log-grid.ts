@@ -1,6 +1,6 @@
 /**
- * Lays the logs of all nodes side by side. The terminal UI and the page draw the grid. A cell is what its node
- * holds now; all else is a mark beside it.
+ * Lays out the logs of all nodes as a grid, which the terminal UI and the web page draw. Cells show each log's current
+ * content; dropped entries, nextIndex and matchIndex are marks beside the cells.
  */
 
 import {
@@ -14,21 +14,21 @@ import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.j
 
 /** What one node holds in one column. */
 export type LogCell =
-  /** One entry, or in a fold those up to `lastIndex`. */
+  /** One entry or, in a column that collapses a range, the entries up to `lastIndex`. */
   | {
       readonly type: 'held';
       readonly lastIndex: number;
       /** Null for entries of several terms, and where the node did not report it. */
       readonly term: number | null;
-      /** By what this node knows. Null for a fold in which the committed entries end, or the log does. */
+      /** According to this node's commitIndex. Null for a collapsed range that is only partly committed or present. */
       readonly isCommitted: boolean | null;
-      /** True when the node's snapshot has its effect too. */
+      /** True when the node's snapshot also covers these entries. */
       readonly isInSnapshot: boolean;
     }
-  /** The log ends before the column, or begins after it, since a snapshot has replaced the entries. */
+  /** `missing`: the log ends before the column. `compacted`: a snapshot has replaced the entries. */
   | { readonly type: 'missing' | 'compacted' };
 
-/** What stands beside a cell. */
+/** A marker drawn beside a cell of the log grid. */
 export type LogMark = 'dropped' | 'nextIndex' | 'matchIndex';
 
 export interface LogRow {
@@ -36,12 +36,12 @@ export interface LogRow {
   /** One for each column. */
   readonly cells: readonly LogCell[];
   readonly marks: readonly (readonly LogMark[])[];
-  /** What the leader knows of this log. Null for the leader's own log and without a leader. */
+  /** The leader's nextIndex and matchIndex for this node. Null for the leader itself, and without a leader. */
   readonly progress: NodeReport['peers'][number] | null;
 }
 
 export interface LogGrid {
-  /** They cover every index up to the one after the longest log, at least. */
+  /** The columns cover all indexes from 1 to at least one past the end of the longest log. */
   readonly columns: readonly IndexRange[];
   readonly rows: readonly LogRow[];
   /** The first index at which two logs hold different entries. */
@@ -51,17 +51,17 @@ export interface LogGrid {
 
 /** How many columns a screen has room for. */
 interface LogRoom {
-  /** With nothing but a term in each cell. */
+  /** How many columns fit if each cell shows only a term. */
   readonly narrow: number;
-  /** With a command too. */
+  /** How many columns fit if each cell also shows a command. */
   readonly wide: number;
 }
 
 /** Logs as short as those of the paper's figures are shown whole, even if that leaves no room for commands. */
 const wholeColumnsMax = 16;
-/** The columns that longer logs get before commands get any room. */
+/** Longer logs get at least this many columns before any width is spent on commands. */
 const foldedColumnsMin = 10;
-/** The places after the longest log that are shown because entries were dropped from them. */
+/** The limit on extra columns past the end of the longest log that show where entries were dropped. */
 const dropsBeyondEndMax = 4;
 
 /** `focus` is an index that the user has scrolled to. With null the grid follows the ends of the logs. */
@@ -128,7 +128,7 @@ function cellOf(report: NodeReport | null, { from, to }: IndexRange): LogCell {
   if (!report || from > report.lastLogIndex) return { type: 'missing' };
   const lastIndex = Math.min(to, report.lastLogIndex);
   const isInSnapshot = lastIndex <= report.snapshotIndex;
-  // An entry that has left the memory before a snapshot covers it is still in the log on the disk.
+  // Check both: an entry evicted from memory but not yet in a snapshot is still in the log on disk.
   if (isInSnapshot && lastIndex < report.firstLogIndex) return { type: 'compacted' };
   const isMixed = report.logTerms.some((run) => from < run.from && run.from <= lastIndex);
   const isAlike = lastIndex === to && (to <= report.commitIndex || from > report.commitIndex);

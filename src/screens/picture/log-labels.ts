@@ -1,4 +1,4 @@
-/** Shares the room that a grid of logs leaves among the commands of its entries. */
+/** Distributes the spare width of the log grid among columns, to label entries with their commands. */
 
 import type { NodeView } from '../../core/control/index.js';
 import { isFold, type LogGrid } from './log-grid.js';
@@ -7,7 +7,7 @@ import { isFold, type LogGrid } from './log-grid.js';
 export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
 
 interface LogLabels {
-  /** For each column, the characters that its cells need beside their terms, with a blank. 0 for none. */
+  /** For each column, the width of its label, including one space. 0 if it has no label. */
   readonly chars: readonly number[];
   /** For each row and column, the text after the term. */
   readonly texts: readonly (readonly string[])[];
@@ -20,12 +20,12 @@ const shortCharsMax = 12;
 
 const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 
-/** A cell is about what a command does, and `why` tells how it came. */
+/** The command without its session prefix and "(forwarded)" suffix. `leto-cluster why` shows those. */
 function longForm(command: string): string {
   return cutTo(command.replace(/^session .*? #\d+: | \(forwarded\)$/g, ''), longCharsMax);
 }
 
-/** A session and its serial number tell a retry from a new request. */
+/** Keeps the session id and serial number if they fit, because they distinguish a retry from a new request. */
 function numberedForm(command: string): string {
   const numbered = command.replace(/^session | \(forwarded\)$/g, '');
   return numbered.length <= longCharsMax ? numbered : longForm(command);
@@ -67,13 +67,13 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   );
   const others = newestFirst.filter((at) => !changes.includes(at));
   for (const form of [shortForm, longForm]) for (const at of changes) give(form, [at]);
-  // Short logs that differ are read as a whole, like a figure: a few wide columns among many would disturb.
+  // In short, diverged logs, label at least the newer half or nothing: a few wide columns would hinder comparison.
   const newerHalf = others.slice(0, Math.ceil(others.length / 2) + 1);
   const isFigure =
     !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
   if (!isFigure || give(shortForm, newerHalf)) {
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
-    // Room for one command goes to the newest that is known, and is not kept empty for a newer one.
+    // Prefer the newest known command, so that scarce width is not reserved for one that is still being fetched.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
     if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
       [numberedForm, longForm].some((form) => give(form, others));
@@ -84,7 +84,7 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   return { chars, texts };
 }
 
-/** A new entry gets the width of the one before it until its command is known, so that the picture is calm. */
+/** Returns a column's label width. Until its command is known, it takes the previous column's, to avoid jitter. */
 function charsFor(
   commands: readonly (readonly (string | null)[])[],
   at: number,

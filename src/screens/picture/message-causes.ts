@@ -1,24 +1,24 @@
-/** Infers from events the messages that caused them. A view keeps only the latest messages themselves. */
+/** Infers which Raft messages caused each event, because the cluster view keeps only the most recent messages. */
 
 import type { ClusterEvent } from '../../core/control/index.js';
 
 export interface CausingMessage {
   readonly name: string;
   readonly from: string;
-  /** The event at which it was sent. Absent when it was sent at some time since. */
+  /** The event that sent the message. Absent when the time of sending is unknown. */
   readonly sentAt?: ClusterEvent | undefined;
   readonly term: number | undefined;
   readonly isRefused?: boolean;
 }
 
-/** After these a node may hear of an election for the first time, from a much later message. */
+/** After these events a node may learn of a leader from a much later message than the one sent at its election. */
 const reunions: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
 
 export class MessageCauses {
   /** The latest events at which messages were sent, by type, node and term. */
   readonly #sendings = new Map<string, ClusterEvent>();
 
-  /** Takes the events in their order, and returns the messages that led to this one. */
+  /** Returns the messages that caused `event`. Must be called with every event, in order. */
   take(event: ClusterEvent): CausingMessage[] {
     if (reunions.has(event.event)) {
       for (const [key, sending] of this.#sendings) {

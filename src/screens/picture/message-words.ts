@@ -1,18 +1,18 @@
-/** What a message is called, and its fields under their names in the Raft paper. */
+/** Display labels for Raft messages, and their fields under the names in the Raft paper. */
 
 import type { MessageNote } from '../../core/control/index.js';
 
-/** Each kind has its own shape. */
+/** Determines the shape with which a message is drawn. */
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
 
 interface MessageWords {
   readonly kind: MessageKind;
   readonly label: string;
-  /** For a crowded stage. May be empty. */
+  /** A shorter label, for when the drawing is crowded. May be empty. */
   readonly short: string;
 }
 
-/** Older recordings have no fields, only `details`. */
+/** Returns a message's kind and labels. Falls back to `details` for older recordings, which lack `fields`. */
 export function messageWords({ type, details, fields }: MessageNote): MessageWords {
   if (type === 'AppendEntries' && details.startsWith('heartbeat'))
     return { kind: 'heartbeat', label: 'heartbeat', short: '' };

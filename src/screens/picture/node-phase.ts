@@ -1,4 +1,4 @@
-/** The role or state of a node for people: its name, as in `status` and in JSON, and a sign. */
+/** Displays a node's role or state: a glyph, and the name that `status` and the JSON output use. */
 
 import {
   inEngineWords,
@@ -11,7 +11,7 @@ import {
 /** The role of a running node, or the state of any other. */
 export type NodePhase = NodeReport['role'] | Exclude<NodeState, 'running'>;
 
-/** The signs make a phase recognisable at a glance, without colour. */
+/** Glyphs that make a role or state recognisable without colour. */
 export const phaseGlyphs: Readonly<Record<NodePhase, string>> = {
   leader: '★',
   follower: '●',
@@ -29,7 +29,7 @@ export function phaseOf({ state, report }: Pick<NodeView, 'state' | 'report'>): 
   return state === 'running' ? (report?.role ?? 'starting') : state;
 }
 
-/** Returns the sign and the name, as in `★ leader`. */
+/** Returns the glyph and the name, as in `★ leader`. */
 export function phaseText(phase: NodePhase, view: Supporting = {}): string {
   return `${phaseGlyphs[phase]} ${inEngineWords(view, phase)}`;
 }

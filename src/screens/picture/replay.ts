@@ -1,4 +1,4 @@
-/** What both screens do with a recording that is played. */
+/** Playback controls for recordings, shared by the terminal UI and the web page. */
 
 import type { ClusterView, KeyAction } from '../../core/control/index.js';
 
@@ -31,7 +31,7 @@ export function controlReplay(player: ReplayControls, action: KeyAction<'replay'
   moves[action](player);
 }
 
-/** Hides the clock of the recording in a view that is replayed, which would look like one that runs. */
+/** Hides the "recording" indicator in a replayed view, where it would suggest that a recording is in progress. */
 export function asReplayed(view: ClusterView): ClusterView {
   return { ...view, faults: { ...view.faults, recording: null } };
 }

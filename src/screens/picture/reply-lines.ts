@@ -39,7 +39,7 @@ export function isFailure({ type }: ShownReply): boolean {
 
 /** What a client is shown for a line of commands. */
 export interface LineReply {
-  /** The replies as redis-cli shows them. Of equal ones in a row, only the first and their number. */
+  /** The replies as redis-cli shows them. Consecutive equal replies are shown once, with a count. */
   readonly lines: readonly string[];
   /** True when any reply is an error. */
   readonly isFailure: boolean;
@@ -56,7 +56,7 @@ export function lineReplyOf(replies: readonly ShownReply[]): LineReply {
   return { lines: texts.flatMap((text) => text.split('\n')), isFailure: replies.some(isFailure) };
 }
 
-/** Returns the reply by which a lesson judges a line of commands. */
+/** Returns the text of the last reply, which is the one that lessons check. */
 export function lastReplyText(replies: readonly ShownReply[]): string {
   return replies.slice(-1).flatMap(replyLines).join('\n');
 }

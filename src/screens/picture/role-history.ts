@@ -1,4 +1,4 @@
-/** What lasted how long in a run. A report reads it from a recording, and the page from the events of a view. */
+/** Roles, terms, link faults and commits over time. Built from a recording for reports, or from a view's events. */
 
 import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
 import { isFaultyChange } from './event-marks.js';
@@ -7,7 +7,7 @@ import { phaseOf } from './node-phase.js';
 import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.js';
 
 export interface RoleHistory {
-  /** What each node was, ordered by id. Covers only the time in which the cluster had the node. */
+  /** Each node's role and term over time, ordered by id. Covers only the time in which it was a member. */
   readonly lanes: readonly {
     readonly node: string;
     readonly intervals: readonly Interval<Standing>[];
@@ -21,10 +21,10 @@ export interface RoleHistory {
   readonly events: readonly { readonly t: number; readonly event: ClusterEvent }[];
 }
 
-/** Returns the history from the oldest event that the view keeps until `untilMs`. Its times are dates. */
+/** Returns the history from the view's oldest event until `untilMs`. Times are Unix milliseconds. */
 export function roleHistoryOf(view: ClusterView, untilMs: number): RoleHistory {
   const events = inTime(view.events);
-  // While time is stopped, the latest change has not lasted yet. It must be seen all the same.
+  // Give the latest change at least 1 ms, so that it is visible while time is stopped.
   const toMs = Math.max(untilMs, (events.at(-1)?.t ?? 0) + 1);
   const faultyLinks = new IntervalBuilder<number>();
   const commits = new IntervalBuilder<number>();
@@ -63,7 +63,7 @@ function standingsIn(
     else lanes.get(node)?.end(t);
     terms.record(t, Math.max(terms.latest ?? 0, standing?.term ?? 0));
   }
-  // A node of which no event tells has not changed for as long as there are events.
+  // A node without events has had its current role for the whole period.
   for (const node of view.nodes.filter(({ id }) => !standings.of(id))) {
     const standing = { phase: phaseOf(node), term: node.report?.term ?? 0 };
     if (node.report) lanes.get(node.id)?.record(events[0]?.t ?? toMs, standing);
@@ -74,7 +74,7 @@ function standingsIn(
   };
 }
 
-/** Threads date their own events, so a later one can have a slightly earlier date. */
+/** Makes event times non-decreasing. Each thread stamps its own events, so they can be slightly out of order. */
 function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
   let t = 0;
   return events.map((event) => {

@@ -1,6 +1,6 @@
 /**
- * Draws a run to scale: a lane for each node, one for link faults, the terms, and a chart of the commitIndex. A bar has
- * the colour of its node's term, and tells the role by its fill and its name.
+ * Draws a timeline to scale: a lane for each node, one for link faults, the terms, and a chart of the commitIndex. A
+ * bar's colour shows the node's term; its fill and label show the role.
  */
 
 import { isFaultOrLoss, markOf } from './event-marks.js';
@@ -29,9 +29,9 @@ const axisHeight = 16;
 const margin = 8;
 /** Narrower bars are merged into the bar before them. */
 const barWidthMin = 0.3;
-/** An election, or what has only just begun, is drawn wider than it is. */
+/** The minimum width of a candidate's bar and of a lane's latest bar, which could otherwise be invisible. */
 const briefWidthMin = 4;
-/** The least distances between two signs on a lane, between two steps of the chart, and between ticks. */
+/** Minimum spacing in pixels between event glyphs, between steps of the commit chart, and between axis ticks. */
 const distanceMin = { marks: 7, commits: 2, ticks: 80 };
 const tickStepsMs = [100, 200, 500, 1000, 2000, 5000, 10_000, 30_000, 60_000, 300_000, 900_000];
 const hourMs = 3_600_000;
@@ -39,7 +39,7 @@ const hourMs = 3_600_000;
 interface TimeAxis {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Of the whole figure, with its names. */
+  /** The width of the whole figure, including the row labels. */
   readonly width: number;
   readonly timeText: (ms: number) => string;
 }
@@ -86,7 +86,7 @@ function ticks({ fromMs, toMs, width, x, timeText }: Scale, bottom: number): Svg
   const count = Math.floor((toMs - firstMs) / stepMs) + 1;
   return Array.from({ length: count }, (_, at) => firstMs + at * stepMs).flatMap((ms) => {
     const text = timeText(ms).replace('.000', '');
-    // A clock without fractions names each second once.
+    // Skip a tick whose label repeats the previous one, as happens when `timeText` omits fractions of a second.
     if (ms > firstMs && timeText(ms - stepMs) === timeText(ms)) return [];
     const half = textWidth(text) / 2;
     const middle = Math.max(half, Math.min(x(ms), width - half));
@@ -98,7 +98,7 @@ function ticks({ fromMs, toMs, width, x, timeText }: Scale, bottom: number): Svg
 }
 
 function termStarts({ terms }: RoleHistory, scale: Scale, bottom: number): SvgPart[] {
-  // From the right, since the latest term is the one that must have its name.
+  // Place labels from right to left, so that the latest term always gets one.
   let freeUntil = scale.width;
   return visibleOf(terms, scale)
     .filter(({ value }) => value > 0)
@@ -147,10 +147,10 @@ function roleBars(lane: RoleHistory['lanes'][number], scale: Scale, y: number): 
   ];
 }
 
-/** `y` is the middle. */
+/** A rectangle whose `x` is its left edge and whose `y` is its vertical centre. */
 type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
-/** The hatching is a dashed line as thick as the bar, which needs no pattern with an id in the document. */
+/** Draws one bar. Hatching is a dashed line as thick as the bar, which avoids an SVG <pattern> and its id. */
 function bar({ phase, term }: Standing, box: Box, title?: string): SvgPart[] {
   const { x, y, width } = box;
   const name = phaseNames[phase];
@@ -210,7 +210,7 @@ function commitChart({ commits }: RoleHistory, scale: Scale, top: number): SvgPa
   ];
 }
 
-/** Explains what the history has, and nothing else. */
+/** Returns a legend of only the roles and event glyphs that occur in the history. */
 function legendOf({ lanes, events }: RoleHistory): LegendItem[] {
   const phases = new Set(
     lanes.flatMap(({ intervals }) => intervals.map(({ value }) => value.phase)),

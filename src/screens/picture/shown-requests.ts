@@ -1,8 +1,8 @@
-/** Keeps the requests with which a lesson prepared its cluster out of the picture. */
+/** Hides the client requests that a lesson made while setting up its cluster. */
 
 import type { ClusterView } from '../../core/control/index.js';
 
-/** Returns the view without the answered requests up to `order`. */
+/** Returns the view without the answered requests whose sequence number is at most `order`. */
 export function withRequestsAfter(view: ClusterView, order: number): ClusterView {
   if (order === 0) return view;
   const nodes = view.nodes.map(({ requests, ...node }) => {

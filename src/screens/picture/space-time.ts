@@ -1,7 +1,6 @@
 /**
- * Draws what happened as a space-time diagram: a line for each node, a labelled mark for each event, and arrows for the
- * messages that caused them. Events stand in their order and not to scale, since most of an election happens within a
- * few milliseconds.
+ * Draws a space-time diagram: a line for each node, a labelled mark for each event, and arrows for the messages that
+ * caused them. Events are in order but not to scale, because most of an election takes only a few milliseconds.
  */
 
 import type { ClusterEvent } from '../../core/control/index.js';
@@ -26,9 +25,9 @@ import {
 /** The least distance between two events, and between two labels. */
 const columnWidth = 40;
 const labelGap = 10;
-/** Between two lines there is a row for the names of messages, and below it one for the labels of events. */
+/** The distance between two nodes' lines. It fits a row of message names above a row of event labels. */
 const laneHeight = 38;
-/** Above the first line are the times, and the events of the whole cluster. */
+/** The y coordinates of the timestamps, the labels of cluster-wide events, and the first node's line. */
 const rows = { times: 10, cluster: 25, firstLane: 50 };
 const markRadius = 4.5;
 
@@ -39,7 +38,7 @@ interface Point {
 
 interface Lane {
   readonly y: number;
-  /** Where the present piece of the line began, and what the node is since. */
+  /** Where the current segment of the node's line starts. `standing` is its role and term from there on. */
   x: number;
   standing: Standing | null;
 }
@@ -50,7 +49,7 @@ const leftOut: ReadonlySet<string> = new Set(['recordingStarted', 'recordingStop
 interface SpaceTimeOptions {
   /** The number of events that are drawn: the latest ones. */
   readonly columnsMax: number;
-  /** Writes the time of an event, which is an ISO time. */
+  /** Formats an event's ISO timestamp. */
   readonly timeText: (at: string) => string;
 }
 
@@ -64,7 +63,7 @@ export function spaceTimeFigure(
     .slice(-columnsMax);
   const columns = new Map(runs.map((run) => [placeOfRun(run), run]));
   const diagram = new Diagram(nodesNamedIn(ids, [...columns.keys()]), timeText);
-  // Those without a column still say who leads and who is dead.
+  // Pass in the undrawn events too, because they still change the nodes' roles.
   for (const event of events) diagram.take(event, columns.get(event));
   return diagram.finish();
 }
@@ -75,15 +74,15 @@ class Diagram {
   readonly #bottom: number;
   readonly #standings = new Standings();
   readonly #causes = new MessageCauses();
-  /** From the back to the front. */
+  /** The four layers of the drawing, from back to front. */
   readonly #lines: SvgPart[] = [];
   readonly #arrows: SvgPart[] = [];
   readonly #marks: SvgPart[] = [];
   readonly #labels: SvgPart[] = [];
   readonly #places = new Map<ClusterEvent, Point>();
-  /** Where the latest text of each row ends, by the row's height. */
+  /** The x at which the last label in each row ends, keyed by the row's y. */
   readonly #rowEnds = new Map<number, number>();
-  /** The marks whose messages have their name already. */
+  /** The arrow origins that already have a message label, so that a broadcast is labelled once. */
   readonly #named = new Set<Point>();
   #x = 0;
   #time = '';
@@ -95,7 +94,7 @@ class Diagram {
     this.#bottom = yOf(ids.length - 1) + 10;
   }
 
-  /** `run` is the one that is drawn in the place of this event, if any. */
+  /** Processes the next event. `run` is the group of events to draw at its position, if any. */
   take(event: ClusterEvent, run: EventRun | undefined): void {
     const lane = this.#lanes.get(event.node ?? '');
     this.#standings.take(event);
@@ -148,7 +147,7 @@ class Diagram {
     this.#lines.push({ ...line, title: titleOf(run) });
   }
 
-  /** Moves on until the label has room in its row, and names the time if that has room too. */
+  /** Starts a column far enough right for its label to fit, and adds a timestamp if there is room. */
   #addColumn(event: ClusterEvent, y: number, text: string, look: Pick<SvgPart, 'kind' | 'term'>) {
     // Arrows arrive from the left, so the label begins at its mark.
     this.#x = Math.ceil(Math.max(this.#x + columnWidth, this.#rowEnds.get(y) ?? 0));
@@ -160,7 +159,7 @@ class Diagram {
     this.#lines.push(linePart('tick', this.#x, rows.times + 4, this.#x, this.#bottom));
   }
 
-  /** Returns false, and writes nothing, when the row is taken there. */
+  /** Adds a label. Returns false, adding nothing, if it would overlap the previous label in its row. */
   #write(left: number, y: number, text: string, { kind, term }: Pick<SvgPart, 'kind' | 'term'>) {
     if (left < (this.#rowEnds.get(y) ?? 0)) return false;
     const width = textWidth(text);
@@ -183,7 +182,7 @@ class Diagram {
     const start = (sentAt && this.#places.get(sentAt)) ?? { x: to.x - 0.7 * columnWidth, y };
     this.#arrows.push({ ...arrowPart(isRefused ? 'refusal' : 'message', start, to), term });
     if (this.#named.has(start)) return;
-    // The name stands left of the arrow, where the other arrows of its sender are not.
+    // Prefer a label left of the arrow, away from the sender's other arrows.
     const rowY = (to.y > y ? y : y - laneHeight) + 15;
     const crossX = start.x + ((to.x - start.x) * (rowY - 4 - y)) / (to.y - y);
     const look = { kind: 'message-name', term };
@@ -224,7 +223,7 @@ function arrowPart(kind: string, from: Point, to: Point): SvgPart {
   return { tag: 'path', kind, attributes: { d } };
 }
 
-/** Explains what the diagram has, and nothing else. */
+/** Returns a legend of only the line and arrow styles that occur in the diagram. */
 function legendOf(parts: readonly SvgPart[]): LegendItem[] {
   const { width, height } = sampleSize;
   const y = height / 2;

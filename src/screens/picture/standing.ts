@@ -1,4 +1,4 @@
-/** What a node is, and in which term, as far as its events tell. */
+/** Derives each node's role and term from the cluster's events. */
 
 import type { ClusterEvent } from '../../core/control/index.js';
 import type { NodePhase } from './node-phase.js';
@@ -12,7 +12,7 @@ export function isSameStanding(a: Standing, b: Standing): boolean {
   return a.phase === b.phase && a.term === b.term;
 }
 
-/** The role of a node after these events of its own. The others leave it as it was. */
+/** A node's role after each kind of event. Other events leave the role unchanged. */
 const rolesAfter: Partial<Record<ClusterEvent['event'], NodePhase>> = {
   started: 'follower',
   restarted: 'follower',
@@ -35,11 +35,11 @@ interface Known {
   readonly isLearner: boolean;
 }
 
-/** Follows all nodes through the events of a cluster, in their order. */
+/** Tracks the role and term of every node. Pass the cluster's events to `take`, in order. */
 export class Standings {
   readonly #known = new Map<string, Known>();
 
-  /** Returns null for a node of which no event has told yet, and for one that was removed. */
+  /** Returns a node's role and term. Null if no event has revealed them yet, or the node was removed. */
   of(node: string): Standing | null {
     const known = this.#known.get(node);
     if (!known) return null;
@@ -65,14 +65,14 @@ function knownAfter(known: Known, { event, node, term, learners }: ClusterEvent)
     return { ...known, isLearner: learners?.some((id) => id === node) ?? false };
   }
   const role = rolesAfter[event];
-  // What a node reports may arrive after the news of its death.
+  // A node's last events may arrive after the event of its death.
   const isLate = known.role === 'dead' && event !== 'restarted' && event !== 'started';
-  // A faulty node may vote for another one and stay what it is.
+  // A buggy leader or candidate may vote for another node without stepping down.
   const isAside = event === 'votedFor' && ['leader', 'candidate'].includes(known.role);
   if (!role || isLate || (isAside && term === known.term)) return known;
   const isPaused = known.isPaused && role !== 'dead';
   if (term === undefined) return { ...known, role, isPaused };
-  // A PreVote asks about a term that has not begun.
+  // A pre-candidate's event carries the term that it campaigns for, one above its current term.
   return { ...known, role, isPaused, term: role === 'preCandidate' ? term - 1 : term };
 }
 

@@ -1,13 +1,13 @@
-/** A drawing as a list of parts, so that the report can write it as text and the page as elements. */
+/** Describes SVG drawings as plain data, which the HTML report renders as text and the web page as DOM elements. */
 
 export interface SvgPart {
   readonly tag: 'path' | 'circle' | 'rect' | 'text';
-  /** Names its meaning for the style sheet. */
+  /** The element's CSS classes. */
   readonly kind: string;
-  /** The term whose colour it has. */
+  /** The Raft term that determines the element's colour. */
   readonly term?: number | undefined;
   readonly attributes: Readonly<Record<string, string | number>>;
-  /** Says what it is, on hover and to a screen reader. */
+  /** The tooltip, also read by screen readers. */
   readonly title?: string;
   readonly text?: string;
 }
@@ -18,18 +18,18 @@ export interface Drawing {
   readonly parts: readonly SvgPart[];
 }
 
-/** A drawing with all that it takes to read it. */
+/** A drawing with its row labels and legend. */
 export interface Figure {
-  /** Says what it shows, to a screen reader. */
+  /** A description of the figure for screen readers. */
   readonly label: string;
-  /** The names of its rows, which stay in view while the drawing is scrolled. */
+  /** The row labels, which stay in view while the drawing is scrolled. */
   readonly names: Drawing;
   readonly drawing: Drawing;
   readonly legend: readonly LegendItem[];
 }
 
 export interface LegendItem {
-  /** Null for a remark. */
+  /** The swatch beside the text. Null for a text-only item. */
   readonly sample: Drawing | null;
   readonly text: string;
 }
@@ -41,7 +41,7 @@ export function legendItem(text: string, ...parts: readonly SvgPart[]): LegendIt
   return { text, sample: parts.length > 0 ? { ...sampleSize, parts } : null };
 }
 
-/** Text cannot be measured outside a browser. This is the average width of a wide font. */
+/** Estimated pixels per character in a wide font, because text cannot be measured outside a browser. */
 const charWidth = 6.3;
 
 export function textWidth(text: string): number {
@@ -61,7 +61,7 @@ export function linePart(
   return { tag: 'path', kind, attributes: { d: `M${fromX} ${fromY}L${toX} ${toY}` } };
 }
 
-/** Returns the column of a figure's names. `y` is the middle of a row. */
+/** Returns the column of a figure's row labels. `y` is the vertical centre of a row. */
 export function namesDrawing(
   rows: readonly { name: string; y: number }[],
   height: number,
@@ -75,7 +75,7 @@ export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** The number of colours for terms. A term's colour comes back after that many. */
+/** Terms cycle through this many colours. */
 const termColours = 6;
 
 /** Returns the value of `data-term`, by which style sheets find the colour of a term. */

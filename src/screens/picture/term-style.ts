@@ -1,13 +1,13 @@
 import { figureStyle } from './figure-style.js';
 
 /**
- * The style sheet of what the page and the report draw alike: the colours of terms, and the figures.
+ * CSS shared by the web page and the HTML report: the colours of Raft terms, and the figures.
  *
- * A hue means a term and nothing else, and red means a fault or a loss, so no term is red or orange. Terms that follow
- * each other are far apart in hue. Each has a contrast of 4.5 or more, and of 7 on a projector.
+ * Hue is reserved for terms, and red for faults and losses, so no term is red or orange. Consecutive terms are far
+ * apart in hue. Each colour has a contrast ratio of at least 4.5, or 7 in the projector theme.
  *
- * `var(--light, a) var(--dark, b)` stands in for `light-dark(a, b)`, which Safari lacks before 17.5 and esbuild does not
- * rewrite. The switch that is `initial` yields its fallback, and the empty one yields nothing.
+ * `var(--light, a) var(--dark, b)` emulates `light-dark(a, b)`, which Safari lacks before 17.5 and esbuild does not
+ * rewrite. The variable set to `initial` yields its fallback, and the empty one yields nothing.
  */
 export const termStyle = `
 :root { --light: initial; --dark: ; }

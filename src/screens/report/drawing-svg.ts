@@ -1,4 +1,4 @@
-/** Writes a figure as text, for pages that run no script. */
+/** Renders a figure as static HTML and SVG, for pages that run no script. */
 
 import { type Drawing, type Figure, termColour } from '../picture/index.js';
 import { type Markup, markup } from './html.js';

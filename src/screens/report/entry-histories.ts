@@ -4,10 +4,10 @@ import type { Biography, EntryBiography } from '../../core/control/index.js';
 import { joined, type Markup, markup } from './html.js';
 import { preciseText } from './times.js';
 
-/** The maximum number of indexes whose stories are shown: the first ones. */
+/** The report shows the histories of dropped entries for at most this many log indexes. */
 const toldMax = 100;
 
-/** Returns nothing for a run in which no entry was dropped. `startedAt` is an ISO time. */
+/** Renders the section on dropped log entries, which is empty if there are none. `startedAt` is an ISO time. */
 export function entryHistoriesHtml(dropped: readonly Biography[], startedAt: string): Markup {
   if (dropped.length === 0) return markup``;
   const stories = dropped.slice(0, toldMax).flatMap(({ entries }) => entries);

@@ -1,6 +1,6 @@
-/** Builds the HTML and SVG of a report. `markup` escapes every value, so that no field of a recording can be forgotten. */
+/** Builds the HTML and SVG of a report. `markup` escapes every value by default, because recordings are untrusted. */
 
-/** Text that is inserted as it is. */
+/** Trusted HTML, which `markup` inserts without escaping. */
 export class Markup {
   constructor(readonly source: string) {}
 }
@@ -8,7 +8,7 @@ export class Markup {
 type Content = Markup | string | number | readonly Content[];
 
 /**
- * The tag of a template whose values are shown as text, in an element or a quoted attribute.
+ * A template tag that escapes its values, for use in element content or a quoted attribute.
  * @example markup`<ul>${names.map((name) => markup`<li>${name}</li>`)}</ul>`
  */
 export function markup(parts: TemplateStringsArray, ...values: readonly Content[]): Markup {

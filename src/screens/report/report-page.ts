@@ -1,6 +1,4 @@
-/**
- * Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures.
- */
+/** Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures. */
 
 import { clockText } from '../../core/control/index.js';
 import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
@@ -59,7 +57,7 @@ function timelineHtml(summary: RunSummary): Markup {
 function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
   const ids = lanes.map(({ node }) => node);
   const all = events.map(({ event }) => event);
-  // A recording of a running cluster begins with what had happened before.
+  // A recording that was started on a running cluster includes events from before its start.
   const timeText = (at: string) => {
     const ms = Date.parse(at) - Date.parse(startedAt);
     return ms < 0 ? 'earlier' : preciseText(ms);

@@ -1,4 +1,4 @@
-/** The figures at the top of a report, in milliseconds where the name says so. */
+/** Computes the statistics at the top of a report. */
 
 import type { Interval } from '../picture/index.js';
 import type { RunSummary } from './summary.js';
@@ -14,13 +14,12 @@ export interface RunStatistics {
   readonly firstLeaderMs: number | null;
   /** The longest time without a leader, after the first leader and while any node was alive. */
   readonly leaderlessMsMax: number;
-  /** The total of such times. */
+  /** The total time without a leader, counted in the same way as `leaderlessMsMax`. */
   readonly leaderlessMs: number;
   /** The number of entries committed during the recording. */
   readonly commits: number;
 }
 
-/** Computes the statistics of a run. */
 export function runStatisticsOf(summary: RunSummary): RunStatistics {
   const { durationMs, terms, leaders, commits, events } = summary;
   const firstLeader = leaders.find(({ value }) => value !== null) ?? null;

@@ -1,6 +1,6 @@
 /**
- * Reduces a recording to what lasted how long: roles, terms, leaders, link faults and commits.
- * screens/report/run-statistics.ts derives figures from it; screens/report/report-page.ts shows it.
+ * Reduces a recording to time intervals of roles, terms, leaders, link faults and commits. run-statistics.ts derives
+ * statistics from them, and report-page.ts renders them.
  */
 
 import { type Biography, type ClusterView, leaderOf, termOf } from '../../core/control/index.js';
@@ -14,14 +14,14 @@ import {
   type Standing,
 } from '../picture/index.js';
 
-/** Its times are milliseconds since the recording began. */
+/** A recorded run, with all times in milliseconds since the recording began. */
 export interface RunSummary extends RoleHistory {
   readonly cluster: string;
   readonly startedAt: string;
   readonly durationMs: number;
   /** Null while no node led. */
   readonly leaders: readonly Interval<string | null>[];
-  /** The stories of the indexes at which an entry was dropped, in the order of their last change. */
+  /** The latest history of each log index at which an entry was dropped. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
 }

@@ -1,6 +1,6 @@
 /**
- * The data folder of a cluster: a folder for each node, and a record of which nodes belong to it
- * (cluster-record.ts). It has one owner, from `openClusterFolder` until `close`. What a node's folder holds is up to node/storage/data-folder.ts.
+ * The data folder of a cluster: a subfolder per node (see node/storage/data-folder.ts), and a record that lists the
+ * nodes (cluster-record.ts). The folder is held exclusively from `openClusterFolder` until `close`.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -43,13 +43,13 @@ interface FolderOrigin {
   readonly isNew: boolean;
   /** True when the folder did not exist before. */
   readonly isFolderNew: boolean;
-  /** Null for a temporary folder, which nobody else knows. */
+  /** The lock on the folder. Null for a temporary folder, whose path no other cluster knows. */
   readonly claim: Lock | null;
 }
 
 export class ClusterFolder {
   readonly path: string;
-  /** True when the folder is deleted at the end. */
+  /** True when `close` deletes the folder. */
   readonly isTemporary: boolean;
   readonly #origin: FolderOrigin;
   #record: ClusterRecord;
@@ -109,7 +109,7 @@ export class ClusterFolder {
     });
   }
 
-  /** Returns true when the node was removed, so that its data is old and may come back. */
+  /** Returns true when the node was removed from the cluster. It may rejoin with its old data. */
   isFormer(id: NodeId): boolean {
     return this.#record.former.includes(id);
   }
@@ -155,16 +155,16 @@ export class ClusterFolder {
 
 interface OpenOptions {
   /**
-   * True when the record of a new cluster is written only by `markComplete`. Until then the folder holds no
-   * cluster, so that none can start with the data of some of its nodes.
+   * Delays writing a new cluster's record until `markComplete`. Without a record the folder does not count as a
+   * cluster, so it cannot be started while only some nodes have data.
    */
   readonly isRecordedLast?: boolean;
 }
 
 /**
- * Opens the data folder of a plan, or creates it.
- * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED, LETO_BAD_OPTION;
- * LETO_DATA_LOCKED while another cluster uses it
+ * Opens or creates the data folder `plan.dataDir`, or a temporary folder if that is null.
+ * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN, LETO_DATA_DAMAGED, LETO_BAD_OPTION; LETO_DATA_LOCKED
+ * while another cluster uses it
  */
 export async function openClusterFolder(
   plan: ClusterPlan,
@@ -198,7 +198,7 @@ export async function openClusterFolder(
 
 /** @throws {LetoError} LETO_DATA_LOCKED */
 async function claimCluster(path: string): Promise<Lock> {
-  // This is read first, because the other cluster goes on while the claim is tried.
+  // Read before trying the lock, because a cluster that holds it may finish starting in the meantime.
   const isComplete = (await readFields(path))?.isComplete;
   const claim = await claimFolder(path);
   if (claim) return claim;
@@ -227,7 +227,7 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
 
 async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
   const names = await listContent(path);
-  // There was no record a moment ago.
+  // The caller found no record, so another cluster must have just written this one.
   if (names.includes(recordName)) throw startingError(path);
   if (names.some((name) => !name.endsWith('.new'))) {
     const message = `${path} is not empty and holds no cluster; choose another --data-dir`;

@@ -23,7 +23,7 @@ const recordKind = {
   code: 'LETO_DATA_UNWRITABLE',
 } as const;
 
-/** `nodes` and `former` keep their meaning in every version, so that any build can delete the data. */
+/** The content of cluster.json. `nodes` and `former` are stable across versions, so any build can delete the data. */
 export interface ClusterRecord {
   readonly formatVersion: number;
   readonly clusterId: string;
@@ -31,25 +31,25 @@ export interface ClusterRecord {
   /** True once every node has created its data. From then on, an empty node folder is damage. */
   readonly isComplete: boolean;
   /**
-   * The process that creates the data. It holds no lock on a node's data before that exists, so this keeps
-   * release eeee35a, which knows no claim, out meanwhile.
+   * The process that is creating the data. Release eeee35a ignores the lock on the cluster folder, and nodes have no
+   * locks until their data exists, so this field keeps that release out in the meantime.
    */
   readonly creator?: string | null;
   /** Nodes that were added later and may not have created their data yet. */
   readonly joining: readonly string[];
   /**
-   * Nodes that were removed. Their data stays, since an id may only come back with its old data: a
-   * server that lost its state could vote twice in a term (3.8).
+   * Nodes that were removed. Their data is kept, because an id may only rejoin with its old data: a server that lost
+   * its state could vote twice in a term (3.8).
    */
   readonly former: readonly string[];
 }
 
-/** Returns null when the folder has no record, and no fields when that is not JSON. */
+/** Parses the folder's cluster.json. Returns null if it is missing, and `{}` if it is not valid JSON. */
 export async function readFields(path: string): Promise<Partial<ClusterRecord> | null> {
   const file = join(path, recordName);
   if (!pathExists(file)) return null;
   try {
-    // `repairAdvice` has users write the file, and TextEdit makes their quotes smart.
+    // Accept smart quotes: users may write this file by hand (see `repairAdvice`), and TextEdit inserts them.
     const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[“”„]/g, '"');
     return { ...JSON.parse(text) };
   } catch (error) {
@@ -83,8 +83,8 @@ export function isNameList(list: unknown): list is readonly string[] {
 }
 
 /**
- * Says how to write a lost record again, from the identities of the nodes; empty when there are none. The user must
- * do it, because the folders do not show which nodes were removed, or whether a restore was finished.
+ * Returns instructions for rebuilding a lost cluster.json from the node.json files, or '' if they do not suffice. The
+ * repair is manual because the folders do not show which nodes were removed, or whether a restore finished.
  */
 export async function repairAdvice(path: string): Promise<string> {
   const nodes: string[] = [];
@@ -93,7 +93,7 @@ export async function repairAdvice(path: string): Promise<string> {
     const text = await readFile(join(path, name, 'node.json'), 'utf8').catch((error) =>
       isMissing(error) ? '' : null,
     );
-    // The advice would leave out a node that cannot be read.
+    // Give no advice if a node is unreadable, because the suggested record would omit it.
     if (text === null) return '';
     const [, clusterId, nodeId] = /"clusterId":"([\w-]+)","nodeId":"([\w-]+)"/.exec(text) ?? [];
     if (nodeId !== name) continue;
@@ -116,7 +116,7 @@ export async function repairAdvice(path: string): Promise<string> {
   );
 }
 
-/** A temporary folder need not be `isDurable`, because the first start after a power loss deletes it. */
+/** Replaces cluster.json atomically. A temporary folder needs no fsync, because it is deleted after a power loss. */
 export async function replaceRecord(
   path: string,
   record: ClusterRecord,
@@ -125,13 +125,13 @@ export async function replaceRecord(
   const file = join(path, recordName);
   await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: isDurable });
   await renamePath(`${file}.new`, file);
-  // After a power loss, an older record would take a node that lost its data for a new one.
+  // Sync the rename. If a power loss brought back the old record, a node that lost its data could count as new.
   if (isDurable) await syncFolder(path);
 }
 
 /**
- * Writes the record of a new cluster, unless another one has written its own since the folder was read: a
- * link replaces no file.
+ * Writes the record of a new cluster. Fails if another cluster has written one in the meantime: the file is put in
+ * place with a hard link, which, unlike a rename, never overwrites.
  */
 export async function writeFirstRecord(path: string, record: ClusterRecord): Promise<void> {
   const own = join(path, `${recordName}.${record.clusterId}.new`);
@@ -141,7 +141,7 @@ export async function writeFirstRecord(path: string, record: ClusterRecord): Pro
     await syncFolder(path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw startingError(path);
-    // Some file systems have no links.
+    // Fall back to a rename, because some file systems have no hard links.
     await replaceRecord(path, record);
   } finally {
     await deleteFile(own);

@@ -12,11 +12,11 @@ interface NewNode {
 }
 
 /**
- * Creates the folder of a cluster with `nodes` nodes, which `startCluster` opens later. `fill` creates
- * the data of all of them; when it fails, nothing is left. When the process is killed meanwhile, what is
- * left counts as no cluster: nodes with and without the data would elect a leader and differ for ever.
- * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE or LETO_DATA_FOREIGN, also when the folder
- * is not empty; LETO_DATA_LOCKED
+ * Creates the folder of a cluster with `nodes` nodes, for `startCluster` to open later. `fill` writes their data; if it
+ * fails, everything is deleted. If the process is killed midway, the leftovers cannot be started: a mix of nodes with
+ * and without the data would elect a leader and diverge forever.
+ * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE or LETO_DATA_FOREIGN, also when the folder is not empty;
+ * LETO_DATA_LOCKED
  */
 export async function createClusterData<T>(
   { dataDir, nodes }: { readonly dataDir: string; readonly nodes: number },

@@ -1,6 +1,6 @@
 /**
- * The folders of clusters that are deleted at the end. The name of each says which process made it, so
- * that the next start can delete what a killed process left, without a handler of signals.
+ * Data folders of temporary clusters. A folder's name identifies the process that created it, so the next cluster to
+ * start can clean up after a killed process, and no signal handler is needed.
  */
 
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
@@ -17,7 +17,7 @@ import {
 /** `leto-cluster-<process>-<random>` */
 const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)-\w{6}$/;
 
-/** Creates a folder that is deleted when the process exits, or after its death by the next start. */
+/** Creates a folder that is deleted on exit or, if the process is killed, by the next cluster to start. */
 export async function createTemporaryFolder(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), `leto-cluster-${ownProcess()}-`));
   deleteAtExit(path);
@@ -25,14 +25,14 @@ export async function createTemporaryFolder(): Promise<string> {
 }
 
 export async function deleteTemporaryFolder(path: string): Promise<void> {
-  // What a virus scanner or an open window still holds is left to the exit, and then to the next start.
+  // If this fails (a virus scanner may hold a file open), it is retried on exit and when the next cluster starts.
   await deleteFolder(path).then(
     () => keepAtExit(path),
     () => {},
   );
 }
 
-/** Deletes the folders of processes that are gone. What cannot be deleted is left to the next start, without a wait. */
+/** Deletes the temporary folders of dead processes. A failed deletion is not retried until the next cluster starts. */
 export async function deleteAbandonedFolders(): Promise<void> {
   const names = await readdir(tmpdir()).catch(() => []);
   const isAbandoned = (name: string) => {

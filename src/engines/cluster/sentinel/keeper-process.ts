@@ -1,6 +1,6 @@
 /**
- * The keeper as its engine sees it. It is a process of its own, so that Redis goes on while this one blocks, mocks its
- * timers or is suspended. It and all that it starts end with this process, even after SIGKILL.
+ * A handle to the keeper, the child process that runs the Redis servers. A separate process keeps Redis working while
+ * this one blocks, mocks its timers or is suspended. The keeper and its children exit with us, even after SIGKILL.
  */
 
 import { fileURLToPath } from 'node:url';
@@ -21,7 +21,7 @@ interface KeeperOptions {
   readonly code: URL;
   readonly folder: string;
   readonly onNews: (news: KeeperNews) => void;
-  /** Called when the keeper has ended, and Redis with it. */
+  /** Called when the keeper process has exited, which also ends the Redis servers. */
   readonly onEnd: () => void;
 }
 
@@ -55,7 +55,7 @@ export class KeeperProcess {
     this.#tree.unref();
   }
 
-  /** @throws {LetoError} what the keeper answers; LETO_CLUSTER_GONE when it has ended */
+  /** @throws {LetoError} the error in the keeper's reply; LETO_CLUSTER_GONE when the keeper has exited */
   async order(order: KeeperOrder): Promise<KeeperReply> {
     const post = (number: number) => this.#tree.child.send({ number, order } satisfies ToKeeper);
     const reply = this.#hasEnded ? null : await this.#requests.send(post);
@@ -64,7 +64,7 @@ export class KeeperProcess {
     return reply;
   }
 
-  /** The keeper ends the servers first, because only their parent can wait for them. */
+  /** Asks the keeper to stop the Redis servers before it is killed, because only their parent can reap them. */
   async close(): Promise<void> {
     const late = setTimeout(() => this.#tree.kill(), closeMsMax);
     await this.order({ type: 'close' }).catch(() => {});

@@ -6,11 +6,11 @@ import { badOption } from '../../../core/base/index.js';
 import { redisInstallAdvice, runsRedis } from '../../../node/platform/index.js';
 
 const programs = ['redis-server', 'valkey-server'];
-/** Before it, the periods of a Sentinel cannot be shortened, and a failover takes half a minute. */
+/** Before Redis 7, Sentinel's internal periods cannot be shortened, and a failover takes half a minute. */
 const majorVersionMin = 7;
 const versionMsMax = 10_000;
 
-/** @throws {LetoError} LETO_BAD_OPTION, which says how to install one */
+/** Finds Redis or Valkey on PATH. @throws {LetoError} LETO_BAD_OPTION, with installation advice */
 export async function findRedisProgram(): Promise<string> {
   let found = '';
   for (const program of runsRedis ? programs : []) {

@@ -1,4 +1,7 @@
-/** The engine `sentinel`: real Redis, where each node is a server with its Sentinel. The keeper (src/engines/sentinel) runs them. */
+/**
+ * The `sentinel` engine: each node is a real Redis server and a Sentinel, run by a child process
+ * (src/engines/sentinel).
+ */
 
 import { join } from 'node:path';
 import { assert, assertPresent, unreachable } from '../../../core/base/index.js';
@@ -55,7 +58,7 @@ const supports: readonly Capability[] = [
 
 const engineName = 'the engine sentinel';
 
-/** As Redis has its Sentinel on 26379. */
+/** Follows Redis's convention: the server on 6379, its Sentinel on 26379. */
 const sentinelPortOffset = 20_000;
 const askPeriodMsMin = 600;
 const askPeriodStepMs = 300;
@@ -76,7 +79,7 @@ export async function startSentinelEngine(
   }
 }
 
-/** Sentinels that wait equally long split their votes. So they share out the range of election timeouts, and ask in turn. */
+/** Assigns ports and timeouts. Each Sentinel gets different timeouts, because equal ones cause split votes. */
 function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
   const { ids, port, electionTimeoutMsMin: min, electionTimeoutMsMax: max } = plan;
   const hasRoom = port !== 0 && port + sentinelPortOffset + ids.length - 1 <= portMax;
@@ -97,7 +100,7 @@ class SentinelEngine implements ClusterEngine {
   readonly #keeper: KeeperProcess;
   readonly #lines = new NodeLines();
   readonly #stores: StorePoll;
-  /** The changes of nodes that the keeper has not finished yet. */
+  /** Kills, restarts, pauses and resumes that the keeper process has not finished yet. */
   readonly #queued = new Set<NodeOrder>();
   #lastLinkChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
@@ -167,7 +170,7 @@ class SentinelEngine implements ClusterEngine {
     return this.#lines.onLines(node, listener);
   }
 
-  /** The data is deleted, so there is no gentler way. */
+  /** There is no graceful variant, because the data is deleted anyway. */
   close(): Promise<void> {
     this.#stores.stop();
     this.#closing ??= this.#keeper.close().then(() => {
@@ -177,7 +180,7 @@ class SentinelEngine implements ClusterEngine {
     return this.#closing;
   }
 
-  /** One at a time, because each starts from the links that the one before has left. */
+  /** Link changes are serialized, because each builds on the result of the previous one. */
   #changeLinks(settings: readonly LinkSetting[]): Promise<void> {
     const change = this.#lastLinkChange.then(async () => {
       const links = faultyLinksWith(this.board.view, settings);

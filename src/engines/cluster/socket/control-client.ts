@@ -114,7 +114,7 @@ export class ControlClient {
 
   /** Resolves with a copy of the cluster's view that is kept up to date. */
   async watch(): Promise<RemoteView> {
-    // Changes may arrive before the view that they apply to.
+    // Buffer changes that arrive before the initial view.
     const early: Telemetry[] = [];
     let handleChanges = (changes: readonly Telemetry[]) => {
       early.push(...changes);
@@ -128,7 +128,7 @@ export class ControlClient {
     return view;
   }
 
-  /** Reports what `send` does. Never rejects: an older cluster does not know this, and may have ended. */
+  /** Reports a command of `leto-cluster send`. Ignores errors: the cluster may lack this method, or have exited. */
   async reportSent(line: SentLine): Promise<void> {
     await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
   }
@@ -166,7 +166,7 @@ export class ControlClient {
   }
 }
 
-/** A cluster that cannot be asked speaks version 1 or 2, which its status tells apart. */
+/** Returns the cluster's protocol versions. If it lacks the `versions` method, infers 1 or 2 from its status. */
 async function versionsOf(connection: MessageConnection): Promise<readonly number[]> {
   try {
     return await connection.sendRequest(methods().versions);

@@ -45,7 +45,7 @@ export class ControlFeed {
     );
   }
 
-  /** The first batch is sent after a delay, and so after the answer that holds the view itself. */
+  /** Streams view changes in batches. The batching delay lets the reply with the initial view go out first. */
   streamChanges(cluster: HostedCluster): void {
     let batch: Telemetry[] = [];
     let timer: NodeJS.Timeout | null = null;
@@ -76,7 +76,7 @@ export class ControlFeed {
     this.#unread += count;
     if (this.#unread > unreadMax) this.#socket.destroy();
     if (this.#socket.destroyed) return;
-    // The promise resolves when the socket has taken the message. The queue before it is unbounded.
+    // The library's send queue is unbounded, so count each message as unread until the socket accepts it.
     this.#connection.sendNotification(method, params).then(
       () => {
         this.#unread -= count;

@@ -1,9 +1,7 @@
 /**
- * The JSON-RPC methods of the control socket, and how errors travel over it. control-client.ts
- * calls them and control-server.ts answers.
- *
- * A cluster may outlive the build that started it, so the protocol has a version. Methods and fields may
- * be added within a version when both sides do without them. `versions` and `down` never change.
+ * The JSON-RPC methods of the control socket, and the encoding of errors. control-client.ts calls them and
+ * control-server.ts answers. A running cluster may outlive an upgrade, so the protocol is versioned. Methods and fields
+ * may be added within a version if they are optional for both sides. `versions` and `down` never change.
  */
 
 import type { Socket } from 'node:net';
@@ -30,7 +28,7 @@ export interface DatedView {
   readonly nowMs: number;
 }
 
-/** A line of commands, as in `n2> set a 1`, and its last reply. That is null while it has only been sent. */
+/** A command line, as in `n2> set a 1`, and its last reply, which is null until one arrives. */
 export interface SentLine {
   readonly command: string;
   readonly reply: string | null;
@@ -42,21 +40,21 @@ function defineMethods() {
     /** Returns the versions of this protocol that the cluster serves. */
     versions: new RequestType0<readonly number[], ErrorData>('versions'),
     status: new RequestType0<Status, ErrorData>('status'),
-    /** Answered with the ids of the nodes that the intent concerned. */
+    /** Executes an intent, and returns the ids of the affected nodes. */
     dispatch: new RequestType<Intent, readonly string[], ErrorData>('dispatch'),
     /** Waits until the cluster is ready, or fails after the given number of milliseconds. */
     waitForReady: new RequestType<number, Status, ErrorData>('waitForReady'),
-    /** Returns the kept events. Later ones are sent as notifications `event`. */
+    /** Returns the recent events. Later ones are sent as `event` notifications. */
     events: new RequestType0<readonly ClusterEvent[], ErrorData>('events'),
     /** Asks one node a question. */
     ask: new RequestType<Question, Answers[Question['type']], ErrorData>('ask'),
     /** Returns the current view. Later changes are sent as notifications `changed`. */
     watch: new RequestType0<DatedView, ErrorData>('watch'),
-    /** Returns the kept log lines of a node. Later ones are sent as notifications `lines`. */
+    /** Returns a node's recent log lines. Later ones are sent as `lines` notifications. */
     lines: new RequestType<string, LinesAnswer, ErrorData>('lines'),
-    /** Stops the cluster. Answers at once; the socket is closed when the nodes have stopped. */
+    /** Stops the cluster. Replies immediately; the socket is closed when the nodes have stopped. */
     down: new RequestType0<null, ErrorData>('down'),
-    /** Tells a lesson what `send` does. The commands themselves go to the node's RESP port. */
+    /** Notifies a running lesson of a `leto-cluster send` command. The command itself goes to the RESP port. */
     sent: new RequestType<SentLine, null, ErrorData>('sent'),
     event: new NotificationType<ClusterEvent>('event'),
     changed: new NotificationType<readonly Telemetry[]>('changed'),
@@ -71,12 +69,11 @@ export function methods(): ReturnType<typeof defineMethods> {
   return defined;
 }
 
-/** Returns the connection that speaks JSON-RPC on a socket. The caller has it listen. */
+/** Wraps a socket in a JSON-RPC connection. The caller must call `listen` on it. */
 export function toMessageConnection(socket: Socket): MessageConnection {
   const { createMessageConnection, SocketMessageReader, SocketMessageWriter } = loadJsonRpc();
   const reader = new SocketMessageReader(socket);
-  // The timer for the rest of a message starts anew for ever when the socket closes before the rest comes,
-  // and would keep this process alive.
+  // Disable this timer: if the socket closes mid-message, it restarts forever and keeps the process alive.
   reader.partialMessageTimeout = 0;
   return createMessageConnection(reader, new SocketMessageWriter(socket));
 }

@@ -30,12 +30,12 @@ import {
   writeHomeRecord,
 } from './home.js';
 
-/** The number of programs that may be connected to one cluster at once. */
+/** The limit on concurrent control connections to one cluster. */
 const connectionsMax = 64;
 
 /**
- * The control socket of a cluster. It is claimed before the cluster starts, so that no two clusters
- * of one name run. Early requests wait until the cluster is there.
+ * The control socket of a cluster. It is bound before the cluster starts, so two clusters cannot run under the same
+ * name. Requests wait until `serve` is called.
  */
 export class ControlServer {
   readonly #name: string;
@@ -80,7 +80,7 @@ export class ControlServer {
     return server;
   }
 
-  /** Calls the listener with what `send` reports. */
+  /** Sets the listener for the commands and replies that `leto-cluster send` reports. */
   onSent(listener: (line: SentLine) => void): void {
     this.#onSent = listener;
   }
@@ -90,14 +90,14 @@ export class ControlServer {
     const { dataDir, isTemporary } = cluster;
     const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
     await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
-    // Not at the first request: by then an upgrade may have replaced the package, and `down` must still work.
+    // Load now, not at the first request: an upgrade may replace the package, and `down` must still work.
     loadJsonRpc();
     this.#resolveCluster(cluster);
   }
 
   /**
-   * Closes all connections. `keepsData` keeps the record of where the cluster's data is. Otherwise
-   * the stopped cluster that had the name before is known again.
+   * Closes all connections. With `keepsData`, home.json keeps pointing to this cluster's data. Otherwise it reverts to
+   * the stopped cluster that had this name before, or is deleted.
    */
   async release(keepsData: boolean): Promise<void> {
     const closed = once(this.#server, 'close');
@@ -119,7 +119,7 @@ export class ControlServer {
       const stop = await listenLocally(this.#server, path, (socket) => this.#accept(socket));
       if (stop === null) return false;
       this.#stopListening = stop;
-      // When a connection cannot be accepted, for lack of file descriptors, only that one is lost.
+      // Ignore accept errors, such as EMFILE: they lose only that one connection.
       this.#server.on('error', () => {});
       return true;
     } catch (error) {

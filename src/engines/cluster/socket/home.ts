@@ -25,7 +25,7 @@ import {
   userPath,
 } from '../../../node/platform/index.js';
 
-/** The last value of LETO_CLUSTER_HOME and its meaning, which must not change while a cluster runs. */
+/** Caches the resolved LETO_CLUSTER_HOME, so that the path stays the same while a cluster runs. */
 let chosen = { given: '', path: '' };
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE when this user has no home folder */
@@ -84,8 +84,8 @@ export function logPath(name: string): string {
 }
 
 /**
- * What is known about a cluster while it does not run. These fields keep their meaning in every version of
- * the file, so that `ps` and `destroy` serve the clusters of newer builds too.
+ * The content of home.json, which locates a cluster even while it is stopped. These fields are stable across format
+ * versions, so that `ps` and `destroy` also work on clusters of newer builds.
  */
 interface HomeRecord {
   readonly pid: number;
@@ -95,7 +95,7 @@ interface HomeRecord {
   readonly stoppedDataDir?: string | null;
 }
 
-/** Returns where the stopped cluster of a record keeps its data. Null when there is none. */
+/** Returns the persistent data folder that a record points to, or null if there is none. */
 export function stoppedDataDirOf(record: HomeRecord | null): string | null {
   if (!record) return null;
   return record.isTemporary ? (record.stoppedDataDir ?? null) : record.dataDir;
@@ -131,7 +131,7 @@ export async function makeClusterHome(name: string): Promise<void> {
   }
 }
 
-/** True when the home folder is a file, which holds no cluster. */
+/** True when part of the path, such as the home folder, is a file and not a folder. */
 function isNoFolder(error: unknown): boolean {
   return (error as NodeJS.ErrnoException).code === 'ENOTDIR';
 }
@@ -160,7 +160,7 @@ export async function readHomeRecord(name: string): Promise<HomeRecord | null> {
 }
 
 /**
- * Must be called before a record is replaced.
+ * Checks the format version of home.json. Must be called before the file is overwritten.
  * @throws {LetoError} LETO_DATA_FOREIGN when a newer build wrote it, LETO_DATA_UNWRITABLE when it cannot be read
  */
 export async function checkHomeVersion(name: string): Promise<void> {
@@ -171,7 +171,7 @@ export async function checkHomeVersion(name: string): Promise<void> {
 
 type Fields = Partial<HomeRecord & { formatVersion: number }>;
 
-/** A record that is missing or damaged has no fields. One that cannot be read may still lead to data. */
+/** Returns `{}` if home.json is missing or corrupt. Throws if it is unreadable, because it may still point to data. */
 async function readFields(name: string): Promise<Fields> {
   const file = join(clusterHome(name), recordName);
   try {
@@ -183,14 +183,14 @@ async function readFields(name: string): Promise<Fields> {
 }
 
 /**
- * Deletes the folder of a cluster name, and the folder of all clusters with the last of them.
+ * Deletes a cluster's folder under the home folder, and the home folder too if that leaves it empty.
  * @throws {LetoError} LETO_DATA_UNWRITABLE
  */
 export async function forgetCluster(name: string): Promise<void> {
   try {
     await deleteFolder(clusterHome(name));
   } catch (error) {
-    // Windows keeps the log of `up -d` until its process has ended. A folder without a record holds no cluster.
+    // It is enough that the record is gone. Windows cannot delete the log of `up -d` while that process runs.
     if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
     throw unusableError(clusterHome(name), 'delete', error);
   }

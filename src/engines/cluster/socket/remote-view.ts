@@ -5,7 +5,7 @@ import type { DatedView } from './control-protocol.js';
 
 export class RemoteView {
   #view: ClusterView;
-  /** What the clock of the cluster's process is ahead of `performance.now()` in this one. */
+  /** How far the clock of the cluster's process is ahead of our `performance.now()`. */
   readonly #aheadMs: number;
   readonly #listeners = new Set<(changes: readonly Telemetry[]) => void>();
 
@@ -15,8 +15,8 @@ export class RemoteView {
   }
 
   /**
-   * The current time on the clock of the views' `startedAtMs`, which runs in another process. The clocks
-   * of two processes begin differently when the system's date was set between their starts.
+   * Returns the current time on the clock of the cluster's process, which `startedAtMs` uses. Our own clock has a
+   * different origin if the system time was changed between the starts of the two processes.
    */
   nowMs(): number {
     return performance.now() + this.#aheadMs;

@@ -1,4 +1,4 @@
-/** The handle of a node's disk, for the supervisor. disk-thread.ts chooses the thread that holds it. */
+/** The main thread's handle to a node's storage, which runs in the shared disk thread (disk-thread.ts). */
 
 import type { MessagePort } from 'node:worker_threads';
 import {
@@ -22,7 +22,7 @@ export class DiskHandle {
   readonly #port: MessagePort;
   readonly #opened: Promise<void>;
   readonly #closed: Promise<unknown>;
-  /** What to call for each fault that the disk does not obey yet, oldest first. */
+  /** Callbacks of `setFault` calls that the disk thread has not acknowledged yet, oldest first. */
   readonly #onFaultObeyed: (() => void)[] = [];
   #hasFailed = false;
 
@@ -61,10 +61,7 @@ export class DiskHandle {
     this.#port.postMessage({ type: 'attach', port }, [port]);
   }
 
-  /**
-   * Sets the fault of all writes from now on. Resolves once the fault takes effect, or has closed. A new disk
-   * starts without a fault.
-   */
+  /** Injects a fault into all later writes. Resolves once it takes effect or the disk closes. A new disk has none. */
   async setFault(fault: DiskFault): Promise<void> {
     this.#port.postMessage({ type: 'fault', fault });
     const obeyed = new Promise<void>((resolve) => this.#onFaultObeyed.push(resolve));

@@ -1,18 +1,15 @@
-/**
- * The thread of this process that holds the disks of all nodes. Its own code is node/storage/disk-worker.ts, which
- * is loaded by URL.
- */
+/** Manages the worker thread that does the disk I/O of all nodes. It runs node/storage/disk-worker.ts. */
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
 import { threadOptions } from './node-options.js';
 
-/** A disk needs nothing for longer than one write. V8 would take four times as much memory for it. */
+/** This thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
 const youngGenerationMiBMax = 12;
 /** How long a thread without disks waits for the next cluster. */
 const idleMsMax = 5000;
 
-/** The thread that takes further disks, by the URL of its code. */
+/** The running disk threads that accept new disks, by script URL. */
 const threads = new Map<string, DiskThread>();
 
 /** What a disk thread opens; it must match `DataOptions` in node/storage/data-folder.ts. */
@@ -27,17 +24,17 @@ export interface DiskOptions {
   readonly isNew: boolean;
 }
 
-/** A disk in a thread. */
+/** The connection to one node's storage in the disk thread. */
 interface OpenedDisk {
   /** Carries commands to the disk and its reports. It closes when the disk is closed, or its thread ends. */
   readonly port: MessagePort;
-  /** Resolves to the reason once the thread has ended. */
+  /** Resolves with an error that describes why the disk thread ended. */
   readonly threadEnd: Promise<LetoError>;
 }
 
 /**
- * It never waits for a sync, so all disks can share it.
- * It is never terminated, since that would crash the process while LevelDB works.
+ * All disks share one thread, because it never blocks on fsync. The thread is never force-terminated, because that
+ * would crash the process during a LevelDB operation.
  */
 export class DiskThread {
   readonly #url: URL;
@@ -49,9 +46,9 @@ export class DiskThread {
   private constructor(url: URL) {
     this.#url = url;
     const resourceLimits = { maxYoungGenerationSizeMb: youngGenerationMiBMax };
-    // A profile names the thread by its `workerData`.
+    // `workerData` labels the thread in profiles.
     this.#worker = new Worker(url, { ...threadOptions(), workerData: 'disk', resourceLimits });
-    // The ports of its disks keep the process alive, if anything does.
+    // Only the MessagePorts of open disks should keep the process alive.
     this.#worker.unref();
     this.#end = new Promise((resolve) => {
       this.#worker.once('error', (error) => resolve(fromErrorData(toErrorData(error))));
@@ -64,7 +61,7 @@ export class DiskThread {
     this.#endWhenIdle();
   }
 
-  /** Starts the thread, unless it runs. It ends again if no disk is opened. */
+  /** Returns the disk thread, starting it if needed. It exits after `idleMsMax` without an open disk. */
   static start(url: URL): DiskThread {
     return threads.get(url.href) ?? new DiskThread(url);
   }

@@ -20,8 +20,8 @@ export class Mesh {
   }
 
   /**
-   * Gives a new life a channel to each live node, since the old channels ended with the previous
-   * life. Does nothing with TCP, where nodes dial each other.
+   * Gives a starting node a new channel to each live peer, because its old channels closed when it died. Does nothing
+   * with TCP, where nodes dial each other.
    */
   link(node: NodeHandle): void {
     if (this.#transport === 'tcp') return;
@@ -48,7 +48,7 @@ export class Mesh {
   }
 }
 
-/** Tells `to` the addresses of a node, if they are known. */
+/** Sends the addresses of `node` to `to`, if they are known. */
 function sendAddress(node: NodeView | undefined, to: NodeHandle): void {
   if (!node) return;
   const { id: peer, host, respPort, raftPort, httpPort } = node;

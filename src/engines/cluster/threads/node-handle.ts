@@ -1,6 +1,6 @@
 /**
- * One node through all its lives: its settings, its disk, and the checks of what may be done to it
- * in which state. A single life is a NodeLife (node-life.ts).
+ * A node across restarts: its settings, its disk, and which actions each state allows. Each incarnation, from start to
+ * death, is a `NodeLife` (node-life.ts).
  */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
@@ -27,18 +27,18 @@ import type { DiskHandle } from './disk-handle.js';
 import { type Death, type LifeResources, NodeLife } from './node-life.js';
 
 export interface NodeLifecycleHandlers {
-  /** A life has begun. Called before its first message. */
+  /** Called when the node starts or restarts, before its first message. */
   onLifeStart(node: NodeHandle, isFirst: boolean): void;
   onMessage(node: NodeHandle, message: FromNode): void;
   onDeath(node: NodeHandle, death: Death): void;
 }
 
-/** The resources that all lives of a node share, and how to open its disk. */
+/** The resources that all incarnations of a node share, and how to open its disk. */
 interface NodeResources extends LifeResources {
   openDisk(): DiskHandle;
 }
 
-/** A node has at most one life at a time. All lives use the same disk. */
+/** A node has at most one incarnation at a time. All incarnations use the same disk. */
 export class NodeHandle {
   #settings: NodeSettings;
   readonly #resources: NodeResources;
@@ -48,7 +48,7 @@ export class NodeHandle {
   #diskFaultInForce: Promise<void> | undefined;
   #linkFaultsInForce: Promise<void> | undefined;
   #life: NodeLife | null = null;
-  /** True when the disk has ended the latest life. The disk itself may tell so later than the node. */
+  /** True when the node last died of a disk failure. The node may report this before the disk does. */
   #wasEndedByDisk = false;
   #repairing: Promise<void> | null = null;
   #isClosed = false;
@@ -66,7 +66,7 @@ export class NodeHandle {
     return this.#settings.id;
   }
 
-  /** What the lives of this node have kept of its log. */
+  /** The shared-memory history of this node's recent log entries. It survives restarts. */
   get ledger(): Ledger {
     return this.#resources.ledger;
   }
@@ -80,7 +80,7 @@ export class NodeHandle {
     return this.#life ? 'running' : 'dead';
   }
 
-  /** Returns the life that there must be for the intent. */
+  /** Returns the current incarnation. Throws if the node's state does not allow the action `type`. */
   #checked(type: NodeIntent['type']): NodeLife | null {
     const error = lifeError(type, this.id, this.state);
     if (error) throw error;
@@ -97,8 +97,8 @@ export class NodeHandle {
   }
 
   /**
-   * Begins a life, on the ports of the previous one; resolves when it serves clients.
-   * @throws {LetoError} LETO_NODE_STATE when the node is alive, or the error that ended the life
+   * Starts the node, on the same ports as before; resolves when it serves clients.
+   * @throws {LetoError} LETO_NODE_STATE when the node is alive, or the error that made the start fail
    */
   async start(): Promise<void> {
     const error = lifeError('restart', this.id, this.#repairing ? 'running' : this.state);
@@ -171,7 +171,7 @@ export class NodeHandle {
     return answer ?? this.#failToAnswer();
   }
 
-  /** The node may have been resumed or restarted since. */
+  /** Throws for a request that a pause or death interrupted, even if the node is running again by now. */
   #failToAnswer(): never {
     this.checkAnswers();
     throw stateError(`${this.id} was paused or died before it answered; try again`);
@@ -218,8 +218,8 @@ export class NodeHandle {
   }
 
   /**
-   * Resolves once the node and its disk obey the faults that were set until now. Before that, a request
-   * of a client could overtake the fault on its way to the node's thread.
+   * Resolves once the node and its disk have applied all faults set so far. Until then, a client's request could reach
+   * the node's thread ahead of the fault.
    */
   async faultsInForce(): Promise<void> {
     await Promise.all([this.#linkFaultsInForce, this.#diskFaultInForce]);
@@ -239,12 +239,12 @@ export class NodeHandle {
     await this.#checked('stop')?.stop({ handsOver: true, keepsData: this.#isDiskHealthy });
   }
 
-  /** A snapshot on a faulty disk would turn a stop into a crash, or make it wait. */
+  /** A stop skips its final snapshot on a faulty disk, where the snapshot would crash or delay the node. */
   get #isDiskHealthy(): boolean {
     return this.#diskFault.type === 'ok';
   }
 
-  /** Ends the life, at once if `isForced`, and then closes the disk. No life begins after that. */
+  /** Stops the node, or kills it if `isForced`, and closes its disk. It cannot be restarted afterwards. */
   async close(isForced: boolean, keepsData = false): Promise<void> {
     this.#isClosed = true;
     await this.#repairing?.catch(() => {});
@@ -253,7 +253,7 @@ export class NodeHandle {
     await this.#disk.close();
   }
 
-  /** Keeps the ports that were chosen at the first start for all later lives. */
+  /** Pins the ports chosen at the first start, so that restarts reuse them. */
   #keepPorts({ respPort, raftPort, httpPort }: NodePorts): void {
     this.#settings = { ...this.#settings, respPort, raftPort: raftPort ?? 0, httpPort };
   }

@@ -1,6 +1,6 @@
 /**
- * One life of a node, from its start to its death: the thread that runs it, the requests to it, and
- * how it is paused, stopped and killed. NodeHandle (node-handle.ts) spans all lives of a node.
+ * One incarnation of a node, from its start to its death: the thread that runs it, the requests to it, and how it is
+ * paused, stopped and killed. `NodeHandle` (node-handle.ts) represents the node across restarts.
  */
 
 import { EventEmitter, once } from 'node:events';
@@ -28,10 +28,10 @@ import type {
 } from '../../../core/control/index.js';
 import { PendingRequests } from './pending-requests.js';
 
-/** How long a life may take to stop gracefully before it is killed. */
+/** How long a node may take to stop gracefully before it is killed. */
 const stopMsMax = 5000;
 
-/** The resources of a life, besides its disk. */
+/** The resources that a node needs to run, besides its disk. */
 export interface LifeResources {
   readonly pool: Piscina;
   readonly worker: URL;
@@ -40,7 +40,7 @@ export interface LifeResources {
   readonly counters: ClusterCounters;
   readonly rows: ClusterRows;
   readonly clock: ClusterClock;
-  /** What the node's lives have kept of their logs. */
+  /** The shared-memory history of the node's recent log entries. It survives restarts. */
   readonly ledger: Ledger;
 }
 
@@ -49,9 +49,9 @@ const answerMsMax = 10_000;
 /** The number of questions to one node that may be unanswered. */
 const questionsMax = 64;
 
-/** How a life ended: on purpose, or with an error. */
+/** How a node's incarnation ended: on purpose, or with an error. */
 export type Death =
-  /** `order` is that of the event. It was taken just before the end. */
+  /** `order` is the cluster-wide sequence number of the kill event, reserved just before the thread ended. */
   | { readonly type: 'killed'; readonly order: number }
   | { readonly type: 'stopped' }
   | { readonly type: 'crashed'; readonly error: ErrorData };
@@ -69,20 +69,20 @@ export class NodeLife {
   readonly #controlClosed: Promise<unknown>;
   readonly #abort = new AbortController();
   readonly #onMessage: (message: FromNode) => void;
-  /** Holds the number of the latest pause that is over. */
+  /** Shared with the thread, which blocks on it while paused. Holds the number of the latest finished pause. */
   readonly #pauseCell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();
-  /** Link faults that the thread does not obey yet. */
+  /** Link fault updates that the thread has not acknowledged yet. */
   readonly #linkFaults = new PendingRequests<true>();
   #lastPause = 0;
-  /** Emits `paused 1` and `resumed 1` when the thread says so of the first pause. */
+  /** Emits `paused <n>` and `resumed <n>` when the thread confirms the start and the end of pause number n. */
   readonly #pauseEvents = new EventEmitter();
-  /** The thread, once its first message has named it. Null when the task ended before that. */
+  /** The worker, known once it has sent its thread id. Null if the task ended before that. */
   readonly #thread: Promise<Worker | null>;
   #resolveThread: (thread: Worker | null) => void = () => {};
   #threadExit: Promise<unknown> = Promise.resolve();
-  /** Ends the wait for the exit of the thread, which runs other nodes after this life. */
+  /** Removes our `exit` listener from the thread, which the pool reuses for other nodes. */
   #forgetThread: () => void = () => {};
   /** True from the moment at which the node serves clients. */
   #isRunning = false;
@@ -109,7 +109,7 @@ export class NodeLife {
     if (letProcessEnd) port1.unref();
     let isTaken = false;
     const task = {
-      // A thread that takes the task copies it, and so reads this.
+      // This getter detects that the task was handed to a thread, because that clones the task.
       get settings() {
         isTaken = true;
         return settings;
@@ -126,14 +126,14 @@ export class NodeLife {
     // and terminating a thread that is loading modules crashes the whole process.
     const { signal } = this.#abort;
     const options = { filename: worker.href, name: 'runNode', signal };
-    // The pool lets a task wait for ever when the thread that it would get can't begin.
+    // If a worker fails to start, Piscina leaves its task queued forever, so abort the task.
     const failToBegin = (error: unknown) => {
       if (isTaken || pool.queueSize === 0) return;
       this.#endError = toErrorData(error);
       this.#abort.abort();
     };
     pool.on('error', failToBegin);
-    // The links to the nodes that start with it are posted first. Otherwise its first campaign could reach nobody.
+    // Defer the start until the links to other starting nodes are posted, or the first election might reach no peer.
     const run = () => pool.run(task, { ...options, transferList: [control, disk] });
     this.death = this.#untilDead(Promise.resolve().then(run));
     void this.death.then(() => pool.off('error', failToBegin));
@@ -143,14 +143,14 @@ export class NodeLife {
     this.#control.postMessage(message, message.type === 'link' ? [message.port] : []);
   }
 
-  /** Resolves with the outcome of an admin command, or null when the life ended or was paused before. */
+  /** Resolves with the outcome of an admin command, or null if the node dies or is paused first. */
   admin(command: AdminCommand): Promise<AdminOutcome | null> {
     return this.#adminRequests.send((number) => this.post({ type: 'admin', number, command }));
   }
 
   /**
-   * Replaces the faults of the links from this node. Resolves once it obeys them, or the life has ended.
-   * A node that is paused or starts obeys them before it does anything else, so nobody waits for it.
+   * Replaces the faults of the node's outgoing links. Resolves once it has applied them or died. Does not wait for a
+   * paused or starting node, which will apply them before it does anything else.
    */
   async setLinkFaults(links: readonly FaultyLink[]): Promise<void> {
     const inForce = this.#linkFaults.send((number) =>
@@ -160,8 +160,8 @@ export class NodeLife {
   }
 
   /**
-   * Resolves with the answer to a question, or null when the life ended or was paused before.
-   * @throws {LetoError} LETO_NODE_STATE when too many questions wait, LETO_TIMED_OUT
+   * Resolves with the answer to a question, or null if the node dies or is paused first.
+   * @throws {LetoError} LETO_NODE_STATE when too many questions are pending, LETO_TIMED_OUT
    */
   async ask(question: NodeQuestion): Promise<NodeAnswer | null> {
     if (this.#questions.size >= questionsMax) throw tooManyQuestions(question.node);
@@ -183,8 +183,8 @@ export class NodeLife {
   }
 
   /**
-   * Terminates the thread at once, even in the middle of a loop or a write, and waits until it is
-   * gone. A thread that is still loading its modules is terminated only after its first message.
+   * Terminates the thread immediately, even in the middle of a loop or a write, and waits until it is gone. A thread
+   * that is still loading its modules is terminated only after its first message.
    */
   async kill(): Promise<void> {
     await this.#thread;
@@ -198,7 +198,7 @@ export class NodeLife {
     return Atomics.load(this.#pauseCell, 0) < this.#lastPause;
   }
 
-  /** Blocks the thread; resolves once it is about to block, or the life has ended. */
+  /** Blocks the thread; resolves once it is about to block, or the node has died. */
   async pause(): Promise<void> {
     this.#clock.countChange();
     this.#lastPause += 1;
@@ -207,7 +207,7 @@ export class NodeLife {
     await Promise.race([paused, this.death]);
   }
 
-  /** Unblocks the thread; resolves once it has run again, or the life has ended. */
+  /** Unblocks the thread; resolves once it runs again, or the node has died. */
   async resume(): Promise<void> {
     const resumed = once(this.#pauseEvents, `resumed ${this.#lastPause}`);
     this.#unblockThread();
@@ -247,7 +247,7 @@ export class NodeLife {
         this.#linkFaults.settle(message.number, true);
         break;
       case 'paused':
-        // It may stay paused for as long as it likes, and another node may be able to answer.
+        // Cancel pending requests: the pause may last indefinitely, and another node may be able to answer.
         for (const requests of [this.#adminRequests, this.#questions]) requests.end();
         this.#pauseEvents.emit(`paused ${message.number}`);
         break;
@@ -283,7 +283,7 @@ export class NodeLife {
     this.#resolveThread(thread);
   }
 
-  /** The pool reports the end of a task on another channel, which can overtake the thread's last messages. */
+  /** Drains the control port. The pool reports a task's end on another channel, which can overtake these messages. */
   #handleUnread(): void {
     const next = () => receiveMessageOnPort(this.#control);
     for (let unread = next(); unread; unread = next()) this.#handle(unread.message);

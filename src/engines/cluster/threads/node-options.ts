@@ -4,7 +4,7 @@
  * `--input-type` forbids loading a file. V8's flags are not affected, because they apply to the whole process.
  */
 
-/** These decide where packages are found, what is printed or permitted, and how nodes connect. */
+/** Flags that threads inherit: module resolution, warnings, permissions, TLS versions and profiling. */
 const keptSwitch = anyOf([
   'preserve-symlinks(-main)?',
   'no-(warnings|deprecation)',
@@ -45,7 +45,7 @@ export function threadOptions(
   };
 }
 
-/** Returns the `execArgv` and `env` for a process that continues this one. It reads `NODE_OPTIONS` itself. */
+/** Returns the `execArgv` and `env` for a child process that takes over from this one. It inherits `NODE_OPTIONS`. */
 export function processOptions(
   execArgv: readonly string[] = process.execArgv,
   env: NodeJS.ProcessEnv = { ...process.env },
@@ -54,7 +54,7 @@ export function processOptions(
   return { execArgv: [...keptOptions(execArgv), ...heapSizes], env: withoutWatchMode(env) };
 }
 
-/** Under `node --watch`, Node reports each file that it loads on the channel that carries our messages. */
+/** Turns off the reports of loaded files that `node --watch` would send on the channel that carries our messages. */
 function withoutWatchMode(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { WATCH_REPORT_DEPENDENCIES: _, ...others } = env;
   return others;

@@ -1,6 +1,6 @@
 /**
- * The threads that run the nodes of one cluster at a time. They stay for a while when it is closed, with
- * the code of the nodes loaded, since a test suite starts one cluster after the other.
+ * The thread pool that runs one cluster's nodes. After the cluster closes, the pool is kept warm for a while, because a
+ * test suite starts one cluster after another.
  */
 
 import type { Piscina } from 'piscina';
@@ -15,29 +15,29 @@ type PoolThreads = Omit<Threads, 'keeper'>;
 
 import { letProcessEndDespite } from './unref-pool.js';
 
-/** How many pools wait for a cluster at a time. */
+/** The limit on idle pools kept for reuse. */
 const idlePoolsMax = 2;
-/** How long a pool waits for a cluster. */
+/** How long an idle pool is kept for reuse. */
 const idleMsMax = 5000;
 /**
- * V8 makes new objects in a third of this. What should survive there is the log and the keys, which more room would
- * only keep for longer. With less the requests of long pipelines survive too, which costs a third of the throughput.
+ * V8's semi-space is a third of this size. More would only delay promoting the log and the keys, which are long-lived.
+ * With less, requests in long pipelines survive collection too, which costs a third of the throughput.
  */
 const youngGenerationMiBMax = 48;
 
-/** The pools that wait, the latest one last. */
+/** Pools kept for reuse, most recently released last. */
 const idlePools: NodePool[] = [];
 
 export class NodePool {
   readonly threads: Piscina;
-  /** Tells apart pools that can't stand in for each other. */
+  /** Encodes the script, thread count and limits. A pool is reused only for the same key. */
   readonly #key: string;
   #loaded: Promise<void> = Promise.resolve();
   #idleTimer: NodeJS.Timeout | undefined;
 
   private constructor(key: string, count: number, { resourceLimits }: PoolThreads) {
     this.#key = key;
-    // Read once, for all threads.
+    // Read the descriptor limit once here, so that each thread need not.
     readDescriptorsMax();
     this.threads = new (loadPiscina().Piscina)({
       ...threadOptions(),
@@ -48,13 +48,13 @@ export class NodePool {
       atomics: 'disabled',
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMiBMax, ...resourceLimits },
     });
-    // The ports of the nodes and disks keep the process alive, if anything does.
+    // Only the MessagePorts of nodes and disks should keep the process alive, not the pool.
     letProcessEndDespite(this.threads);
-    // The life that a thread serves notices its end. A thread without a task serves none.
+    // Ignore thread errors here: `NodeLife` handles those of a node's thread, and idle threads do not matter.
     this.threads.on('error', () => {});
   }
 
-  /** Returns the pool of a closed cluster, or else a new one, for a cluster that starts `count` nodes. */
+  /** Returns a pool for `count` nodes, reusing an idle one if possible. */
   static take(count: number, threads: PoolThreads): NodePool {
     const key = JSON.stringify([threads.node.href, count, threads.resourceLimits]);
     const at = idlePools.findLastIndex((pool) => pool.#key === key);
@@ -67,8 +67,8 @@ export class NodePool {
   }
 
   /**
-   * Settles once the threads have loaded the code of a node, or failed to. No thread may be ended before,
-   * since Node ends the whole process when a thread is terminated while it loads modules.
+   * Settles once the threads have loaded the node's code, or failed to. Wait for this before terminating a thread:
+   * Node.js crashes the whole process if a thread is terminated while it loads modules.
    * @throws {LetoError} the first error of a thread
    */
   get loaded(): Promise<void> {

@@ -1,4 +1,4 @@
-/** The requests to a node's thread that have no reply yet, by number. What is asked is up to node-life.ts. */
+/** Matches numbered requests to another thread or process with their replies. */
 
 export class PendingRequests<Reply> {
   readonly #waiting = new Map<number, (reply: Reply | null) => void>();
@@ -17,13 +17,13 @@ export class PendingRequests<Reply> {
     return reply;
   }
 
-  /** Hands over the reply to a request. Nothing waits for it any more if the request was given up. */
+  /** Resolves a request with its reply. Does nothing if the request was already cancelled. */
   settle(number: number, reply: Reply | null): void {
     this.#waiting.get(number)?.(reply);
     this.#waiting.delete(number);
   }
 
-  /** Ends all requests without a reply, because the thread has gone. */
+  /** Resolves all pending requests with null, for when no reply can be expected. */
   end(): void {
     for (const number of [...this.#waiting.keys()]) this.settle(number, null);
   }

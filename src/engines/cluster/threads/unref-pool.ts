@@ -3,14 +3,14 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
 
-/** What Piscina keeps of a thread, under a symbol of its own. */
+/** Piscina's internal record of a thread, stored under a private symbol. */
 interface ThreadRecord {
   readonly port?: MessagePort;
 }
 
 /**
- * Piscina refers to the port of a thread again whenever a task begins, and has no option for it. Should
- * a later version keep the port elsewhere, the process stays alive until the cluster is closed.
+ * Lets the process exit while tasks run. Piscina calls `ref` on a thread's port for every task and has no option to
+ * prevent it, so `ref` is stubbed. If a later version moves the port, the process stays alive until the cluster closes.
  */
 export function letProcessEndDespite(pool: Piscina): void {
   pool.on('workerCreate', (thread: Record<symbol, ThreadRecord | undefined>) => {

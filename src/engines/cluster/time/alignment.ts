@@ -13,11 +13,11 @@ import {
 } from './step-requests.js';
 import type { Stepper } from './stepper.js';
 
-/** The most messages to deliver until all followers are candidates; nine nodes need about 200. */
+/** The limit on messages delivered while waiting for all followers to become candidates. Nine nodes need about 200. */
 const stepsMax = 1000;
 /**
- * How long the messages are delivered at most, in real time. Time stands still meanwhile, and under load
- * each step takes long: without this bound an alignment that fails could stop a cluster for minutes.
+ * The real-time limit for forcing a split vote. The cluster's clock is stopped meanwhile, and steps are slow under
+ * load, so a failing attempt could otherwise freeze the cluster for minutes.
  */
 const alignMsMax = 5000;
 
@@ -39,7 +39,7 @@ export class Alignment {
     this.#stepper = stepper;
   }
 
-  /** True while the alignment waits for the loss of a leader. */
+  /** True when a split vote will be forced as soon as the leader is lost. */
   get isArmed(): boolean {
     return this.#trigger.isArmed;
   }
@@ -49,7 +49,7 @@ export class Alignment {
     this.#show();
   }
 
-  /** Waits for the loss of the current leader. Returns false if there is none to wait for. */
+  /** Schedules a split vote for when the current leader is lost. Returns false if there is no leader. */
   arm(): boolean {
     this.#trigger.arm(this.#board.view);
     this.#show();
@@ -78,7 +78,7 @@ export class Alignment {
     let reports = await this.#stepRequests.reportAll();
     if (this.#hasWorkingLeader(reports)) return reports;
     const followers = this.#followersIn(reports);
-    // Delivered later, a message of the lost leader would make a candidate a follower again.
+    // Deliver the old leader's messages first. Later they would turn a candidate back into a follower.
     const isFromOther = (step: HeldStep) =>
       step.type === 'message' && !followers.includes(step.from);
     reports = await this.#deliverUntil(endMs, reports, (steps) => steps.find(isFromOther));
@@ -89,7 +89,7 @@ export class Alignment {
     );
   }
 
-  /** The view may not show yet that the lost leader has a successor, which no vote would depose. */
+  /** Checks the nodes' fresh reports for a connected leader, because the view may not show a new leader yet. */
   #hasWorkingLeader(reports: StepReportById): boolean {
     const { view } = this.#board;
     return [...reports].some(([id, { role }]) => role === 'leader' && canReachPeers(view, id));
@@ -117,8 +117,7 @@ export class Alignment {
 }
 
 /**
- * Returns true when the vote is split or will not be: when all are candidates in one term, of whom none can
- * win since each has its own vote, or when one of them leads.
+ * True when the vote is split (all are candidates in the same term, each with its own vote), or one of them has won.
  */
 function isDecided(followers: readonly NodeId[], reports: StepReportById): boolean {
   const all = followers.flatMap((id) => reports.get(id) ?? []);

@@ -69,7 +69,7 @@ export class StepRequests {
   }
 }
 
-/** A held event that one step can release. */
+/** A pending message or timer that a single step can release while time is stopped. */
 export type HeldStep =
   | {
       readonly type: 'message';
@@ -81,7 +81,7 @@ export type HeldStep =
 
 type HeldItem = { readonly step: HeldStep; readonly event: HeldEvent };
 
-/** Returns everything that waits: first the messages by arrival, then the timers by due time. */
+/** Lists the pending events: first messages in arrival order, then timers by due time. */
 function heldIn(reports: StepReportById, nowMs: number): HeldItem[] {
   const messages: (HeldItem & { readonly number: number })[] = [];
   const timers: (HeldItem & { readonly atMs: number })[] = [];

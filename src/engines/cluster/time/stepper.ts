@@ -1,6 +1,6 @@
 /**
- * Releases one held event at a time while time is stopped, and waits until everything that
- * follows from it has happened. step-requests.ts talks to the nodes.
+ * Single-steps the cluster while time is stopped: releases one pending message or timer, and waits until the resulting
+ * messages have arrived. step-requests.ts talks to the nodes.
  */
 
 import type { ClusterClock, ForcedEvent, NodeId, StepReport } from '../../../core/control/index.js';
@@ -9,8 +9,8 @@ import type { HeldStep, StepReportById, StepRequests } from './step-requests.js'
 /** How long to wait for a message to arrive (real time). After that it counts as lost. */
 const arrivalMsMax = 1000;
 /**
- * How often all nodes are asked at least before a message counts as lost. On a busy machine the first answers
- * may take longer than `arrivalMsMax`, and then the message arrives right after them.
+ * The minimum number of polls before a message counts as lost. On a busy machine the first poll alone may exceed
+ * `arrivalMsMax`, with the message arriving right after it.
  */
 const looksMin = 20;
 

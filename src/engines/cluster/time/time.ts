@@ -37,11 +37,11 @@ export class ClusterTime {
   readonly #stepRequests: StepRequests;
   readonly #stepper: Stepper;
   readonly #alignment: Alignment;
-  /** An alignment stops this clock for a moment, while the view still shows the chosen speed. */
+  /** Forcing a split vote stops this clock briefly, while the view still shows the chosen speed. */
   readonly clock: ClusterClock;
   #lastChange: Promise<unknown> = Promise.resolve();
   #changesInProgress = 0;
-  /** The refresh that has not begun yet, and so will show all that happens until then. */
+  /** The queued refresh, if it has not started yet. Further calls of `refresh` share it. */
   #nextRefresh: Promise<void> | null = null;
 
   constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>, stepRequests: StepRequests) {
@@ -57,7 +57,7 @@ export class ClusterTime {
   }
 
   /**
-   * Carries out a time intent.
+   * Executes an action that controls time, such as `speed` or `step`, after those already queued.
    * @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE
    */
   async change(intent: TimeIntent): Promise<void> {
@@ -83,7 +83,7 @@ export class ClusterTime {
     }
   }
 
-  /** Moves stopped time on by at most `ms`, and stops short of the next message or timer. */
+  /** Advances the stopped clock by at most `ms`, but not up to the next message or timer. */
   pass(ms: number): Promise<void> {
     return this.#enqueue(async () => {
       if (this.#board.view.speed !== 0) return;
@@ -95,14 +95,14 @@ export class ClusterTime {
     });
   }
 
-  /** The vote is not split, whatever happens to the leader. */
+  /** Cancels the split vote that `align` scheduled for the loss of the leader. */
   disarm(): void {
     this.#alignment.disarm();
   }
 
   /**
-   * Updates the held events in the view, if time is stopped. It does not wait for this while a change
-   * is in progress, which may take long.
+   * Updates the view's list of pending messages and timers, if time is stopped. If the update is queued behind a time
+   * action, which may be slow, this returns without waiting for it.
    */
   async refresh(): Promise<void> {
     if (this.#board.view.speed !== 0) return;
@@ -114,8 +114,8 @@ export class ClusterTime {
   }
 
   /**
-   * Runs `act`, which may end or pause the leader. If an alignment waits for that, time is stopped
-   * until the timers have expired, so that no follower starts an election before the others.
+   * Runs `act`, which may kill or pause the leader. If a split vote is scheduled, time is stopped until all election
+   * timers have been expired, so that no follower starts an election before the others.
    */
   async maybeStopTimeDuring<T>(act: () => Promise<T>): Promise<T> {
     if (!this.#alignment.isArmed) return act();
@@ -198,7 +198,7 @@ export class ClusterTime {
     if (!this.#alignment.arm()) await this.#expireTimers();
   }
 
-  /** Stops time meanwhile, so that no node gets ahead of the others. */
+  /** Expires all followers' election timers, with time stopped so that no node gets ahead of the others. */
   async #expireTimers(): Promise<void> {
     const { speed } = this.#board.view;
     this.#runNodesAt(0);
@@ -207,7 +207,7 @@ export class ClusterTime {
   }
 }
 
-/** The name of a held event, as in `HeldIntent`. */
+/** Returns the name by which users pick a pending event: a message's number, or a timer's node. */
 function nameOf(step: HeldStep): string {
   return step.type === 'message' ? String(step.number) : step.node;
 }

@@ -1,6 +1,6 @@
 /**
- * The board: the current view of a cluster, and the subscriptions to its changes. Everything that
- * the view shows is published here; core/control/view/view.ts folds it in.
+ * Holds a cluster's current view, the state that UIs display, and notifies subscribers of changes. An engine publishes
+ * every change here; core/control/view/view.ts has the reducer that applies it.
  */
 
 import { EventEmitter } from 'node:events';
@@ -22,10 +22,10 @@ import {
 } from '../../../core/control/index.js';
 import { EventSequence } from './event-sequence.js';
 
-/** A smaller change of the system's date is not followed. */
+/** Jumps of the system clock smaller than this are ignored. */
 const dateStepMsMin = 50;
 
-/** An event, the number of its place, and its time on the clock of `sharedNowMs`. */
+/** An event with its cluster-wide sequence number (`order`) and its time on the clock of `sharedNowMs`. */
 interface PlacedEvent {
   readonly id: NodeId | null;
   readonly event: RawEvent;
@@ -33,17 +33,14 @@ interface PlacedEvent {
   readonly atMs: number;
 }
 
-/**
- * The time in milliseconds on a clock that all threads share, finer than `Date.now()`. It begins
- * with the calendar, but a step of the system's date does not move it.
- */
+/** A monotonic, high-resolution clock in ms that all threads share. It starts at the Unix time of process start. */
 export function sharedNowMs(): number {
   return performance.timeOrigin + performance.now();
 }
 
 export class Board implements EngineBoard {
   #view: ClusterView;
-  /** What the calendar is ahead of `sharedNowMs`. */
+  /** How far the wall clock is ahead of `sharedNowMs`. */
   #calendarDifferenceMs = 0;
   /** The time of the latest event, on the clock of `sharedNowMs`. */
   #latestMs = 0;
@@ -57,7 +54,7 @@ export class Board implements EngineBoard {
     telemetry: [Telemetry];
   }>();
 
-  /** Only nodes that run in threads of this process share counters and rows with the board. */
+  /** `counters` and `rows` are memory shared with node threads. Engines without such threads omit them. */
   constructor(view: ClusterView, counters = new ClusterCounters(), rows = new ClusterRows()) {
     this.#view = view;
     this.#counters = counters;
@@ -81,22 +78,22 @@ export class Board implements EngineBoard {
     this.publish({ type: 'node', id, change });
   }
 
-  /** Publishes a node's report, and with it the latest rows of all nodes, which are newer. */
+  /** Publishes a node's status report, overlaid with the newer values in shared memory (`rows`). */
   report(id: NodeId, report: NodeReport): void {
     this.refreshRows();
     const row = this.#rows.latest(id);
     this.change(id, { report: row ? withRow(report, row) : report });
   }
 
-  /** Publishes the rows that have changed since the last report, as of this instant. */
+  /** Reads the nodes' state from shared memory (one row per node), and publishes what has changed. */
   refreshRows(): void {
     const rows = this.#rows.takeChanges();
     if (rows.length > 0) this.publish({ type: 'rows', rows });
   }
 
   /**
-   * Publishes an event, unless earlier ones are still missing: then once these are here. `order` is
-   * the number that was taken when it happened, and `atMs` its time on the clock of `sharedNowMs`.
+   * Publishes an event, after all earlier ones have arrived. `order` is the sequence number that was reserved when it
+   * happened, and `atMs` its time on the clock of `sharedNowMs`.
    */
   record(
     id: NodeId | null,
@@ -108,8 +105,8 @@ export class Board implements EngineBoard {
   }
 
   /**
-   * Returns the number for the end of a life that was killed, given the one that was taken just before.
-   * The node may have got on for a moment, and its end comes after all that it did.
+   * Returns the sequence number for a node's kill event. That is `order`, reserved just before the kill, unless the
+   * node emitted more events before it died: then a new number keeps the kill last.
    */
   endOf(id: NodeId, order: number): number {
     if (!this.#sequence.holds((event) => event.id === id)) return order;
@@ -127,12 +124,12 @@ export class Board implements EngineBoard {
     return this.#sequence.complete();
   }
 
-  /** Publishes all recorded events at once, whatever is missing between them. */
+  /** Publishes all buffered events now, without waiting for missing ones. */
   flushEvents(): void {
     this.#sequence.flush();
   }
 
-  /** Times never fall from one event to the next, though threads read their clocks at any moment. */
+  /** Clamps timestamps so that they never decrease, because threads' clock readings may be out of sequence order. */
   #publishEvent({ id: node, event: rawEvent, order, atMs }: PlacedEvent): void {
     this.#latestMs = Math.max(this.#latestMs, Math.min(atMs, sharedNowMs()));
     const at = this.dateOf(this.#latestMs);
@@ -147,8 +144,8 @@ export class Board implements EngineBoard {
   }
 
   /**
-   * Translates a time to the calendar. The difference is kept until the system's date is set, since
-   * the dates of events would not rise with their times if each was rounded by itself.
+   * Converts a `sharedNowMs` time to wall-clock time. The offset is cached until the system clock jumps: measuring it
+   * for each event would add rounding errors that could put timestamps out of order.
    */
   #toCalendar(atMs: number): number {
     const differenceMs = Date.now() - sharedNowMs();
@@ -157,7 +154,7 @@ export class Board implements EngineBoard {
     return atMs + this.#calendarDifferenceMs;
   }
 
-  /** Changes the view, and passes the change on to listeners that keep a view of their own. */
+  /** Applies a change to the view, and forwards it to listeners that keep a copy of the view. */
   publish(telemetry: Telemetry): void {
     this.#view = foldTelemetry(this.#view, telemetry);
     this.#emitter.emit('telemetry', telemetry);
@@ -177,9 +174,8 @@ export class Board implements EngineBoard {
   }
 
   /**
-   * Resolves with true at the first change after which `holds` is true, or with false when there
-   * is none within `timeoutMs` (real time).
-   * @throws {LetoError} LETO_CLUSTER_GONE from the call of `close` on
+   * Resolves with true at the first change after which `holds()` is true, or with false after `timeoutMs` (real time).
+   * @throws {LetoError} LETO_CLUSTER_GONE once `close` has been called
    */
   async untilChange(holds: () => boolean, timeoutMs: number): Promise<boolean> {
     this.checkOpen();
@@ -198,13 +194,13 @@ export class Board implements EngineBoard {
     return hasChanged;
   }
 
-  /** Ends all waits for a change, since the nodes are about to end. */
+  /** Makes all pending `untilChange` calls fail, because the nodes are about to stop. */
   close(): void {
     this.#isClosing = true;
     this.#emitter.emit('change');
   }
 
-  /** @throws {LetoError} LETO_CLUSTER_GONE from the call of `close` on */
+  /** @throws {LetoError} LETO_CLUSTER_GONE once `close` has been called */
   checkOpen(): void {
     if (this.#isClosing) throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');
   }

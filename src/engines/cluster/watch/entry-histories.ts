@@ -1,6 +1,6 @@
 /**
- * Answers `why`: gathers what the ledgers and the logs of all nodes know of an entry. Its story is made
- * in core/control/why/entry-history.ts.
+ * Serves the `why` command: collects what each node has recorded about a log index. core/control/why/entry-history.ts
+ * merges that into the entry's history.
  */
 
 import {
@@ -15,14 +15,14 @@ import {
 import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from './board.js';
 
-/** How many of the entries that a node drops at once are told without being asked for. */
+/** When a node truncates its log, histories are published for at most this many of the dropped entries. */
 const toldAtOnceMax = 10;
 
 export class EntryHistories {
   readonly #board: Board;
   readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
 
-  /** How many dropped entries of each node have been looked at. */
+  /** How many of each node's dropped log entries `publishDropped` has already processed. */
   readonly #seen = new Map<NodeHandle, number>();
   #published: Promise<void> = Promise.resolve();
 
@@ -47,8 +47,8 @@ export class EntryHistories {
   }
 
   /**
-   * Must be called when a node may have dropped entries. Shows the biographies of the first ones in the
-   * view, so that recordings have them too.
+   * Must be called when a node may have truncated its log. Publishes the histories of the first dropped entries in the
+   * view, so that recordings include them.
    */
   publishDropped(node: NodeHandle): Promise<void> {
     const { ledger } = node;

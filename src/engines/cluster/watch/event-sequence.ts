@@ -1,35 +1,35 @@
 /**
- * Puts the events of all threads into the order in which they happened. Each thread has a port of its
- * own, so that an effect may be reported before its cause; it is held back until the cause is here.
+ * A reorder buffer for the events of all threads. Each thread reports on a separate port, so an effect may arrive
+ * before its cause. Events are buffered and released by sequence number (`order`).
  */
 
 /**
- * How long a missing event is waited for in real time when a thread has ended that may have taken its
- * number: one that is killed before it reports the event leaves a gap for ever.
+ * How long (real time) to wait for a missing event that may belong to a dead thread. A thread that is killed between
+ * reserving a sequence number and reporting the event leaves a permanent gap.
  */
 const lostMsMax = 250;
-/** The same for any other event. Its thread will report it, however busy the machine is. */
+/** How long to wait for a missing event of a live thread. It is generous, because the event can only be late. */
 const lateMsMax = 10_000;
 
-/** How many events are held back at once; beyond that the oldest ones wait no longer. */
+/** The limit on buffered events. Beyond it, the oldest gap in the sequence is skipped. */
 export const heldMax = 10_000;
 
 interface Ordered {
   readonly order: number;
 }
 
-/** Orders rise by 1 from 1 on. */
+/** Releases events by their sequence number `order`, which counts up from 1. */
 export class EventSequence<Event extends Ordered> {
   readonly #release: (event: Event) => void;
   readonly #waiting = new Map<number, Event>();
   readonly #skipped = new Set<number>();
   #next = 1;
-  /** Up to this order events may be lost. */
+  /** Missing events up to this sequence number may have been lost with a dead thread. */
   #lostUntil = 0;
   #timer: NodeJS.Timeout | null = null;
   #onComplete: (() => void)[] = [];
 
-  /** `release` is called with each event, in order, except for one that comes after its time. */
+  /** `release` is called with each event in order. An event whose gap was already skipped is released on arrival. */
   constructor(release: (event: Event) => void) {
     this.#release = release;
   }
@@ -50,19 +50,19 @@ export class EventSequence<Event extends Ordered> {
     return false;
   }
 
-  /** Waits no longer for the event of this order, since there is none. */
+  /** Marks a sequence number as unused, so that later events do not wait for it. */
   skip(order: number): void {
     if (order >= this.#next) this.#skipped.add(order);
     this.#releaseNext();
   }
 
-  /** Must be called when a thread has ended, with the latest order that any thread has taken. */
+  /** Must be called when a thread has ended, with the highest sequence number reserved so far. */
   threadEnded(latestOrder: number): void {
     this.#lostUntil = latestOrder;
     this.#restartTimer();
   }
 
-  /** Releases all events, whatever is missing between them. */
+  /** Releases all buffered events, skipping any gaps. */
   flush(): void {
     while (this.#waiting.size > 0) this.#passGap();
   }
@@ -93,7 +93,7 @@ export class EventSequence<Event extends Ordered> {
     this.#timer = setTimeout(() => this.#passGapSoon(), isLost ? lostMsMax : lateMsMax);
   }
 
-  /** After a stall of this thread, its timers fire before it reads the events that have come meanwhile. */
+  /** Skips the gap after one more I/O poll: after a stall, timers fire before queued messages are read. */
   #passGapSoon(): void {
     const missing = this.#next;
     setImmediate(() => {

@@ -1,6 +1,6 @@
 /**
- * Routes what happens to the nodes, and what they report, to the parts of the supervisor that need
- * it. Answers to requests are handled before, in node-life.ts.
+ * Routes the nodes' lifecycle events and messages to the supervisor's components. Replies to requests are handled
+ * earlier, in threads/node-life.ts.
  */
 
 import { unreachable } from '../../../core/base/index.js';
@@ -22,7 +22,7 @@ import type { EntryHistories } from './entry-histories.js';
 import type { NodeLines } from './node-lines.js';
 import type { Watchers } from './watchers.js';
 
-/** The parts of the supervisor that are told. */
+/** The supervisor's components that receive node events. */
 interface Listeners {
   readonly board: Board;
   readonly mesh: Mesh;
@@ -46,7 +46,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
     const startedAtMs = sharedNowMs();
     board.change(node.id, { state: 'starting', error: null, startedAtMs, report: null });
     this.record(node.id, { type: isFirst ? 'started' : 'restarted' });
-    // The faults come first: no message may leave before they are in force.
+    // Set link faults before connecting the node, so that no message bypasses them.
     node.setLinkFaults(board.view.links);
     watchers.sendTo(node);
     mesh.link(node);
@@ -138,7 +138,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 }
 
-/** Records once that the cluster is ready, at the change by which everybody else sees it too. */
+/** Records the `ready` event once, on the first change that makes the view ready. */
 function recordReady(board: Board): void {
   const stop = board.onChange(() => {
     if (!isReady(board.view)) return;

@@ -7,7 +7,7 @@ import type { RecordingSink } from '../../recording/index.js';
 
 /** A newly created file to record into. */
 export interface RecordingFile extends RecordingSink {
-  /** Closes and deletes the file: the cluster did not start. */
+  /** Closes and deletes the file. Used when the cluster failed to start. */
   discard(): Promise<void>;
 }
 

@@ -20,7 +20,7 @@ interface Recording {
   recorder: Recorder | null;
 }
 
-/** Holds at most one recording. The board shows it. */
+/** Manages at most one recording at a time, and publishes its status in the view. */
 export class RunRecording {
   readonly #board: Board;
   readonly #watch: (listener: (telemetry: Telemetry) => void) => () => void;
@@ -33,7 +33,7 @@ export class RunRecording {
   }
 
   /**
-   * Makes one change at a time, since each opens or closes a file.
+   * Starts or stops recording. Calls are serialized, because each opens or closes a file.
    * @throws {LetoError} as `create` does; LETO_NODE_STATE when there is nothing to stop
    */
   change(intent: RecordIntent): Promise<void> {
@@ -67,10 +67,7 @@ export class RunRecording {
     this.#current = current;
   }
 
-  /**
-   * Records from now on, if there is a file. With `sinceStart` the time counts from the first event of
-   * the cluster.
-   */
+  /** Starts recording, if `create` has opened a file. With `sinceStart`, times count from the cluster's first event. */
   begin({ sinceStart }: { readonly sinceStart: boolean }): void {
     const current = this.#current;
     if (!current) return;

@@ -1,4 +1,4 @@
-/** Fills in a few keys of each node while somebody watches, for an engine whose nodes do not report them. */
+/** Polls a few keys of each node for display while the cluster is watched, for engines whose nodes do not push them. */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { KeysAnswer, NodeId, Telemetry } from '../../../core/control/index.js';
@@ -47,7 +47,7 @@ export class StorePoll {
     for (const { id, state, report } of this.#board.view.nodes) {
       if (state !== 'running' || !report || this.#asked.has(id)) continue;
       this.#asked.add(id);
-      // A node that is busy or has just ended keeps the keys that it had.
+      // Ignore errors: if the node is busy or has just died, the view keeps its previous keys.
       this.#update(id, report.keys)
         .catch(() => {})
         .finally(() => this.#asked.delete(id));

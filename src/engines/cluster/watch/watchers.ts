@@ -30,7 +30,7 @@ export class Watchers {
     };
   }
 
-  /** Tells a new life whether the cluster is watched: it starts unwatched. */
+  /** Turns on message reporting in a node that has just started, if the cluster is being watched. */
   sendTo(node: NodeHandle): void {
     if (this.#count > 0) node.post({ type: 'watch', isWatched: true });
   }
