@@ -7,7 +7,7 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** Above this fraction of the descriptor limit, nodes refuse new clients (node/server/descriptors.ts). */
+/** Above this fraction of a low descriptor limit, nodes refuse new clients (node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 

@@ -23,7 +23,7 @@ import type { NodeHandle } from './threads/node-handle.js';
 import type { Board } from './watch/board.js';
 
 /** How long to wait for a promoted node to learn that it is a voter. It may have been partitioned meanwhile. */
-const hearMsMax = 4000;
+const voterWaitMsMax = 4000;
 
 /**
  * How long an action that needs a leader waits for one, in real time. A CLI command must answer within 5 s, including
@@ -97,7 +97,7 @@ async function addMember(members: Members, staysLearner: boolean): Promise<NodeI
     await node.start();
     await untilLeader(members.board);
   } catch (error) {
-    await takeBack(members, id, isFormer);
+    await rollBackAdd(members, id, isFormer);
     throw error;
   }
   // No rollback from here on: the node may become a member even if the command reports an error.
@@ -108,12 +108,12 @@ async function addMember(members: Members, staysLearner: boolean): Promise<NodeI
 
 /** Waits until the node knows that it is a voter. The majority that committed the change need not include it. */
 async function untilVoter(board: Board, id: NodeId): Promise<void> {
-  const hasHeard = () => board.node(id)?.report?.voter !== false || board.view.speed === 0;
-  if (!hasHeard()) await board.untilChange(hasHeard, hearMsMax);
+  const knowsItIsVoter = () => board.node(id)?.report?.voter !== false || board.view.speed === 0;
+  if (!knowsItIsVoter()) await board.untilChange(knowsItIsVoter, voterWaitMsMax);
 }
 
 /** Undoes an `add` that failed before it reached the leader. Data of an earlier membership is kept (3.8). */
-async function takeBack(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
+async function rollBackAdd(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
   await members.nodes.get(id)?.close(true);
   if (isFormer) await members.folder.removeNode(id);
   else await members.folder.discardNode(id);

@@ -72,7 +72,7 @@ export class Supervisor implements ClusterEngine {
   readonly #counters = new ClusterCounters();
   readonly #rows = new ClusterRows();
   readonly #watchers: Watchers;
-  readonly #biographies: EntryHistories;
+  readonly #histories: EntryHistories;
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
   readonly #threads: Threads;
@@ -91,7 +91,7 @@ export class Supervisor implements ClusterEngine {
       this.#rows,
     );
     this.#watchers = new Watchers(this.board, this.#nodes);
-    this.#biographies = new EntryHistories(this.board, this.#nodes);
+    this.#histories = new EntryHistories(this.board, this.#nodes);
     const stepRequests = new StepRequests(this.board, this.#nodes);
     this.#time = new ClusterTime(this.board, this.#nodes, stepRequests);
     this.#recording = new RunRecording(this.board, (listener) => this.watch(listener));
@@ -101,7 +101,7 @@ export class Supervisor implements ClusterEngine {
       stepRequests,
       time: this.#time,
       watchers: this.#watchers,
-      biographies: this.#biographies,
+      histories: this.#histories,
       lines: this.#lines,
     });
     this.#threads = threads;
@@ -213,7 +213,8 @@ export class Supervisor implements ClusterEngine {
   }
 
   /**
-   * True when a disk error is local to one node. An unknown one, such as EIO, is if another node's existing data opens.
+   * True when a disk error affects only one node, so the others can start. An unknown error, such as EIO, qualifies if
+   * the cluster has run before and another node can open its data.
    */
   async #isAboutOneNode({ code }: LetoError): Promise<boolean> {
     if (code === 'LETO_DATA_DAMAGED' || code === 'LETO_DATA_FOREIGN') return true;
@@ -230,7 +231,7 @@ export class Supervisor implements ClusterEngine {
   }
 
   async settle(): Promise<void> {
-    await Promise.all([...this.#nodes.values()].map((node) => node.faultsInForce()));
+    await Promise.all([...this.#nodes.values()].map((node) => node.faultsApplied()));
     await this.#time.refresh();
     await this.board.eventsComplete();
   }
@@ -293,7 +294,7 @@ export class Supervisor implements ClusterEngine {
   }
 
   async answer(question: Question): Promise<Answers[Question['type']]> {
-    if (question.type === 'why') return this.#biographies.tell(question);
+    if (question.type === 'why') return this.#histories.historyOf(question);
     const id = resolveNode(this.board.view, question.node);
     if (question.type === 'lines') return { lines: this.#lines.of(id) };
     return this.#node(id).ask(question);

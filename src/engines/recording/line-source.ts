@@ -1,6 +1,4 @@
-/**
- * The interface for reading a recording line by line, and its implementation for strings. The CLI has one for files.
- */
+/** The interface for reading a recording line by line, implemented here for strings and in the CLI for files. */
 
 /** A line without its newline. Offsets are in the unit of its source: bytes of a file, chars of a text. */
 export interface TextLine {

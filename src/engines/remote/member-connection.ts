@@ -76,7 +76,7 @@ const causes: readonly (readonly [code: RegExp, words: string])[] = [
 ];
 
 /** Returns the reason after "n1 is unreachable: ". If `hasWorked`, a closed connection gets no advice on options. */
-export function failureWords(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
+export function describeFailure(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const cause = causes.find(([pattern]) => pattern.test(code))?.[1];
   if (cause) return cause;

@@ -1,13 +1,11 @@
-/**
- * Polls the member at one address. Behind a Kubernetes Service or a forwarded port, which member that is may change.
- */
+/** Polls whichever member is at one address. Behind a Kubernetes Service or a forwarded port, that may change. */
 
 import { setTimeout } from 'node:timers/promises';
 import type { Address, NodeReport, TermRun } from '../../core/control/index.js';
 import { type ClientConnection, integerIn, itemsIn } from '../../node/client/index.js';
 import {
   connectToMember,
-  failureWords,
+  describeFailure,
   type MemberAccess,
   MemberRefusal,
 } from './member-connection.js';
@@ -22,7 +20,7 @@ const pauseMs = { answered: 250, failed: 1000, refused: 10_000 };
 interface ProbeOptions {
   readonly access: MemberAccess;
   readonly clusterId: string | null;
-  readonly onNews: () => void;
+  readonly onUpdate: () => void;
 }
 
 export class MemberProbe {
@@ -50,15 +48,15 @@ export class MemberProbe {
       const error = await this.#readUntilFailure(signal);
       if (signal.aborted) return;
       this.reading = null;
-      this.failure = failureWords(error, this.#options.access, this.#hasWorked);
-      this.#options.onNews();
+      this.failure = describeFailure(error, this.#options.access, this.#hasWorked);
+      this.#options.onUpdate();
       const ms = error instanceof MemberRefusal ? pauseMs.refused : pauseMs.failed;
       await setTimeout(ms, null, { signal }).catch(() => {});
     }
   }
 
   async #readUntilFailure(signal: AbortSignal): Promise<unknown> {
-    const { access, clusterId, onNews } = this.#options;
+    const { access, clusterId, onUpdate } = this.#options;
     let connection: ClientConnection | undefined;
     try {
       ({ connection } = await connectToMember(this.address, access, memberSilenceMsMax, signal));
@@ -73,7 +71,7 @@ export class MemberProbe {
         this.reading = { ...reading, report: withTermRuns(reading.report, runs) };
         this.failure = null;
         this.#hasWorked = true;
-        onNews();
+        onUpdate();
       }
     } catch (error) {
       return error;

@@ -1,6 +1,4 @@
-/**
- * Polls the address that the user gave and the addresses that members advertise, and publishes the results in the view.
- */
+/** Polls remote members at the address that the user gave and at those they advertise, and updates the view. */
 
 import {
   type Address,
@@ -45,8 +43,8 @@ export class MemberWatch {
   }
 
   #startProbe(address: Address): MemberProbe {
-    const onNews = () => this.#update();
-    return new MemberProbe(address, { access: this.#access, clusterId: this.#clusterId, onNews });
+    const onUpdate = () => this.#update();
+    return new MemberProbe(address, { access: this.#access, clusterId: this.#clusterId, onUpdate });
   }
 
   #update(): void {
@@ -101,10 +99,10 @@ export class MemberWatch {
     if (reading) this.#runIds.set(id, reading.runId);
     const change =
       probe && reading ? answering(before, probe.address, reading, hasRestarted) : silent(id, own);
-    const isNews = Object.entries(change).some(
+    const hasChanged = Object.entries(change).some(
       ([key, value]) => before[key as keyof NodeView] !== value,
     );
-    if (!isNews) return;
+    if (!hasChanged) return;
     this.#board.change(id, change);
     for (const text of nodeObservations(before, { ...before, ...change }, hasRestarted))
       this.#observe(id, text);

@@ -14,8 +14,8 @@ export function nodeObservations(
     return before.state === state ? [] : [`${id} is unreachable: ${error}`];
   if (!report) return [];
   const isBack = before.state === 'unreachable';
-  const standing = standingText(id, report);
-  const isSame = before.report !== null && standingText(id, before.report) === standing;
+  const standing = roleText(id, report);
+  const isSame = before.report !== null && roleText(id, before.report) === standing;
   const hasSnapshot = before.report !== null && report.snapshotIndex > before.report.snapshotIndex;
   return [
     ...(hasRestarted ? [`${id} has restarted`] : []),
@@ -26,7 +26,7 @@ export function nodeObservations(
 }
 
 /** Describes a node's role. Pre-candidates read like followers, because an isolated node flaps between the two. */
-function standingText(id: NodeId, { role, term, leader }: NodeReport): string {
+function roleText(id: NodeId, { role, term, leader }: NodeReport): string {
   if (role === 'leader') return `${id} is the leader of term ${term}`;
   if (role === 'candidate') return `${id} is a candidate in term ${term}`;
   return `${id} ${leader === null ? 'knows no leader' : `follows ${leader}`} in term ${term}`;
@@ -34,7 +34,7 @@ function standingText(id: NodeId, { role, term, leader }: NodeReport): string {
 
 export function memberObservations(before: Membership, after: Membership): [NodeId, string][] {
   return [...new Set([...memberIds(before), ...memberIds(after)])].flatMap((id) => {
-    const [was, is] = [seatOf(before, id), seatOf(after, id)];
+    const [was, is] = [membershipOf(before, id), membershipOf(after, id)];
     if (was === is) return [];
     if (is === null) return [[id, `${id} has left the cluster`]];
     return [[id, was === null ? `${id} has joined as a ${is}` : `${id} is now a ${is}`]];
@@ -45,7 +45,7 @@ export function memberIds({ voters, learners }: Membership): NodeId[] {
   return [...voters, ...learners];
 }
 
-function seatOf({ voters, learners }: Membership, id: NodeId): string | null {
+function membershipOf({ voters, learners }: Membership, id: NodeId): string | null {
   if (voters.includes(id)) return 'voter';
   return learners.includes(id) ? 'learner' : null;
 }

@@ -19,7 +19,7 @@ import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/
 import { Board, type ClusterEngine } from '../cluster/index.js';
 import {
   connectToMember,
-  failureWords,
+  describeFailure,
   type MemberAccess,
   MemberRefusal,
   printableReply,
@@ -45,7 +45,7 @@ export async function attachToMembers(
   access: MemberAccess,
 ): Promise<{ readonly engine: ClusterEngine; readonly password: string | null }> {
   const { first, password } = await firstContact(address, access).catch((error) => {
-    const why = failureWords(error, access, false);
+    const why = describeFailure(error, access, false);
     throw new LetoError('LETO_NODE_STATE', `can't attach to ${formatAddress(address)}: ${why}`);
   });
   return {
@@ -167,7 +167,7 @@ class RemoteEngine implements ClusterEngine {
     } catch (thrown) {
       throw thrown instanceof LetoError
         ? thrown
-        : failure(failureWords(thrown, this.#access, true));
+        : failure(describeFailure(thrown, this.#access, true));
     }
   }
 }

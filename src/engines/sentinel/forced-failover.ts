@@ -12,7 +12,7 @@ const retryMs = 25;
 /** Values of `replica-priority`. Sentinel promotes the replica with the lowest. */
 const priorities = { best: '1', usual: '100' };
 
-interface Scene {
+interface FailoverContext {
   readonly hosts: readonly RedisHost[];
   readonly masterName: string;
   readonly reportOf: (id: NodeId) => NodeReport | null;
@@ -23,14 +23,14 @@ interface Scene {
  * Resolves when the target is the only master among the running nodes that it can reach.
  * @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT
  */
-export async function forceFailover(target: RedisHost, scene: Scene): Promise<void> {
-  const { hosts, masterName, reportOf, isCut } = scene;
+export async function forceFailover(target: RedisHost, context: FailoverContext): Promise<void> {
+  const { hosts, masterName, reportOf, isCut } = context;
   const reached = () =>
     hosts.filter(({ id, state }) => state === 'running' && !isCut(id, target.id));
   const deadlineMs = performance.now() + transferMsMax;
   const until = async (holds: () => boolean | Promise<boolean>) => {
     for (;;) {
-      checkFit(target, reached().length > hosts.length / 2);
+      checkTarget(target, reached().length > hosts.length / 2);
       if (await Promise.race([holds(), sleep(transferMsMax, false, { ref: false })])) return;
       if (performance.now() > deadlineMs) throw lateError(target.id);
       await sleep(retryMs);
@@ -53,7 +53,7 @@ export async function forceFailover(target: RedisHost, scene: Scene): Promise<vo
 }
 
 /** Requires a running target that reaches a majority. Forcing a failover in a minority would create a second master. */
-function checkFit({ id, state }: RedisHost, hasMajority: boolean): void {
+function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   const refuse = (why: string) => new LetoError('LETO_NODE_STATE', `can't transfer: ${id} ${why}`);
   if (state !== 'running')
     throw refuse(state === 'dead' ? 'is dead; restart it' : 'is paused; resume it');

@@ -1,6 +1,4 @@
-/**
- * Entry point of the keeper, the child process that runs Redis. Its cwd is the data folder; commands arrive over IPC.
- */
+/** Entry point of the child process that runs Redis. Its cwd is the data folder, and commands arrive over IPC. */
 
 import { toErrorData } from '../../core/base/index.js';
 import type { FromKeeper, ToKeeper } from '../../core/control/index.js';

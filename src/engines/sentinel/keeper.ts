@@ -12,7 +12,7 @@ import type {
 import { type Part, sentinelConfig, serverConfig } from './config-files.js';
 import { forceFailover } from './forced-failover.js';
 import { scanKeys } from './key-search.js';
-import { newsOfLine } from './log-news.js';
+import { describeLogLine } from './log-events.js';
 import { RelayedNetwork } from './network.js';
 import { RedisHost } from './redis-host.js';
 import { RedisRoles } from './roles.js';
@@ -61,9 +61,7 @@ export class Keeper {
     }
   }
 
-  /**
-   * Starts the master, then replicas, then Sentinels. In another order, failed connections would each cost a second.
-   */
+  /** Starts the master, then replicas, then Sentinels, to avoid the 1 s retry delay after a failed connection. */
   async #start({ program, masterName, nodes }: KeeperPlan): Promise<void> {
     const context = {
       program,
@@ -71,7 +69,7 @@ export class Keeper {
       network: this.#network,
       roles: this.#roles,
       post: this.#post,
-      onLine: (id: NodeId, part: Part, line: string) => this.#hearLine(id, part, line),
+      onLine: (id: NodeId, part: Part, line: string) => this.#handleLine(id, part, line),
       onReading: () => this.#report(),
     };
     const hosts = nodes.map((node) => new RedisHost(node, context));
@@ -125,13 +123,13 @@ export class Keeper {
     }
   }
 
-  #hearLine(id: NodeId, part: Part, line: string): void {
+  #handleLine(id: NodeId, part: Part, line: string): void {
     this.#post({ type: 'lines', id, lines: [`${new Date().toISOString()} ${part} ${line}`] });
     // Emit no events during startup, such as for a replica's initial sync.
     if (!this.#reported.has(id)) return;
     const nameOf = (port: number) =>
       this.#members().find((member) => member.port === port)?.id ?? `port ${port}`;
-    const message = newsOfLine(id, line, nameOf);
+    const message = describeLogLine(id, line, nameOf);
     if (message === null) return;
     const event = { type: 'observed', reason: { type: 'observation', message } } as const;
     this.#post({ type: 'event', id, event });

@@ -31,9 +31,7 @@ export function readServer([reply]: readonly RespReply[]): ServerReading | null 
   };
 }
 
-/**
- * The address is queried separately, because during a failover SENTINEL MASTER has the new epoch but the old address.
- */
+/** Queries the address separately: during a failover, SENTINEL MASTER has the new epoch but the old address. */
 export function sentinelQuestions(name: string): string[][] {
   return [
     ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],

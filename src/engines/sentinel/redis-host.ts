@@ -92,14 +92,16 @@ export class RedisHost {
     this.#show('running', { type: event }, { respPort, sentinelPort, startedAtMs, report });
     for (const [part, process] of this.#processes) {
       const isCurrent = () => this.#processes.get(part) === process;
-      void process.ended.then((how) => this.#inTurn(async () => isCurrent() && this.#crash(how)));
+      void process.ended.then((how) =>
+        this.#serialize(async () => isCurrent() && this.#crash(how)),
+      );
       void this.#poll(part, isCurrent);
     }
   }
 
   /** @throws {LetoError} LETO_NODE_STATE, LETO_PORT_TAKEN, LETO_TIMED_OUT */
   change(type: 'kill' | 'restart' | 'pause' | 'resume'): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#serialize(async () => {
       const error = lifeError(type, this.id, this.state);
       if (error) throw error;
       switch (type) {
@@ -129,13 +131,13 @@ export class RedisHost {
     const { roles, masterName, onReading } = this.#context;
     if (parts.includes('server')) {
       const reading = readServer((await this.ask('server', serverQuestions)) ?? []);
-      if (reading) roles.hearServer(this.id, reading);
+      if (reading) roles.updateServer(this.id, reading);
     }
     if (parts.includes('sentinel')) {
       const reading = readSentinel(
         (await this.ask('sentinel', sentinelQuestions(masterName))) ?? [],
       );
-      if (reading) roles.hearSentinel(reading);
+      if (reading) roles.updateSentinel(reading);
     }
     onReading();
   }
@@ -186,7 +188,7 @@ export class RedisHost {
     this.#context.post({ type: 'event', id, event });
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  #serialize<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#lastChange.then(work);
     this.#lastChange = done.catch(() => {});
     return done;

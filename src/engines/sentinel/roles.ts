@@ -8,22 +8,22 @@ export class RedisRoles {
   readonly #members: () => readonly RedisMember[];
   readonly #servers = new Map<NodeId, ServerReading>();
   /** The epoch in which Sentinel announced each master. Kept across restarts, until the master is demoted. */
-  readonly #reigns = new Map<NodeId, number>();
+  readonly #masterEpochs = new Map<NodeId, number>();
   readonly #epochs = new Map<NodeId, number>();
 
   constructor(members: () => readonly RedisMember[]) {
     this.#members = members;
   }
 
-  hearServer(id: NodeId, reading: ServerReading): void {
+  updateServer(id: NodeId, reading: ServerReading): void {
     this.#servers.set(id, reading);
-    if (reading.masterPort !== null) this.#reigns.delete(id);
+    if (reading.masterPort !== null) this.#masterEpochs.delete(id);
   }
 
-  hearSentinel({ port, epoch }: SentinelReading): void {
+  updateSentinel({ port, epoch }: SentinelReading): void {
     const id = this.#idAt(port);
     if (id === null || this.#servers.get(id)?.masterPort !== null) return;
-    this.#reigns.set(id, Math.max(epoch, this.#reigns.get(id) ?? 0));
+    this.#masterEpochs.set(id, Math.max(epoch, this.#masterEpochs.get(id) ?? 0));
   }
 
   /** A master counts as a candidate until a Sentinel announces it. A replica has a leader only while its link is up. */
@@ -32,8 +32,8 @@ export class RedisRoles {
     if (!server) return null;
     const isMaster = server.masterPort === null;
     const followed = server.isLinkUp ? this.#idAt(server.masterPort) : null;
-    const leader = this.#reigns.has(id) ? id : followed;
-    const epoch = (leader && this.#reigns.get(leader)) ?? this.#epochs.get(id) ?? 1;
+    const leader = this.#masterEpochs.has(id) ? id : followed;
+    const epoch = (leader && this.#masterEpochs.get(leader)) ?? this.#epochs.get(id) ?? 1;
     this.#epochs.set(id, epoch);
     const masterRole = leader === id ? 'leader' : 'candidate';
     return {

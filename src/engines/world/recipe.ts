@@ -22,9 +22,7 @@ export type WorldAct =
  */
 export const recipeVersion = 2;
 
-/**
- * Used only if a lesson advanced the stopped clock. Other recipes keep version 2, so earlier releases can open them.
- */
+/** The recipe version once a lesson has advanced stopped time. Others stay at 2, which older releases can open. */
 export const passedTimeVersion = 3;
 
 /** The limit on actions in one simulation, because all of them are kept for replay. */

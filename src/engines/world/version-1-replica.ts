@@ -14,7 +14,7 @@ export class Version1Replica extends Replica {
   /** Log time was `logTimeMs` when the node's clock showed `atMs`. */
   #reading = { logTimeMs: this.machine.logTimeMs, atMs: this.raftState.nowMs };
   /** When the last AppendEntries arrived, the leader's log time in it, and our own log time just before. */
-  #heard = { atMs: Number.NEGATIVE_INFINITY, toldMs: 0, shownMs: 0 };
+  #heard = { atMs: Number.NEGATIVE_INFINITY, leaderMs: 0, ownMs: 0 };
 
   override get logTimeMs(): number {
     this.#raiseToApplied();
@@ -28,7 +28,7 @@ export class Version1Replica extends Replica {
       return;
     }
     super.handle({ type: 'message', message: this.#withoutLoss(input.message) });
-    this.#hear(input.message);
+    this.#followLeaderClock(input.message);
   }
 
   get #readMs(): number {
@@ -40,16 +40,16 @@ export class Version1Replica extends Replica {
     if (logTimeMs > this.#readMs) this.#reading = { logTimeMs, atMs: this.raftState.nowMs };
   }
 
-  #hear(message: Message): void {
+  #followLeaderClock(message: Message): void {
     const { leaderId, currentTerm, nowMs: atMs } = this.raftState;
     if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
     if (message.term !== currentTerm) return;
-    if (atMs !== this.#heard.atMs) this.#heard = { atMs, toldMs: 0, shownMs: this.#readMs };
+    if (atMs !== this.#heard.atMs) this.#heard = { atMs, leaderMs: 0, ownMs: this.#readMs };
     const heard = this.#heard;
-    heard.toldMs = Math.max(heard.toldMs, message.logTimeMs, this.machine.logTimeMs);
-    const leadMs = heard.shownMs - heard.toldMs;
+    heard.leaderMs = Math.max(heard.leaderMs, message.logTimeMs, this.machine.logTimeMs);
+    const leadMs = heard.ownMs - heard.leaderMs;
     const isKept = leadMs >= 0 && leadMs <= leadMsMax;
-    this.#reading = { logTimeMs: isKept ? heard.shownMs : heard.toldMs, atMs };
+    this.#reading = { logTimeMs: isKept ? heard.ownMs : heard.leaderMs, atMs };
   }
 
   /**

@@ -11,9 +11,7 @@ import {
   toClusterEvent,
 } from '../../core/control/index.js';
 
-/**
- * The limit on buffered changes. On overflow the older half is dropped, and the reader must start from the full view.
- */
+/** The limit on buffered changes. On overflow the older half is dropped, and readers must reload the view. */
 const changesMax = 20_000;
 
 export class WorldBoard implements EngineBoard {

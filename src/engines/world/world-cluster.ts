@@ -1,6 +1,4 @@
-/**
- * Runs replicas on simulated links and disks, which fail only when a user injects a fault. world.ts has the public API.
- */
+/** Runs replicas on simulated links and disks, which fail only on injected faults. world.ts has the public API. */
 
 import { type ErrorData, toErrorData } from '../../core/base/index.js';
 import { diskErrorTexts, diskFailedError } from '../../core/control/index.js';

@@ -23,7 +23,7 @@ import type { WorldNode } from './world-node.js';
 /** The minimum interval between reports of message traffic, in the viewer's time (not simulated time). */
 const trafficMsMin = 100;
 /** When a node truncates its log, histories are published for at most this many of the dropped entries. */
-const toldAtOnceMax = 10;
+const droppedHistoriesMax = 10;
 
 /** The host name shown for every simulated node. */
 const host = 'world';
@@ -95,17 +95,17 @@ export class WorldWatch {
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
       this.#board.record(node.id, event, nowMs);
     }
-    if (effects.dropped.length > 0) this.#tellDropped(effects);
-    if (!this.#wasReady) this.#maybeTellReady();
+    if (effects.dropped.length > 0) this.#publishDropped(effects);
+    if (!this.#wasReady) this.#maybeRecordReady();
   }
 
-  #tellDropped({ dropped }: Effects): void {
-    for (const { index } of dropped.slice(0, toldAtOnceMax)) {
-      this.#board.publish({ type: 'dropped', biography: this.biography(index, null) });
+  #publishDropped({ dropped }: Effects): void {
+    for (const { index } of dropped.slice(0, droppedHistoriesMax)) {
+      this.#board.publish({ type: 'dropped', biography: this.historyOf(index, null) });
     }
   }
 
-  #maybeTellReady(): void {
+  #maybeRecordReady(): void {
     const raft = this.#cluster.leader?.replica?.raftState;
     if (!raft?.leadership || raft.commitIndex < raft.leadership.noopIndex) return;
     this.refresh();
@@ -115,7 +115,7 @@ export class WorldWatch {
   }
 
   /** Returns the history of a log index, merged from all nodes, or from the node `only` if given. */
-  biography(index: number, only: NodeId | null): Biography {
+  historyOf(index: number, only: NodeId | null): Biography {
     const asked = [...this.#cluster.nodes.values()].filter(
       ({ id }) => only === null || id === only,
     );

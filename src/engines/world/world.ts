@@ -194,7 +194,7 @@ export class World {
     switch (question.type) {
       case 'why': {
         const { index, node } = question;
-        return this.#parts.watch.biography(index, node === null ? null : this.#nodeOf(node).id);
+        return this.#parts.watch.historyOf(index, node === null ? null : this.#nodeOf(node).id);
       }
       case 'lines': {
         const { id } = this.#nodeOf(question.node);

@@ -33,8 +33,10 @@ export function commandsIn(
     if (holder?.lastCommands) {
       return reportedCommand(holder, index) ?? (known.get(ownKeyOf(entry, holder)) || null);
     }
-    const told = dropped.find((one) => one.index === index)?.entries;
-    return known.get(keyOf(entry)) ?? told?.find((one) => one.term === term)?.command ?? null;
+    const droppedEntries = dropped.find((one) => one.index === index)?.entries;
+    return (
+      known.get(keyOf(entry)) ?? droppedEntries?.find((one) => one.term === term)?.command ?? null
+    );
   };
 }
 

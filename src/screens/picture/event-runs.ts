@@ -1,6 +1,4 @@
-/**
- * Collapses repeated events into groups for the terminal UI and the web page, so that important events stay visible.
- */
+/** Collapses repeated events into groups for display, so that important events stay visible. */
 
 import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/index.js';
 import { newsAmong } from './event-news.js';

@@ -3,17 +3,13 @@
 import { badOption } from '../../core/base/index.js';
 
 export const linkLimits = {
-  /**
-   * Higher than the limit of `replayWorld`: a tab can run for days, and its replay shows progress and can be cancelled.
-   */
+  /** Higher than in `replayWorld`: a tab can run for days, and its replay shows progress and can be cancelled. */
   replayMsMax: 7 * 24 * 3_600_000,
   /** Some mail programs cut longer links. */
   mailedLengthMax: 2000,
   /** The longest link that we create. Chromium does not open URLs over 2 MiB. */
   madeLengthMax: 2_000_000,
-  /**
-   * The longest link that we open, as earlier releases made longer ones. Also limits its decompressed size in bytes.
-   */
+  /** The longest link that we open (old releases exceeded `madeLengthMax`). Also caps its decompressed bytes. */
   openedLengthMax: 32_000_000,
 } as const;
 

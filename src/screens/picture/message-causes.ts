@@ -12,7 +12,7 @@ export interface CausingMessage {
 }
 
 /** After these events a node may learn of a leader from a much later message than the one sent at its election. */
-const reunions: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
+const reconnections: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
 
 export class MessageCauses {
   /** The latest events at which messages were sent, by type, node and term. */
@@ -20,7 +20,7 @@ export class MessageCauses {
 
   /** Returns the messages that caused `event`. Must be called with every event, in order. */
   take(event: ClusterEvent): CausingMessage[] {
-    if (reunions.has(event.event)) {
+    if (reconnections.has(event.event)) {
       for (const [key, sending] of this.#sendings) {
         if (sending.event === 'becameLeader') this.#sendings.delete(key);
       }

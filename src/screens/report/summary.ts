@@ -50,7 +50,7 @@ export function summarize(recording: Recording): RunSummary {
       commits.record(t, Math.max(commits.latest ?? 0, commitIndexOf(view)));
     }
     if (view.dropped !== last?.dropped)
-      for (const biography of view.dropped) dropped.set(biography.index, biography);
+      for (const history of view.dropped) dropped.set(history.index, history);
     faultyLinks.record(t, view.links.length);
     last = view;
   }

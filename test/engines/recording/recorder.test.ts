@@ -39,7 +39,7 @@ class FakeSource {
     };
   }
 
-  tell(telemetry: Telemetry): void {
+  emit(telemetry: Telemetry): void {
     this.current = foldTelemetry(this.current, telemetry);
     this.listener?.(telemetry);
   }
@@ -121,9 +121,9 @@ test('a recording holds a head, the view, and each change with its time since th
   const { source, disk, recorder, pass } = record();
   const view = source.view();
   pass(20);
-  source.tell(commitOf('n2', 10));
+  source.emit(commitOf('n2', 10));
   pass(30);
-  source.tell({ type: 'speed', speed: 0 });
+  source.emit({ type: 'speed', speed: 0 });
   await recorder.close();
   assert.deepEqual(disk.lines(), [
     { ...head, clockMs: clockMs - 300 },
@@ -146,9 +146,9 @@ test('uptimes count by the clock of the cluster, also when the date was set befo
 test('when the disk is slow, messages are dropped first, and the file says so', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
-  source.tell(largeTraffic(messagesQueuedCharsMax));
-  source.tell(largeTraffic(10));
-  source.tell({ type: 'speed', speed: 0 });
+  source.emit(largeTraffic(messagesQueuedCharsMax));
+  source.emit(largeTraffic(10));
+  source.emit({ type: 'speed', speed: 0 });
   const closed = recorder.close();
   disk.fast();
   await closed;
@@ -161,10 +161,10 @@ test('when the disk is slow, messages are dropped first, and the file says so', 
 test('a full view follows dropped changes, so that the final state is right', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
-  source.tell(largeTraffic(messagesQueuedCharsMax));
+  source.emit(largeTraffic(messagesQueuedCharsMax));
   const error = 'x'.repeat(changesQueuedCharsMax);
-  source.tell({ type: 'node', id: nodeId('n3'), change: { error } });
-  for (let index = 10; index < 15; index += 1) source.tell(commitOf('n2', index));
+  source.emit({ type: 'node', id: nodeId('n3'), change: { error } });
+  for (let index = 10; index < 15; index += 1) source.emit(commitOf('n2', index));
   const closed = recorder.close();
   disk.fast();
   await closed;
@@ -177,7 +177,7 @@ test('a full view follows dropped changes, so that the final state is right', as
 test('a failing disk ends the recording and nothing else', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.error = new Error('ENOSPC: no space left on device');
-  source.tell(commitOf('n2', 10));
+  source.emit(commitOf('n2', 10));
   await recorder.close();
   assert.equal(warnings.length, 1);
   assert.match(warnings[0] ?? '', /recording stopped: .*ENOSPC.*what was written so far is kept/);

@@ -26,7 +26,8 @@ async function attach(t: TestContext, port: number, access = open) {
   return {
     cluster,
     shows: (...expected: string[]) => until(() => states().join() === expected.join()),
-    tells: (text: RegExp) => until(() => cluster.view().events.some((one) => text.test(one.text))),
+    reports: (text: RegExp) =>
+      until(() => cluster.view().events.some((one) => text.test(one.text))),
   };
 }
 
@@ -35,10 +36,10 @@ test('attach follows members that join, fail and leave, also of the earlier rele
   const nodes = await LetoNodes.create(t);
   const first = nodes.runProgram(earlier, 1);
   await nodes.leader(1);
-  const { cluster, shows, tells } = await attach(t, nodes.respPort(1));
+  const { cluster, shows, reports } = await attach(t, nodes.respPort(1));
   await Promise.all([nodes.join(2, 1), nodes.join(3, 1)]);
   await shows('id1 running', 'id2 running', 'id3 running');
-  await tells(/^id3 (has joined as|is now) a voter$/);
+  await reports(/^id3 (has joined as|is now) a voter$/);
 
   await until(() => isReady(cluster.view()));
   const id2Leads = () => leaderOf(cluster.view())?.id === 'id2';
@@ -53,17 +54,17 @@ test('attach follows members that join, fail and leave, also of the earlier rele
     [[term, 'no-op']],
   );
   await cluster.dispatch({ type: 'snapshot', target: 'id3' });
-  await tells(/^id3 has a snapshot up to index/);
+  await reports(/^id3 has a snapshot up to index/);
   await assert.rejects(cluster.kill('id1'), { message: 'attach --join does not support kill' });
 
   await first.end('SIGKILL');
   await shows('id1 unreachable', 'id2 running', 'id3 running');
   await assert.rejects(cluster.dispatch({ type: 'snapshot', target: 'id1' }), /id1 is unreachable/);
   nodes.runProgram(earlier, 1);
-  await tells(/^id1 has restarted$/);
+  await reports(/^id1 has restarted$/);
   await nodes.command(2, 'leave', 'id1');
   await shows('id2 running', 'id3 running');
-  await tells(/^id1 has left the cluster$/);
+  await reports(/^id1 has left the cluster$/);
 });
 
 test('behind a forwarded port, attach says that the advertised addresses do not work', async (t) => {
@@ -86,9 +87,9 @@ test('behind a forwarded port, attach says that the advertised addresses do not 
     }),
   );
   await once(forwarder.listen(0, '127.0.0.1'), 'listening');
-  const { shows, tells } = await attach(t, (forwarder.address() as AddressInfo).port);
+  const { shows, reports } = await attach(t, (forwarder.address() as AddressInfo).port);
   await shows('id1 running', 'id2 unreachable', 'id3 unreachable');
-  await tells(/the addresses that they advertise do not work from here/);
+  await reports(/the addresses that they advertise do not work from here/);
 });
 
 test('attach names the password or certificate that is wrong', {

@@ -27,7 +27,7 @@ interface Habits {
 
 export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Habits = {}) {
   let world = createWorld();
-  const deeds: StudentAction[] = [];
+  const studentActions: StudentAction[] = [];
   const cluster = new SimulatedLessonCluster({
     world: () => world,
     replaceWorld: (next) => {
@@ -37,7 +37,7 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
       world.advance(lookMs);
       await setImmediate();
     },
-    takeStudentActions: () => deeds.splice(0),
+    takeStudentActions: () => studentActions.splice(0),
   });
   const events: LessonEvent[] = [];
   const plan: (() => LessonRequest | null)[] = [];
@@ -48,12 +48,12 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
   const emit = (event: LessonEvent) => {
     events.push(event);
     const verb = habits.strays?.(event);
-    if (verb) type(`leto-cluster ${verb}`, cluster, deeds);
+    if (verb) type(`leto-cluster ${verb}`, cluster, studentActions);
     if (event.type === 'trouble') plan.push(() => fail(event.message));
     if (event.type === 'evidence') plan.push(talk, () => 'go');
     if (event.type !== 'step') return;
     const typed = habits.types
-      ? event.commands.map((line) => () => type(line, cluster, deeds))
+      ? event.commands.map((line) => () => type(line, cluster, studentActions))
       : [];
     plan.splice(
       0,
@@ -79,16 +79,20 @@ function fail(message: string): never {
   throw new Error(`the class is stuck: ${message}`);
 }
 
-function type(command: string, cluster: SimulatedLessonCluster, deeds: StudentAction[]): null {
+function type(
+  command: string,
+  cluster: SimulatedLessonCluster,
+  studentActions: StudentAction[],
+): null {
   const [, times = '1', name, line] = /^(?:(\d+) x )?(n\d)> (.+)$/.exec(command) ?? [];
   const node = cluster.view().nodes.find(({ id }) => id === name);
-  deeds.push({ command, reply: null });
+  studentActions.push({ command, reply: null });
   if (node && line) {
     const round = line
       .split('; ')
       .map((words) => (words.match(/<\d+ bytes>|\S+/g) ?? []).map(expandWord));
     const { replies } = cluster.sendCommands(node.id, Array(Number(times)).fill(round).flat());
-    void replies.then((all) => deeds.push({ command, reply: all.at(-1) ?? '' }));
+    void replies.then((all) => studentActions.push({ command, reply: all.at(-1) ?? '' }));
   } else void cluster.dispatch(parseVerbLine(command.replace(/^leto-cluster /, '')));
   return null;
 }

@@ -60,10 +60,10 @@ test('hidden steps are not shown, and frames and discussions have no evidence', 
     'answer: Because.',
   ]);
   const { events, world } = await takeLesson(lesson, signal);
-  const told = events.flatMap((event) =>
+  const announced = events.flatMap((event) =>
     event.type === 'step' ? event.title : event.type === 'evidence' ? event.answer : [],
   );
-  assert.deepEqual(told, ['Step 1', 'Step 2', 'Step 3', 'Because.']);
+  assert.deepEqual(announced, ['Step 1', 'Step 2', 'Step 3', 'Because.']);
   assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
 });
 

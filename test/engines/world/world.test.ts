@@ -149,7 +149,7 @@ test('a fork goes its own way from an earlier moment', () => {
   assert.notEqual(leaderIn(world), leader);
 });
 
-test('an entry that a lost leader kept to itself vanishes, and its biography says why', () => {
+test('an entry that a lost leader kept to itself vanishes, and its history says why', () => {
   const world = readyWorld();
   loseLeader(world);
   const [{ index, entries } = { index: 0, entries: [] }] = world.view.dropped;

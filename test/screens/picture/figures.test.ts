@@ -38,7 +38,7 @@ const diagramOf = ({ view }: World) =>
   spaceTimeFigure([], view.events, { columnsMax: 200, timeText: (at) => `${Date.parse(at)} ms` });
 const textsOf = ({ drawing }: Figure) => drawing.parts.flatMap(({ text }) => text ?? []);
 
-test('the history that events tell ends with what the nodes are, and with the faulty links', () => {
+test('the history built from events ends with what the nodes are, and with the faulty links', () => {
   for (const seed of [1, 2, 3]) {
     troubledWorld(seed, ({ view, nowMs }) => {
       const { lanes, faultyLinks } = roleHistoryOf(view, nowMs);

@@ -172,7 +172,7 @@ test('the page says that changes are missing', (context) => {
   assert.match(page, /7 changes are missing because the disk was too slow/);
 });
 
-test('the report tells the story of each dropped entry, with times since the start', (context) => {
+test('the report shows the history of each dropped entry, with times since the start', (context) => {
   const dropped = (t: number, index: number, command: string): RecordingLine => {
     const biography = droppedBiography(index, command, startedAt);
     return { t, telemetry: { type: 'dropped', biography } };

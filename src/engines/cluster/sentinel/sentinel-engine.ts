@@ -113,7 +113,7 @@ class SentinelEngine implements ClusterEngine {
     this.#keeper = new KeeperProcess({
       code: keeper,
       folder,
-      onNews: (news) => this.#hear(news),
+      onNews: (news) => this.#handleNews(news),
       onEnd: () => this.#keeperEnded(),
     });
     if (letProcessEnd) this.#keeper.unref();
@@ -191,7 +191,7 @@ class SentinelEngine implements ClusterEngine {
     return change;
   }
 
-  #hear(news: KeeperNews): void {
+  #handleNews(news: KeeperNews): void {
     switch (news.type) {
       case 'node':
         this.board.publish(news);

@@ -45,8 +45,8 @@ export class NodeHandle {
   readonly #handlers: NodeLifecycleHandlers;
   #disk: DiskHandle;
   #diskFault: DiskFault = { type: 'ok' };
-  #diskFaultInForce: Promise<void> | undefined;
-  #linkFaultsInForce: Promise<void> | undefined;
+  #diskFaultApplied: Promise<void> | undefined;
+  #linkFaultsApplied: Promise<void> | undefined;
   #life: NodeLife | null = null;
   /** True when the node last died of a disk failure. The node may report this before the disk does. */
   #wasEndedByDisk = false;
@@ -207,12 +207,12 @@ export class NodeHandle {
   /** Sets the disk fault, which survives kills, restarts and the reopening of the disk. */
   setDiskFault(fault: DiskFault): void {
     this.#diskFault = fault;
-    this.#diskFaultInForce = this.#disk.setFault(fault);
+    this.#diskFaultApplied = this.#disk.setFault(fault);
   }
 
   /** Sends the node the faults of its outgoing links. It needs them again after each restart. */
   setLinkFaults(links: readonly FaultyLink[]): void {
-    this.#linkFaultsInForce = this.#life?.setLinkFaults(
+    this.#linkFaultsApplied = this.#life?.setLinkFaults(
       links.filter(({ from }) => from === this.id),
     );
   }
@@ -221,8 +221,8 @@ export class NodeHandle {
    * Resolves once the node and its disk have applied all faults set so far. Until then, a client's request could reach
    * the node's thread ahead of the fault.
    */
-  async faultsInForce(): Promise<void> {
-    await Promise.all([this.#linkFaultsInForce, this.#diskFaultInForce]);
+  async faultsApplied(): Promise<void> {
+    await Promise.all([this.#linkFaultsApplied, this.#diskFaultApplied]);
   }
 
   /** @throws {LetoError} LETO_NODE_STATE when the node is dead already */

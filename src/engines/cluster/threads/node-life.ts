@@ -153,10 +153,10 @@ export class NodeLife {
    * paused or starting node, which will apply them before it does anything else.
    */
   async setLinkFaults(links: readonly FaultyLink[]): Promise<void> {
-    const inForce = this.#linkFaults.send((number) =>
+    const applied = this.#linkFaults.send((number) =>
       this.post({ type: 'linkFaults', number, links }),
     );
-    if (this.#isRunning && !this.isPaused) await inForce;
+    if (this.#isRunning && !this.isPaused) await applied;
   }
 
   /**

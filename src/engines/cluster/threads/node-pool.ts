@@ -13,7 +13,7 @@ import type { Threads } from './threads.js';
 
 type PoolThreads = Omit<Threads, 'keeper'>;
 
-import { letProcessEndDespite } from './unref-pool.js';
+import { unrefPool } from './unref-pool.js';
 
 /** The limit on idle pools kept for reuse. */
 const idlePoolsMax = 2;
@@ -49,7 +49,7 @@ export class NodePool {
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMiBMax, ...resourceLimits },
     });
     // Only the MessagePorts of nodes and disks should keep the process alive, not the pool.
-    letProcessEndDespite(this.threads);
+    unrefPool(this.threads);
     // Ignore thread errors here: `NodeLife` handles those of a node's thread, and idle threads do not matter.
     this.threads.on('error', () => {});
   }

@@ -12,7 +12,7 @@ interface ThreadRecord {
  * Lets the process exit while tasks run. Piscina calls `ref` on a thread's port for every task and has no option to
  * prevent it, so `ref` is stubbed. If a later version moves the port, the process stays alive until the cluster closes.
  */
-export function letProcessEndDespite(pool: Piscina): void {
+export function unrefPool(pool: Piscina): void {
   pool.on('workerCreate', (thread: Record<symbol, ThreadRecord | undefined>) => {
     for (const key of Object.getOwnPropertySymbols(thread)) {
       const port = thread[key]?.port;

@@ -116,9 +116,7 @@ export class Alignment {
   }
 }
 
-/**
- * True when the vote is split (all are candidates in the same term, each with its own vote), or one of them has won.
- */
+/** True when all are candidates in the same term, which splits the vote, or when one of them has won. */
 function isDecided(followers: readonly NodeId[], reports: StepReportById): boolean {
   const all = followers.flatMap((id) => reports.get(id) ?? []);
   if (all.some(({ role }) => role === 'leader')) return true;

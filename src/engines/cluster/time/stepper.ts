@@ -12,7 +12,7 @@ const arrivalMsMax = 1000;
  * The minimum number of polls before a message counts as lost. On a busy machine the first poll alone may exceed
  * `arrivalMsMax`, with the message arriving right after it.
  */
-const looksMin = 20;
+const pollsMin = 20;
 
 export class Stepper {
   readonly #stepRequests: StepRequests;
@@ -48,11 +48,11 @@ export class Stepper {
     before: StepReportById,
   ): Promise<StepReportById> {
     const endMs = performance.now() + arrivalMsMax;
-    for (let looks = 1; ; looks += 1) {
+    for (let polls = 1; ; polls += 1) {
       const now = await this.#stepRequests.reportAll();
       const isMissing = ({ from, to, count }: InFlight) =>
         now.has(to) && receivedFrom(from, now.get(to)) - receivedFrom(from, before.get(to)) < count;
-      const isLost = looks >= looksMin && performance.now() >= endMs;
+      const isLost = polls >= pollsMin && performance.now() >= endMs;
       if (!inFlight.some(isMissing) || isLost) return now;
     }
   }

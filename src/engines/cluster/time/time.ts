@@ -106,7 +106,7 @@ export class ClusterTime {
    */
   async refresh(): Promise<void> {
     if (this.#board.view.speed !== 0) return;
-    this.#nextRefresh ??= this.#inTurn(async () => {
+    this.#nextRefresh ??= this.#serialize(async () => {
       this.#nextRefresh = null;
       this.#show(await this.#stepRequests.reportAll());
     });
@@ -130,14 +130,14 @@ export class ClusterTime {
   async #enqueue(change: () => Promise<void>): Promise<void> {
     this.#changesInProgress += 1;
     try {
-      await this.#inTurn(change);
+      await this.#serialize(change);
     } finally {
       this.#changesInProgress -= 1;
     }
   }
 
   /** Makes one change or refresh at a time: the next begins when the previous one is done. */
-  #inTurn(act: () => Promise<void>): Promise<void> {
+  #serialize(act: () => Promise<void>): Promise<void> {
     const done = this.#lastChange.then(act);
     this.#lastChange = done.catch(() => {});
     return done;

@@ -16,7 +16,7 @@ import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from './board.js';
 
 /** When a node truncates its log, histories are published for at most this many of the dropped entries. */
-const toldAtOnceMax = 10;
+const droppedHistoriesMax = 10;
 
 export class EntryHistories {
   readonly #board: Board;
@@ -32,7 +32,10 @@ export class EntryHistories {
   }
 
   /** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
-  async tell({ index, node }: Extract<Question, { readonly type: 'why' }>): Promise<Biography> {
+  async historyOf({
+    index,
+    node,
+  }: Extract<Question, { readonly type: 'why' }>): Promise<Biography> {
     const { view } = this.#board;
     const named = node && resolveNodeOrLeader(view, node);
     const asked = [...this.#nodes.values()].filter(({ id }) => named === null || id === named);
@@ -53,12 +56,12 @@ export class EntryHistories {
   publishDropped(node: NodeHandle): Promise<void> {
     const { ledger } = node;
     const seen = this.#seen.get(node) ?? 0;
-    const count = Math.min(ledger.droppedCount - seen, toldAtOnceMax);
+    const count = Math.min(ledger.droppedCount - seen, droppedHistoriesMax);
     this.#seen.set(node, ledger.droppedCount);
     const indexes = Array.from({ length: count }, (_, at) => ledger.droppedIndex(seen + at));
     this.#published = this.#published.then(async () => {
       for (const index of indexes) {
-        const biography = await this.tell({ type: 'why', index, node: null });
+        const biography = await this.historyOf({ type: 'why', index, node: null });
         this.#board.publish({ type: 'dropped', biography });
       }
     });

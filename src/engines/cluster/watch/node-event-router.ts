@@ -30,7 +30,7 @@ interface Listeners {
   readonly time: ClusterTime;
   readonly watchers: Watchers;
   readonly lines: NodeLines;
-  readonly biographies: EntryHistories;
+  readonly histories: EntryHistories;
 }
 
 export class NodeEventRouter implements NodeLifecycleHandlers {
@@ -53,7 +53,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 
   onMessage(node: NodeHandle, message: FromNode): void {
-    const { board, stepRequests, time, watchers, lines, biographies } = this.#listeners;
+    const { board, stepRequests, time, watchers, lines, histories } = this.#listeners;
     const { id } = node;
     switch (message.type) {
       case 'running':
@@ -81,7 +81,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
         for (const [at, event] of message.events.entries()) {
           board.record(id, event, message.order + at, message.atMs);
         }
-        void biographies.publishDropped(node);
+        void histories.publishDropped(node);
         break;
       case 'traffic':
         watchers.handleTraffic(id, message.report);

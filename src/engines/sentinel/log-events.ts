@@ -31,7 +31,7 @@ const sentences: readonly (readonly [RegExp, Sentence])[] = [
 ];
 
 /** Returns the sentence for a log line, or null if it is not about failover. `nameOf` maps a port to its node. */
-export function newsOfLine(
+export function describeLogLine(
   own: NodeId,
   line: string,
   nameOf: (port: number) => string,
