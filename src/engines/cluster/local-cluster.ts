@@ -29,7 +29,7 @@ import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { ClusterEngine } from './engine.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
-import { startSupervisor } from './start-supervisor.js';
+import { startSupervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';

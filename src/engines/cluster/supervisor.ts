@@ -30,10 +30,13 @@ import {
   type Telemetry,
 } from '../../core/control/index.js';
 import { allDone } from './all-done.js';
-import type { ClusterFolder } from './data/cluster-folder.js';
+import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
+import { deleteAbandonedFolders } from './data/temporary-folders.js';
+import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import type { ClusterEngine } from './engine.js';
 import { changeMembers, type Members, untilLeader } from './members.js';
 import { DiskHandle } from './threads/disk-handle.js';
+import { DiskThread } from './threads/disk-thread.js';
 import { Mesh } from './threads/mesh.js';
 import { NodeHandle } from './threads/node-handle.js';
 import { NodePool } from './threads/node-pool.js';
@@ -59,7 +62,32 @@ const lifeActions: {
   resume: (node) => node.resume(),
 };
 
-export class Supervisor implements ClusterEngine {
+/** Opens the data folder and starts the nodes. Cleans up if that fails. */
+export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {
+  // Start the disk thread first, because it has the most to do before a node can run.
+  DiskThread.start(threads.disk);
+  const folder = await openClusterFolder(plan).catch((error) => {
+    throw explainShortage(error, plan.ids.length);
+  });
+  let supervisor: Supervisor | null = null;
+  try {
+    checkDescriptors(folder.ids.length, plan.transport);
+    supervisor = new Supervisor(plan, folder, threads);
+    await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
+    return supervisor;
+  } catch (error) {
+    try {
+      supervisor?.board.close();
+      await supervisor?.endNodes(true);
+      await folder.discardIfNew();
+    } finally {
+      await folder.close();
+    }
+    throw explainShortage(error, folder.ids.length);
+  }
+}
+
+class Supervisor implements ClusterEngine {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary: boolean;

@@ -3,8 +3,10 @@
  * (src/engines/sentinel).
  */
 
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { assert, assertPresent, unreachable } from '../../../core/base/index.js';
+import { promisify } from 'node:util';
+import { assert, assertPresent, badOption, unreachable } from '../../../core/base/index.js';
 import {
   type Answers,
   type Capability,
@@ -27,6 +29,7 @@ import {
   type Telemetry,
   usualMasterName,
 } from '../../../core/control/index.js';
+import { redisInstallAdvice, runsRedis } from '../../../node/platform/index.js';
 import { allDone } from '../all-done.js';
 import {
   createTemporaryFolder,
@@ -41,7 +44,6 @@ import { Board } from '../watch/board.js';
 import { NodeLines } from '../watch/node-lines.js';
 import { StorePoll } from '../watch/store-poll.js';
 import { KeeperProcess } from './keeper-process.js';
-import { findRedisProgram } from './redis-program.js';
 
 const orders = ['kill', 'restart', 'pause', 'resume', 'transfer', 'isolate', 'heal'] as const;
 const questions = ['lines', 'keys'] as const;
@@ -215,4 +217,30 @@ class SentinelEngine implements ClusterEngine {
       this.board.change(id, { state: 'dead', startedAtMs: null, error });
     }
   }
+}
+
+const programs = ['redis-server', 'valkey-server'];
+/** Before Redis 7, Sentinel's internal periods cannot be shortened, and a failover takes half a minute. */
+const majorVersionMin = 7;
+const versionMsMax = 10_000;
+
+/** Finds Redis or Valkey on PATH. @throws {LetoError} LETO_BAD_OPTION, with installation advice */
+async function findRedisProgram(): Promise<string> {
+  let found = '';
+  for (const program of runsRedis ? programs : []) {
+    const version = await versionOf(program);
+    if (version === null) continue;
+    if (Number.parseInt(version, 10) >= majorVersionMin) return program;
+    found = `, but found ${program} ${version}`;
+  }
+  const need = `${programs.join(' or ')} ${majorVersionMin} or later on PATH`;
+  throw badOption(`the engine sentinel needs ${need}${found}; ${redisInstallAdvice}`);
+}
+
+async function versionOf(program: string): Promise<string | null> {
+  const asked = promisify(execFile)(program, ['--version'], { timeout: versionMsMax });
+  return asked.then(
+    ({ stdout }) => /\bv=([\d.]+)/.exec(stdout)?.[1] ?? null,
+    () => null,
+  );
 }

@@ -3,6 +3,7 @@
  * test suite starts one cluster after another.
  */
 
+import type { MessagePort } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
 import { fromErrorData, toErrorData } from '../../../core/base/index.js';
 import { nodesMax } from '../../../core/control/index.js';
@@ -12,8 +13,6 @@ import { threadOptions } from './node-options.js';
 import type { Threads } from './threads.js';
 
 type PoolThreads = Omit<Threads, 'keeper'>;
-
-import { unrefPool } from './unref-pool.js';
 
 /** The limit on idle pools kept for reuse. */
 const idlePoolsMax = 2;
@@ -106,4 +105,24 @@ export class NodePool {
     idlePools.splice(idlePools.indexOf(this), 1);
     void this.end();
   }
+}
+
+/** Piscina's internal record of a thread, stored under a private symbol. */
+interface ThreadRecord {
+  readonly port?: MessagePort;
+}
+
+/**
+ * Lets the process exit while tasks run. Piscina calls `ref` on a thread's port for every task and has no option to
+ * prevent it, so `ref` is stubbed. If a later version moves the port, the process stays alive until the cluster closes.
+ */
+function unrefPool(pool: Piscina): void {
+  pool.on('workerCreate', (thread: Record<symbol, ThreadRecord | undefined>) => {
+    for (const key of Object.getOwnPropertySymbols(thread)) {
+      const port = thread[key]?.port;
+      if (!port) continue;
+      port.unref();
+      port.ref = () => {};
+    }
+  });
 }
