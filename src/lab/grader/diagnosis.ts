@@ -1,4 +1,4 @@
-/** Turns a run that went wrong into the failure to report: confirmed on new processes, and then shrunk. */
+/** Turns a failed run into the failure to report, by reproducing it on fresh processes and then shrinking it. */
 
 import {
   explainTrace,
@@ -13,7 +13,7 @@ import { unsteadyExchanges } from './nondeterminism.js';
 import type { ProgramSets } from './program-sets.js';
 import { type Exchange, runOfExchanges, transcribed } from './transcript.js';
 
-/** Returns the run up to its first harm, as it is. A program's fault comes before any other harm. */
+/** Cuts a run off at its first violation, without shrinking. A program fault, such as a crash, takes priority. */
 export function failureOfRun({ trace, records: all, harms }: JudgedRun): LabFailure | null {
   const harm = harms.find(({ guarantee }) => guarantee === 'program') ?? harms[0];
   if (!harm) return null;
@@ -27,7 +27,7 @@ export function faultOfFailure({ records }: LabFailure): ProgramFault['fault'] |
   return records.at(-1)?.turns.find(({ fault }) => fault)?.fault?.fault ?? null;
 }
 
-/** `exchanges` are those of one run of the trace. Returns null when that run repeats, and does no harm. */
+/** `exchanges` is the transcript of one run of `trace`. Returns null if that run is reproducible and correct. */
 export async function diagnose(
   sets: ProgramSets,
   trace: LabTrace,
@@ -35,7 +35,7 @@ export async function diagnose(
 ): Promise<LabFailure | null> {
   const unsteady = await unsteadyExchanges(sets, exchanges);
   const found = failureOfRun(runOfExchanges(trace, unsteady ?? exchanges));
-  // Each try to shrink a hang would take the whole time limit.
+  // Hangs are not shrunk, because every attempt would wait for the full timeout.
   if (unsteady || !found || faultOfFailure(found) === 'hang') return found;
   return (await shrunkFailure(sets, trace)) ?? found;
 }

@@ -1,4 +1,4 @@
-/** Grades a program: it must start, then saved failures are replayed, and then each stage runs its trials. */
+/** Grades a student's program: checks that it starts, replays saved failures, then runs each stage's trials. */
 
 import { assertPresent } from '../../core/base/index.js';
 import {
@@ -17,14 +17,14 @@ import { SavedFailures } from './saved-failures.js';
 import { firstHarmfulRun, type HarmfulRun } from './stage-trials.js';
 import { transcribed } from './transcript.js';
 
-/** It is fixed, so that a grade repeats. */
+/** A fixed seed makes grades reproducible. */
 export const defaultLabSeed = 1;
 export const labSeedMax = 2 ** 32 - 1;
 
-/** While one set of nodes thinks, the harness serves another. The number is the same on every machine, like the grade. */
+/** How many clusters run trials concurrently. Fixed, so that the grade is the same on every machine. */
 const setsSideBySide = 2;
 
-/** How far a stage has come. */
+/** The progress of the stage that is being graded. */
 export interface LabProgress {
   readonly stage: LabStage;
   /** The number of trials that have passed. */
@@ -36,11 +36,11 @@ export interface LabProgress {
 export interface LabCheckOptions extends LabProgram {
   /** The stages to grade. They run in the order of the lab, up to the first that fails. The default is all four. */
   readonly stages?: readonly LabStage[] | undefined;
-  /** Decides the trials: a whole number from 0 to 4294967295. The default is 1. */
+  /** Seeds the random trials: an integer from 0 to 4294967295. The default is 1. */
   readonly seed?: number | undefined;
   /** A folder in which a failure is saved as `<stage>.html`, and from which it is replayed. By default there is none. */
   readonly failuresDir?: string | undefined;
-  /** Is called when a stage begins, and after each trial that passes. */
+  /** Called when a stage begins, and after each trial that passes. */
   readonly onProgress?: ((progress: LabProgress) => void) | undefined;
 }
 
@@ -48,7 +48,7 @@ export type GradingNews =
   | { readonly type: 'replayed'; readonly file: string; readonly isFixed: boolean }
   | { readonly type: 'shrinking' | 'passed'; readonly stage: LabStage };
 
-/** @throws {LetoError} LETO_DATA_UNWRITABLE without a temporary folder; the reason of `signal` */
+/** @throws {LetoError} LETO_DATA_UNWRITABLE without a temporary folder. On abort, throws `signal.reason`. */
 export function gradeProgram(
   options: LabCheckOptions,
   tell: (news: GradingNews) => void = () => {},
@@ -65,7 +65,7 @@ class Grading {
   readonly #tell: (news: GradingNews) => void;
   readonly #warnings: string[] = [];
   readonly #saved: SavedFailures | null;
-  /** For each saved failure that was replayed: its run, or null when it no longer does harm. */
+  /** The result of replaying each stage's saved failure: the failing run, or null if it now passes. */
   readonly #replays = new Map<LabStage, HarmfulRun | null>();
 
   constructor(sets: ProgramSets, options: LabCheckOptions, tell: (news: GradingNews) => void) {
@@ -81,7 +81,7 @@ class Grading {
   }
 
   async grade(): Promise<LabGrade> {
-    // One set starts alone, so a compiler behind the command works once.
+    // Start a single cluster first, so that a command that compiles the program does so only once.
     const start = replayTrace({ nodes: 3, seed: this.#seed, steps: [] });
     const startFailure = failureOfRun(await this.#firstWorker.run(start));
     if (startFailure) return this.#gradeOf(0, startFailure, null);
@@ -129,7 +129,7 @@ class Grading {
   }
 
   async #save(stage: LabStage, failure: LabFailure): Promise<string | null> {
-    // One replay cannot show non-determinism, so the next check would call it fixed.
+    // Do not save non-determinism: a single replay cannot reproduce it, so the next check would report it as fixed.
     if (faultOfFailure(failure) === 'nondeterminism') return null;
     return (await this.#saved?.save(stage, failure)) ?? null;
   }

@@ -9,7 +9,7 @@ import {
   type LikelyCause,
 } from '../harness/index.js';
 
-/** A run that did harm. */
+/** A run that broke a guarantee. */
 export interface LabFailureReport {
   /** What was broken. `program` is a crash, a hang, a line that breaks the protocol, or non-determinism. */
   readonly guarantee: Guarantee;
@@ -19,7 +19,7 @@ export interface LabFailureReport {
   readonly cause: LikelyCause | null;
   /** The numbered steps with stderr, the guarantee and the cause, as `lab check` prints them. */
   readonly lines: readonly string[];
-  /** `replayLab` takes it. */
+  /** The steps of the run. Pass them to `replayLab` to reproduce the failure. */
   readonly trace: LabTrace;
 }
 
@@ -28,7 +28,7 @@ export interface LabStageGrade {
   readonly stage: LabStage;
   /** A stage is skipped when an earlier one has failed. */
   readonly status: 'passed' | 'failed' | 'skipped';
-  /** What became of the failure that an earlier check saved for this stage. Null when none was replayed. */
+  /** The result of replaying the failure that an earlier check saved for this stage. Null if none was replayed. */
   readonly saved: 'fixed' | 'failing' | null;
 }
 
@@ -41,9 +41,9 @@ export interface LabGrade {
   readonly stages: readonly LabStageGrade[];
   /** The failure of the stage that failed. */
   readonly failure: LabFailureReport | null;
-  /** The HTML file that plays it, if one was saved. */
+  /** The HTML file that replays the failure, if one was saved. */
   readonly file: string | null;
-  /** Trouble with saved failures. It never changes the grade. */
+  /** Problems with reading, writing or deleting saved failures. They never change the grade. */
   readonly warnings: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** One process of a student's program. It gives an answer or a fault for each input, and its first fault ends it. */
+/** One process of a student's program. Each input yields an answer or a fault; the first fault kills the process. */
 
 import { shortened } from '../../core/base/index.js';
 import {
@@ -18,11 +18,11 @@ import {
 } from '../harness/index.js';
 import { StderrFile } from './stderr-file.js';
 
-/** Waits are counted in ticks and not read from a clock, so a laptop that slept blames no node. */
+/** Timeouts count ticks instead of reading a clock, so that a laptop's sleep is not reported as a hung node. */
 const tickMs = 50;
-/** For the first answer, which may have to wait for a compiler. */
+/** The timeout for the first answer, which may include compiling the program. */
 const startMsMax = 20_000;
-/** How long a descendant that got away may keep stdout open after the program has exited. */
+/** How long to wait for stdout to close after the program exits. A surviving child process may hold it open. */
 const drainMsMax = 500;
 const stderrBytesMax = 2 ** 20;
 
@@ -70,7 +70,7 @@ export class NodeProcess {
     });
   }
 
-  /** A fault that happened since the last answer is the result of this input. */
+  /** Sends an input and resolves with the answer. If the process has already failed, resolves with that fault. */
   ask(input: LabInput): Promise<LabAnswer | ProgramFault> {
     if (this.#fault) return Promise.resolve(this.#fault);
     if (input.body.type === 'Init') this.#sender = input.body;
@@ -93,7 +93,7 @@ export class NodeProcess {
       stdio: ['pipe', 'pipe', this.#stderr.descriptor],
     });
     const { child } = this.#tree;
-    // A broken pipe shows as an exit or as silence, and those say more.
+    // Ignore pipe errors: they also surface as an exit or a timeout, which give better messages.
     child.stdin?.on('error', () => {});
     child.stdout?.on('error', () => {});
     child.stdout?.setEncoding('utf8').on('data', (text: string) => this.#read(text));

@@ -1,4 +1,4 @@
-/** Carries out the tasks of the lab on a student's program, with one child process for each node. */
+/** Runs harness tasks against a student's program, with one child process for each node. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { assert, LetoError } from '../../core/base/index.js';
@@ -8,12 +8,12 @@ import { NodeProcess, type NodeProcessOptions } from './node-process.js';
 const defaultAnswerMsMax = 5000;
 
 export interface NodeProgramOptions {
-  /** The program and its arguments. No shell reads them. */
+  /** The program and its arguments, run without a shell. */
   readonly command: readonly string[];
   readonly cwd?: string | undefined;
-  /** A node that takes longer for an answer hangs. */
+  /** A node that takes longer than this to answer is reported as hung. */
   readonly answerMsMax?: number;
-  /** A wait before each input, in which late output shows as such and not as part of the next answer. */
+  /** A delay before each input, so that late output is detected instead of being read as the next answer. */
   readonly pauseMs?: number;
 }
 

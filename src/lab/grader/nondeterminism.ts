@@ -21,7 +21,7 @@ const chanceAdvice =
 const leakAdvice =
   'New processes agree with each other, so the likely cause is state that survives Init, in a global, a class variable or a file. Init must start from nothing.';
 
-/** Returns a run that visits each handler of a stage, to be repeated when the stage's trials found no harm. */
+/** Returns a trace that exercises every handler of a grading stage. Used to check determinism once the trials pass. */
 export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
   const everywhere = (stepAt: (node: string) => LabStep) => ['n1', 'n2', 'n3'].map(stepAt);
   const goal = goalOfStage[stage];
@@ -38,8 +38,8 @@ export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
 }
 
 /**
- * Repeats exchanges on new processes. Returns null when all answers are the same, and otherwise exchanges that end
- * with the fault to report.
+ * Checks determinism by replaying a transcript's inputs on fresh processes. Returns null if all answers match, and
+ * otherwise a transcript that ends with the fault to report.
  */
 export async function unsteadyExchanges(
   sets: ProgramSets,
@@ -48,12 +48,12 @@ export async function unsteadyExchanges(
   const second = await sets.fresh((set) => set.run(untilDifferent(first)));
   if (second === null) return null;
   const third = await sets.fresh((set) => set.run(untilDifferent(second)), { pauseMs: settleMs });
-  // Where stray output lands is a matter of timing. It is the mistake to report, and not the difference that it makes.
+  // Stray output makes answers depend on timing. Report that root cause instead of non-determinism.
   const stray = [third, second, first].find((exchanges) => exchanges && endsInStray(exchanges));
   if (stray) return stray;
   const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
   const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
-  // The process did not outlive its last run, which new processes cannot show.
+  // The original process died between two runs. Fresh processes cannot reproduce that, so report the crash.
   if (input.body.type === 'Init' && 'fault' in before && before.fault === 'crash') {
     return first.slice(0, second.length);
   }

@@ -1,13 +1,13 @@
-/** All sets of processes that one check starts, so that they end together. */
+/** Tracks every cluster of child processes that one check starts, so that all can be killed together. */
 
 import { type NodeProgramOptions, NodePrograms } from './node-programs.js';
 
 export interface LabProgram {
-  /** The program and its arguments, such as `['python3', 'raft.py']`. No shell reads them. */
+  /** The program and its arguments, such as `['python3', 'raft.py']`, run without a shell. */
   readonly command: readonly string[];
-  /** The folder in which it runs. The default is the current one. */
+  /** The program's working directory. The default is the current one. */
   readonly cwd?: string | undefined;
-  /** Kills the processes when it aborts. The call then rejects with its reason. */
+  /** Aborting this signal kills the processes, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -19,7 +19,7 @@ export class ProgramSets {
     this.#program = program;
   }
 
-  /** No process is left when the result settles. */
+  /** Runs `work`, and kills every process that it started before the returned promise settles. */
   static async during<Result>(
     program: LabProgram,
     work: (sets: ProgramSets) => Promise<Result>,
@@ -38,7 +38,7 @@ export class ProgramSets {
     }
   }
 
-  /** Returns a set that lasts as long as the work. */
+  /** Returns a new set of node processes, which stays alive until `during` ends. */
   open(options: Pick<NodeProgramOptions, 'pauseMs'> = {}): NodePrograms {
     const { command, cwd, signal } = this.#program;
     signal?.throwIfAborted();
@@ -47,7 +47,7 @@ export class ProgramSets {
     return set;
   }
 
-  /** Lends new processes to `use`. */
+  /** Calls `use` with a new set of node processes, and kills them afterwards. */
   async fresh<Result>(
     use: (set: NodePrograms) => Promise<Result>,
     options: Pick<NodeProgramOptions, 'pauseMs'> = {},

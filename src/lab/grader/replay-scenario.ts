@@ -7,20 +7,20 @@ import { unsteadyExchanges } from './nondeterminism.js';
 import { type LabProgram, ProgramSets } from './program-sets.js';
 import { runOfExchanges, transcribed } from './transcript.js';
 
-/** What `replayLab` runs. */
+/** The options of `replayLab`. */
 export interface LabReplayOptions extends LabProgram {
   /** Your own scenario, or the `trace` of a failure. */
   readonly trace: LabTrace;
 }
 
-/** What a trace did on a program. */
+/** The result of replaying a trace against a program. */
 export interface LabReplay {
-  /** True when it did no harm. */
+  /** True if no guarantee was broken. */
   readonly passed: boolean;
   /** One sentence for the start, and one for each step. A step that did not apply says so. */
   readonly steps: readonly string[];
   readonly failure: LabFailureReport | null;
-  /** A whole HTML file that plays the failure. */
+  /** A self-contained HTML document that replays the failure. */
   readonly html: string | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The folder of saved failures. It has at most one file for each stage, which both plays the failure and holds its
- * trace. Trouble with the folder is a warning, and never changes a grade.
+ * The folder of saved failures. Each grading stage has at most one HTML file, which replays the failure and embeds its
+ * trace. File errors only produce warnings, and never change a grade.
  */
 
 import { mkdir, readFile, stat } from 'node:fs/promises';

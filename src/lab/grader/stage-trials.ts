@@ -1,4 +1,4 @@
-/** Runs the trials of a stage on several sets of processes side by side. */
+/** Runs the trials of a grading stage concurrently on several sets of processes. */
 
 import type { LabTrace, LabTrial } from '../harness/index.js';
 import type { NodePrograms } from './node-programs.js';
@@ -10,8 +10,8 @@ export interface HarmfulRun {
 }
 
 /**
- * Returns the harm of the lowest-numbered trial that finds one. Each set has a fixed share of the trials, so not even
- * a program that keeps state from run to run gets a result that depends on timing.
+ * Runs the trials concurrently, and returns the run of the lowest-numbered one that fails. Each set of processes has a
+ * fixed share of the trials, so the result never depends on timing, even if a program leaks state between runs.
  */
 export async function firstHarmfulRun(
   sets: readonly NodePrograms[],

@@ -1,6 +1,6 @@
 /**
- * The stderr of a node. It is a file and not a pipe, because two pipes race: all that a node wrote to a file before its
- * Done line can be read when that line arrives.
+ * Captures a node's stderr in a file, because a pipe would race with stdout. With a file, everything that the node
+ * wrote before its Done line is readable when that line arrives.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { LetoError } from '../../core/base/index.js';
 import { codeOrMessageOf } from '../../node/platform/index.js';
 
-/** Of a longer text, the start and the end are kept: a traceback may have its message at either. */
+/** Longer output is cut in the middle, because a traceback may have its message at the start or at the end. */
 const keptBytesMax = 4096;
 /** The file is emptied once this much of it has been read. */
 const readBytesMax = 2 ** 20;
@@ -18,7 +18,7 @@ const readBytesMax = 2 ** 20;
 const buffer = Buffer.alloc(keptBytesMax + 1);
 
 export class StderrFile {
-  /** For the node. It appends, so the file can be emptied under it. */
+  /** The child's stderr. Opened in append mode, so the file can be truncated while the child writes to it. */
   readonly descriptor: number;
   readonly #reader: number;
   #readBytes = 0;
@@ -29,7 +29,7 @@ export class StderrFile {
     try {
       this.descriptor = openSync(path, 'ax', 0o600);
       this.#reader = openSync(path, 'r+');
-      // An open file needs no name, and without one it cannot be left behind.
+      // Unlink the file while it is open, so that it can never be left behind.
       unlinkSync(path);
     } catch (error) {
       const message = `can't make a file in ${tmpdir()} for the stderr of a node (${codeOrMessageOf(error)}); set TMPDIR, or TEMP on Windows, to a folder that can be written`;
@@ -41,7 +41,7 @@ export class StderrFile {
     return fstatSync(this.#reader).size - this.#readBytes;
   }
 
-  /** Returns what was written since the last call, and its whole size. */
+  /** Returns the output since the last call, shortened if necessary, and its original size. */
   take(): { readonly text: string; readonly bytes: number } {
     let bytes = readSync(this.#reader, buffer, 0, buffer.length, this.#readBytes);
     let text = bytes === 0 ? '' : buffer.toString('utf8', 0, bytes);

@@ -1,4 +1,4 @@
-/** What nodes were asked and what they answered, to compare with another time, or to judge without the program. */
+/** Records the inputs and answers of nodes, to compare two runs or to re-check a run without the program. */
 
 import { isDeepStrictEqual } from 'node:util';
 import { assertPresent } from '../../core/base/index.js';
@@ -33,13 +33,13 @@ export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed
   return { result: next.value, exchanges };
 }
 
-/** A trial makes many runs. Returns the part of its transcript that begins with the run of this trace. */
+/** Returns the part of a trial's transcript that starts with the run of `trace`. A trial contains many runs. */
 export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): readonly Exchange[] {
   const first = replayTrace(trace).next().value;
   return all.slice(all.findLastIndex(({ input }) => isDeepStrictEqual(input, first)));
 }
 
-/** The exchanges must reach the end of the trace, or end with a fault. */
+/** Replays a trace from recorded answers, which must reach the end of the trace or end with a fault. */
 export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]): JudgedRun {
   const task = replayTrace(trace);
   let next = task.next();
@@ -48,7 +48,7 @@ export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]):
   return next.value;
 }
 
-/** Gives the inputs again. Returns the new exchanges up to the first answer that differs, or null when none does. */
+/** Resends recorded inputs. Returns the new transcript up to the first answer that differs, or null if none does. */
 export function* untilDifferent(exchanges: readonly Exchange[]): LabTask<Exchange[] | null> {
   const repeated: Exchange[] = [];
   for (const { input, answer: before } of exchanges) {
@@ -59,7 +59,7 @@ export function* untilDifferent(exchanges: readonly Exchange[]): LabTask<Exchang
   return null;
 }
 
-/** Leaves out what has no effect on a run: stderr, the wording of a fault, and the order within `persist`. */
+/** Normalizes an answer for comparison: ignores stderr, the wording of a fault, and the order within `persist`. */
 export function meaningOf(answer: Exchange['answer']): unknown {
   if ('fault' in answer) return answer.fault;
   const { messages, done } = answer;

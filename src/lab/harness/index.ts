@@ -1,4 +1,4 @@
-/** The public interface of the lab: a harness that runs, judges and shrinks any Raft node that speaks its protocol. */
+/** The public interface of the lab harness, which runs any Raft node that speaks its protocol and shrinks failures. */
 
 export { type ChallengeAttempt, playChallenge } from './challenges/attempt.js';
 export { type Challenge, challenges } from './challenges/challenges.js';

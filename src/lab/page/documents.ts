@@ -1,4 +1,4 @@
-/** The documents of the lab: the challenges, and the file that plays a failure and holds its trace. */
+/** Builds the lab's HTML documents: the challenges page, and the file that replays a failure and embeds its trace. */
 
 import { gzipSync } from 'node:zlib';
 import * as v from 'valibot';
@@ -14,7 +14,7 @@ import { type LabFailure, type LabTrace, stderrOfStep } from '../harness/index.j
 import { playbackId, valueTableOf } from './playback.js';
 import { labTraceSchema } from './trace-schema.js';
 
-/** The file of the challenges in a site, beside the main page. */
+/** The file name of the challenges page when it is published next to the main page. */
 export const challengesFile = 'break-a-rule.html';
 
 const challengesTitle = 'Break a rule';
@@ -23,20 +23,20 @@ const traceId = 'trace';
 const traceVersion = 1;
 const savedTrace = v.object({ version: v.literal(traceVersion), trace: labTraceSchema });
 
-/** Returns the page with the challenges. Links point to `baseUrl` while it has only a local address. */
+/** Returns the challenges page. When it is opened locally, copied links point to `baseUrl` instead. */
 export function challengesDocument(baseUrl: string | null = null): PageDocument {
   const meta = { [baseUrlName]: baseUrl };
   return documentOf(pageParts('lab'), { title: challengesTitle, meta, data: {} });
 }
 
-/** True for that page as any release wrote it. */
+/** Whether `html` is a challenges page written by any release of leto-cluster. */
 export function isChallengesDocument(html: string): boolean {
   return html.includes(`<title>${challengesTitle}</title>`) && html.includes('\nleto-cluster ');
 }
 
 /** Returns one HTML file that plays a failure. It needs neither a network nor the program that failed. */
 export function failureDocument(failure: LabFailure, title: string): string {
-  // The player shows neither, and random numbers do not compress.
+  // Strip `random`, which is never shown and does not compress, and the raw stderr, whose shown lines are stored below.
   const records = failure.records.map((record) => ({
     ...record,
     turns: record.turns.map((turn) => ({
@@ -56,9 +56,9 @@ export function failureDocument(failure: LabFailure, title: string): string {
 }
 
 /**
- * Returns the trace in a file that `failureDocument` made. Null for any other text, and for a damaged file.
- * `what` names the file.
- * @throws {LetoError} LETO_DATA_FOREIGN when a newer release made it
+ * Extracts the trace from the output of `failureDocument`. Returns null for other or damaged content. `what` names the
+ * file in errors.
+ * @throws {LetoError} LETO_DATA_FOREIGN if a newer release wrote the file
  */
 export function traceOfFailureDocument(html: string, what = 'this failure'): LabTrace | null {
   const json = html.split(dataTagOf(traceId), 2)[1]?.split('<', 1)[0];

@@ -1,22 +1,22 @@
 /**
- * What the file of a failure holds for its own player. Only that player reads it, so it needs no version.
- * The records of a run repeat whole logs at every turn, so each distinct value is stored once.
+ * The replay data embedded in a saved failure's HTML file. Only the script in the same file reads it, so it needs no
+ * version. A run's records repeat whole logs for every input, so each distinct value is stored only once.
  */
 
 import type { LabFailure } from '../harness/index.js';
 
-/** The element that holds a `FailurePlayback`: as a `ValueTable`, compressed, and in base64. */
+/** The id of the element that holds the `FailurePlayback`, as a gzipped `ValueTable` in base64. */
 export const playbackId = 'playback';
 
 export interface FailurePlayback {
   readonly title: string;
-  /** Without stderr. */
+  /** The failure, with all stderr text removed. */
   readonly failure: LabFailure;
-  /** The lines that are shown, for each record. */
+  /** The stderr lines to show for each step. */
   readonly stderr: readonly (readonly string[])[];
 }
 
-/** The members of an array or object are the positions of earlier rows. The last row is the whole. */
+/** Deduplicated JSON values. Arrays and objects hold the indexes of earlier rows, and the last row is the root. */
 type ValueTable = readonly unknown[];
 
 function withMembers(value: unknown, change: (member: unknown) => unknown): unknown {
@@ -26,7 +26,7 @@ function withMembers(value: unknown, change: (member: unknown) => unknown): unkn
   return Object.fromEntries(fields.map(([name, member]) => [name, change(member)]));
 }
 
-/** Returns the table as JSON. */
+/** Encodes the playback as a `ValueTable` in JSON. */
 export function valueTableOf(whole: FailurePlayback): string {
   const rows = new Map<string, number>();
   const visited = new Map<unknown, number>();

@@ -1,4 +1,4 @@
-/** The form of a trace that comes from outside: from a saved failure, or from a teacher's own scenario. */
+/** The schema for validating an external trace, from a saved failure or from a teacher's own scenario. */
 
 import * as v from 'valibot';
 

@@ -1,7 +1,6 @@
 /**
- * Sends the changes of a view to all pages. Each batch is encoded once, however many pages look. A page
- * that reads too slowly misses batches, and gets a full view when it has caught up; the cluster keeps
- * nothing for it.
+ * Broadcasts changes of the cluster view to all connected pages, encoding each batch only once. Nothing is queued for a
+ * slow page: it skips batches, and gets a full view once it has caught up.
  */
 
 import type { WebSocket } from 'ws';
@@ -10,14 +9,14 @@ import type { ServerMessage } from './protocol.js';
 
 /** Changes are sent in batches, at this interval. */
 const batchIntervalMs = 50;
-/** The number of changes at which a batch becomes a full view, which is smaller. */
+/** A batch with this many changes is replaced by a full view, which is smaller. */
 const batchMax = 2000;
 /** A page with more unread bytes than this gets nothing more until it has caught up. */
 export const unreadBytesMax = 1024 ** 2;
 
 export class Broadcast {
   readonly #cluster: ClusterHandle;
-  /** The pages, and whether each has all changes so far. */
+  /** Maps each connected page to whether it has received all changes so far. */
   readonly #pages = new Map<WebSocket, boolean>();
   #batch: Telemetry[] = [];
   #timer: NodeJS.Timeout | null = null;
@@ -54,7 +53,7 @@ export class Broadcast {
     this.#flushSoon();
   }
 
-  /** All pages need the full view of another cluster. */
+  /** Resends the full view to every page, because the cluster was replaced. */
   #beginAgain(): void {
     this.#batch = [];
     for (const page of this.#pages.keys()) this.#pages.set(page, false);

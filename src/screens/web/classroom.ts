@@ -1,6 +1,6 @@
 /**
- * Sends each page what it may see of the lessons, and takes the votes of viewers. Only who may act gets the notes,
- * the predictions and the tally before the answer is shown.
+ * Sends the lesson state to each page, and collects the viewers' votes. Only the presenter gets the notes, the
+ * predictions, and the tally before the answer is revealed.
  */
 
 import type { WebSocket } from 'ws';
@@ -14,16 +14,16 @@ export type ClassLessons = Pick<
   'state' | 'viewerState' | 'subscribe' | 'take' | 'vote'
 >;
 
-/** A class that votes together causes one message for each page in this time, not one for each vote. */
+/** Updates are batched over this interval, so that a burst of votes causes only one message per page. */
 const batchIntervalMs = 50;
-/** The number of wishes that a viewer may send in one window of time. */
+/** The rate limit for a viewer: this many requests per `viewerWindowMs`. */
 export const viewerRequestsMax = 20;
 export const viewerWindowMs = 10_000;
 
 interface Seat {
   readonly mayAct: boolean;
   voter: string | null;
-  /** The last message: a vote of somebody else changes nothing for a viewer. */
+  /** The last message sent to this page, to skip identical updates such as after another viewer's vote. */
   sent: Buffer;
   windowEndMs: number;
   wishes: number;
@@ -42,7 +42,7 @@ export class Classroom {
     this.#unsubscribe = lessons.subscribe(() => this.#showSoon());
   }
 
-  /** Shows the lessons to a page until it leaves. */
+  /** Sends the lesson state to a page, and keeps it updated until the page disconnects. */
   add(page: WebSocket, mayAct: boolean): void {
     const seat: Seat = { mayAct, voter: null, sent: Buffer.alloc(0), windowEndMs: 0, wishes: 0 };
     this.#seats.set(page, seat);
@@ -82,7 +82,7 @@ export class Classroom {
     const message = encode({ type: 'lessons', lessons: this.#stateFor(seat) });
     if (message.equals(seat.sent)) return;
     seat.sent = message;
-    // It connects again, and begins with the present.
+    // Disconnect a page that has fallen behind. It will reconnect and get the current state.
     if (page.bufferedAmount > unreadBytesMax) page.terminate();
     else page.send(message, { binary: false });
   }

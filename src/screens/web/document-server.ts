@@ -1,4 +1,4 @@
-/** Serves one document that needs no cluster behind it: a recorded run, or a simulated world. */
+/** Serves a self-contained HTML document that needs no running cluster: a recorded run or a simulation. */
 
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -8,11 +8,11 @@ import type { PageDocument } from './page-html.js';
 
 interface DocumentServerOptions {
   readonly document: PageDocument;
-  /** The documents that it links to, by their relative addresses, which are queries: `?name`. */
+  /** Further documents that `document` links to, keyed by query string, such as `?name`. */
   readonly linked?: Readonly<Record<string, PageDocument>>;
-  /** What the page is to show, as the fragment of its address. */
+  /** The URL fragment that selects what the page shows. */
   readonly fragment: string;
-  /** 0 takes a free port. */
+  /** Port 0 picks a free port. */
   readonly port: number;
 }
 
@@ -20,7 +20,7 @@ const host = '127.0.0.1';
 const secretBytes = 16;
 
 export class DocumentServer {
-  /** Only who has the address finds the document. */
+  /** The document's URL. Its path is a random secret, so only someone who has the URL can open it. */
   readonly address: string;
   readonly #http: Server;
 

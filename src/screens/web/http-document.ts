@@ -1,4 +1,4 @@
-/** Answers GET with a document, and nothing else. What goes over a WebSocket is in web-server.ts. */
+/** Serves HTML documents over HTTP, and rejects all other requests. The WebSocket side is in web-server.ts. */
 
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
@@ -12,7 +12,7 @@ import { isOwnRequest } from './web-guard.js';
 interface DocumentAt {
   readonly document: PageDocument;
   readonly path: string;
-  /** The documents that it links to, by their relative addresses, which are queries: `?name`. */
+  /** Further documents that `document` links to, keyed by query string, such as `?name`. */
   readonly linked?: Readonly<Record<string, PageDocument>> | undefined;
   /** The name or address at which the server listens. */
   readonly host: string;
@@ -32,7 +32,7 @@ export function answerWith({ document, path, linked = {}, host }: DocumentAt): R
     response.writeHead(200, {
       'content-type': 'text/html; charset=utf-8',
       'content-security-policy': `${policy}; frame-ancestors 'none'`,
-      // An idle connection would count against the limit while a whole class arrives.
+      // No keep-alive: idle connections would use up the connection limit when a whole class opens the page.
       connection: 'close',
       'cache-control': 'no-store',
       'referrer-policy': 'no-referrer',
@@ -61,8 +61,8 @@ function refusalOf(request: IncomingMessage, host: string): Refusal | null {
 }
 
 /**
- * Opens the port, and returns the address for browsers without a path, as in `http://127.0.0.1:8080`.
- * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION when the host is no address of ours
+ * Starts listening, and returns the origin for browsers, such as `http://127.0.0.1:8080`.
+ * @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine
  */
 export async function listenOn(http: Server, host: string, port: number): Promise<string> {
   http.listen(port, host);

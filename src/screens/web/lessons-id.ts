@@ -1,4 +1,4 @@
-/** The element in which a document holds the files of lessons, as JSON by their names. */
+/** The id of the element that embeds the lesson files, as a JSON object keyed by lesson name. */
 export const lessonsId = 'lessons';
 
 /** The name of the `meta` element that holds the address at which a document is published. */

@@ -1,20 +1,14 @@
-/**
- * Brings the report of a recording to life: with the page and the recording inside, it plays the run. Without
- * a script it remains readable.
- */
+/** Makes a recording's HTML report playable by embedding the web UI and the recording. It stays readable without JS. */
 
 import { gzipSync } from 'node:zlib';
 import { type PageDocument, pageParts, policyOf } from './page-html.js';
 
-/** The size of a recording from which on its report would be too large for browsers. */
+/** The size limit for embedding a recording. Beyond it, the report would be too large for browsers. */
 export const recordingBytesMax = 64 * 1024 ** 2;
 
 const readingPolicy = "default-src 'none'; style-src 'unsafe-inline'";
 
-/**
- * `report` is the page of src/engines/recording, and `recording` the text that it was made from, or null for a report
- * that only is read.
- */
+/** `report` is the HTML that src/engines/recording made from `recording`. With a null recording, it stays static. */
 export function liveReport(report: string, recording: string | null): PageDocument {
   if (recording === null) return { html: report, policy: readingPolicy };
   const { script, style } = pageParts();

@@ -1,4 +1,4 @@
-/** One page behind a WebSocket: its greeting, and the answers to its requests. */
+/** The server side of one page's WebSocket: checks its token, then answers its requests. */
 
 import type { WebSocket } from 'ws';
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
@@ -23,17 +23,17 @@ import type { WebTokens } from './web-tokens.js';
 
 /** How long a page may take to send its token. */
 const greetingMsMax = 5000;
-/** A phone that sleeps or leaves the room says nothing, and would keep its connection forever. */
+/** Pings detect dead connections, such as those of phones that went to sleep or left the network. */
 const pingIntervalMs = 30_000;
-/** The number of requests that one page may have without an answer. */
+/** The maximum number of requests in flight per page. */
 const requestsMax = 32;
-/** The close code for a message that no page of ours sends. */
+/** The WebSocket close code for a malformed message. */
 const protocolErrorCode = 1008;
 
-/** What the requests of pages act on. */
+/** The cluster and services that handle the pages' requests. */
 export interface PageBackend {
   readonly cluster: ClusterHandle;
-  /** Sends a line to its node's RESP port. */
+  /** Sends typed Redis commands to the RESP port of `line.node`. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
   readonly lessons?: ClassLessons;
 }
@@ -41,7 +41,7 @@ export interface PageBackend {
 interface PageConnectionOptions {
   readonly backend: PageBackend;
   readonly tokens: WebTokens;
-  /** Null where no lessons are given. */
+  /** Null if the server offers no lessons. */
   readonly classroom: Classroom | null;
   /** Called once when the page has given a valid token. */
   readonly onWelcome: (socket: WebSocket) => void;

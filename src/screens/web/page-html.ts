@@ -1,6 +1,6 @@
 /**
- * Puts the page together: one HTML document with its style and its script inside, so that it can be sent
- * by mail and opened from a file. The build makes both from the folder `page`.
+ * Builds the page as a single HTML document with inline CSS and JavaScript, so that it can be emailed and opened from a
+ * file. The build bundles both from the folder `page`.
  */
 
 import { createHash } from 'node:crypto';
@@ -17,13 +17,13 @@ export interface PageDocument {
   readonly policy: string;
 }
 
-/** What makes a document alive. */
+/** The bundled JavaScript and CSS to inline in a document. */
 interface PageParts {
   readonly script: string;
   readonly style: string;
 }
 
-/** `page` shows a cluster, and `lab` the challenges and the failures of the lab. */
+/** Reads a built bundle: `page` for the cluster UI, or `lab` for the lab's challenges and failure replays. */
 export function pageParts(bundle: 'page' | 'lab' = 'page'): PageParts {
   return {
     script: readFileSync(new URL(`${bundle}.js`, builtFolder), 'utf8'),
@@ -32,9 +32,9 @@ export function pageParts(bundle: 'page' | 'lab' = 'page'): PageParts {
 }
 
 /**
- * Returns the page for a running cluster or a simulated one. `lessons` are the files of the lessons that a
- * simulated cluster can give, by their names. Links point to `baseUrl` while the page has only a local address.
- * `challengesUrl` is the relative address of the challenges, where they are published beside it.
+ * Returns the page for a running or simulated cluster. `lessons` maps names to the lesson files to embed for a
+ * simulation. When the page is opened locally, copied links point to `baseUrl`. `challengesUrl` is the relative URL of
+ * the challenges page, if that is published too.
  */
 export function pageDocument(
   lessons: Readonly<Record<string, string>> = {},
@@ -47,9 +47,9 @@ export function pageDocument(
 
 interface DocumentContents {
   readonly title: string;
-  /** The `meta` elements by their names. Null leaves one out. */
+  /** The contents of the `meta` elements, by name. Null values are omitted. */
   readonly meta: Readonly<Record<string, string | null>>;
-  /** What the script reads, as JSON by the ids of its elements. */
+  /** Values to embed as JSON for the page's script, keyed by element id. */
   readonly data: Readonly<Record<string, unknown>>;
 }
 
@@ -61,7 +61,7 @@ export function documentOf(
   const metas = Object.entries(meta).map(([name, content]) =>
     content ? `<meta name="${name}" content="${asHtml(content)}">\n` : '',
   );
-  // No text can end its element.
+  // Escape `<`, so that the data cannot close its script element.
   const elements = Object.entries(data).map(
     ([id, value]) =>
       `${dataTagOf(id)}${JSON.stringify(value).replaceAll('<', '\\u003c')}</script>\n`,
@@ -94,7 +94,7 @@ function asHtml(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }
 
-/** `styles` are the sources that the policy allows for styles. */
+/** Returns the Content-Security-Policy. `styles` is the value of its `style-src` directive. */
 export function policyOf(script: string, styles: string): string {
   return [
     "default-src 'none'",

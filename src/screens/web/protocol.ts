@@ -1,6 +1,6 @@
 /**
- * The messages between the page and its server, as JSON over one WebSocket. The page sends requests
- * with rising numbers, and each is answered. The view's changes are those of core/control/view/view.ts.
+ * The JSON messages between the page and its server, over one WebSocket. Each request has a sequence number, which its
+ * response repeats. The changes to the cluster view are defined in core/control/view/view.ts.
  */
 
 import type { ErrorData } from '../../core/base/index.js';
@@ -8,19 +8,19 @@ import type { Answers, ClusterView, Question, Telemetry } from '../../core/contr
 import type { DeskRequest, DeskState } from '../lesson/index.js';
 import type { LineReply } from '../picture/index.js';
 
-/** A server serves its own page, so it speaks one version. Only a tab that was left open has another. */
+/** The server delivers the page itself, so it supports only one version. Only a stale tab can have another. */
 export const pageProtocolVersion = 1;
 
-/** The first message of a page. The token is in the fragment of its address. */
+/** The first message that a page sends. The token comes from its URL fragment. */
 export interface Greeting {
   readonly type: 'hello';
-  /** Absent means 1. */
+  /** The protocol version. The default is 1. */
   readonly version?: number;
   readonly token: string;
 }
 
 export type PageRequest =
-  /** Does what `leto-cluster` does with this line, such as `kill n1`. */
+  /** Runs a `leto-cluster` subcommand, such as `kill n1`. */
   | { readonly type: 'act'; readonly number: number; readonly line: string }
   | { readonly type: 'ask'; readonly number: number; readonly question: Question }
   /** Sends a Redis command, as typed, to a node. */
@@ -33,17 +33,17 @@ export type PageRequest =
   | { readonly type: 'lesson'; readonly number: number; readonly wish: DeskRequest };
 
 export type ServerMessage =
-  /** A full view: the first message, and again for a page that read too slowly. */
+  /** A full cluster view. Sent on connecting, and again when a slow page has missed changes. */
   | {
       readonly type: 'view';
       readonly view: ClusterView;
       readonly nowMs: number;
-      /** The date at the cluster, which the dates of events are compared with. */
+      /** The server's wall-clock time, against which event timestamps are compared. */
       readonly dateMs: number;
     }
-  /** `mayAct` is false for a page that only looks. */
+  /** Accepts the page's token. `mayAct` is false for a read-only viewer. */
   | { readonly type: 'welcome'; readonly mayAct: boolean }
-  /** What the lessons of the cluster show, whenever that changes. */
+  /** The lesson state, sent whenever it changes. */
   | { readonly type: 'lessons'; readonly lessons: DeskState }
   | { readonly type: 'changes'; readonly changes: readonly Telemetry[]; readonly nowMs: number }
   | {
@@ -55,5 +55,5 @@ export type ServerMessage =
 
 /** The code with which the server closes the connection of a page without a valid token. */
 export const badTokenCode = 4401;
-/** The code with which it closes that of a page which speaks another version. */
+/** The WebSocket close code for a page with a different protocol version. */
 export const otherVersionCode = 4426;

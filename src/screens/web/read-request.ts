@@ -1,4 +1,4 @@
-/** Checks what a page sends before anything acts on it: it may come from anybody. */
+/** Validates the WebSocket messages from a page, which are untrusted input. */
 
 import * as v from 'valibot';
 import { badOption } from '../../core/base/index.js';
@@ -44,17 +44,17 @@ const request = v.variant('type', [
   v.object({ type: v.literal('lesson'), number: whole, wish }),
 ]);
 
-/** Returns null for anything that is not a greeting. One of another version may have no token. */
+/** Parses a `hello` message, or returns null. The token is optional, because another version may not send one. */
 export function readGreeting(text: string): Required<Greeting> | null {
   return read(greeting, text);
 }
 
-/** Returns null for anything that our page does not send. Whoever answers checks the bounds. */
+/** Parses a request, or returns null if it is malformed. Range checks are left to the handlers. */
 export function readRequest(text: string): PageRequest | null {
   return read(request, text);
 }
 
-/** Unknown fields are dropped. */
+/** Parses and validates JSON, dropping unknown fields. Returns null if it is invalid. */
 function read<S extends v.GenericSchema>(schema: S, text: string): v.InferOutput<S> | null {
   const json = v.pipe(v.string(), v.parseJson(), schema);
   const result = v.safeParse(json, text, { abortEarly: true });
@@ -62,8 +62,8 @@ function read<S extends v.GenericSchema>(schema: S, text: string): v.InferOutput
 }
 
 /**
- * Returns what a verb line asks for.
- * @throws {LetoError} LETO_BAD_OPTION, also for a line that would choose a file on this machine
+ * Parses a cluster command such as `kill n1`.
+ * @throws {LetoError} LETO_BAD_OPTION, also if the command names a file on the server
  */
 export function readIntent(line: string): Intent {
   const intent = parseVerbLine(line);

@@ -4,9 +4,9 @@ import { networkInterfaces } from 'node:os';
 import { type Address, formatAddress, isLoopback, isWildcard } from '../../core/control/index.js';
 
 export interface ViewerAddresses {
-  /** The most likely one first. */
+  /** The URLs for viewers, with the one most likely to work first. */
   readonly addresses: readonly string[];
-  /** False when only this computer can open them. */
+  /** False if the URLs only work on this computer. */
   readonly isReachable: boolean;
 }
 

@@ -1,7 +1,4 @@
-/**
- * Decides which requests reach the page: none that another web page may have caused, and none with a
- * name that somebody pointed to this machine. Tokens are in web-tokens.ts.
- */
+/** Rejects cross-origin requests and DNS rebinding. Token checks are in web-tokens.ts. */
 
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
@@ -10,8 +7,8 @@ import { isIP } from 'node:net';
 const hostPattern = /^(?:\[([0-9a-f:.]+)\]|([^\s:@/[\]]+))(?::[0-9]{1,5})?$/;
 
 /**
- * True for a request that names this server by an address, by `localhost` or by `ownHost`, and that comes
- * from no page of another origin. An address cannot be pointed elsewhere, as a name can.
+ * True if the Host header is an IP address, `localhost` or `ownHost`, and the Origin header, if any, matches it. Any IP
+ * address is allowed, because only names are open to DNS rebinding.
  */
 export function isOwnRequest({ headers }: IncomingMessage, ownHost: string): boolean {
   const host = (headers.host ?? '').toLowerCase();

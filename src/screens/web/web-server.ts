@@ -17,24 +17,24 @@ import { viewerAddresses } from './viewer-addresses.js';
 import { isOwnRequest } from './web-guard.js';
 import { WebTokens } from './web-tokens.js';
 
-/** The number of connections at once: a class, with some to spare. */
+/** The maximum number of concurrent connections: enough for a class of students, with headroom. */
 export const connectionsMax = 500;
-/** The size of a message from a page: a command with its value. */
+/** The maximum size of a message from a page: enough for a Redis command with its value. */
 export const messageBytesMax = 64 * 1024;
 const headersMsMax = 10_000;
 
 interface WebServerOptions {
   readonly backend: PageBackend;
   readonly host: string;
-  /** 0 takes a free port. */
+  /** Port 0 picks a free port. */
   readonly port: number;
 }
 
-/** Where browsers find the page. Each address holds a secret in its fragment. */
+/** The page's URLs. Each has an access token in its fragment. */
 interface WebAddress {
-  /** Who opens it may do everything. */
+  /** The URL that grants full control. */
   readonly presenter: string;
-  /** Who opens it only looks, and votes in lessons. */
+  /** The URL that grants read-only access, and voting in lessons. */
   readonly viewer: string;
 }
 
@@ -49,7 +49,7 @@ export class WebServer {
     this.address = address;
   }
 
-  /** @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION when the host is no address of ours */
+  /** @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine */
   static async start({ backend, host, port }: WebServerOptions): Promise<WebServer> {
     const respond = answerWith({ document: pageDocument(), path: '/', host });
     const http = createServer({ headersTimeout: headersMsMax }, respond);

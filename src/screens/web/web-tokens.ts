@@ -1,11 +1,11 @@
-/** The two secrets of a page's addresses: one to act with, and one to look only. */
+/** The page's two access tokens: one for full control, and one for read-only viewers. */
 
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 
 const tokenBytes = 16;
 
 export class WebTokens {
-  /** With it one may do everything that the terminal UI can do. */
+  /** Grants everything that the terminal UI can do. */
   readonly presenter = newToken();
   readonly viewer = newToken();
 
@@ -20,7 +20,7 @@ function newToken(): string {
   return randomBytes(tokenBytes).toString('base64url');
 }
 
-/** Takes the same time wherever two tokens differ. */
+/** Compares two tokens in constant time. */
 function isSame(given: string, token: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(given), digest(token));

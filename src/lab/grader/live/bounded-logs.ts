@@ -1,9 +1,9 @@
-/** Ends a node whose log grows without clients. Their requests are refused long before. */
+/** Fails a node whose log grows without bound. Client requests are refused long before they could cause that. */
 
 import type { LabAnswer, LabTask, ProgramFault } from '../../harness/index.js';
 import { liveLimits } from './live-limits.js';
 
-/** Leaves room for the no-ops of elections. */
+/** Twice the limit for client requests, to leave room for the no-op entries of new leaders. */
 const entriesMax = 2 * liveLimits.logEntriesMax;
 
 export function* withBoundedLogs<Result>(task: LabTask<Result>): LabTask<Result> {

@@ -1,4 +1,4 @@
-/** The Redis commands of a lab node: GET and SET for its program, and what clients send when they connect. */
+/** The Redis commands of a lab node: GET and SET go to the student's program, and handshakes are answered here. */
 
 import {
   bulkReply,
@@ -16,7 +16,7 @@ import { liveLimits } from './live-limits.js';
 const nameShownMax = 40;
 const clientGreetings = ['setname', 'setinfo'];
 
-/** Returns the request for the program of `node`, or the reply when the program is not asked. */
+/** Parses a command. Returns a request for the student's program, or the reply if the lab answers it directly. */
 export function readLabCommand(
   node: string,
   [name = '', ...args]: RawRequest,
@@ -26,13 +26,13 @@ export function readLabCommand(
   if (command === 'get' || command === 'set') return readRequest(node, command, args);
   if (command === 'ping')
     return first === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(first);
-  // `redis-cli --pipe` finds the last reply by it.
+  // `redis-cli --pipe` uses ECHO to detect the last reply.
   if (command === 'echo' && first !== undefined) return bulkReply(first);
   if (command === 'quit') return okReply;
   if (command === 'info') return bulkReply('# Persistence\r\nloading:0\r\n');
   if (command === 'select' && first === '0') return okReply;
   if (command === 'client' && clientGreetings.includes(first?.toLowerCase() ?? '')) return okReply;
-  // Clients that try HELLO or COMMAND DOCS do without them after these first words.
+  // Clients that try HELLO or COMMAND DOCS fall back when the error starts with "ERR unknown command".
   const shown = printable(name, nameShownMax);
   return errorReply(`ERR unknown command '${shown}': a node of the lab has only GET and SET`);
 }

@@ -11,12 +11,12 @@ import { liveLimits } from './live-limits.js';
 
 export const labHost = '127.0.0.1';
 
-/** Wide enough that most commands which the lab refuses get a reply that says why. */
+/** Well above the lab's own limits, so that most oversized commands still parse and get a specific error. */
 const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
 
 const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;
 
-/** The decoder takes any lower limits for those of a client that has not logged in. */
+/** Rewords size errors: the decoder assumes that lowered limits mean an unauthenticated client. */
 function protocolError(error: string): Reply {
   return errorReply(error.includes('unauthenticated') ? tooLarge : error);
 }
@@ -28,7 +28,7 @@ export class LabPort {
   #server: Server | null = null;
   #port: number;
 
-  /** With `port` 0, it takes a free one and keeps that. */
+  /** If `port` is 0, the first `open` picks a free port, and later calls reuse it. */
   constructor(node: string, port: number, ask: (request: RequestStep) => Promise<Reply>) {
     this.#node = node;
     this.#port = port;
@@ -41,7 +41,7 @@ export class LabPort {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
       this.#accept(socket),
     );
-    // As many again may be told that there are too many.
+    // Accept twice the limit, so that excess clients get an error reply instead of being dropped.
     server.maxConnections = 2 * liveLimits.connectionsMax;
     this.#port = await listen(server, { host: labHost, port: this.#port, flag: '--port' });
     this.#server = server;
@@ -66,7 +66,7 @@ export class LabPort {
     );
   }
 
-  /** It reads on only when all replies are written, so a client cannot make it keep much. */
+  /** Reads the next chunk only after all replies are written. This backpressure bounds the memory per client. */
   async #serve(socket: Socket): Promise<void> {
     const decoder = new RequestDecoder(decodedLimits);
     for await (const chunk of socket.iterator({ destroyOnReturn: false })) {

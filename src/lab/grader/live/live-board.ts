@@ -1,4 +1,4 @@
-/** What the watchers of a live lab are told. As for a real cluster, its times are those of the wall clock. */
+/** Publishes the state and events of `lab up` to the UIs. Timestamps use the wall clock, as in a real cluster. */
 
 import type {
   AnswerTo,
@@ -14,10 +14,10 @@ import { type LabTurn, LabWatcher, type StepRecord } from '../../harness/index.j
 
 interface BoardOptions {
   readonly cluster: string;
-  /** Returns the date, in milliseconds. */
+  /** Returns the wall-clock time, like `Date.now`. */
   readonly dateMs: () => number;
   readonly onChange: (change: Telemetry) => void;
-  /** Gets what a node has written to stderr. */
+  /** Called with the lines that a node has written to stderr. */
   readonly onLines: (node: string, lines: readonly string[]) => void;
 }
 
@@ -44,7 +44,7 @@ export class LiveBoard implements EngineBoard {
     this.#options.onChange(this.#watcher.record(node, event, 0));
   }
 
-  /** `end` is what a kill is called. */
+  /** Publishes the changes that a step caused. `end` says whether a kill step is shown as killed or as stopped. */
   see(record: StepRecord, end?: 'killed' | 'stopped'): void {
     const turns = record.turns.map((turn) => this.#withDatedLines(turn));
     for (const change of this.#watcher.see({ ...record, turns }, end)) {
@@ -69,7 +69,7 @@ export class LiveBoard implements EngineBoard {
       this.publish({ type: 'held', held });
   }
 
-  /** The first harm stays on the screens, because later ones follow from it. */
+  /** Reports a broken guarantee. Only the first stays on screen, because later ones follow from it. */
   showHarm(harm: string): void {
     if (this.view.faults.harm === undefined) this.publish({ type: 'faults', change: { harm } });
     this.record(null, { type: 'warned', reason: { type: 'warning', message: harm } });
@@ -80,7 +80,7 @@ export class LiveBoard implements EngineBoard {
     return this.#watcher.answer(question);
   }
 
-  /** The verb `logs` expects a line to begin with its time. */
+  /** Prefixes each stderr line with a timestamp, which the `logs` subcommand expects. */
   #withDatedLines(turn: LabTurn): LabTurn {
     if (turn.stderr === '') return turn;
     const at = new Date(this.#options.dateMs()).toISOString();

@@ -1,4 +1,4 @@
-/** The engine of `lab up`: it carries out the planner's orders as steps of the lab. */
+/** The engine of `lab up`: turns user actions, such as killing a node or cutting a link, into harness steps. */
 
 import { assert, LetoError, unreachable } from '../../../core/base/index.js';
 import {
@@ -78,7 +78,7 @@ export class LiveEngine {
 
   *#changeLife(type: NodeIntent['type'], node: NodeId): LabTask<void> {
     switch (type) {
-      // Figure 2 has no transfer of leadership, and a node has nothing to save.
+      // A stop is just a kill: the paper's Raft has no leadership transfer, and a node has nothing to flush.
       case 'stop':
       case 'kill':
         yield* this.#run.take(

@@ -1,6 +1,6 @@
 /**
- * A student's nodes as a running cluster, for the terminal UI, the page and the control socket. One loop does one thing
- * at a time: an intent, or what is due. live-run.ts decides what that is.
+ * Runs a student's nodes as a live cluster for the terminal UI, the web page and the control socket. A single loop
+ * alternates between user actions and the next due message, timer or request, which live-run.ts chooses.
  */
 
 import { randomInt } from 'node:crypto';
@@ -30,12 +30,12 @@ import { PacedClock } from './paced-clock.js';
 
 type LivePlan = Pick<ClusterPlan, 'name' | 'ids' | 'port' | 'speed'>;
 
-/** How often the screens get the timers while nothing else happens, in real time. */
+/** How often the UIs get timer updates while the cluster is idle, in real time. */
 const refreshMs = 100;
 
 export class LiveLab implements HostedCluster {
   readonly isTemporary = true;
-  /** Holds nothing: the disks of the lab are in memory. The control socket records it. */
+  /** An empty folder that the control socket records. The lab's disks are in memory. */
   readonly dataDir: string;
   readonly #plan: LivePlan;
   readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
@@ -72,8 +72,8 @@ export class LiveLab implements HostedCluster {
   }
 
   /**
-   * Opens the ports and starts the programs. Returns the node that could not start, or null.
-   * @throws {LetoError} LETO_PORT_TAKEN; LETO_CLUSTER_GONE when it is closed meanwhile
+   * Opens the ports and starts the programs. Returns the error of a node that failed to start, or null.
+   * @throws {LetoError} LETO_PORT_TAKEN; LETO_CLUSTER_GONE if the lab is closed meanwhile
    */
   async start(): Promise<{ readonly text: string; readonly stderr: string } | null> {
     const ports: number[] = [];
@@ -87,7 +87,7 @@ export class LiveLab implements HostedCluster {
     return turns.find(({ fault }) => fault)?.fault ?? null;
   }
 
-  /** Lets time run, and resolves after `close`. */
+  /** Runs the main loop. Resolves after `close`. */
   async keepRunning(): Promise<void> {
     this.#restartClock();
     try {
@@ -163,7 +163,7 @@ export class LiveLab implements HostedCluster {
     });
   }
 
-  /** An intent may change the speed, or step. The time that a program takes to start is not the cluster's. */
+  /** Resets the clock afterwards: the action may change the speed or step, and process startup time must not count. */
   async #act(intent: Intent): Promise<readonly string[]> {
     try {
       return await this.#carryOut(this.#engine.act(intent));
@@ -192,7 +192,7 @@ export class LiveLab implements HostedCluster {
     return next.value;
   }
 
-  /** Waits until something is due, or a user or a client wants something. */
+  /** Sleeps until the next event is due, or until a user action or a client request arrives. */
   async #rest(): Promise<void> {
     const waitMs = this.#clock.waitMs(this.#run.dueAtMs, performance.now());
     if (waitMs === 0 || this.#intents.length > 0 || this.#isClosed) return;

@@ -1,19 +1,19 @@
 /** The limits of `lab up`. docs/teaching/lab-up.md lists them. */
 
 export const liveLimits = {
-  /** The lab has no snapshots, a restart sends the whole log as one line, and the judge reads all of it. */
+  /** Logs must stay short: there are no snapshots, a restart sends the log as one line, and checks scan all of it. */
   logEntriesMax: 10_000,
-  /** Of the keys and values in it. */
+  /** The total size of the keys and values in the log. */
   logBytesMax: 1024 * 1024,
-  /** Of a key, and of a value. */
+  /** The size of a single key or value. */
   textBytesMax: 1024,
   /** The open connections of one port. Each has one request in progress. */
   connectionsMax: 64,
-  /** The requests that wait, at all nodes together. Those of clients that have left count too. */
+  /** Pending requests across all nodes, including those of clients that have disconnected. */
   requestsMax: 256,
-  /** The intents that wait for a node to answer. */
+  /** User actions that may queue up while a node is slow to answer. */
   intentsMax: 100,
-  /** How long a request waits for a leader and its reply, in virtual time. A real cluster waits as long. */
+  /** The timeout for a request to find a leader and get a reply, in virtual time. The same as in a real cluster. */
   replyMsMax: 5000,
   /** How far the nodes may fall behind the clock, in virtual time. Beyond that, the clock waits for them. */
   lagMsMax: 20,

@@ -1,4 +1,4 @@
-/** What the faults of links do to the lab's messages: when each arrives, or that it is lost. */
+/** Applies link faults (cuts, loss, delay and jitter) to the lab's messages. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { FaultyLink } from '../../../core/control/index.js';
@@ -6,7 +6,7 @@ import { labLatencyMs, type WaitingMessage } from '../../harness/index.js';
 
 export class LiveLinks {
   readonly #prng: Prng;
-  /** Null for a message that is lost. */
+  /** The latency drawn for each message, or null if the message is lost. */
   readonly #latencies = new WeakMap<WaitingMessage, number | null>();
   #faults: readonly FaultyLink[] = [];
 
@@ -14,7 +14,7 @@ export class LiveLinks {
     this.#prng = new Prng(seed);
   }
 
-  /** Replaces all faults. Messages on their way keep their fate, unless their link is cut. */
+  /** Replaces all link faults. Messages in flight are unaffected, unless their link is cut. */
   setFaults(faults: readonly FaultyLink[], messages: readonly WaitingMessage[]): void {
     for (const message of messages) this.latencyOf(message);
     this.#faults = faults;
@@ -23,7 +23,7 @@ export class LiveLinks {
     }
   }
 
-  /** Returns null for a message that is lost. Chance decides once for each message. */
+  /** Returns the message's latency, or null if it is lost. The result is drawn once and cached. */
   latencyOf(message: WaitingMessage): number | null {
     const known = this.#latencies.get(message);
     if (known !== undefined) return known;
@@ -36,7 +36,7 @@ export class LiveLinks {
     return message.sentAtMs + (this.latencyOf(message) ?? 0);
   }
 
-  /** Puts a message behind all others on their way. */
+  /** Delays a message so that it arrives after all others in flight. */
   delay(message: WaitingMessage, messages: readonly WaitingMessage[]): void {
     const lastMs = Math.max(...messages.map((other) => this.arrivalOf(other)));
     this.#latencies.set(message, lastMs + 1 - message.sentAtMs);

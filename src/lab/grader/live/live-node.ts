@@ -1,4 +1,4 @@
-/** The process and the port of one node. Each life has a new process, so a restart runs the program as it is then. */
+/** The process and the port of one node. Every restart spawns a new process, and so picks up edits to the program. */
 
 import { shortened, thrownMessage } from '../../../core/base/index.js';
 import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../../harness/index.js';
@@ -18,7 +18,7 @@ export class LiveNode {
     this.port = port;
   }
 
-  /** Whatever goes wrong is a fault of the node, also a port that was taken while it was dead. */
+  /** Reports any error as a crash of the node, including a port that was taken while the node was down. */
   async answer(input: LabInput): Promise<LabAnswer | ProgramFault> {
     try {
       if (!this.#programs) {
@@ -32,7 +32,7 @@ export class LiveNode {
     }
   }
 
-  /** Closes the port immediately, and resolves when the processes of all lives are gone. */
+  /** Closes the port immediately, and resolves when all current and earlier processes of this node have exited. */
   end(): Promise<unknown> {
     this.port.close();
     if (this.#programs)
@@ -46,7 +46,7 @@ function* answerTo(input: LabInput): LabTask<LabAnswer | ProgramFault> {
   return yield input;
 }
 
-/** A traceback has its message at the start or at the end, depending on the language. */
+/** Appends the error line from stderr to the text. It may start or end a traceback, depending on the language. */
 function withExcerpt(fault: ProgramFault): ProgramFault {
   const lines = fault.stderr.split('\n').filter((line) => line.trim() !== '');
   const line = lines.findLast((one) => /^\S*(error|exception|panic)\b/i.test(one)) ?? lines.at(-1);

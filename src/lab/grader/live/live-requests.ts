@@ -21,7 +21,7 @@ import {
 } from '../../harness/index.js';
 import { liveLimits } from './live-limits.js';
 
-/** What decides where a request can go. */
+/** The cluster state that is needed to route a request. */
 export interface Routes {
   readonly moment: LabMoment;
   isPaused(node: string): boolean;
@@ -29,10 +29,10 @@ export interface Routes {
 }
 
 interface Waiting {
-  /** Its node is the one that the client is connected to. */
+  /** The original request. `asked.node` is the node that the client is connected to. */
   readonly asked: RequestStep;
   readonly answer: (reply: Reply) => void;
-  /** Null until the run has seen the request, because the clock of an idle run is behind. */
+  /** Null until the first `settle`, because the virtual clock of an idle cluster is stale when a request arrives. */
   deadlineMs: number | null;
   notBeforeMs: number;
   sent: { readonly node: string; readonly term: number; readonly client: string } | null;
@@ -46,10 +46,10 @@ const busy = errorReply(
 export class LiveRequests {
   readonly #waiting = new Set<Waiting>();
   readonly #onLeft: (client: string) => void;
-  /** Of all keys and values that nodes were given. No log holds more. */
+  /** The total size of all keys and values sent to nodes, which is an upper bound for any one log. */
   #sentBytes = 0;
 
-  /** `onLeft` gets each client of the nodes that no longer waits for them. */
+  /** `onLeft` is called with the client id of each forwarded request that has been answered or abandoned. */
   constructor(onLeft: (client: string) => void) {
     this.#onLeft = onLeft;
   }
@@ -60,7 +60,7 @@ export class LiveRequests {
     else answer(busy);
   }
 
-  /** Returns when a request can next be sent or must be given up. Infinity while there is none. */
+  /** Returns the earliest time at which a request can be sent or times out. Infinity if none is pending. */
   dueAtMs(routes: Routes): number {
     const times = [...this.#waiting].map((request) => {
       const deadlineMs = request.deadlineMs ?? 0;
@@ -70,7 +70,7 @@ export class LiveRequests {
     return Math.max(routes.moment.nowMs, Math.min(...times));
   }
 
-  /** Returns the oldest request that can go to a leader now, and what to call with that node's turn. */
+  /** Returns the oldest request that can go to a leader now. Call `onSent` once the leader has handled it. */
   next(routes: Routes): { step: RequestStep; onSent(turn: LabTurn): void } | null {
     for (const request of this.#waiting) {
       if (request.sent || request.notBeforeMs > routes.moment.nowMs) continue;
@@ -89,7 +89,7 @@ export class LiveRequests {
     return null;
   }
 
-  /** Answers the requests that these turns, a fault or the time have decided. */
+  /** Replies to the requests that have completed in `turns`, failed or timed out. */
   settle(turns: readonly LabTurn[], routes: Routes): void {
     for (const request of this.#waiting) {
       request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
@@ -101,7 +101,7 @@ export class LiveRequests {
     }
   }
 
-  /** Reads go through the log too. They get twice the room, so that what was written can still be read. */
+  /** Reserves log space or returns an OOM error. Reads are logged too, so writes stop at half to leave them room. */
   #takeRoom(asked: RequestStep, leader: LabNodeState): Reply | null {
     const share = asked.type === 'set' ? 0.5 : 1;
     const [entriesMax, bytesMax] = [liveLimits.logEntriesMax, liveLimits.logBytesMax];
@@ -131,7 +131,7 @@ function nodeIn({ moment }: Routes, id: string): LabNodeState | undefined {
   return moment.nodes.find((node) => node.id === id && node.isRunning);
 }
 
-/** A node knows no leader of a later term than its own, and so a deposed leader takes the request itself. */
+/** Finds the reachable leader of node `id`'s own term. A deposed leader therefore takes the request itself. */
 function leaderFor(id: string, routes: Routes): LabNodeState | null {
   const origin = nodeIn(routes, id);
   if (!origin || routes.isPaused(id)) return null;
@@ -142,7 +142,7 @@ function leaderFor(id: string, routes: Routes): LabNodeState | null {
   return leader && !routes.isPaused(leader.id) && routes.connects(id, leader.id) ? leader : null;
 }
 
-/** Returns null while the request waits. A read that has failed is made ready to be sent again. */
+/** Returns the reply, or null while the request is pending. A failed read is reset for a retry. */
 function decide(request: Waiting, routes: Routes, isLate: boolean): Reply | null {
   const { asked, sent, reply } = request;
   if (routes.isPaused(asked.node) && !isLate) return null;
@@ -161,14 +161,14 @@ function decide(request: Waiting, routes: Routes, isLate: boolean): Reply | null
   return null;
 }
 
-/** For a request that no program has got, and that therefore will not happen. */
+/** Returns the error for a request that was never sent and so cannot take effect, or null to keep waiting. */
 function refusalAt(node: string, routes: Routes, isLate: boolean): Reply | null {
   if (!nodeIn(routes, node)) return errorReply(`CLUSTERDOWN ${node} is dead`);
   if (!isLate) return null;
   return errorReply(`CLUSTERDOWN ${routes.isPaused(node) ? `${node} is paused` : 'no leader'}`);
 }
 
-/** Says why no success is to be expected from the node that has the request. */
+/** Returns why a request that was sent to a leader has failed, or null if it may still succeed. */
 function failureOf(
   { asked, reply }: Waiting,
   sent: NonNullable<Waiting['sent']>,

@@ -1,6 +1,6 @@
 /**
- * The lab's cluster while time runs, with faulty links, paused nodes and Redis clients, under the eyes of the judge.
- * It has no I/O and no clock: live-lab.ts says how late it is, and has the nodes' programs answer.
+ * Advances the lab's cluster with faulty links, paused nodes and Redis clients, and checks safety after each step. Has
+ * no I/O and no clock: live-lab.ts supplies the time and the answers of the nodes' programs.
  */
 
 import { type Reply, withVisibleControls } from '../../../core/base/index.js';
@@ -26,9 +26,9 @@ import { LiveLinks } from './live-links.js';
 import { LiveRequests, type Routes } from './live-requests.js';
 
 interface StepOptions {
-  /** Gets the turn of a request before its reply is looked for. */
+  /** Called once a node has handled a client request, before its output is searched for the reply. */
   readonly onSent?: (turn: LabTurn) => void;
-  /** What a kill is called. */
+  /** Whether a kill step is shown as killed or as stopped. */
   readonly end?: 'killed' | 'stopped';
 }
 
@@ -50,7 +50,7 @@ export class LiveRun implements Routes {
     return this.#cluster.moment;
   }
 
-  /** The moment without the nodes that are paused. */
+  /** The current cluster state, without the paused nodes. */
   get unpaused(): LabMoment {
     const { moment } = this;
     return { ...moment, nodes: moment.nodes.filter(({ id }) => !this.isPaused(id)) };
@@ -85,7 +85,7 @@ export class LiveRun implements Routes {
     this.#requests.add(asked, answer);
   }
 
-  /** Lets time pass, at most to `untilMs`. It takes one request and one step, so neither can starve the other. */
+  /** Advances time up to `untilMs`. Handles at most one request and one event, so neither starves the other. */
   *advance(untilMs: number): LabTask<void> {
     const stepAtMs = this.#dueStep()?.atMs ?? untilMs;
     this.#cluster.passTimeTo(Math.min(untilMs, stepAtMs));
@@ -96,7 +96,7 @@ export class LiveRun implements Routes {
     this.#requests.settle([], this);
   }
 
-  /** Moves time to the next message or timer that a node gets, and runs it. False when there is none. */
+  /** Skips ahead to the next delivered message or timer, and runs it. Returns false if there is none. */
   *step(): LabTask<boolean> {
     for (let due = this.#dueStep(); due; due = this.#dueStep()) {
       this.#cluster.passTimeTo(due.atMs);
@@ -106,7 +106,7 @@ export class LiveRun implements Routes {
     return false;
   }
 
-  /** Takes a step now, and then drops the messages that their links lose. */
+  /** Runs a step now, and then drops any messages that are lost on faulty links. */
   *take(step: PlainStep, { onSent, end }: StepOptions = {}): LabTask<readonly LabTurn[]> {
     const effect = yield* withBoundedLogs(this.#cluster.take(step));
     if (!effect) return [];
@@ -126,7 +126,7 @@ export class LiveRun implements Routes {
     this.#links.delay(message, this.moment.messages);
   }
 
-  /** Shows the timers and the held events as they are now. */
+  /** Publishes the current timers and, while time is stopped, the pending events. */
   refresh(): void {
     this.#board.see({ step: null, isSkipped: true, turns: [], message: null, after: this.moment });
     const isStopped = this.#board.view.speed === 0;
@@ -143,7 +143,7 @@ export class LiveRun implements Routes {
     }
   }
 
-  /** The timers of a paused node wait, and so do the messages for it. */
+  /** Returns the next message or timer, ignoring those for paused nodes. */
   #dueStep(): ReturnType<typeof nextDueStep> {
     return nextDueStep(this.unpaused, (message) =>
       this.isPaused(message.dest) ? Number.POSITIVE_INFINITY : this.#links.latencyOf(message),
@@ -153,7 +153,7 @@ export class LiveRun implements Routes {
   #see(step: PlainStep | null, effect: StepEffect, end?: StepOptions['end']): void {
     const after = this.moment;
     this.#board.see({ step, isSkipped: false, ...effect, after }, end);
-    // Only a kill can do harm without a turn, and the judge reads every log to find out.
+    // A dropped message cannot break safety, so skip the check, which would scan every log.
     if (step?.type === 'drop') return;
     for (const { guarantee, text } of this.#judge.judge(effect.turns, after)) {
       if (this.#harms.has(guarantee)) continue;

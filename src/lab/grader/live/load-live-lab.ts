@@ -1,4 +1,4 @@
-/** Loads the live lab only for `lab up`, because its ports need code that takes long to load. */
+/** Loads the live lab lazily, because only `lab up` needs it and its RESP code is slow to load. */
 
 export async function loadLiveLab() {
   const { LiveLab } = await import('./live-lab.js');

@@ -13,14 +13,14 @@ export class PacedClock {
     this.#realMs = realMs;
   }
 
-  /** `dueAtMs` is the earliest work that is not done yet. Time that slow nodes have lost is never made up. */
+  /** Returns the virtual time, at most `lagMsMax` past the next due event. Time lost to slow nodes is not made up. */
   read(realMs: number, dueAtMs: number): number {
     const virtualMs = Math.min(this.#at(realMs), dueAtMs + liveLimits.lagMsMax);
     this.set(virtualMs, this.#speed, realMs);
     return virtualMs;
   }
 
-  /** Returns the real time until a virtual one: Infinity while time is stopped short of it. */
+  /** Returns the real milliseconds until virtual time `dueAtMs`, or Infinity if the clock is stopped before it. */
   waitMs(dueAtMs: number, realMs: number): number {
     const leftMs = dueAtMs - this.#at(realMs);
     return leftMs <= 0 ? 0 : leftMs / this.#speed;

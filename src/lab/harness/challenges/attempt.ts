@@ -9,12 +9,12 @@ import type { Challenge } from './challenges.js';
 import { stepsOfText } from './step-text.js';
 
 export interface ChallengeAttempt {
-  /** Of the whole run. */
+  /** All steps of the run, including the challenge's scripted opening. */
   readonly records: readonly StepRecord[];
   /** The position in `records` at which the player takes over. So their step n is at `start + n`. */
   readonly start: number;
   readonly harms: readonly Harm[];
-  /** The first harm that reaches the goal. */
+  /** The first violation that meets the challenge's goal. */
   readonly win: Harm | null;
 }
 

@@ -1,30 +1,30 @@
-/** The six challenges. Each removes one rule from the paper's Raft, and asks for the harm that the rule prevents. */
+/** The six challenges. Each removes one rule from Raft, and asks the player to cause the failure that it prevents. */
 
 import type { RemovedRule } from '../paper/broken-rules.js';
 
 export interface Challenge {
   readonly name: RemovedRule;
   readonly title: string;
-  /** In the words of the paper. */
+  /** The removed rule, quoted from the paper. */
   readonly rule: string;
   readonly section: string;
-  /** What the nodes do without it. */
+  /** What the nodes do without the rule. */
   readonly instead: string;
   readonly goal: 'lost-write' | 'no-progress';
-  /** Each gives away more than the one before. */
+  /** Each hint gives away more than the one before. */
   readonly hints: readonly string[];
-  /** Why no harm follows with the rule. */
+  /** Explains how the rule prevents the failure. */
   readonly whySafe: string;
-  /** The steps before the player's first, as step-text.ts writes them. Links depend on them, so they never change. */
+  /** Scripted steps before the player's first (format: step-text.ts). Shared URLs depend on them: never edit. */
   readonly opening: string;
   /** The shortest known solution. */
   readonly solution: string;
 }
 
-/** n1 leads term 1, both others follow it, and no message waits. */
+/** An opening after which n1 leads term 1, the other two follow it, and no message is in flight. */
 const n1Leads = 't1-d12V-d13V-d12A-d13A';
 
-/** Easiest first, except for the last, which has another goal. */
+/** Ordered from easy to hard, except for the last, which is about liveness instead of a lost write. */
 export const challenges: readonly Challenge[] = [
   {
     name: 'vote-restriction',

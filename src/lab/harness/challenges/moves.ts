@@ -1,4 +1,4 @@
-/** The steps that a player can take at a moment. */
+/** The moves that are available to a challenge's player in a given cluster state. */
 
 import { nameOfMessage } from '../cluster/network.js';
 import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';

@@ -1,4 +1,4 @@
-/** Plays the same steps with the rule restored, and finds the first that goes differently. */
+/** Replays a challenge attempt with the removed rule restored, and finds the first step whose outcome differs. */
 
 import { joinNames } from '../../../core/base/index.js';
 import type { LabNodeState } from '../cluster/state.js';
@@ -13,7 +13,7 @@ interface RestoredAttempt extends ChallengeAttempt {
   readonly difference: { readonly step: number; readonly text: string } | null;
 }
 
-/** What is compared, the most telling first. Timers are left out, because random ones always differ. */
+/** The node properties to compare, most informative first. Timers are omitted, because random ones always differ. */
 const aspects: readonly ((node: LabNodeState) => string)[] = [
   ({ role }) => (role === 'leader' ? 'is leader' : 'is not leader'),
   ({ isRunning, role }) => (isRunning ? `is ${role}` : 'is dead'),

@@ -1,4 +1,4 @@
-/** Searches for a solution from a player's position, in slices between which a tab can answer its user. */
+/** Searches for a challenge's solution from the player's position, in short slices that keep the page responsive. */
 
 import type { LabTask } from '../cluster/protocol.js';
 import type { LabStep } from '../cluster/steps.js';
@@ -11,16 +11,16 @@ import { challengeTrace, isGoalOf } from './attempt.js';
 import type { Challenge } from './challenges.js';
 import { challengeStepsMax } from './step-text.js';
 
-/** From the player's position, and then again from the start. Each try replays their steps, so tries are no measure. */
+/** Search budgets from the player's position and from scratch. Counted in node inputs, as tries vary in length. */
 const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
-/** After the first solution it goes on briefly, because shrinking does not remove every detour. */
+/** The extra budget for finding a shorter solution after the first, because shrinking leaves some detours. */
 const inputsForShorter = 25_000;
 const inputsPerSlice = 200;
 
 export interface FoundSolution {
   /** All steps after the opening. */
   readonly steps: readonly LabStep[];
-  /** How many of them are the player's. */
+  /** How many of the first `steps` were made by the player. */
   readonly keptSteps: number;
 }
 
@@ -40,7 +40,7 @@ export class SolutionSearch {
     this.#next = this.#task.next();
   }
 
-  /** Does a little of the work. Returns `searching` while more is left, and null when it found nothing. */
+  /** Runs one slice of the search. Returns the solution, `searching` if unfinished, or null if none was found. */
   proceed(): FoundSolution | 'searching' | null {
     this.#run(this.#slice());
     return this.#next.done ? this.#next.value : 'searching';

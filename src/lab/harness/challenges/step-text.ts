@@ -4,7 +4,7 @@
  *
  *     t1 h1 k1 r1     timeout, heartbeat, kill, restart
  *     s1_x_5 g1_x     SET x 5, GET x
- *     cl cw cr        a calm, by the first letter of its goal
+ *     cl cw cr        a fault-free period (`calm`) with the goal leader, write or read
  *     d12A x12A       deliver or drop the newest AppendEntries from n1 to n2; also V, AR and VR
  *
  * A message may be followed by its position (`p0` is the oldest, `m2` the second newest), and a delivery then by `o`
@@ -14,7 +14,7 @@
 import { badOption, unreachable } from '../../../core/base/index.js';
 import type { LabStep, MessageName } from '../cluster/steps.js';
 
-/** An attempt has at most so many steps, so that any link is replayed in a moment. */
+/** Limits the steps of an attempt, so that any shared URL replays quickly. */
 export const challengeStepsMax = 200;
 
 const nodeSteps = { t: 'timeout', h: 'heartbeat', k: 'kill', r: 'restart' } as const;

@@ -16,7 +16,7 @@ import {
 import type { LabCall, LabMoment, LabNodeState, LabTurn, WaitingMessage } from './state.js';
 import type { DeliverStep, PlainStep, RequestStep } from './steps.js';
 
-/** Older requests are forgotten. */
+/** Only this many of the latest client requests are kept. */
 const callsKeptMax = 1000;
 
 const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {
@@ -24,10 +24,10 @@ const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {
   AppendEntries: 'AppendEntriesReply',
 };
 
-/** What a step did. */
+/** The result of one step. */
 export interface StepEffect {
   readonly turns: readonly LabTurn[];
-  /** The message that it took from the network, to deliver or to drop. */
+  /** The message that the step delivered or dropped. */
   readonly message: WaitingMessage | null;
 }
 
@@ -52,12 +52,12 @@ export class LabCluster {
     return { nowMs: this.#nowMs, nodes: this.#nodes, messages, calls: this.#calls };
   }
 
-  /** Moves the clock only: what becomes due happens when a step says so. */
+  /** Only advances the clock. Timers and messages that become due still need an explicit step. */
   passTimeTo(atMs: number): void {
     this.#nowMs = Math.max(this.#nowMs, atMs);
   }
 
-  /** Starts all nodes. It ends at the first whose program fails. */
+  /** Starts the nodes in order, stopping at the first whose program fails. */
   *start(): LabTask<LabTurn[]> {
     const turns: LabTurn[] = [];
     for (const node of this.#nodes) {
@@ -160,11 +160,11 @@ export class LabCluster {
       if (sent.type === 'ClientReply') this.#answerCall(dest, sent);
       else this.#network.add({ src: before.id, dest, body: sent }, this.#nowMs);
     }
-    // A spread that adds fields took a sixth of the time of a search.
+    // Object.assign is faster here: an object spread took about 17 % of a search's time.
     return Object.assign(begun, { sent: answer.messages, after, fault: null });
   }
 
-  /** A client takes the first reply, from whichever node. */
+  /** Records the first reply that any node sends to a client. Later replies are ignored. */
   #answerCall(client: string, reply: ClientReplyBody): void {
     this.#calls = this.#calls.map((call) =>
       call.command.client === client && call.reply === null

@@ -4,7 +4,7 @@ import type { Envelope, PeerBody } from './protocol.js';
 import type { WaitingMessage } from './state.js';
 import type { MessageName } from './steps.js';
 
-/** A link that holds more loses its oldest message, as Raft allows. */
+/** Beyond this many messages in flight, a link drops its oldest. Raft tolerates message loss. */
 const waitingPerLinkMax = 64;
 
 function fitting(
@@ -23,7 +23,7 @@ export function messageNamed(
   return fitting(messages, name).at(name.position) ?? null;
 }
 
-/** The newest is named as such, because that stays true when earlier steps are left out. */
+/** Identifies a message in a trace. The newest gets position -1, which stays valid if earlier steps are removed. */
 export function nameOfMessage(
   messages: readonly WaitingMessage[],
   waiting: WaitingMessage,

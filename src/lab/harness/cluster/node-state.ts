@@ -1,4 +1,4 @@
-/** How the state of a node follows from its answers, and from a kill. */
+/** Computes the harness's copy of a node's state after each answer and after a kill. */
 
 import type { DoneBody, LabDisk, LabInput, ProgramFault } from './protocol.js';
 import type { LabNodeState } from './state.js';
@@ -27,7 +27,7 @@ export function deadNode(id: string, disk: LabDisk): LabNodeState {
   };
 }
 
-/** Returns a fault when the report cannot follow the node's last one. */
+/** Returns a protocol fault if the reported entries would leave a gap in the node's log. */
 export function gapInLog(
   before: LabNodeState,
   done: DoneBody,

@@ -3,7 +3,7 @@
  * Figure 2 of the Raft paper. docs/reference/lab-protocol.md specifies it for those who write a node.
  */
 
-/** A node may name the version that it speaks in `Done`. One that names none speaks version 1. */
+/** A node may declare its protocol version in `Done`. The default is 1. */
 export const protocolVersion = 1;
 
 /** The `src` of timers and of `Init`, and the `dest` of `Done`. */
@@ -53,7 +53,7 @@ export interface AppendEntriesBody {
   readonly leaderId: string;
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  /** The network may deliver only the first of them. */
+  /** The network may truncate this list and deliver only a prefix. */
   readonly entries: readonly LabEntry[];
   readonly leaderCommit: number;
 }
@@ -69,7 +69,7 @@ export interface AppendEntriesReplyBody {
   readonly matchIndex?: number | null;
 }
 
-/** A node may add fields of its own, which arrive unchanged. */
+/** A message between nodes. A node may add custom fields, which are delivered unchanged. */
 export type PeerBody =
   | RequestVoteBody
   | RequestVoteReplyBody
@@ -79,7 +79,7 @@ export type PeerBody =
 export type ClientReplyBody =
   /** `value` is the answer to a `get`: null for a key that was never set. */
   | { readonly type: 'ClientReply'; readonly ok: true; readonly value?: string | null }
-  /** It promises nothing: the command may still take effect. */
+  /** A failure reply is not definite: the command may still take effect. */
   | { readonly type: 'ClientReply'; readonly ok: false; readonly leaderId?: string | null };
 
 type ClientBody =
@@ -100,9 +100,9 @@ export type InputBody =
   | { readonly type: 'ClientRequest'; readonly command: LabCommand }
   | PeerBody;
 
-/** One line to a node. */
+/** An input to a node, sent as one line of JSON. */
 export interface LabInput extends Envelope<InputBody> {
-  /** In [0, 1). It is the node's only source of chance, so that a run can be repeated. */
+  /** A number in [0, 1). It is the node's only source of randomness, so that runs are reproducible. */
   readonly random: number;
 }
 
@@ -116,27 +116,27 @@ export interface DoneBody {
   readonly votedFor: string | null;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** Only when the log has changed: from index `from` on, it now holds `entries` and nothing more. */
+  /** Present only if the log changed: `entries` replaces everything from index `from` on. */
   readonly log?: { readonly from: number; readonly entries: readonly LabEntry[] };
-  /** What is written to disk, as it is now, before the messages of this answer leave. */
+  /** The fields whose current values are written to disk before this answer's messages are sent. */
   readonly persist?: readonly (keyof LabDisk)[];
   /** Restarts the election timer, which then fires at this interval unless the node leads. */
   readonly electionTimerMs?: number;
-  /** These three are optional, and only shown. */
+  /** `leaderId`, `nextIndex` and `matchIndex` are optional, and only used for display. */
   readonly leaderId?: string | null;
   readonly nextIndex?: Readonly<Record<string, number>>;
   readonly matchIndex?: Readonly<Record<string, number>>;
 }
 
-/** All that a node says to one input. */
+/** A node's complete response to one input. */
 export interface LabAnswer {
   readonly messages: readonly Envelope<PeerBody | ClientReplyBody>[];
   readonly done: DoneBody;
-  /** What it wrote to stderr meanwhile. */
+  /** What the node wrote to stderr while handling the input. */
   readonly stderr: string;
 }
 
-/** A program that gave no answer that the harness can use. */
+/** Describes why a program gave no usable answer. */
 export interface ProgramFault {
   readonly fault: 'crash' | 'hang' | 'garbage' | 'flood' | 'protocol' | 'nondeterminism';
   /** What the node did, and what to do about it, as whole sentences. */
@@ -145,7 +145,7 @@ export interface ProgramFault {
 }
 
 /**
- * Work that needs answers from nodes. It yields each input and is resumed with the answer, so the same pure code
- * drives objects in a tab and processes behind pipes.
+ * A generator that yields each input for a node and is resumed with the node's answer. This lets the same pure code
+ * drive both in-memory nodes in a browser and child processes.
  */
 export type LabTask<Result> = Generator<LabInput, Result, LabAnswer | ProgramFault>;

@@ -1,4 +1,4 @@
-/** What happens next when time runs. */
+/** Chooses the next message or timer when the lab's clock is running. */
 
 import { nameOfMessage } from './network.js';
 import type { LabMoment, WaitingMessage } from './state.js';
@@ -13,8 +13,8 @@ interface DueStep {
 }
 
 /**
- * Returns the earliest message or timer, or null when nothing will ever happen. A message goes before a timer of the
- * same instant. `latencyOf` returns null for a message that is lost, as is one for a dead node.
+ * Returns the earliest message or timer, or null if there is none. A message wins a tie with a timer. A message is
+ * dropped if `latencyOf` returns null for it, or if its receiver is dead.
  */
 export function nextDueStep(
   { nodes, messages }: LabMoment,

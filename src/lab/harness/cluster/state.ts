@@ -1,4 +1,4 @@
-/** What the harness knows of a run. All of it is plain data that never changes, so it can be kept and saved. */
+/** The harness's state of a run. All of it is immutable plain data, so it can be retained and serialized. */
 
 import type {
   ClientReplyBody,
@@ -12,7 +12,7 @@ import type {
   ProgramFault,
 } from './protocol.js';
 
-/** A node as it last reported. The inherited fields are those in its memory. A dead node shows its disk. */
+/** A node's last reported state. The inherited fields hold in-memory values, or the persisted ones if it is dead. */
 export interface LabNodeState extends LabDisk {
   readonly id: string;
   readonly isRunning: boolean;
@@ -23,19 +23,19 @@ export interface LabNodeState extends LabDisk {
   readonly nextIndex: Readonly<Record<string, number>>;
   readonly matchIndex: Readonly<Record<string, number>>;
   readonly disk: LabDisk;
-  /** The interval of its election timer. Null until it has set one. */
+  /** The node's election timeout. Null until the node has set one. */
   readonly electionTimerMs: number | null;
-  /** When its timer fires: the heartbeat timer of a leader, the election timer of any other. */
+  /** When the node's timer fires: the heartbeat timer for a leader, otherwise the election timer. */
   readonly timerDueMs: number | null;
 }
 
 export interface WaitingMessage extends Envelope<PeerBody> {
-  /** Unique in a run, and rising. */
+  /** A sequence number, unique within a run. */
   readonly number: number;
   readonly sentAtMs: number;
 }
 
-/** A client's request. The two counts of turns order it among the others. */
+/** A client's request. `sentInTurn` and `answeredInTurn` are logical timestamps that order it among the others. */
 export interface LabCall {
   readonly node: string;
   readonly command: LabCommand;
@@ -54,15 +54,15 @@ export interface LabTurn {
   readonly before: LabNodeState;
   readonly after: LabNodeState;
   readonly stderr: string;
-  /** When the program failed. The node is then dead. */
+  /** Set if the program failed on this input. The node is then dead. */
   readonly fault: ProgramFault | null;
 }
 
 export interface LabMoment {
   readonly nowMs: number;
   readonly nodes: readonly LabNodeState[];
-  /** Oldest first. */
+  /** The messages in flight, oldest first. */
   readonly messages: readonly WaitingMessage[];
-  /** Oldest first. */
+  /** The client requests, oldest first. */
   readonly calls: readonly LabCall[];
 }

@@ -1,6 +1,6 @@
 /**
- * The steps of a run. They are named by meaning and not by message number, so a trace can be replayed on a node
- * that has changed. A step that does not apply at its turn is skipped.
+ * The steps of a lab run. They identify messages by sender, receiver and type instead of by number, so a trace can be
+ * replayed after the program has changed. A step that no longer applies is skipped.
  */
 
 import type { PeerBody } from './protocol.js';
@@ -10,7 +10,7 @@ export interface MessageName {
   readonly from: string;
   readonly to: string;
   readonly message: PeerBody['type'];
-  /** Among the waiting messages that fit, as for `Array.at`: 0 is the oldest, and -1 the newest. */
+  /** An index into the matching messages in flight, as for `Array.at`: 0 is the oldest, and -1 the newest. */
   readonly position: number;
 }
 
@@ -18,9 +18,9 @@ export interface DeliverStep extends MessageName {
   readonly type: 'deliver';
   /** The receiver's reply is delivered immediately afterwards. */
   readonly withReply?: boolean;
-  /** An AppendEntries arrives with at most so many of its entries. */
+  /** Truncates an AppendEntries to at most this many entries. */
   readonly entriesMax?: number;
-  /** A copy stays in the network. */
+  /** Duplicates the message: a copy stays in the network. */
   readonly keepsCopy?: boolean;
 }
 
@@ -33,23 +33,23 @@ export type RequestStep =
     }
   | { readonly type: 'get'; readonly node: string; readonly key: string };
 
-/** These take no time. */
+/** A step that takes no virtual time. */
 export type PlainStep =
   | DeliverStep
   | ({ readonly type: 'drop' } & MessageName)
-  /** The election timer of a node that does not lead fires, however much of it is left. */
+  /** Fires the election timer of a follower or candidate, however much time is left. */
   | { readonly type: 'timeout'; readonly node: string }
   /** The heartbeat timer of a leader fires. */
   | { readonly type: 'heartbeat'; readonly node: string }
   | { readonly type: 'kill'; readonly node: string }
-  /** A node that runs is killed first. */
+  /** Restarts a node, killing it first if it is running. */
   | { readonly type: 'restart'; readonly node: string }
   | RequestStep;
 
 /**
- * Faults end: time runs and every message between running nodes arrives, until the goal is reached. With a
- * majority running, not to reach it is a harm. `leader`: one leader stays in office. `write`: all running nodes
- * apply a new write, and it is acknowledged. `read`: then every key is read as well.
+ * A fault-free period: time runs and all messages between running nodes arrive, until the goal is reached. Missing the
+ * goal with a majority running is a liveness failure. `leader`: one leader stays in office. `write`: a new write is
+ * acknowledged, and applied by all running nodes. `read`: like `write`, and then every key is read.
  */
 export interface CalmStep {
   readonly type: 'calm';
@@ -58,11 +58,11 @@ export interface CalmStep {
 
 export type LabStep = PlainStep | CalmStep;
 
-/** All that a run depends on, apart from the program of its nodes. */
+/** Everything that determines a run, apart from the nodes' program. */
 export interface LabTrace {
-  /** The nodes are n1, n2 and so on. */
+  /** The number of nodes. They are named n1, n2 and so on. */
   readonly nodes: number;
-  /** Decides the `random` of each input. */
+  /** Seeds the `random` field of each input. */
   readonly seed: number;
   readonly steps: readonly LabStep[];
 }

@@ -1,10 +1,10 @@
-/** Follows a calm: it plays the client, and says when the goal is reached, or what is still missing. */
+/** Checks liveness during a calm (a fault-free period): acts as the client, and reports whether the goal is reached. */
 
 import { joinNames } from '../../../core/base/index.js';
 import type { LabCall, LabMoment, LabNodeState } from '../cluster/state.js';
 import type { CalmStep, RequestStep } from '../cluster/steps.js';
 
-/** No other step writes this key, so the write of a calm hides no lost one. */
+/** The key that the liveness check writes. No other step uses it, so this write cannot mask a lost one. */
 const calmKey = 'calm';
 /** After this long without success, the client asks again. */
 const retryMs = 500;
@@ -37,7 +37,7 @@ export class CalmGoal {
     for (const key of keys) this.#requests.push({ key, isWrite: false });
   }
 
-  /** Takes the moment after each step of the calm. */
+  /** Call with the cluster state after every step of the fault-free period. */
   isReached(moment: LabMoment): boolean {
     const leader = labLeaderOf(moment);
     this.#hadLeader ||= leader !== null;
@@ -60,7 +60,7 @@ export class CalmGoal {
       : { type: 'get', ...request };
   }
 
-  /** Says what has not happened, as a clause. */
+  /** Describes the part of the goal that was not reached, as a clause for the failure message. */
   missing(moment: LabMoment): string {
     const { nodes } = moment;
     const term = Math.max(...nodes.map(({ currentTerm }) => currentTerm));

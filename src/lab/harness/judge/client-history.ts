@@ -1,4 +1,4 @@
-/** Judges what the clients saw, which does not depend on what the nodes claim about themselves. */
+/** Checks the clients' history for linearizability, independently of the state that the nodes report. */
 
 import { joinNames, shortened } from '../../../core/base/index.js';
 import { judge, type Operation } from '../../../core/linearizability/index.js';
@@ -22,7 +22,7 @@ function operationOf(
     expected: null,
     ok: reply?.ok ? true : null,
     result: command.op === 'set' ? 'OK' : read,
-    // A request comes before the reply of the same turn.
+    // Doubling the timestamps orders a request strictly before a reply that was sent immediately.
     startNs: 2 * sentInTurn,
     endNs: 2 * (answeredInTurn ?? sentInTurn) + 1,
   };
@@ -36,7 +36,7 @@ function told({ command, node, reply }: LabCall): string {
 }
 
 export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
-  // Once the harness has forgotten a write, a read of it would look wrong.
+  // Skip the check once old requests have been discarded: a read of a discarded write would look wrong.
   if (calls[0]?.command.client !== 'c1') return [];
   const seen = calls.filter(({ command, reply }) => command.op === 'set' || reply?.ok);
   const verdict = judge(seen.map(operationOf), bounds);

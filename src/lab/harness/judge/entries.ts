@@ -1,4 +1,4 @@
-/** How entries are compared, and what they are called. */
+/** Compares and formats the lab's log entries. */
 
 import { shortened } from '../../../core/base/index.js';
 import type { LabCommand, LabEntry } from '../cluster/protocol.js';
@@ -20,7 +20,7 @@ export function isSameLabEntry(a: LabEntry | undefined, b: LabEntry | undefined)
   );
 }
 
-/** As in `SET x 1`. */
+/** Formats a command, such as `SET x 1`. */
 export function labCommandText(command: LabCommand | null): string {
   if (!command) return 'no-op';
   const text = command.op === 'set' ? `SET ${command.key} ${command.value}` : `GET ${command.key}`;

@@ -1,9 +1,9 @@
-/** What can go wrong in a run, and how a failure is told. All of it is plain data. */
+/** The guarantees that a lab run can break, and plain data types that describe a violation (a "harm"). */
 
 import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.js';
 import type { LabStep, LabTrace } from '../cluster/steps.js';
 
-/** The guarantees that the judge checks, with their sections of the paper. */
+/** The guarantees that the lab checks, with their sections in the Raft paper. */
 export const guarantees = {
   'election-safety': {
     name: 'Election Safety',
@@ -46,45 +46,45 @@ export type Guarantee = keyof typeof guarantees;
 
 export interface Harm {
   readonly guarantee: Guarantee;
-  /** What happened, as whole sentences. It may hold a node's own text. */
+  /** What happened, as whole sentences. May quote a node's output. */
   readonly text: string;
-  /** The position in `records` of the step that did it. */
+  /** The index in the run's `records` of the step that broke the guarantee. */
   readonly step: number;
-  /** True when what is lost is a write that its client was told had succeeded. */
+  /** True if an acknowledged write was lost. */
   readonly losesWrite: boolean;
 }
 
 /** One step as it happened. The first record of a run is the start of the nodes, so the steps count from 1. */
 export interface StepRecord {
-  /** Null for the start. */
+  /** Null in the first record, which describes the start of the nodes. */
   readonly step: LabStep | null;
   /** True when the step did not apply, and so did nothing. */
   readonly isSkipped: boolean;
   readonly turns: readonly LabTurn[];
-  /** The message that it delivered or dropped. */
+  /** The message that the step delivered or dropped. */
   readonly message: WaitingMessage | null;
   readonly after: LabMoment;
 }
 
 /** The first step that broke a rule of Figure 2. */
 export interface LikelyCause {
-  /** The position in `records`. */
+  /** The step's index in the run's `records`. */
   readonly step: number;
   readonly node: string;
   /** What the node did, as whole sentences. */
   readonly text: string;
   /** The rule, as whole sentences. */
   readonly rule: string;
-  /** Of the paper, as in `5.4.1`. */
+  /** The section of the Raft paper, such as `5.4.1`. */
   readonly section: string;
 }
 
-/** A shrunk run that does harm. It can be printed and played without the program that ran. */
+/** A shrunk run that breaks a guarantee. It can be printed and replayed without the student's program. */
 export interface LabFailure {
   readonly trace: LabTrace;
   readonly records: readonly StepRecord[];
   readonly harm: Harm;
   readonly cause: LikelyCause | null;
-  /** The number of steps before it was shrunk. */
+  /** The number of steps before shrinking. */
   readonly stepsFound: number;
 }

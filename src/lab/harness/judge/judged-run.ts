@@ -1,4 +1,4 @@
-/** A cluster of the lab under the eyes of the judge. It goes on after a harm, since a worse one may follow. */
+/** Runs a lab cluster and checks every step. The run continues after a violation, because a worse one may follow. */
 
 import { LabCluster, type StepEffect } from '../cluster/lab-cluster.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -10,10 +10,10 @@ import { judgeCalls } from './client-history.js';
 import type { Harm, StepRecord } from './harm.js';
 import { type HarmSeen, SafetyJudge } from './safety-judge.js';
 
-/** A calm lasts this long at most, or so many of the longest election timeout if that is more. */
+/** A fault-free period ends after `calmMs` or `calmTimeoutsMax` of the longest election timeout, whichever is later. */
 const calmMs = 5000;
 const calmTimeoutsMax = 16;
-/** Ends a calm in which nodes answer each other for ever. */
+/** Ends a fault-free period in which the nodes exchange messages forever. */
 const calmStepsMax = 5000;
 
 export class JudgedRun {
@@ -36,7 +36,7 @@ export class JudgedRun {
     return this.#records;
   }
 
-  /** In order. Each guarantee comes at most twice: the second time when a client's write is lost. */
+  /** The violations, in order. A guarantee is listed once, and again only when it first loses an acknowledged write. */
   get harms(): readonly Harm[] {
     return this.#harms;
   }
@@ -95,7 +95,7 @@ export class JudgedRun {
     return effect;
   }
 
-  /** Without a majority, Raft promises no progress. */
+  /** Records a liveness failure, unless no majority is running, in which case Raft promises no progress. */
   #stalled(text: string): void {
     const { nodes } = this.moment;
     if (2 * nodes.filter(({ isRunning }) => isRunning).length <= nodes.length) return;

@@ -1,4 +1,4 @@
-/** Judges the safety properties of Figure 3 from what the nodes report, and from what they tell their clients. */
+/** Checks the safety properties of the paper's Figure 3 against the nodes' reported state and client replies. */
 
 import type { LabEntry } from '../cluster/protocol.js';
 import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
@@ -40,12 +40,12 @@ function hasChanged({ before, after, input, sent }: LabTurn): boolean {
 export class SafetyJudge {
   readonly #leaders = new Map<number, string>();
   readonly #decisions = new Map<number, Decision>();
-  /** By node: its log as last seen, and how many of its first entries are those decided. */
+  /** A cache per node: its last seen log, and the length of the prefix that matches `#decisions`. */
   readonly #sound = new Map<string, { log: readonly LabEntry[]; length: number }>();
 
-  /** Takes the turns of one plain step, and the moment after it. A finding is repeated while it holds. */
+  /** Returns the violations after one step. A violation is reported again for as long as it persists. */
   judge(turns: readonly LabTurn[], moment: LabMoment): HarmSeen[] {
-    // A kill has no turn, and may lose what was not persisted.
+    // Skip the checks if nothing changed. A kill has empty `turns` but may lose unpersisted state, so it is checked.
     if (turns.length > 0 && !turns.some(hasChanged)) return [];
     const findings = turns.flatMap((turn) => [
       ...this.#secondLeader(turn.after),
@@ -62,7 +62,7 @@ export class SafetyJudge {
     return findings;
   }
 
-  /** No harm lies in that part of a log. To skip it keeps a long run fast. */
+  /** Returns the length of the log prefix that matches `#decisions`. Checks skip that prefix to keep long runs fast. */
   #soundLength({ id, log }: LabNodeState): number {
     const known = this.#sound.get(id) ?? { log, length: 0 };
     let length = known.log === log ? known.length : 0;
@@ -105,7 +105,7 @@ export class SafetyJudge {
     return findings;
   }
 
-  /** The entry may survive elsewhere, so no write is lost yet. */
+  /** Detects a node that removed a committed entry. Other nodes may still have it, so no write is lost yet. */
   #takenBack({ before, after, fault }: LabTurn): HarmSeen[] {
     if (fault || before.log === after.log) return [];
     const at = before.log
@@ -118,7 +118,7 @@ export class SafetyJudge {
   }
 }
 
-/** A write that is acknowledged without an entry has no index, so it is never a decision. */
+/** Detects acknowledged writes that are in no log. They have no index, so the checks by index would miss them. */
 function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
   return sent.flatMap(({ dest, body }): HarmSeen[] => {
     if (body.type !== 'ClientReply' || !body.ok) return [];
@@ -130,7 +130,7 @@ function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): H
   });
 }
 
-/** What a node did in a turn with an entry that now counts as decided. */
+/** Returns the verb for what a node just did with the entry at `index`, for the failure message. */
 function deedAt(index: number, before: LabNodeState, after: LabNodeState) {
   if (index > before.lastApplied && index <= after.lastApplied) return 'applied';
   if (index > after.commitIndex) return 'acknowledged';

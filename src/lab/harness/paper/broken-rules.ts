@@ -1,4 +1,4 @@
-/** The paper's Raft six times, each without one of its rules. */
+/** Six broken variants of the paper's Raft, each missing one rule. */
 
 import type { LabEntry } from '../cluster/protocol.js';
 import { PaperRaft } from './paper-raft.js';
@@ -29,7 +29,7 @@ export const raftWithout: Readonly<Record<RemovedRule, LabNodeClass>> = {
     }
   },
   'consistency-check': class extends PaperRaft {
-    /** A log has no holes, so it must still be long enough. */
+    /** Ignores prevLogTerm, but still checks the length, because a log cannot have holes. */
     override hasPreviousEntry({ prevLogIndex }: { readonly prevLogIndex: number }): boolean {
       return prevLogIndex <= this.lastLogIndex;
     }

@@ -1,6 +1,6 @@
 /**
- * The paper's Raft: Figure 2 and nothing else, to be read beside it. The numbers are sections of the paper.
- * Each rule that a challenge removes is a method of its own.
+ * A Raft node that implements exactly Figure 2 of the paper. Numbers in parentheses are the paper's sections. Each rule
+ * that a challenge removes is a separate method.
  */
 
 import type {
@@ -28,7 +28,7 @@ export class PaperRaft extends LabNode {
     this.setElectionTimer(150 + 150 * this.random);
   }
 
-  /** Whoever sees a higher term follows it (5.1). */
+  /** A node that sees a higher term adopts it and becomes a follower (5.1). */
   observeTerm(term: number): void {
     if (term <= this.currentTerm) return;
     this.currentTerm = term;
@@ -38,7 +38,7 @@ export class PaperRaft extends LabNode {
     this.persistVote();
   }
 
-  /** A node that forgot its vote could give a second one in the same term (5.2). */
+  /** The vote must survive a restart, or the node could vote twice in one term (5.2). */
   persistVote(): void {
     this.persist('currentTerm', 'votedFor');
   }
@@ -194,7 +194,7 @@ export class PaperRaft extends LabNode {
     this.applyCommitted();
   }
 
-  /** Copies of an entry from an earlier term do not count: it may still be overwritten (5.4.2, Figure 8). */
+  /** Entries from earlier terms are not committed by counting replicas: they may be overwritten (5.4.2, Figure 8). */
   mayCommit(index: number): boolean {
     return this.termAt(index) === this.currentTerm;
   }

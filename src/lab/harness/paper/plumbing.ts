@@ -1,4 +1,4 @@
-/** All of a node that is not Raft: it hands each input to a handler, and collects the answer. The starters have the same. */
+/** The non-Raft part of a lab node, as in starters/: dispatches each input to a handler and collects the output. */
 
 import { assertPresent, unreachable } from '../../../core/base/index.js';
 import type {
@@ -36,7 +36,7 @@ export abstract class LabNode {
   nextIndex: Record<string, number> = {};
   matchIndex: Record<string, number> = {};
 
-  /** In [0, 1), and new with each input. */
+  /** A random number in [0, 1), supplied with each input. */
   random = 0;
   #messages: LabAnswer['messages'][number][] = [];
   #persist = new Set<keyof LabDisk>();
@@ -70,7 +70,7 @@ export abstract class LabNode {
     this.#messages.push({ src: this.id, dest, body });
   }
 
-  /** Has these written to disk, as they are when the handler returns. */
+  /** Marks fields to be written to disk, with the values that they have when the handler returns. */
   persist(...names: (keyof LabDisk)[]): void {
     for (const name of names) this.#persist.add(name);
   }
@@ -139,7 +139,7 @@ export abstract class LabNode {
 
 export type LabNodeClass = new (init: InitBody) => LabNode;
 
-/** Returns a function that carries out tasks on nodes of this class, in this thread. The nodes live on between tasks. */
+/** Returns a function that runs harness tasks on in-process nodes of this class, which persist across tasks. */
 export function nodesOfClass(NodeClass: LabNodeClass): <Result>(task: LabTask<Result>) => Result {
   const nodes = new Map<string, LabNode>();
   return (task) => {

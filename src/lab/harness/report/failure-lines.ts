@@ -4,13 +4,13 @@ import { shortened, withVisibleControls } from '../../../core/base/index.js';
 import { guarantees, type LabFailure, type StepRecord } from '../judge/harm.js';
 import { stepSentences } from './step-sentence.js';
 
-/** A step shows the last lines of stderr: enough for a traceback, and few for a calm with its hundreds of turns. */
+/** The trailing stderr lines shown per step: enough for a traceback, but bounded for steps with hundreds of inputs. */
 const stderrLinesMax = 12;
 const faultLinesMax = 30;
 const stderrLineLengthMax = 300;
 const indent = '     ';
 
-/** What the nodes wrote to stderr in a step, each line after the name of its node. */
+/** Returns what the nodes wrote to stderr during a step, each line prefixed with the node's id. */
 export function stderrOfStep({ turns }: StepRecord): string[] {
   const lines = turns.flatMap(({ input, stderr }) =>
     stderr
@@ -33,7 +33,7 @@ function stepLines({ records, cause }: LabFailure): string[] {
   ]);
 }
 
-/** The lines are not wrapped. Those of stderr hold ` | ` after their indent. */
+/** Formats a failure as unwrapped lines. Lines from stderr are indented, with a `|` after the node's id. */
 export function failureLines(failure: LabFailure): string[] {
   const { harm, cause } = failure;
   const { name, says, section } = guarantees[harm.guarantee];

@@ -1,4 +1,4 @@
-/** Finds the first step of a failed run that broke a rule of Figure 2. Only harm fails a node: this merely explains it. */
+/** Finds the first step of a failed run that broke a rule of Figure 2. This is only a hint, and never fails a node. */
 
 import type { Harm, LikelyCause, StepRecord } from '../judge/harm.js';
 import { electionRules } from './rules/election-rules.js';
@@ -9,7 +9,7 @@ import { serverRules } from './rules/server-rules.js';
 
 const paperRules = [...serverRules, ...electionRules, ...followerRules, ...leaderRules];
 
-/** `records` must come from a run in this thread, because a reply is known by its identity. */
+/** `records` must not have been serialized or cloned, because replies are matched by object identity. */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
   const rules = paperRules.filter(
     ({ isForProgress }) => !isForProgress || harm.guarantee === 'progress',
@@ -22,7 +22,7 @@ export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyC
     turns.map(({ turn }) => turn),
   );
   for (const { turn, step } of turns) {
-    // A crash has its own message, but may follow from an earlier mistake.
+    // Stop at a crash, which has its own message. Only an earlier mistake can be its cause.
     if (turn.fault) return null;
     memory.hear(turn);
     for (const { check, rule, section } of rules) {

@@ -1,4 +1,4 @@
-/** Puts a step into words: what the harness did, and what the nodes made of it. */
+/** Describes each step in English: what the harness did, and how the nodes reacted. */
 
 import { joinNames, shortened, unreachable } from '../../../core/base/index.js';
 import type { LabEntry, PeerBody } from '../cluster/protocol.js';
@@ -72,7 +72,7 @@ function answers({ sent, input, before, after }: LabTurn): string[] {
   });
 }
 
-/** What a leader makes of a reply. A commit says enough by itself. */
+/** Describes a leader's change to matchIndex or nextIndex after a reply. Omitted if the reply caused a commit. */
 function progressChanges({ input, before, after }: LabTurn): string[] {
   const isLeading = before.role === 'leader' && after.role === 'leader';
   if (!isLeading || input.body.type !== 'AppendEntriesReply') return [];
@@ -82,7 +82,7 @@ function progressChanges({ input, before, after }: LabTurn): string[] {
   return index === before[name][input.src] ? [] : [`sets ${name}[${input.src}] to ${index}`];
 }
 
-/** Only a client's first reply counts, and a node may repeat it when it applies its log anew. */
+/** Describes only the first reply to each client. A node may reply again when it reapplies its log. */
 function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
   return calls.flatMap(({ command, reply, answeredInTurn }) => {
     if (!reply || answeredInTurn !== number) return [];
@@ -93,7 +93,7 @@ function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
   });
 }
 
-/** What a node did in a turn, each as a phrase without its subject. */
+/** Lists what a node did in response to one input, as phrases without a subject. */
 function deeds(turn: LabTurn, moment: LabMoment): string[] {
   if (turn.fault) return ['fails'];
   const { before, after } = turn;
@@ -156,7 +156,7 @@ function calmText({ turns, after }: StepRecord, before: LabMoment): string {
   return `Time runs for ${Math.round(after.nowMs - before.nowMs)} ms without faults${client}. At the end, ${end}`;
 }
 
-/** Says what a step asks for, whether it applies or not. */
+/** Describes the step itself, without its outcome. */
 function request(step: LabStep): string {
   switch (step.type) {
     case 'deliver':
@@ -182,7 +182,7 @@ function request(step: LabStep): string {
   }
 }
 
-/** `before` is the moment after the previous record. The text may hold a node's own, with control characters. */
+/** `before` is the state before the step. The result may quote node output, including control characters. */
 function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | null): string {
   const { step, turns, after } = record;
   const [turn] = turns;
@@ -201,7 +201,7 @@ function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | nu
   return `${step.node} ${wasRunning ? 'crashes and restarts' : 'restarts'}. Its disk holds ${diskText(turn.before)}.`;
 }
 
-/** One for each record. A message that has waited is told with the step that sent it, since being late is often its point. */
+/** Returns a sentence per record. For a delayed message it names the sending step, as the delay often matters. */
 export function stepSentences(records: readonly StepRecord[]): string[] {
   return records.map((record, at) => {
     const sentIn = records.findIndex(({ after }) =>

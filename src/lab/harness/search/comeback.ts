@@ -1,6 +1,6 @@
 /**
- * A leader is cut off with entries that are not committed, is replaced, and returns. Figures 7 and 8 of the paper
- * are both of this kind. It takes three elections in the right order, which single moves seldom make.
+ * The "comeback" scenario: a leader with uncommitted entries is partitioned, replaced and re-elected, as in Figures 7
+ * and 8 of the paper. It needs three elections in the right order, which random moves rarely produce.
  */
 
 import type { Prng } from '../../../core/base/index.js';
@@ -16,7 +16,7 @@ function* writeSome(explorer: Explorer, id: string, count: number): LabTask<void
   }
 }
 
-/** Only a minority gets the last entries. */
+/** Makes the leader append entries that reach only a minority. */
 function* leadInVain(explorer: Explorer, prng: Prng, id: string): LabTask<void> {
   if (prng.chance(0.25)) {
     yield* writeSome(explorer, id, 1);
@@ -27,7 +27,7 @@ function* leadInVain(explorer: Explorer, prng: Prng, id: string): LabTask<void> 
   for (const peer of minority) if (prng.chance(0.7)) yield* explorer.replicate(id, peer);
 }
 
-/** Returns the successor, which lacks the last entries of the old leader. */
+/** Elects a new leader that lacks the old leader's last entries, and returns its id. */
 function* replace(explorer: Explorer, prng: Prng, old: string): LabTask<string | null> {
   const { currentTerm } = explorer.node(old);
   const able = explorer.running.filter(

@@ -1,6 +1,6 @@
 /**
- * A trace while it is being shrunk. Each delivery remembers the step that sent its message, and so finds the same
- * message after other steps have been removed.
+ * A draft is a trace that is being shrunk. Each delivery remembers the step that sent its message, so it still finds
+ * that message after other steps have been removed.
  */
 
 import { messageNamed, nameOfMessage } from '../cluster/network.js';
@@ -22,7 +22,7 @@ export interface Draft extends Omit<LabTrace, 'steps'> {
   readonly steps: readonly DraftStep[];
 }
 
-/** By the number of a message, the `id` of the step that sent it. */
+/** Maps a message's number to the `id` of the step that sent it. */
 type Senders = Map<number, number | undefined>;
 
 function noteSent(senders: Senders, { after }: StepRecord, id: number | undefined): void {
@@ -33,7 +33,7 @@ export function draftOfTrace(trace: LabTrace): Draft {
   return { ...trace, steps: trace.steps.map((step) => ({ step })) };
 }
 
-/** Leaves out the skipped steps, except among the first `keptSteps`. An `id` is a position in the records. */
+/** Converts a run for shrinking, dropping skipped steps after the first `keptSteps`. An `id` indexes `records`. */
 export function draftOfRun({ trace, records }: JudgedRun, keptSteps: number): Draft {
   const senders: Senders = new Map();
   const steps = records.flatMap((record, id) => {
@@ -59,7 +59,7 @@ function resolved(
   return message ? { ...step, ...nameOfMessage(messages, message) } : step;
 }
 
-/** Runs the steps on new nodes, up to the first wanted harm. */
+/** Runs the steps on fresh nodes, stopping at the first violation that `isWanted` accepts. */
 export function* runDraft({ nodes, seed, steps }: Draft, isWanted: HarmTest): LabTask<JudgedRun> {
   const run = new JudgedRun(nodes, seed);
   const senders: Senders = new Map();

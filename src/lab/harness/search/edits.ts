@@ -1,4 +1,4 @@
-/** The changes that the shrinker tries. Each makes a draft shorter or plainer, and may well remove its harm. */
+/** The edits that the shrinker tries. Each shortens or simplifies a trace, which may then no longer fail. */
 
 import { unreachable } from '../../../core/base/index.js';
 import type { LabTurn } from '../cluster/state.js';
@@ -6,11 +6,11 @@ import type { DeliverStep, LabStep, PlainStep } from '../cluster/steps.js';
 import type { StepRecord } from '../judge/harm.js';
 import type { Draft, DraftStep } from './draft.js';
 
-/** Returns the drafts to try in which the step at this position has changed. */
+/** Returns candidate traces in which the step at index `at` is changed or removed. */
 export type Edit = (draft: Draft, at: number) => Draft[];
 
 const votesMovedMax = 2;
-/** The number of pairs grows with the square of the steps. */
+/** Removing pairs of steps takes quadratic time, so it is only tried on traces up to this length. */
 const pairedStepsMax = 30;
 const plainKeys = ['x', 'y', 'z'];
 
@@ -22,21 +22,21 @@ export function withoutSteps(count: number): Edit {
   return (draft, at) => [replaced(draft, at, count)];
 }
 
-/** Removes a step with the deliveries of all that it caused. */
+/** Removes a step, and the deliveries of all messages that it caused directly or indirectly. */
 export const withoutEffects: Edit = (draft, at) => {
   const gone = new Set([draft.steps[at]?.id]);
   for (const { id, sentBy } of draft.steps) if (sentBy && gone.has(sentBy)) gone.add(id);
   return [{ ...draft, steps: draft.steps.filter(({ id }) => !gone.has(id)) }];
 };
 
-/** Some steps can only go together, such as two timeouts that keep two terms level. */
+/** Removes two steps. Some can only be removed together, such as timeouts that keep two nodes' terms equal. */
 export const withoutPair: Edit = (draft, at) => {
   if (draft.steps.length > pairedStepsMax) return [];
   const rest = replaced(draft, at, 1);
   return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
 };
 
-/** Makes one step of a request and its reply, at the place of either. */
+/** Merges the deliveries of a request and its reply into one step, at the position of either. */
 export const withReplyMerged: Edit = (draft, at) => {
   const request = draft.steps[at];
   if (request?.step.type !== 'deliver' || request.step.withReply) return [];
@@ -57,7 +57,7 @@ export const withReplyMerged: Edit = (draft, at) => {
   ];
 };
 
-/** Merges each reply that directly follows its request, and keeps a copy only where a later step delivers it. */
+/** Merges each reply into the request directly before it, and drops duplicates that are never delivered. */
 export function tidied(draft: Draft, from: number): Draft {
   const steps = draft.steps.map((drafted, at): DraftStep => {
     const { step } = drafted;
@@ -82,7 +82,7 @@ function takeSameMessage(a: DraftStep, b: DraftStep): boolean {
   return a.sentBy === b.sentBy && a.step.to === b.step.to && a.step.message === b.step.message;
 }
 
-/** A step that only brings a node up to date is needless if the node took part in the election before it. */
+/** Removes a step that may only update a node's term, and redirects an earlier RequestVote to that node instead. */
 export const withOtherVoter: Edit = (draft, at) => {
   const rest = replaced(draft, at, 1);
   const gone = draft.steps[at];
@@ -143,14 +143,14 @@ function stepOfTurn({ input: { src, dest: node, body } }: LabTurn): PlainStep {
     case 'RequestVoteReply':
     case 'AppendEntries':
     case 'AppendEntriesReply':
-      // A calm delivers in the order of sending.
+      // Position 0 is the oldest message: a fault-free period delivers messages in the order they were sent.
       return { type: 'deliver', from: src, to: node, message: body.type, position: 0 };
     default:
       return unreachable(body);
   }
 }
 
-/** Replaces the calms from this position on by the steps that they took. */
+/** Expands each `calm` step (a fault-free period) from index `from` on into the individual steps that it ran. */
 export function withCalmsSpelledOut(
   draft: Draft,
   from: number,
@@ -168,7 +168,7 @@ function nodesOfStep(step: LabStep): string[] {
   return 'node' in step ? [step.node] : [step.from, step.to];
 }
 
-/** The nodes in `order` become n1, n2 and so on. The steps of the others are left out. */
+/** Renames the nodes in `order` to n1, n2 and so on, and drops the steps that involve other nodes. */
 function withNodes(draft: Draft, order: readonly string[], nodes: number): Draft {
   const named = (id: string) => `n${order.indexOf(id) + 1}`;
   const renamed = (step: LabStep): LabStep => {
@@ -187,7 +187,7 @@ function nodesByAppearance({ nodes, steps }: Draft): string[] {
   return [...new Set([...steps.flatMap(({ step }) => nodesOfStep(step)), ...all])];
 }
 
-/** Each way to leave out two nodes, if three remain. */
+/** Returns a candidate for each way of removing two nodes, provided that at least three remain. */
 export function withFewerNodes(draft: Draft): Draft[] {
   const ids = nodesByAppearance(draft);
   if (ids.length < 5) return [];
@@ -202,7 +202,7 @@ export function withNodesInOrder(draft: Draft): Draft {
   return withNodes(draft, nodesByAppearance(draft), draft.nodes);
 }
 
-/** The keys become x, y and z, and the values 1, 2, 3, as they appear. */
+/** Renames keys to x, y and z, and values to 1, 2, 3 and so on, in order of appearance. */
 export function withPlainRequests(draft: Draft): Draft {
   const keys = [...new Set(draft.steps.flatMap(({ step }) => ('key' in step ? step.key : [])))];
   let writes = 0;

@@ -1,4 +1,4 @@
-/** Turns a trace that does harm into the shortest and clearest failure that the budget allows. */
+/** Turns a failing trace into the shortest and clearest failure that can be found within a fixed budget. */
 
 import { assertPresent, Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -16,21 +16,21 @@ import { shrinkRoughly, shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
 const explainInputsMax = 33_000;
-/** Kept back for the run that is chosen in the end. */
+/** A separate budget, in node inputs, for the final shrinking of the chosen run. */
 const finishInputsMax = 6000;
-/** A trace of more steps is hard to follow, so another is sought. */
+/** A longer trace is hard to follow, so the search looks for a different failing run. */
 const clearStepsMax = 20;
 const retellingsMax = 1000;
 const continuationEvery = 8;
 const needlessStepsMax = 3;
-/** For a failure that could merely be clearer. */
+/** The lower limit on attempts when the failure is already short, and only a more obvious one is sought. */
 const briefRetellingsMax = 150;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
 const losesWrite: HarmTest = (harm) => harm.losesWrite;
 
-/** One guarantee of safety may stand for another, but a stall or a crash is a different story. */
+/** Matches violations equivalent to `found`. Safety violations are interchangeable; stalls and crashes are not. */
 function harmsLike(found: Harm): HarmTest {
   const { guarantee } = found;
   if (found.losesWrite) return losesWrite;
@@ -39,7 +39,7 @@ function harmsLike(found: Harm): HarmTest {
     : breaksSafety;
 }
 
-/** A node of an early stage must not meet the steps of a later one. */
+/** Limits the search to the kinds of step in the trace: the student may not have implemented the others yet. */
 function powersUsedIn({ steps }: LabTrace): SearchPowers {
   const kinds = steps.map((step) => (step.type === 'calm' ? step.goal : step.type));
   const reads = kinds.includes('get') || kinds.includes('read');
@@ -51,14 +51,14 @@ function stepsOf(run: JudgedRun): number {
   return run.records.length - 1;
 }
 
-/** A client's lost write, or two leaders, needs no knowledge of Raft to be seen as harm. */
+/** True for failures that are obvious without knowing Raft: a lost acknowledged write, or two leaders in a term. */
 function isVivid({ harms }: JudgedRun): boolean {
   return harms.some((harm) => harm.losesWrite || harm.guarantee === 'election-safety');
 }
 
 /**
- * One try to reach a wanted harm again. A long failure mostly needs several leaders, so most tries are a comeback
- * alone, which is cheap. The others continue a part of the trace.
+ * Makes one attempt to find another failing run. Long failures usually need several leaders, so most attempts only run
+ * the cheap scenario of comeback.ts. The others continue randomly from a prefix of the trace.
  */
 function* searchAgain(
   { nodes, seed, steps }: LabTrace,
@@ -68,7 +68,7 @@ function* searchAgain(
 ): LabTask<JudgedRun | null> {
   const prng = new Prng(seed + attempt);
   const isComeback = powers.writes && attempt % continuationEvery !== 0;
-  // Of five nodes, a leader can reach one without committing, which may save whole elections.
+  // Also try five nodes: a leader can then replicate to one peer without committing, which may save elections.
   const isWider = isComeback && steps.length > clearStepsMax && attempt % 2 === 1;
   const explorer = new Explorer({ nodes: isWider ? 5 : nodes, seed }, powers, isWanted);
   yield* explorer.start();
@@ -81,7 +81,7 @@ function* searchAgain(
   return explorer.found && explorer.run;
 }
 
-/** To shrink a run costs as much as a hundred tries, so only one that is nearly short enough is worth it. */
+/** Shrinking costs about a hundred search attempts, so only runs that are nearly short enough are shrunk. */
 function isPromising(run: JudgedRun, best: JudgedRun): boolean {
   const { steps } = tidied(draftOfRun(run, 0), 0);
   return steps.length <= Math.max(clearStepsMax, stepsOf(best)) + needlessStepsMax;
@@ -111,13 +111,13 @@ function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<Jud
   return yield* shrinkRun(best, isWanted, new InputBudget(finishInputsMax));
 }
 
-/** The harm of the last step, and of several the one that loses a write. */
+/** Returns the violation in the run's last step, preferring one that loses a write. */
 function finalHarm(run: JudgedRun): Harm | undefined {
   const harms = run.harms.filter(({ step }) => step === stepsOf(run));
   return harms.find(losesWrite) ?? harms[0];
 }
 
-/** Replays the trace, shrinks it and finds the likely cause. Returns null when it does no harm. */
+/** Replays the trace, shrinks it and finds the likely cause. Returns null if the trace does not fail. */
 export function* explainTrace(trace: LabTrace): LabTask<LabFailure | null> {
   const budget = new InputBudget(explainInputsMax);
   const found = yield* budget.spendOn(runDraft(draftOfTrace(trace), () => true));

@@ -1,4 +1,4 @@
-/** Drives one run towards goals such as "elect this node". It reads only what the nodes report, so it fits any node. */
+/** Drives a run towards goals such as "elect this node". Uses only reported state, so it works for any program. */
 
 import { assertPresent } from '../../../core/base/index.js';
 import { nameOfMessage } from '../cluster/network.js';
@@ -17,9 +17,9 @@ const replicationRoundsMax = 8;
 
 export class Explorer {
   readonly powers: SearchPowers;
-  /** The number of inputs that the nodes have had. */
+  /** The number of inputs sent to the nodes so far. */
   inputs = 0;
-  /** While true, each message that is delivered leaves a copy, which can arrive again much later. */
+  /** While true, every delivered message is duplicated, so that the copy can arrive much later. */
   keepsCopies = false;
   readonly run: JudgedRun;
   readonly #isWanted: HarmTest;
@@ -42,12 +42,12 @@ export class Explorer {
     return Math.floor(this.moment.nodes.length / 2) + 1;
   }
 
-  /** The steps up to the wanted harm, once it is done. */
+  /** The trace so far if it has caused a violation that `isWanted` accepts, otherwise null. */
   get found(): LabTrace | null {
     return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
   }
 
-  /** No further step is taken then. */
+  /** True once a program has failed or the search has succeeded. `take` then ignores further steps. */
   get isOver(): boolean {
     return this.run.isBroken || this.run.harms.some(this.#isWanted);
   }
@@ -57,7 +57,7 @@ export class Explorer {
     return assertPresent(node, 'the search names only nodes of the cluster');
   }
 
-  /** The running nodes but this one. */
+  /** Returns the ids of the running nodes other than `id`. */
   peersOf(id: string): string[] {
     return this.running.map((node) => node.id).filter((other) => other !== id);
   }
@@ -72,14 +72,14 @@ export class Explorer {
     this.inputs += turns.length;
   }
 
-  /** Ends the faults, and asks for all that the powers allow. */
+  /** Runs a fault-free period that must elect a leader, and serve writes and reads if `powers` enables them. */
   calm(): LabTask<void> {
     const { writes, reads } = this.powers;
     const goal = writes ? 'write' : 'leader';
     return this.take({ type: 'calm', goal: reads ? 'read' : goal });
   }
 
-  /** Delivers the message, and leaves a copy of it. */
+  /** Delivers the message, and keeps a duplicate in the network. */
   *deliverCopy(message: WaitingMessage): LabTask<void> {
     const name = nameOfMessage(this.moment.messages, message);
     yield* this.take({ type: 'deliver', ...name, keepsCopy: true });
@@ -117,7 +117,7 @@ export class Explorer {
     return reply?.body ?? null;
   }
 
-  /** The candidate asks these voters in turn, until it has won or given up. */
+  /** Exchanges RequestVote with each voter in order, for as long as node `id` is a candidate. */
   *canvass(id: string, voters: readonly string[]): LabTask<void> {
     for (const voter of voters) {
       const request = this.newest(id, voter, 'RequestVote');
@@ -125,7 +125,7 @@ export class Explorer {
     }
   }
 
-  /** Tries to make the node the leader of a new term. Only the voters hear of it. */
+  /** Tries to make the node the leader of a new term, delivering its RequestVote only to `voters`. */
   *elect(id: string, voters: readonly string[]): LabTask<void> {
     if (this.node(id).role === 'leader') yield* this.#depose(id);
     for (let round = 0; round < electionRoundsMax && this.node(id).role !== 'leader'; round += 1) {
@@ -137,7 +137,7 @@ export class Explorer {
     }
   }
 
-  /** Lets a leader hear of a later term, if there is one. */
+  /** Makes a leader step down by having it contact a node with a later term, if there is one. */
   *#depose(id: string): LabTask<void> {
     const [latest] = this.running.sort((a, b) => b.currentTerm - a.currentTerm);
     if (!latest || latest.currentTerm <= this.node(id).currentTerm) return;
@@ -145,7 +145,7 @@ export class Explorer {
     if (request) yield* this.exchange(request);
   }
 
-  /** Returns an AppendEntries of the leader's current term. It forces a heartbeat if none with news waits. */
+  /** Returns the leader's newest AppendEntries for the follower, first forcing a heartbeat if that is out of date. */
   *appendEntries(id: string, follower: string): LabTask<WaitingMessage | undefined> {
     const { currentTerm, log, commitIndex } = this.node(id);
     const body = this.newest(id, follower, 'AppendEntries')?.body;
@@ -158,7 +158,7 @@ export class Explorer {
     return this.newest(id, follower, 'AppendEntries');
   }
 
-  /** Brings the leader's log to this follower alone, and no further than `lastIndex`. */
+  /** Replicates the leader's log to one follower, up to `lastIndex`. */
   *replicate(id: string, follower: string, lastIndex = this.node(id).log.length): LabTask<void> {
     let request = yield* this.appendEntries(id, follower);
     for (let round = 0; round < replicationRoundsMax; round += 1) {

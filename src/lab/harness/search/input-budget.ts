@@ -2,7 +2,7 @@
 
 import type { LabTask, ProgramFault } from '../cluster/protocol.js';
 
-/** A fault counts as the inputs that would take as long: a new process must start, or a time limit must pass. */
+/** The cost of each fault, in inputs that take as long as restarting the process or waiting for the timeout. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {
   crash: 400,
   garbage: 400,
@@ -23,7 +23,7 @@ export class InputBudget {
     return this.#inputsLeft <= 0;
   }
 
-  /** Carries out the whole task, even if that overdraws the budget. */
+  /** Runs the task and charges its inputs. The task always completes, even if it exceeds the budget. */
   *spendOn<Result>(task: LabTask<Result>): LabTask<Result> {
     let next = task.next();
     while (!next.done) {

@@ -18,19 +18,19 @@ import {
 
 export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 
-/** The old messages that one move delivers. */
+/** The maximum number of delayed messages that one move delivers. */
 const echoesMax = 3;
-/** Keeps a calm short for a node that repairs one entry per heartbeat. */
+/** Limits the client requests per run, so that a leader that repairs one entry per heartbeat finishes quickly. */
 export const callsMax = 12;
 
-/** Picks from the first list that has items, but now and then goes on to the next. */
+/** Picks a random item, usually from the first non-empty list and occasionally from a later one. */
 export function preferring<Item>(prng: Prng, ...lists: (readonly Item[])[]): Item | undefined {
   const filled = lists.filter((list) => list.length > 0);
   const list = filled.find(() => prng.chance(0.8)) ?? filled.at(-1);
   return list && prng.pick(list);
 }
 
-/** Mostly the latest leader, but also one that has been replaced without knowing it. */
+/** Usually picks the latest leader, and sometimes a stale one that does not know it was replaced. */
 function someLeader(explorer: Explorer, prng: Prng): LabNodeState | undefined {
   const latest = labLeaderOf(explorer.moment);
   const leaders = explorer.running.filter(({ role }) => role === 'leader');
@@ -42,7 +42,7 @@ function haveConflict(a: readonly LabEntry[], b: readonly LabEntry[]): boolean {
   return !isSameLabEntry(a[at], b[at]);
 }
 
-/** The follower's log begins with the leader's, and leaves it before the leader's commitIndex. */
+/** True if the follower's log starts like the leader's, but diverges within the leader's committed entries. */
 function forksFrom({ log }: LabNodeState, leader: LabNodeState): boolean {
   const committed = leader.log.slice(0, leader.commitIndex);
   return isSameLabEntry(log[0], committed[0]) && haveConflict(log, committed);
@@ -58,7 +58,7 @@ function challengers(explorer: Explorer): LabNodeState[] {
   return explorer.running.filter((node) => node !== leader || hasLaterTerm);
 }
 
-/** Elects a node that may win, by a bare majority. Logs diverge most when former leaders return. */
+/** Elects an eligible node by a bare majority. Often prefers former leaders, which make logs diverge most. */
 export const changeLeader: Move = function* (explorer, prng) {
   const able = challengers(explorer).filter((node) => canWin(explorer, node));
   const led = able.filter(({ id }) => explorer.moment.calls.some(({ node }) => node === id));
@@ -68,7 +68,7 @@ export const changeLeader: Move = function* (explorer, prng) {
   yield* explorer.elect(node.id, prng.shuffle(voters));
 };
 
-/** A node that must not win asks for votes. */
+/** Tries to elect a node that lacks a committed entry, which correct voters must refuse. */
 const usurp: Move = function* (explorer, prng) {
   const behind = nodesBehind(explorer);
   const longest = Math.max(0, ...behind.map(({ log }) => log.length));
@@ -80,7 +80,7 @@ const usurp: Move = function* (explorer, prng) {
   if (node) yield* explorer.elect(node.id, prng.shuffle(explorer.peersOf(node.id)));
 };
 
-/** A second node stands in the latest term. */
+/** Makes a second node a candidate in the latest term. */
 const rival: Move = function* (explorer, prng) {
   const term = Math.max(...explorer.running.map(({ currentTerm }) => currentTerm));
   const node = preferring(
@@ -90,7 +90,7 @@ const rival: Move = function* (explorer, prng) {
   if (node) yield* standIn(explorer, term, node.id, prng.shuffle(explorer.peersOf(node.id)));
 };
 
-/** An election begins, and gets no further than one voter. */
+/** Starts an election in which too few voters are asked for the candidate to win. */
 const stand: Move = function* (explorer, prng) {
   const able = explorer.running.filter(({ role }) => role !== 'leader');
   const node = preferring(
@@ -106,7 +106,7 @@ const stand: Move = function* (explorer, prng) {
   yield* explorer.deliver(request);
   const reply = explorer.newest(request.dest, node.id, 'RequestVoteReply');
   if (!reply || prng.chance(0.3)) return;
-  // The reply comes late, or twice.
+  // Deliver the vote either after the next election has started, or twice.
   if (prng.chance(0.5)) yield* explorer.take({ type: 'timeout', node: node.id });
   else yield* explorer.deliverCopy(reply);
   yield* explorer.deliver(reply);
@@ -135,7 +135,7 @@ export const write: Move = function* (explorer, prng) {
   if (node) yield* explorer.write(node.id, prng.chance(0.8) ? 'x' : 'y');
 };
 
-/** Reads where the answer is most likely to be stale. */
+/** Sends a GET to the node that is most likely to return a stale value. */
 const read: Move = function* (explorer, prng) {
   const { running, moment, powers } = explorer;
   const key = moment.calls.findLast(({ reply }) => reply?.ok)?.command.key;
@@ -152,7 +152,7 @@ const read: Move = function* (explorer, prng) {
   if (prng.chance(0.5)) yield* spread(explorer, prng, node.id, explorer.majority - 1);
 };
 
-/** Replicates all of the log or its older part to this many followers, but stops as soon as the leader commits. */
+/** Replicates the leader's log, or a prefix, to `count` followers. Stops as soon as the leader commits. */
 export function* spread(explorer: Explorer, prng: Prng, id: string, count: number): LabTask<void> {
   const leader = explorer.node(id);
   const older = leader.log.filter(({ term }) => term < leader.currentTerm).length;
@@ -181,7 +181,7 @@ const replicateToMajority: Move = function* (explorer, prng) {
   if (leader) yield* spread(explorer, prng, leader.id, explorer.majority - 1);
 };
 
-/** An AppendEntries arrives, perhaps in part, and its reply is left waiting. */
+/** Delivers an AppendEntries, possibly truncated, and leaves its reply in flight. */
 const append: Move = function* (explorer, prng) {
   const leader = someLeader(explorer, prng);
   const follower = leader && preferring(prng, explorer.peersOf(leader.id));
@@ -200,7 +200,7 @@ const deliverAny: Move = function* (explorer, prng) {
   if (message) yield* deliverSome(explorer, prng, message);
 };
 
-/** Delivers what has waited for a node: above all, the replies that say yes. */
+/** Delivers a few delayed messages to a node, preferring granted votes and successful AppendEntries replies. */
 export function* echoTo(explorer: Explorer, prng: Prng, id: string): LabTask<void> {
   const waiting = prng.shuffle(deliverable(explorer).filter(({ dest }) => dest === id));
   const agreeing = waiting.filter(
@@ -221,7 +221,7 @@ const echoReplies: Move = function* (explorer, prng) {
   if (node) yield* echoTo(explorer, prng, node.id);
 };
 
-/** An AppendEntries arrives that is behind its receiver's log. */
+/** Delivers a stale AppendEntries, whose receiver already has a longer or newer log. */
 const echoRequest: Move = function* (explorer, prng) {
   const overtaken = deliverable(explorer).filter(({ dest, body }) => {
     if (body.type !== 'AppendEntries') return false;
@@ -242,14 +242,14 @@ const restart: Move = function* (explorer, prng) {
   if (node) yield* explorer.take({ type: 'restart', node: node.id });
 };
 
-/** Leaves a majority, so that progress can still be demanded. */
+/** Kills a node, but only if a majority stays alive, so that liveness can still be checked. */
 export const kill: Move = function* (explorer, prng) {
   const { running, majority } = explorer;
   const node = prng.chance(0.5) ? someLeader(explorer, prng) : preferring(prng, running);
   if (node && running.length > majority) yield* explorer.take({ type: 'kill', node: node.id });
 };
 
-/** Each move with its usual weight. */
+/** All moves of the random search, with their base weights. */
 export const weightedMoves: readonly (readonly [Move, number])[] = [
   [changeLeader, 5],
   [usurp, 1],

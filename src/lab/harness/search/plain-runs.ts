@@ -1,4 +1,4 @@
-/** The runs with which each stage begins: no fault, then a few. A half-written node fails in the simplest of them. */
+/** Scripted scenarios that begin each grading stage, so that an unfinished node fails in a simple run. */
 
 import type { LabTask } from '../cluster/protocol.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
@@ -60,7 +60,7 @@ function restartOf(id: string | null): PlainRun {
   };
 }
 
-/** A voter that has forgotten its vote would elect a second leader. */
+/** Restarts a voter and, if it has forgotten its vote, tries to elect a second leader in the same term. */
 const voterRestarts: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   yield* explorer.take({ type: 'restart', node: 'n2' });
@@ -87,7 +87,7 @@ function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<vo
   for (const peer of others) yield* explorer.replicate(id, peer);
 }
 
-/** A request arrives after a later one, whose entry has been committed. */
+/** Delivers an old AppendEntries after a newer one, whose entry has been committed. */
 const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
   const early = explorer.moment.messages.find(
@@ -97,7 +97,7 @@ const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** The leader's log ends before the lost entries of n1 do, and n3 misses its last entry. */
+/** Gives n1 more stale entries than the new leader's log holds, and withholds that leader's last entry from n3. */
 const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
@@ -108,7 +108,7 @@ const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** The log of n1 begins like the leader's, and ends in entries that were lost. Only a third leader is refused by it. */
+/** Repairs the stale log tail of the old leader n1. It takes a third leader for n1 to reject an AppendEntries. */
 function repairOfOldLeader(entriesMax: number): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);
@@ -121,7 +121,7 @@ function repairOfOldLeader(entriesMax: number): PlainRun {
   };
 }
 
-/** Several writes are committed at once, and the store of each node is read. */
+/** Commits several writes in one batch, then reads from each node's state machine. */
 const writesInABatch: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'y']) yield* explorer.write('n1', key);
@@ -129,7 +129,7 @@ const writesInABatch: PlainRun = function* (explorer) {
   yield* readAtEach(explorer, ['n1', 'n2', 'n3']);
 };
 
-/** No read may see a lost write: neither before it is lost, nor when its node leads again. */
+/** Checks that no read sees an uncommitted write, either before it is overwritten or when its node leads again. */
 function writeIsLost(restarts: boolean): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);

@@ -1,6 +1,6 @@
 /**
- * Steps that bring to light what a node gets wrong without showing it. A message that arrives whole hides how its
- * parts are handled, and a store is seen only through the reads at its node.
+ * Step sequences that expose hidden bugs. Some only show when entries arrive in pieces, and a node's state machine is
+ * only visible through reads at that node.
  */
 
 import type { LabTask } from '../cluster/protocol.js';
@@ -8,14 +8,14 @@ import type { WaitingMessage } from '../cluster/state.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 
-/** Bounds both the repeats of one refusal and the messages of one repair. */
+/** Limits both the redeliveries of one rejection and the AppendEntries of one log repair. */
 const repairRoundsMax = 12;
 
 function prevLogIndexOf(request: WaitingMessage | undefined): number {
   return request?.body.type === 'AppendEntries' ? request.body.prevLogIndex : 0;
 }
 
-/** Returns the leader's next AppendEntries, after this one. */
+/** Returns the AppendEntries that follows the given one, forcing a heartbeat if there is none yet. */
 function* nextRequest(
   explorer: Explorer,
   { src, dest, number }: WaitingMessage,
@@ -29,8 +29,8 @@ function* nextRequest(
 }
 
 /**
- * Brings the leader's log to a follower, in pieces of this size. Each refusal arrives again for as long as the leader
- * steps back, so the follower is also sent entries that it has.
+ * Replicates the leader's log to a follower, `entriesMax` entries at a time. Each rejection is redelivered while the
+ * leader keeps lowering nextIndex, so the follower also receives entries that it already has.
  */
 export function* replicateWithOverlap(
   explorer: Explorer,
@@ -70,7 +70,7 @@ function* refuseAgainAndAgain(
   return request;
 }
 
-/** A read commits while a later write to its key is in the leader's log alone, where it may yet be lost. */
+/** Commits a read while a later write to the same key is only in the leader's log, and may still be lost. */
 export function* readBeforeWrite(explorer: Explorer, id: string, key: string): LabTask<void> {
   yield* explorer.take({ type: 'get', node: id, key });
   const readIndex = explorer.node(id).log.length;

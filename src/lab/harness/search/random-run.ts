@@ -1,4 +1,4 @@
-/** One run of the random search. Each has its own mix of moves, because a bug may hide behind any one of them. */
+/** One run of the random search. Each run weights the moves differently, because any move may mask a bug. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -11,15 +11,15 @@ import { readAtEach } from './probes.js';
 import { powersOfStage } from './stages.js';
 import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
-/** Ends a run in which the moves do nothing. */
+/** Limits the moves per run, so that a run ends even if its moves have no effect. */
 const movesMax = 200;
-/** Elections alone have few states, so short runs reach them. */
+/** The input budget per node. Runs without writes have far fewer states, so they can be shorter. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
 const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
-/** The chance that a run goes on after a comeback. */
+/** The probability of continuing with random moves after the scenario of comeback.ts. */
 const wanderChance = 0.2;
-/** The chance that a run ends with reads at several nodes, and at how many. */
+/** The probability that a run ends by reading at several nodes, and the number of those nodes. */
 const tour = { chance: 0.5, nodes: 3 };
 
 function mixOfMoves(prng: Prng): Move[] {
@@ -30,7 +30,7 @@ function mixOfMoves(prng: Prng): Move[] {
   });
 }
 
-/** Continues a run that has been started. Only a calm at its end can show a lack of progress. */
+/** Continues a started run randomly. `calmChance` is the probability of ending with a liveness check. */
 export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number): LabTask<void> {
   if (explorer.powers.writes && prng.chance(comebackChance)) {
     yield* comeback(explorer, prng);
@@ -55,7 +55,7 @@ function* wander(explorer: Explorer, prng: Prng): LabTask<void> {
   const goesOn = () => !explorer.isOver && explorer.inputs < inputsMax;
   for (let count = 0; count < movesMax && goesOn(); count += 1) {
     const leader = labLeaderOf(explorer.moment);
-    // A leader that writes nothing leaves no trace in the logs.
+    // Prefer a write right after an election, because a term without writes leaves no entries in the logs.
     const isNew = leader !== null && leader.currentTerm > ledTerm;
     ledTerm = leader?.currentTerm ?? ledTerm;
     const move = !leader && prng.chance(0.5) ? changeLeader : prng.pick(mix);
@@ -75,7 +75,7 @@ function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
   yield* explorer.calm();
 }
 
-/** One short try to continue the steps to a wanted harm. The result begins with them, and ends at the harm. */
+/** Makes one short random attempt to extend `trace` to a violation that `isWanted` accepts. Null if it fails to. */
 export function* searchOn(
   trace: LabTrace,
   isWanted: HarmTest,

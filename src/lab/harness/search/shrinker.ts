@@ -1,4 +1,4 @@
-/** Shrinks a run that does harm: it keeps each edit after which the harm is still done. */
+/** Shrinks a failing run by trying edits, and keeping each edit after which the run still fails. */
 
 import type { LabTask } from '../cluster/protocol.js';
 import type { LabTrace } from '../cluster/steps.js';
@@ -23,11 +23,11 @@ import { InputBudget } from './input-budget.js';
 
 const shrinkInputsMax = 30_000;
 const roundsMax = 10;
-/** A shorter draft seldom has a whole chunk to spare. */
+/** Traces up to this length skip the removal of whole chunks, which rarely succeeds on them. */
 const unchunkedStepsMax = 25;
-/** A sweep takes one option from each step. */
+/** The number of simplifying passes. Each removes at most one option, such as `withReply`, from every step. */
 const optionsMax = 2;
-/** A calm that cannot be told in fewer steps than this stays a calm. */
+/** Expanding `calm` steps into individual messages is undone if it grows the shrunk trace beyond this length. */
 const spelledOutStepsMax = 30;
 
 const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
@@ -55,7 +55,7 @@ class Shrinker {
     yield* this.#spellOutCalms(lastResorts);
   }
 
-  /** Makes the steps plainer. What takes one replay is done even when the budget is spent. */
+  /** Simplifies the remaining steps. Edits that cost a single replay run even if the budget is spent. */
   *polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
@@ -77,7 +77,7 @@ class Shrinker {
     }
   }
 
-  /** Returns whether it has gained anything. */
+  /** Runs one round of edits. Returns whether any step or node was removed. */
   *#shortenOnce(lastResorts: readonly Edit[]): LabTask<boolean> {
     const { nodes, steps } = this.#draft;
     const hasGained = () => this.#draft.nodes < nodes || this.#draft.steps.length < steps.length;
@@ -87,7 +87,7 @@ class Shrinker {
     return hasGained();
   }
 
-  /** A calm hides many messages behind one step. Only a lack of progress needs it. */
+  /** Expands `calm` steps, which hide many messages, and shrinks again. Liveness failures need them unexpanded. */
   *#spellOutCalms(lastResorts: readonly Edit[]): LabTask<void> {
     const { run } = this;
     const draft = this.#draft;
@@ -100,7 +100,7 @@ class Shrinker {
     this.#draft = draft;
   }
 
-  /** Goes from the last step to the first, because a step is needed only by later ones. */
+  /** Tries `edit` on each step from last to first, because only later steps can depend on a step. */
   *#sweep(edit: Edit, stride = 1): LabTask<void> {
     for (let at = this.#draft.steps.length - 1; at >= this.#keptSteps; at -= stride) {
       if (this.#budget.isSpent) return;
@@ -128,7 +128,7 @@ class Shrinker {
   }
 }
 
-/** The run must end at a wanted harm, and so does the result. */
+/** Shrinks a run that ends in a violation that `isWanted` accepts. The result ends in such a violation too. */
 export function* shrinkRun(
   run: JudgedRun,
   isWanted: HarmTest,
@@ -141,7 +141,7 @@ export function* shrinkRun(
   return shrinker.run;
 }
 
-/** Enough to compare the run with others, at a third of the cost. */
+/** Shrinks a run just enough to compare it with others, at about a third of the cost of `shrinkRun`. */
 export function* shrinkRoughly(
   run: JudgedRun,
   isWanted: HarmTest,
@@ -152,7 +152,7 @@ export function* shrinkRoughly(
   return shrinker.run;
 }
 
-/** The first `keptSteps` stay as they are. A trace that does no wanted harm is returned unchanged. */
+/** Shrinks all but the first `keptSteps` steps. A trace with no violation that `isWanted` accepts is unchanged. */
 export function* shrinkTrace(
   trace: LabTrace,
   isWanted: HarmTest,

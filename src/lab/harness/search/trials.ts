@@ -1,4 +1,4 @@
-/** The trials of each stage. Their budget is a number of inputs, so a result is the same on every machine. */
+/** The trials of each grading stage. Budgets count node inputs, not time, so results are the same on every machine. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -8,7 +8,7 @@ import { plainRuns } from './plain-runs.js';
 import { runAtRandom } from './random-run.js';
 import { type LabStage, labStages, powersOfStage } from './stages.js';
 
-/** Starts its own nodes, and depends on no other trial. Its result is a trace that does harm, or null. */
+/** An independent test that starts its own nodes. Returns a failing trace, or null if it passes. */
 export type LabTrial = () => LabTask<LabTrace | null>;
 
 /** A random trial begins new runs until the nodes have had this many inputs. */
@@ -21,9 +21,9 @@ interface RandomTrials {
 }
 
 /**
- * A failure of three nodes is shorter than one of five. Calms come last, because a mistake that both loses data and
- * stalls is better shown by the loss, which is also far cheaper to shrink. The counts follow how rarely a trial finds
- * the hardest planted bug of each stage, and their sum is what a correct node must sit through.
+ * Three nodes come first, because their failures are shorter. Liveness checks (`calmChance`) come last: a bug that both
+ * loses data and stalls is clearer as a loss, and far cheaper to shrink. The counts reflect how rarely a trial finds
+ * the hardest planted bug of each stage, and their sum determines how long a correct node takes to grade.
  */
 const randomTrials: readonly RandomTrials[] = [
   { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },
@@ -53,7 +53,7 @@ function* randomTrial(
   return null;
 }
 
-/** The simplest come first. */
+/** Returns the trials of a grading stage, simplest first. */
 export function trialsOf(stage: LabStage, seed: number): readonly LabTrial[] {
   const seeds = new Prng(seed * labStages.length + labStages.indexOf(stage));
   const seeded = (trial: (prng: Prng) => LabTask<LabTrace | null>): LabTrial => {

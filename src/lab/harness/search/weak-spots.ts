@@ -1,6 +1,6 @@
 /**
- * States that a correct Raft never reaches, and the steps that turn each into harm. To look for them costs no
- * input, so the search has only to stumble on a mistake, and not on its consequences as well.
+ * Detects states that a correct Raft never reaches, and drives each to a visible violation. Detection costs no node
+ * inputs, so the random search only has to trigger a bug, and not its consequences as well.
  */
 
 import type { LabDisk, LabTask } from '../cluster/protocol.js';
@@ -8,7 +8,7 @@ import type { LabNodeState } from '../cluster/state.js';
 import { isSameLabEntry } from '../judge/entries.js';
 import type { Explorer } from './explorer.js';
 
-/** How far a node's term may lag for it to stand in the term of a leader. */
+/** How many terms a node may lag and still be timed out repeatedly into a candidate of the leader's term. */
 const termsBehindMax = 3;
 
 /** The vote restriction (5.4.1). */
@@ -17,7 +17,7 @@ export function mayVoteFor(voter: LabDisk, candidate: LabDisk): boolean {
   return lead > 0 || (lead === 0 && candidate.log.length >= voter.log.length);
 }
 
-/** Counts the node itself. */
+/** Whether a majority of nodes, including the candidate itself, is running and could vote for it. */
 export function canWin(explorer: Explorer, candidate: LabNodeState): boolean {
   const voters = explorer.running.filter((voter) => mayVoteFor(voter, candidate));
   return voters.length >= explorer.majority;
@@ -36,7 +36,7 @@ export function nodesBehind(explorer: Explorer): LabNodeState[] {
   return explorer.running.filter((node) => nodes.some((other) => lacksFrom(node, other)));
 }
 
-/** The running nodes that a restart would make forget something. */
+/** Returns the running nodes that have unpersisted state. */
 export function nodesUnsaved(explorer: Explorer): LabNodeState[] {
   return explorer.running.filter(
     ({ currentTerm, votedFor, log, disk }) =>
@@ -65,7 +65,7 @@ export function* standIn(
   yield* explorer.canvass(id, voters);
 }
 
-/** A node that lacks a committed entry could be elected. The one with the latest term needs the fewest steps. */
+/** Elects a node that lacks a committed entry, if one can win. Prefers the latest term, which needs fewest steps. */
 function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
   const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -74,7 +74,7 @@ function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   return explorer.elect(node.id, voters);
 }
 
-/** A majority is still free to vote in a term that has a leader. */
+/** Elects a second leader if a majority is still free to vote in a term that already has one. */
 function unsafeElection(explorer: Explorer): LabTask<void> | null {
   const { running, majority } = explorer;
   for (const { currentTerm: term } of running.filter(({ role }) => role === 'leader')) {
@@ -90,7 +90,7 @@ function unsafeElection(explorer: Explorer): LabTask<void> | null {
   return null;
 }
 
-/** A follower has the last entry of a leader, but differs before it. It applies that once the leader commits. */
+/** Finds a follower whose log breaks Log Matching, and commits so that the follower applies its wrong entry. */
 function unmatchedLog(explorer: Explorer): LabTask<void> | null {
   const { running } = explorer;
   for (const leader of running.filter(({ role }) => role === 'leader')) {
@@ -111,7 +111,7 @@ function* commitAt(explorer: Explorer, leader: string, follower: string): LabTas
   yield* explorer.replicate(leader, follower);
 }
 
-/** Returns the steps that exploit a weak spot, or null when there is none. */
+/** Returns a task that turns an unsafe state into a violation, or null if the state looks safe. */
 export function attackOnWeakSpot(explorer: Explorer): LabTask<void> | null {
   return unsafeCommit(explorer) ?? unsafeElection(explorer) ?? unmatchedLog(explorer);
 }

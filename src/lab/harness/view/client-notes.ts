@@ -1,4 +1,4 @@
-/** The requests of the lab's clients, as the stage shows them. */
+/** Tracks the lab's client requests and their replies for display. */
 
 import { shortened, withVisibleControls } from '../../../core/base/index.js';
 import type { RequestNote, RequestSample } from '../../../core/control/index.js';
@@ -6,9 +6,9 @@ import type { ClientReplyBody, LabCommand } from '../cluster/protocol.js';
 import type { LabTurn } from '../cluster/state.js';
 import { labCommandText } from '../judge/entries.js';
 
-/** How many unanswered requests are followed. Then the oldest is forgotten. */
+/** The maximum number of unanswered requests to track. Beyond it, the oldest is dropped. */
 const openMax = 1000;
-/** How many requests of each kind a node shows. */
+/** How many answered requests, and how many pending ones, are shown per node. */
 const notesMax = 4;
 const replyCharsMax = 40;
 
@@ -26,7 +26,7 @@ export function shownLabText(text: string, charsMax: number): string {
 }
 
 export class ClientNotes {
-  /** By client. A request stays open when its node dies, because any node may answer it. */
+  /** Unanswered requests by client id. A request stays here when its node dies, because any node may answer it. */
   readonly #open = new Map<string, Asked>();
   readonly #answered = new Map<string, readonly RequestNote[]>();
   readonly #changed = new Set<string>();
@@ -97,7 +97,7 @@ export class ClientNotes {
   }
 }
 
-/** A refusal promises nothing, unless it comes immediately from a node that has not passed the command on. */
+/** Classifies a reply. A failed write is uncertain, unless the node refused it immediately without logging it. */
 function endOf(
   { node, note }: Asked,
   reply: ClientReplyBody,

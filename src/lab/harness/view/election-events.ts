@@ -1,4 +1,4 @@
-/** The changes of role and the votes in one turn of a node. */
+/** Derives the events for role changes and votes from a node's handling of one input. */
 
 import { logEndsText, nodeId } from '../../../core/control/index.js';
 import type { LogEnds, Term, VoteRefusal } from '../../../core/raft/index.js';
@@ -10,7 +10,7 @@ export function electionEvents(turn: SeenTurn): Sighting[] {
   const { before, after } = turn;
   const isNew = before.role !== after.role || before.currentTerm !== after.currentTerm;
   const vote = voteEvent(turn);
-  // A vote says in which term the follower is now.
+  // Omit the follower event if the vote event already shows the follower's new term.
   const isImplied = before.role === 'follower' && vote?.event === 'votedFor';
   const hasNewLeader = after.leaderId !== null && after.leaderId !== before.leaderId;
   const follows = after.role === 'follower' && (hasNewLeader || (isNew && !isImplied));
@@ -50,7 +50,7 @@ function stepDownEvent(turn: SeenTurn): Sighting {
   return { event: 'steppedDown', term, text };
 }
 
-/** A node need not report its leader, so nothing is said about one that it does not name. */
+/** Reporting `leaderId` is optional, so the event names a leader only if the node does. */
 function followerEvent(turn: SeenTurn): Sighting {
   const { id, currentTerm: term, leaderId } = turn.after;
   const { src, body } = turn.input;
@@ -63,7 +63,7 @@ function followerEvent(turn: SeenTurn): Sighting {
   return { event: 'becameFollower', term, leader: null, text };
 }
 
-/** A timer that expires does not show that no leader was heard: the node may have failed to reset it. */
+/** The text avoids claiming that the leader was silent: a buggy node may have failed to reset its timer. */
 function candidateEvent(turn: SeenTurn): Sighting {
   const { before, after, input, atMs } = turn;
   const seen = { event: 'becameCandidate', term: after.currentTerm } as const;
@@ -119,7 +119,7 @@ function voteEvent(turn: SeenTurn): Sighting | null {
   const seen: Sighting = objection
     ? { event: 'votedFor', ...vote, text }
     : usualSighting(turn, { type: 'votedFor', ...vote, reason });
-  // Pictures take this field for the term of the voter.
+  // The UIs read `term` as the voter's term, not the request's.
   return { ...seen, term: currentTerm };
 }
 
@@ -132,7 +132,7 @@ function logEndsOf({ log }: LabNodeState, request: RequestVoteBody): LogEnds {
   } as LogEnds;
 }
 
-/** Returns why Figure 2 refuses this vote, by what the node holds. */
+/** Returns why Figure 2 requires the node to refuse this vote, given its current state, or null. */
 function refusalDue(
   { before, input }: SeenTurn,
   { term }: RequestVoteBody,
@@ -148,7 +148,7 @@ function refusalDue(
   return lead > 0 ? { type: 'logBehind', ...ends } : null;
 }
 
-/** Says what speaks against a vote that was given. The node may have forgotten an earlier one. */
+/** Returns why a granted vote was wrong, or null. Also considers an earlier vote that the node has forgotten. */
 function objectionTo(
   { input: { src }, after, witness }: SeenTurn,
   { term }: RequestVoteBody,

@@ -1,4 +1,4 @@
-/** What waits at a moment of the lab, and the steps by which an intent acts on it. */
+/** Lists the lab's pending messages and timers for the UIs, and translates user actions into harness steps. */
 
 import { LetoError, unreachable } from '../../../core/base/index.js';
 import {
@@ -18,13 +18,10 @@ import type { LabMoment, WaitingMessage } from '../cluster/state.js';
 import type { PlainStep } from '../cluster/steps.js';
 import { noteOfMessage } from './message-notes.js';
 
-/** More than a cluster of ours shows, because a student picks among them instead of taking the first. */
+/** How many pending events are listed. More than for a real cluster, because a student picks freely among them. */
 const heldMax = 60;
 
-/**
- * Returns the messages and timers of running nodes, in the order in which they are due. `latencyOf` is that of
- * `nextDueStep`.
- */
+/** Returns the pending messages and timers of running nodes, earliest first. A null latency means a lost message. */
 export function heldEventsOf(
   { nowMs, nodes, messages }: LabMoment,
   latencyOf: (message: WaitingMessage) => number | null = () => labLatencyMs,
@@ -48,7 +45,7 @@ export function heldEventsOf(
   return sorted.slice(0, heldMax).map(({ event }) => event);
 }
 
-/** The intents that are steps of the lab. */
+/** The user actions that map directly to harness steps. */
 export type StepIntent =
   | Extract<Intent, { readonly type: 'kill' | 'restart' | 'timeout' }>
   | { readonly type: 'run' | 'lose'; readonly event: string };

@@ -1,4 +1,4 @@
-/** What each use of the lab supports. The screens hide the rest. */
+/** The capabilities of each mode of the lab. The UIs hide everything else. */
 
 import type { Capability } from '../../../core/control/index.js';
 
@@ -25,6 +25,6 @@ export const labSupport = {
     ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
   ],
   challenge: [...watching, ...steps],
-  /** A failure that is played. */
+  /** The read-only replay of a failure. */
   failure: watching,
 } as const satisfies Record<string, readonly Capability[]>;

@@ -1,4 +1,4 @@
-/** Folds the steps of a run into the view and the events of a cluster, so that our screens can show any node. */
+/** Converts the steps of a lab run into a cluster view and events, so that the usual UIs can show a student's nodes. */
 
 import {
   assertPresent,
@@ -39,16 +39,16 @@ import { noteOfMessage } from './message-notes.js';
 import type { Sighting } from './sighting.js';
 import { WatchedNode } from './watched-node.js';
 
-/** In the time of whoever watches. */
+/** The minimum interval between updates of a running timer, in real time. */
 const timerToldEveryMs = 50;
 
 interface WatcherOptions {
   readonly cluster: string;
-  /** The date of the lab's time 0, in milliseconds. The clock of the view is this plus the lab's time. */
+  /** The Unix time, in milliseconds, that corresponds to the lab's virtual time 0. */
   readonly startDateMs: number;
-  /** Takes its place where the lab's time slows down and stops, and the date goes on. */
+  /** Maps virtual time to a date. Overrides `startDateMs` for live runs, whose time can slow down or stop. */
   readonly dateOf?: (atMs: number) => number;
-  /** One of `labSupport`: `live` unless given. */
+  /** One of the lists in `labSupport`. The default is `live`. */
   readonly supports?: readonly Capability[];
 }
 
@@ -60,7 +60,7 @@ export class LabWatcher {
   #changes: Telemetry[] = [];
   #order = 0;
 
-  /** The view has no nodes until the first record is seen, and its speed is 1 until another is applied. */
+  /** The view starts at speed 1, and has no nodes until the first call of `see`. */
   constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
     this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
     this.#view = { ...newClusterView(cluster, 1, []), supports };
@@ -70,7 +70,7 @@ export class LabWatcher {
     return this.#view;
   }
 
-  /** Takes each record of a run, in order, and returns the changes of the view. `end` is what a kill is called. */
+  /** Call with each step in order. Returns the changes to the view. `end` is the event to emit for a kill step. */
   see(record: StepRecord, end: 'killed' | 'stopped' = 'killed'): Telemetry[] {
     const { step, turns, message, after, isSkipped } = record;
     this.#changes = [];
@@ -84,18 +84,18 @@ export class LabWatcher {
     return this.#changes;
   }
 
-  /** Takes what only a driver knows: speed, links, ports, pauses and held events. */
+  /** Applies a change that the steps do not show: speed, links, ports, pauses or pending events. */
   apply(change: Telemetry): void {
     if (change.type === 'event') this.#order = Math.max(this.#order, change.event.order);
     this.#view = foldTelemetry(this.#view, change);
   }
 
-  /** A client no longer waits for its reply. The next record shows that. */
+  /** Marks a client's request as abandoned. The view is updated by the next call of `see`. */
   clientGaveUp(client: string): void {
     this.#clients.gaveUp(client);
   }
 
-  /** Applies an event of the driver, such as `paused`, at a time of the lab. Returns it as a change. */
+  /** Applies an external event, such as `paused`, at virtual time `atMs`, and returns it as a change. */
   record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
     const change = {
       type: 'event',
@@ -112,7 +112,7 @@ export class LabWatcher {
 
   #answer(question: Question): Answers[keyof Answers] {
     checkQuestion(question);
-    // The history of an entry argues from the rules of Raft, which these nodes may break.
+    // `why` explains an entry's history from the rules of Raft, which a student's nodes may break.
     if (question.type === 'why') throw badOption(unsupportedText(question.type));
     const node = this.#node(resolveNodeOrLeader(this.#view, question.node));
     if (question.type === 'log') return node.entries(question.from, question.to);
@@ -186,7 +186,7 @@ export class LabWatcher {
     this.#change(node, { state: 'dead', error, startedAtMs: null });
   }
 
-  /** A message on a cut link was shown as lost when it was sent, and one for a dead node just does not arrive. */
+  /** Shows a dropped message as lost, unless its receiver is dead or its link is cut (already shown when sent). */
   #lose(message: WaitingMessage, atMs: number): void {
     const { src, dest } = message;
     if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)

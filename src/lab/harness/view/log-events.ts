@@ -1,4 +1,4 @@
-/** The entries that a node drops or commits in one turn, and what it loses by dying. */
+/** Derives the events for entries that a node truncates or commits, and lists the state that a kill would lose. */
 
 import { joinNames } from '../../../core/base/index.js';
 import { nodeId } from '../../../core/control/index.js';
@@ -8,14 +8,14 @@ import type { LabNodeState } from '../cluster/state.js';
 import { isSameLabEntry } from '../judge/entries.js';
 import { occasionText, type SeenTurn, type Sighting, usualSighting } from './sighting.js';
 
-/** Of how many dropped entries the terms are named. */
+/** The maximum number of terms that a truncation event lists. */
 const droppedTermsMax = 8;
 
 export function logEvents(turn: SeenTurn): Sighting[] {
   return [dropEvent(turn), commitEvent(turn)].flatMap((event) => event ?? []);
 }
 
-/** Returns the number of entries with which both logs begin. */
+/** Returns the length of the common prefix of two logs. */
 export function sharedLength(log: readonly LabEntry[], other: readonly LabEntry[]): number {
   const at = log === other ? -1 : log.findIndex((entry, i) => !isSameLabEntry(entry, other[i]));
   return at < 0 ? log.length : at;
@@ -46,7 +46,7 @@ function dropEvent(turn: SeenTurn): Sighting | null {
   return usualSighting(turn, { type: 'truncated', from, to, reason });
 }
 
-/** As in a cluster of ours, `term` is that of the leader. The sentence names the term of the entry. */
+/** As in a real cluster, the event's `term` is the leader's term. Its text names the entry's term. */
 function commitEvent(turn: SeenTurn): Sighting | null {
   const { before, after, nodes, witness } = turn;
   const { id, commitIndex: index, currentTerm: term } = after;
@@ -71,7 +71,7 @@ function commitEvent(turn: SeenTurn): Sighting | null {
   return { ...seen, ...(isKnown && { reason }), text };
 }
 
-/** Names what a node holds in memory only. */
+/** Describes the parts of a node's state that are not yet persisted. */
 export function unsavedParts({ id, currentTerm, votedFor, log, disk }: LabNodeState): string[] {
   const saved = sharedLength(log, disk.log);
   const hasVote = votedFor !== null && votedFor !== disk.votedFor;

@@ -1,4 +1,4 @@
-/** The messages of the lab, as watchers are told about them. */
+/** Converts the lab's messages into the summaries and rates that the UIs show. */
 
 import { unreachable } from '../../../core/base/index.js';
 import {
@@ -9,9 +9,9 @@ import {
 } from '../../../core/control/index.js';
 import type { Envelope, PeerBody } from '../cluster/protocol.js';
 
-/** Of how many entries of a message the terms are listed. */
+/** A message summary lists the terms of at most this many entries. */
 const entryTermsMax = 8;
-/** Rates are counted over this time, and over at most so many messages of a node. */
+/** Message rates are measured over a window of `rateMs`, with at most `countedMax` messages per node. */
 const rateMs = 1000;
 const countedMax = 2000;
 
@@ -61,12 +61,12 @@ export class SendingRate {
     for (const { to } of notes) this.#sent.push({ to, atMs });
   }
 
-  /** True when a report would count fewer messages than the last one, and none at all. */
+  /** True when all counted messages have left the window, so that a rate of zero is due to be reported. */
   hasDriedUp(nowMs: number): boolean {
     return (this.#sent.at(-1)?.atMs ?? nowMs) <= nowMs - rateMs;
   }
 
-  /** Rates are per second of whoever watches, so they fall with the speed. */
+  /** Reports rates per second of real time, so they drop when the simulation is slowed down. */
   report(notes: readonly MessageNote[], nowMs: number, speed: number): TrafficReport {
     this.#sent = this.#sent.filter(({ atMs }) => atMs > nowMs - rateMs).slice(-countedMax);
     const counts = new Map<MessageNote['to'], number>();

@@ -1,4 +1,4 @@
-/** What the harness has seen arrive at one node and leave it. It does not depend on what the node made of that. */
+/** Tracks the votes and acknowledgements that a node sent and received, independently of the state it reports. */
 
 import { type NodeId, nodeId } from '../../../core/control/index.js';
 import type { VoteTally } from '../../../core/raft/index.js';
@@ -6,18 +6,18 @@ import type { LabNodeState, LabTurn } from '../cluster/state.js';
 
 export class NodeTraffic {
   readonly #ids: readonly NodeId[];
-  /** The replies that have arrived in this life, in the term `#term`. */
+  /** The vote replies received in `#term` since the node last started. */
   readonly #votes = new Map<string, boolean>();
   readonly #acknowledged = new Map<string, number>();
   #term = 0;
-  /** The last vote that the node gave, also in an earlier life. */
+  /** The last vote that the node granted. Survives restarts, even if the node itself forgets. */
   #given: { readonly term: number; readonly candidate: string } | null = null;
 
   constructor(ids: readonly string[]) {
     this.#ids = ids.map(nodeId);
   }
 
-  /** Takes the input of a turn, before its events are made. */
+  /** Records a message that the node received. Call before deriving the events for that input. */
   hear({ input: { src, body }, before }: LabTurn): void {
     if (body.type === 'Init' || before.currentTerm !== this.#term) {
       this.#term = before.currentTerm;
@@ -34,7 +34,7 @@ export class NodeTraffic {
     }
   }
 
-  /** Takes the answer of a turn, after its events are made. */
+  /** Records the vote that the node cast, if any. Call after deriving the events for that input. */
   overhear({ after, sent }: LabTurn): void {
     if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
     for (const { dest, body } of sent) {
@@ -52,7 +52,7 @@ export class NodeTraffic {
     return (this.#acknowledged.get(peer) ?? 0) >= index;
   }
 
-  /** The votes that have reached the node in its term, with its own. */
+  /** Tallies the votes that the node has received in its current term, including its own. */
   tallyOf({ id, currentTerm, votedFor }: LabNodeState): VoteTally {
     const votes = new Map(currentTerm === this.#term ? this.#votes : []);
     if (votedFor === id) votes.set(id, true);

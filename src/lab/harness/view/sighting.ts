@@ -1,6 +1,6 @@
 /**
- * An event of the lab before it has a time. A node may be wrong in any way, so an event has a `reason` only when
- * the facts bear out that rule of Figure 2. Otherwise it says what was seen, and no more.
+ * Lab events that have no timestamp yet. A student's node may be wrong in any way, so an event has a `reason` only if
+ * the observed facts match that rule of Figure 2. Otherwise it just describes what happened.
  */
 
 import {
@@ -14,19 +14,19 @@ import type { NodeTraffic } from './node-traffic.js';
 
 export type Sighting = Omit<ClusterEvent, 'at' | 'order' | 'node'>;
 
-/** A turn, and all that the harness knows beside it. */
+/** A node's handling of one input, with the context that is needed to derive events from it. */
 export interface SeenTurn extends LabTurn {
   readonly witness: NodeTraffic;
-  /** All nodes, after the turn. */
+  /** The state of all nodes after the input was handled. */
   readonly nodes: readonly LabNodeState[];
 }
 
-/** Returns the event as a cluster of ours tells it. */
+/** Returns the event with the same wording as in a real cluster. */
 export function usualSighting({ after }: LabTurn, event: RawEvent): Sighting {
   return toClusterEvent({ at: '', node: nodeId(after.id), order: 0 }, event);
 }
 
-/** Names the input of a turn, as in `on AppendEntries of term 2 from n1`. */
+/** Describes the input that a node handled, such as `on AppendEntries of term 2 from n1`. */
 export function occasionText({ input: { src, body } }: LabTurn): string {
   return 'term' in body ? `on ${body.type} of term ${body.term} from ${src}` : `on ${body.type}`;
 }

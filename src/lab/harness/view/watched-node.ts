@@ -1,4 +1,4 @@
-/** One node of the lab for its watchers: its report, its keys and what it wrote to stderr. */
+/** What the UIs show of one lab node: its Raft state, its keys and its stderr. */
 
 import { LetoError, withVisibleControls } from '../../../core/base/index.js';
 import {
@@ -26,7 +26,7 @@ const lastCommandsMax = 40;
 const sampledKeysMax = 8;
 const charsMax = { sampled: 32, asked: 64, line: 500 } as const;
 
-/** The last change that was taken. */
+/** The state as last reported to the UIs, kept to detect changes. */
 interface Told {
   readonly log: readonly LabEntry[] | null;
   readonly logTerms: readonly TermRun[];
@@ -40,7 +40,7 @@ export class WatchedNode {
   readonly rate = new SendingRate();
   readonly #ids: readonly NodeId[];
   #state: LabNodeState;
-  /** What the entries that it says it has applied amount to. The key that was written last comes last. */
+  /** The key-value state, rebuilt from the entries that the node reports as applied. Ordered by last write. */
   readonly #store = new Map<string, string>();
   #hasNewKeys = true;
   #lines: readonly string[] = [];
@@ -69,7 +69,7 @@ export class WatchedNode {
     this.#lines = [...this.#lines, ...shown].slice(-linesKeptMax);
   }
 
-  /** A dead node shows its disk, and how much of that it had committed and applied. */
+  /** Updates the state. A dead node shows its persisted log, and how much of that it had committed and applied. */
   become(after: LabNodeState): void {
     const before = this.#state;
     this.#hasMoved = true;
@@ -93,7 +93,7 @@ export class WatchedNode {
     }
   }
 
-  /** Returns what has changed since the last call. A timer that only runs down is told at most once per `quietMs`. */
+  /** Returns the changes since the last call. If only a timer is counting down, reports at most once per `quietMs`. */
   takeChange(nowMs: number, quietMs: number): Partial<NodeView> {
     if (!this.#hasMoved && nowMs < this.#told.atMs + quietMs) return {};
     this.#hasMoved = false;
@@ -114,7 +114,7 @@ export class WatchedNode {
     return change;
   }
 
-  /** A dead node answers from its disk. */
+  /** Returns a range of log entries. For a dead node, they come from its persisted log. */
   entries(from: number | null, to: number | null): LogAnswer {
     const { log, commitIndex, lastApplied } = this.#state;
     const last = Math.min(to ?? log.length, log.length);
@@ -180,7 +180,7 @@ export class WatchedNode {
     };
   }
 
-  /** A node need not report them. */
+  /** Lists only peers for which the node reported the optional `nextIndex` and `matchIndex`. */
   #peers(): PeerReport[] {
     return this.#ids.flatMap((id) => {
       const nextIndex = this.#state.nextIndex[id] as LogIndex | undefined;
@@ -191,7 +191,7 @@ export class WatchedNode {
   }
 }
 
-/** The screens hide these, since no use of the lab supports them. */
+/** Placeholders for the report fields that the lab does not support. The UIs hide them. */
 const beyondFigure2 = {
   snapshotIndex: 0 as LogIndex,
   firstLogIndex: 1 as LogIndex,
@@ -204,7 +204,7 @@ const beyondFigure2 = {
   syncMsP99: null,
 } as const;
 
-/** It reads each entry, because terms may fall along the log of a faulty node. */
+/** Groups the log by term with a linear scan, because terms may decrease in a buggy node's log. */
 function termRunsOf(log: readonly LabEntry[]): TermRun[] {
   const runs: TermRun[] = [];
   for (let index = log.length; index >= 1 && runs.length < termRunsMax; index -= 1) {

@@ -43,7 +43,7 @@ export class AnswerReader {
     return this.#flood(`${answerLengthMax / 2 ** 20} MiB`);
   }
 
-  /** Says what has arrived of an answer that does not end, and what to do, as whole sentences. */
+  /** Describes what is missing from an incomplete answer and how to fix it, for the timeout message. */
   get shortfall(): string {
     if (this.#unfinished.trim() !== '') {
       return `Its last line has no end: ${quoted(this.#unfinished)} End each line with a newline, and flush stdout.`;
@@ -72,7 +72,7 @@ export class AnswerReader {
       const read = readEnvelope(value, this.#sender);
       if ('type' in read) return { messages: this.#messages, done: read };
       this.#messages.push(read);
-      // A node that applies a long log after a restart may answer every client in it.
+      // Client replies are exempt from the line limit: reapplying a long log may answer every client in it.
       if (read.body.type === 'ClientReply') this.#lines -= 1;
       return null;
     } catch (error) {
@@ -89,7 +89,7 @@ export class AnswerReader {
   }
 }
 
-/** Returns the fault of a node that writes while no input waits for an answer. White space is no fault. */
+/** Returns the fault for output that follows the Done line, or null if the output is only white space. */
 export function lateOutput(nodeId: string, output: string): Omit<ProgramFault, 'stderr'> | null {
   const [line = ''] = output.trim().split('\n', 1);
   if (line === '') return null;

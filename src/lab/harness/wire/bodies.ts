@@ -1,4 +1,4 @@
-/** The fields of each line that a node may write. Whatever passes here is safe for the harness, the judge and the pictures. */
+/** Validates each line that a node writes. The harness, the checks and the UIs trust whatever passes here. */
 
 import { joinNames } from '../../../core/base/index.js';
 import {
@@ -20,7 +20,7 @@ import {
   WireMistake,
 } from './fields.js';
 
-/** No run comes near these, so a larger number is a mistake, and nothing needs to count up to it. */
+/** Upper bounds far beyond any real run. A larger number is a bug, and is rejected before anything loops up to it. */
 const indexMax = 1_000_000;
 const termMax = 1_000_000_000;
 const electionTimerMsMin = 10;
@@ -113,10 +113,10 @@ const bodyKinds = new Map<unknown, FieldKinds>(
   }),
 );
 const successKinds = kindsOf({ matchIndex: optional(index) });
-/** Some nodes say "nothing matches" with -1. */
+/** A rejection may carry matchIndex -1, which some implementations use for "nothing matches". */
 const refusalKinds = kindsOf({ matchIndex: optional(wholeUpTo(indexMax, -1)) });
 
-/** The node that writes, and its cluster. */
+/** The node whose output is being parsed, and all nodes of its cluster. */
 export interface WireSender {
   readonly nodeId: string;
   readonly nodeIds: readonly string[];
@@ -150,7 +150,7 @@ export function readEnvelope(
   return { src, dest, body } as unknown as LabAnswer['messages'][number];
 }
 
-/** It comes first, because the lines of a newer node may break any other rule. */
+/** Runs before the body is validated, because a newer protocol version may break any of the other checks. */
 function checkVersion({ type, protocolVersion: version }: Fields): void {
   if (type !== 'Done' || typeof version !== 'number' || version <= protocolVersion) return;
   throw new WireMistake(
@@ -181,7 +181,7 @@ function checkDest(type: string, dest: string, { nodeId: self, nodeIds }: WireSe
   throw new WireMistake(`The dest of ${type} is ${shownValue(dest)}. It must be ${wanted}.`);
 }
 
-/** Some languages write an empty list as null, and leave out a field that is null. */
+/** Accepts null or missing fields: some languages serialize an empty list as null, and omit null fields. */
 function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]): LabEntry[] {
   if (holder.entries === undefined) checkSpelling(owner, holder, 'entries');
   const entries = (holder.entries ?? []) as unknown[];
@@ -200,9 +200,9 @@ function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]):
   return entries as LabEntry[];
 }
 
-/** Nobody receives this body, so only the fields of the protocol are kept. */
+/** Keeps only the protocol's fields. Done is not forwarded to a peer, so custom fields have no use. */
 function readDone(body: Fields, nodeIds: readonly string[]): DoneBody {
-  // An optional field under a wrong name would silently do nothing.
+  // Report misspelled optional fields, which would otherwise be silently ignored.
   if (Object.keys(body).some((name) => !doneNames.has(name)))
     for (const name of doneNames) if (!(name in body)) checkSpelling('Done', body, name);
   const done: Fields = { type: 'Done', votedFor: null };

@@ -4,7 +4,7 @@ import { shortened } from '../../../core/base/index.js';
 
 export type Fields = Record<string, unknown>;
 
-/** A breach of the protocol, as whole sentences. It never leaves this folder. */
+/** A protocol violation, with a message for the student. Always caught by `AnswerReader`. */
 export class WireMistake extends Error {}
 
 /** What a field may hold. */
@@ -12,7 +12,7 @@ export interface FieldKind {
   fits(value: unknown, nodeIds: readonly string[]): boolean;
   /** Ends the sentence "It must be ...". */
   readonly wanted: string;
-  /** It may be missing or null. */
+  /** The field may be missing or null. */
   readonly isOptional?: boolean;
 }
 
@@ -32,10 +32,7 @@ export function isRespelled(name: string, wanted: string): boolean {
   return name !== wanted && plain(name) === plain(wanted);
 }
 
-/**
- * `owner` names the object in a sentence.
- * @throws {WireMistake}
- */
+/** Validates the fields. `owner` names the object in error messages. @throws {WireMistake} */
 export function checkFields(
   owner: string,
   fields: Fields,
@@ -56,7 +53,7 @@ export function checkFields(
   }
 }
 
-/** @throws {WireMistake} when the object has the field under a name of another style */
+/** @throws {WireMistake} if the object has the field in another naming style, such as snake_case */
 export function checkSpelling(owner: string, fields: Fields, name: string): void {
   const other = Object.keys(fields).find((key) => isRespelled(key, name));
   if (other === undefined) return;

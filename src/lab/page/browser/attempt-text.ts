@@ -1,8 +1,8 @@
-/** The words for an attempt at a challenge. */
+/** The texts that describe a player's attempt at a challenge. */
 
 import { type ChallengeAttempt, labLeaderOf, stepSentences } from '../../harness/index.js';
 
-/** The first is about the position at which the player takes over, and the others about their steps. */
+/** Returns one sentence for the starting position, followed by one for each of the player's steps. */
 export function attemptSentences({ records, start }: ChallengeAttempt): string[] {
   const own = records.slice(start);
   const leader = own[0] && labLeaderOf(own[0].after);

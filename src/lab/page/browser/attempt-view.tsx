@@ -1,4 +1,4 @@
-/** The player's attempt: the picture after their last step, and what they can do next. */
+/** Shows a challenge attempt: the cluster after the player's last step, and the moves available next. */
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import type { Intent } from '../../../core/control/index.js';
@@ -117,7 +117,7 @@ function Solved({ challenge, count, onRestore }: SolvedProps): ReactNode {
 
 function TakenSteps({ sentences }: { sentences: readonly string[] }): ReactNode {
   const [ref, { height }] = useSize<HTMLElement>();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: both move the end.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again after a new step or a resize.
   useEffect(() => {
     ref.current?.scrollTo(0, ref.current.scrollHeight);
   }, [sentences, height]);

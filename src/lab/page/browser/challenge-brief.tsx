@@ -12,7 +12,7 @@ const goals: Readonly<Record<Challenge['goal'], string>> = {
 interface ChallengeBriefProps {
   readonly challenge: Challenge;
   readonly onShowShortest: () => void;
-  /** More ways to get help. */
+  /** Extra buttons, shown next to the hint button. */
   readonly children: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** One challenge: the player's own attempt, or a replay in its place. */
+/** The page of one challenge. Shows either the player's attempt or a replay. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { CopyLink, ThemeButton } from '../../../screens/web/page/index.js';
@@ -24,7 +24,7 @@ export function ChallengePage(props: ChallengePageProps): ReactNode {
     setReplay({ type: 'shortest', steps: stepsOfText(challenge.solution), keptSteps: 0 });
   const restore = (played: readonly LabStep[]) =>
     setReplay({ type: 'restored', steps: played, keptSteps: 0 });
-  // A link holds the steps that are on the screen.
+  // The copied link has the steps on screen: the replay's if one is open, otherwise the player's.
   const fragment = async () => toChallengeLink({ challenge, steps: replay?.steps ?? steps });
   return (
     <main className="lab" data-mode={replay ? 'replay' : 'attempt'}>

@@ -1,4 +1,4 @@
-/** Shows the challenge that the address names, or the list of all. The address follows the player's steps. */
+/** Shows the challenge named in the URL, or the list of challenges. Keeps the player's steps in the URL. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { thrownMessage } from '../../../core/base/index.js';
@@ -10,7 +10,7 @@ import { ChallengePage } from './challenge-page.js';
 interface Opened {
   readonly position: ChallengePosition | null;
   readonly problem: string | null;
-  /** Counts the addresses that were opened. Each starts without hints or a replay. */
+  /** Counts navigations. Used as a React key, so that each one resets the hints and any replay. */
   readonly visit: number;
 }
 
@@ -38,7 +38,7 @@ export function ChallengesPage(): ReactNode {
     if (!position) return;
     const next = { ...position, steps };
     setOpened({ position: next, problem: null, visit });
-    // Safari throws when the address changes too often. The steps above are kept all the same.
+    // Do this last: Safari throws if the URL changes too often, and the state update above must not be lost.
     history.replaceState(null, '', toChallengeLink(next));
   };
   return (

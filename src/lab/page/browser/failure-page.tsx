@@ -1,4 +1,4 @@
-/** Plays a failure of `lab check`: its steps beside the picture, with the likely cause and the harm. */
+/** Replays a failure of `lab check`: the steps beside the cluster, with the likely cause and the broken guarantee. */
 
 import { type ReactNode, useMemo } from 'react';
 import { ThemeButton } from '../../../screens/web/page/index.js';

@@ -1,10 +1,10 @@
-/** Says loudly which guarantee broke, and how. */
+/** A banner that says which guarantee was broken, and how. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.js';
 
 interface VerdictProps {
-  /** `early` is a harm on the way to the goal. */
+  /** `early` is a violation that does not yet meet the challenge's goal. */
   readonly kind: 'broken' | 'early' | 'safe';
   readonly title: string;
   readonly says: string;
@@ -14,7 +14,7 @@ interface VerdictProps {
 
 export function Verdict({ kind, title, says, text, children }: VerdictProps): ReactNode {
   const ref = useRef<HTMLElement>(null);
-  // On a phone, it appears above the part that is on the screen.
+  // On a phone the banner appears above the viewport, so scroll to it.
   useEffect(() => {
     if (kind === 'broken') ref.current?.scrollIntoView({ block: 'nearest' });
   }, [kind]);
@@ -40,7 +40,7 @@ export function HarmBanner({ harm, children }: { harm: Harm; children?: ReactNod
   );
 }
 
-/** The worst that has happened up to the record `at`. */
+/** Shows the winning violation if it has happened by step `at`, and otherwise the latest violation so far. */
 export function AttemptVerdict(props: { attempt: ChallengeAttempt; at: number }): ReactNode {
   const { win, harms } = props.attempt;
   if (win && win.step <= props.at) return <HarmBanner harm={win} />;

@@ -1,4 +1,4 @@
-/** The stage and the logs of the main page, showing a run of the lab after one of its steps. */
+/** Shows a lab run after a given step, using the main page's node drawing and log table. */
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { badOption } from '../../../core/base/index.js';
@@ -15,13 +15,13 @@ import { NodeCard } from './node-card.js';
 
 interface LabPictureProps {
   readonly records: readonly StepRecord[];
-  /** The position of the last record that has happened. */
+  /** The index in `records` of the step to show. */
   readonly at: number;
-  /** Takes what is done to a message on the stage. Absent where the run is only watched. */
+  /** Called when the user delivers or drops a message in the drawing. Omit for a read-only view. */
   readonly onIntent?: ((intent: Intent) => void) | undefined;
-  /** Stands above the stage. */
+  /** Rendered above the node drawing. */
   readonly verdict?: ReactNode;
-  /** Stands below the logs. */
+  /** Rendered below the logs. */
   readonly children?: ReactNode;
 }
 
@@ -50,7 +50,7 @@ export function LabPicture({
         />
         {node && <NodeCard node={node} onClose={() => setSelected(null)} />}
       </div>
-      {/* The stage shows what waits. */}
+      {/* `held` is emptied because the drawing above already shows the pending messages. */}
       <History view={{ ...view, held: [] }} world={world} onOpen={ignore} mayAct={false} act={act}>
         {null}
       </History>
@@ -91,7 +91,7 @@ function worldAfter(
   return { view, world };
 }
 
-/** Most messages of a shrunk run never arrive. Only those that later steps take are shown, the next one first. */
+/** Keeps only the messages that later steps deliver or drop, in that order. In a shrunk run, most never arrive. */
 function takenBy(later: readonly StepRecord[], held: readonly HeldEvent[]): HeldEvent[] {
   const numbers = [...new Set(later.map(({ message }) => message?.number))];
   return numbers.flatMap((number) =>

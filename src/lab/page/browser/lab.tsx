@@ -1,4 +1,4 @@
-/** The start of the lab's page, which plays the failure that its document holds, or else gives the challenges. */
+/** The entry point of the lab's page. Replays the failure embedded in the document, or else shows the challenges. */
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';

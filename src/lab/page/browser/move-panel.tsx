@@ -1,4 +1,4 @@
-/** A button for each thing that the player can do now: to a node, to a waiting message, or to time. */
+/** The buttons for the player's moves: acting on a node or on a pending message, or letting time run. */
 
 import type { ReactNode } from 'react';
 import { termColour } from '../../../screens/picture/index.js';
@@ -18,7 +18,7 @@ interface Taking {
   readonly onTake: (step: LabStep) => void;
 }
 
-/** `records` begin with the one at which the player took over. */
+/** `records` starts at the player's starting position, after the scripted opening. */
 export function MovePanel(props: Taking & { readonly records: readonly StepRecord[] }): ReactNode {
   const { records, onTake } = props;
   const moment = records.at(-1)?.after;
@@ -59,7 +59,7 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
 }
 
 interface MoveProps extends Taking {
-  /** Null leaves the button in its place, disabled. */
+  /** The step to take on click. Null disables the button. */
   readonly step: LabStep | null;
   readonly tip: string;
   readonly children: ReactNode;

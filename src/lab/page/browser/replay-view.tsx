@@ -1,4 +1,4 @@
-/** Plays steps of a challenge: those that the search found, the shortest known, or any with the rule restored. */
+/** Replays a challenge: the solution that the search found, the shortest known one, or steps with the rule restored. */
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import {
@@ -73,7 +73,7 @@ export function ReplayView(props: ReplayViewProps): ReactNode {
 
 function ReplayCard({ replay, ownSteps, onRestore, onLeave }: ReplayViewProps): ReactNode {
   const ref = useRef<HTMLElement>(null);
-  // The button that started the replay is gone, and on a phone the picture was out of sight.
+  // Take the focus from the button that just unmounted, and scroll the replay into view on phones.
   useEffect(() => {
     ref.current?.scrollIntoView();
     ref.current?.focus();

@@ -1,4 +1,4 @@
-/** "Find it for me": runs the search between the browser's other work, until it ends or is stopped. */
+/** The "Find it for me" button. Runs the solution search in time slices until it ends or is stopped. */
 
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { type FoundSolution, playChallenge, SolutionSearch } from '../../harness/index.js';
@@ -14,7 +14,7 @@ interface SearchButtonProps extends ChallengePosition {
 
 export function SearchButton(props: SearchButtonProps): ReactNode {
   const { challenge, steps, onFound, onProblem } = props;
-  // A new object after each slice, which draws the progress and starts the next.
+  // The wrapper object is replaced after each slice, which re-renders the progress and schedules the next slice.
   const [running, setRunning] = useState<{ readonly search: SolutionSearch } | null>(null);
   const isWon = useMemo(() => playChallenge(challenge, steps).win !== null, [challenge, steps]);
   useEffect(() => {

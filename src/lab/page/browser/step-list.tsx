@@ -6,14 +6,14 @@ import type { Playhead } from './use-playhead.js';
 interface StepListProps {
   readonly sentences: readonly string[];
   readonly playhead: Playhead;
-  /** Returns what stands below a step. */
+  /** Returns the notes to render below a step. */
   readonly notesOf: (step: number) => ReactNode;
 }
 
 export function StepList({ sentences, playhead, notesOf }: StepListProps): ReactNode {
   const { at, goTo } = playhead;
   const list = useRef<HTMLOListElement>(null);
-  // Only the list scrolls: on a phone, `scrollIntoView` would move the picture away.
+  // Centre the current step by scrolling only the list. On a phone, `scrollIntoView` would also scroll the page.
   useEffect(() => {
     const item = list.current?.children[at];
     if (!list.current || !(item instanceof HTMLElement)) return;

@@ -1,9 +1,9 @@
-/** The step of a run that is shown. It moves by buttons, by keys, or by itself. */
+/** Tracks which step of a replay is shown. Buttons, keys and autoplay change it. */
 
 import { useEffect, useState } from 'react';
 import { useKeys } from '../../../screens/web/page/index.js';
 
-/** Long enough to read a sentence, and to follow its messages. */
+/** The autoplay delay per step: long enough to read its sentence and follow its messages. */
 const stepMs = 1800;
 
 export interface Playhead {
@@ -11,7 +11,7 @@ export interface Playhead {
   readonly last: number;
   readonly isPlaying: boolean;
   readonly goTo: (at: number) => void;
-  /** Plays or pauses. At the end, it plays from the start. */
+  /** Plays or pauses. At the last step, restarts from the beginning. */
   readonly toggle: () => void;
 }
 

@@ -1,4 +1,4 @@
-/** One cluster on the page: it arranges the parts, and joins clicks and keys to the world that is shown. */
+/** The main screen for one cluster: lays out the panels, and wires clicks and keys to the cluster. */
 
 import type { ReactNode } from 'react';
 import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
@@ -23,11 +23,11 @@ interface ClusterProps {
   readonly view: ClusterView;
   readonly mayAct: boolean;
   readonly timeline: ReactNode;
-  /** Shows the moment of a date. It must stay the same function, or the whole story is drawn at each change. */
+  /** Rewinds to a point in time. Must be a stable reference, or the event list re-renders on every change. */
   readonly onGoBack: (dateMs: number) => void;
-  /** The lesson beside the stage. */
+  /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
-  /** Given while the world is new and nothing was done to it: then the page welcomes its visitor. */
+  /** Set while a new simulation is still untouched, to show the welcome panel. */
   readonly newWorld?: TeachingCluster | undefined;
 }
 
@@ -120,7 +120,7 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
   const { world, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;
-  // Replies and histories belong to the course of events in which they were asked for.
+  // Used as a React key, to clear replies and entry histories after a rewind or a change of cluster.
   const { course } = world.state();
   return (
     <aside ref={side.ref}>

@@ -1,4 +1,4 @@
-/** Opens the simulated world that an address asks for, and shows the progress while a link is replayed. */
+/** Opens the simulation that the URL describes, and shows a progress bar while a shared run is replayed. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { thrownMessage } from '../../../core/base/index.js';
@@ -17,7 +17,7 @@ interface LinkedPageProps {
 
 interface Replaying {
   readonly replay: SlicedReplay;
-  /** The moment to show once the whole run is there. */
+  /** The simulated time to seek to once the replay is complete. */
   readonly atMs: number | null;
 }
 

@@ -1,4 +1,4 @@
-/** Chooses what the page shows: the running cluster, or a recording of it or of another one. */
+/** The root component for a live cluster. Shows the cluster, its recorded past, or a dropped recording. */
 
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { ClusterPage } from './cluster-page.js';

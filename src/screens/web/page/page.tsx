@@ -1,4 +1,4 @@
-/** The start of the page, which shows what its address or its document holds. */
+/** The page's entry point. Shows a recording, a simulation or a live cluster, depending on the URL and document. */
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -14,11 +14,11 @@ import { showControlsIn } from './visible-controls.js';
 function contents(): ReactNode {
   const recording = document.getElementById(recordingId);
   if (recording) return <RecordedPage recording={recording} />;
-  // A browser does not load the page again for an address that differs in its fragment alone.
+  // Reload explicitly, because browsers do not when only the URL fragment changes.
   addEventListener('hashchange', () => location.reload());
   const { hash } = location;
   const lessons = lessonsInDocument();
-  // Neither a document that gives lessons by itself nor a file has a cluster behind it.
+  // A document with embedded lessons, or one opened from a file, has no live cluster to connect to.
   const isSimulated = lessons.length > 0 || /^#(?:world|lesson)\b/.test(hash);
   if (isSimulated || location.protocol === 'file:') {
     return <LinkedPage fragment={hash} lessons={lessons} />;

@@ -1,18 +1,18 @@
-/** The part of a report that plays: it takes the place of the text, and gives it back. */
+/** Adds a "Play this run" button to an HTML report, and switches between the report and the player. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { RecordedCluster } from './sources/recorded-cluster.js';
 import { unpackedText } from './sources/unpacked-text.js';
 import { Playing } from './time/playing.js';
 
-/** The element in which a report holds its recording, compressed and in base64. */
+/** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';
 
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
   const [world, setWorld] = useState<RecordedCluster | null>(null);
   const play = () =>
     void unpackedText(recording.textContent).then((text) => setWorld(openReport(text)));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the address asks for it once.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: #play starts the player only on load.
   useEffect(() => {
     if (location.hash === '#play') play();
   }, []);
@@ -29,7 +29,7 @@ function openReport(text: string): RecordedCluster {
   return new RecordedCluster('the recording in this report', text);
 }
 
-/** Shows either the text or what plays, each with its own style sheet. */
+/** Shows either the static report or the player, and enables the matching style sheet. */
 function showReport(isShown: boolean): void {
   for (const element of document.querySelectorAll<HTMLStyleElement>('style[data-for]')) {
     const isForReport = element.dataset.for === 'report';

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import type { PixelSize } from './stage/stage-layout.js';
 
-/** Returns a reference for an element, and its size in CSS pixels, which is 0 until it is known. */
+/** Returns a ref to attach to an element, and that element's size in CSS pixels (0 until measured). */
 export function useSize<T extends Element>(): [RefObject<T | null>, PixelSize] {
   const ref = useRef<T>(null);
   const [size, setSize] = useState<PixelSize>({ width: 0, height: 0 });

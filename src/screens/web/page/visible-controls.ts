@@ -23,7 +23,7 @@ function rewriteTree(node: Node): void {
   node.childNodes.forEach(rewriteTree);
 }
 
-/** Changes only the text of nodes, because React relies on their structure. */
+/** Changes only text and attribute values, because React relies on the DOM's structure. */
 function rewrite(node: Node): void {
   const holders =
     node instanceof Element ? textAttributes.map((name) => node.getAttributeNode(name)) : [node];

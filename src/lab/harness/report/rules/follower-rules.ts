@@ -17,7 +17,7 @@ function actsOn(turn: LabTurn): boolean {
   );
 }
 
-/** The first index that the node removed or changed although the request has no other entry up to there. */
+/** Returns the first index that the follower removed or changed without a conflict to justify it, or null. */
 function needlessLoss(request: AppendEntriesBody, { before, after }: LabTurn): number | null {
   const index = 1 + before.log.findIndex((entry, at) => !isSameLabEntry(entry, after.log[at]));
   if (index === 0) return null;

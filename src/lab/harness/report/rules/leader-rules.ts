@@ -1,4 +1,4 @@
-/** The rules of Figure 2 for leaders, and those of section 8 for what clients are told. */
+/** The Raft paper's rules for leaders (Figure 2) and for replies to clients (section 8). */
 
 import { joinNames } from '../../../../core/base/index.js';
 import type { AppendEntriesBody, LabEntry } from '../../cluster/protocol.js';
@@ -6,7 +6,7 @@ import type { LabNodeState, LabTurn } from '../../cluster/state.js';
 import { isSameLabEntry, labCommandText } from '../../judge/entries.js';
 import { onInput, type PaperRule, termInLog } from './rule.js';
 
-/** Late replies make a correct leader repeat a request a few times. */
+/** The rejections after which a leader counts as stuck. Late replies make even a correct one retry a few times. */
 const refusalsMax = 20;
 
 function appendRequests({ sent }: LabTurn): (AppendEntriesBody & { readonly dest: string })[] {
@@ -25,7 +25,7 @@ function hasCommitted({ before, after }: LabTurn): boolean {
   return after.role === 'leader' && after.commitIndex > before.commitIndex;
 }
 
-/** The entries whose clients are told of success in this turn, with what they are told. */
+/** Returns the entries whose clients were just sent a success reply, with the value in each reply. */
 function acknowledged({
   sent,
   after,
@@ -45,7 +45,7 @@ function valueBefore({ log }: LabNodeState, index: number, key: string): string 
   return writes.at(-1) ?? null;
 }
 
-/** The clients that are told of success in this turn, although the node's log does not hold their commands. */
+/** Returns the clients that were just sent a success reply for a command that is not in the node's log. */
 function servedWithoutEntry({ sent, after }: LabTurn): string[] {
   return sent
     .filter(({ body }) => body.type === 'ClientReply' && body.ok)

@@ -1,4 +1,4 @@
-/** A rule of Figure 2, as a check of one turn. A check states only what every correct node must do. */
+/** A rule of Figure 2, checked on a node's handling of one input. A check must hold for every correct node. */
 
 import type { InputBody } from '../../cluster/protocol.js';
 import type { LabNodeState, LabTurn } from '../../cluster/state.js';
@@ -7,15 +7,15 @@ import type { RunMemory } from './run-memory.js';
 export interface PaperRule {
   readonly rule: string;
   readonly section: string;
-  /** To break it only stalls a cluster, so it explains no other harm. */
+  /** Marks a liveness rule, which is never offered as the cause of a safety violation. */
   readonly isForProgress?: true;
-  /** Returns what the node did against the rule, as a sentence without its subject. */
+  /** Returns how the node broke the rule, as a sentence without its subject. Falsy if the rule was kept. */
   readonly check: (turn: LabTurn, memory: RunMemory) => string | null | false;
 }
 
 type BodyOf<Type> = Extract<InputBody, { readonly type: Type }>;
 
-/** Returns a check that looks only at turns with this input. */
+/** Wraps `check` so that it only runs for inputs of the given type. */
 export function onInput<Type extends InputBody['type']>(
   type: Type,
   check: (body: BodyOf<Type>, turn: LabTurn, memory: RunMemory) => string | null | false,
@@ -24,7 +24,7 @@ export function onInput<Type extends InputBody['type']>(
     turn.input.body.type === type && check(turn.input.body as BodyOf<Type>, turn, memory);
 }
 
-/** Index 0 has term 0. Null is beyond the end. */
+/** Returns the term at `index`: 0 for index 0, and null beyond the end of the log. */
 export function termInLog({ log }: LabNodeState, index: number): number | null {
   return index === 0 ? 0 : (log[index - 1]?.term ?? null);
 }

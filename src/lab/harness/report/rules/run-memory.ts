@@ -1,20 +1,20 @@
-/** What the rules need to know about a run beyond one turn: its past, and which nodes will lose their memory. */
+/** Context for the rule checks: the votes and replies seen so far in a run, and which nodes restart later. */
 
 import type { Envelope, LabCommand, PeerBody } from '../../cluster/protocol.js';
 import type { LabTurn } from '../../cluster/state.js';
 
 export class RunMemory {
   readonly majority: number;
-  /** The number of the last turn in which each node was started. */
+  /** For each node, the sequence number of its last `Init` input. */
   readonly #lastStarts = new Map<string, number>();
   readonly #timeouts = new Set<number>();
   readonly #commands = new Map<string, LabCommand>();
-  /** These are keyed by node and term. */
+  /** The next four maps are keyed by node and term, and `#refusals` also by prevLogIndex. */
   readonly #votesGiven = new Map<string, string>();
   readonly #votesGot = new Map<string, Set<string>>();
   readonly #copies = new Map<string, Map<string, number>>();
   readonly #refusals = new Map<string, number>();
-  /** For each successful reply, how far the logs really matched. */
+  /** For each successful AppendEntries reply, the true matchIndex as computed from its request. */
   readonly #matches = new Map<object, number>();
 
   constructor(nodes: number, turns: readonly LabTurn[]) {
@@ -25,7 +25,7 @@ export class RunMemory {
     }
   }
 
-  /** Takes what a node learns from its input. Call it before the checks of the turn. */
+  /** Records the input that a node received. Call before checking the rules. */
   hear({ input: { src, dest, body } }: LabTurn): void {
     if (body.type === 'ClientRequest') this.#commands.set(src, body.command);
     else if ('term' in body) this.#hearPeer({ src, dest, body });
@@ -44,7 +44,7 @@ export class RunMemory {
     }
   }
 
-  /** Takes what it says. Call it after the checks. */
+  /** Records the messages that the node sent. Call after checking the rules. */
   keep({ input: { body: request }, sent }: LabTurn): void {
     for (const { src, dest, body } of sent) {
       if (body.type === 'RequestVote') this.#votesGiven.set(`${src} ${body.term}`, src);
@@ -62,7 +62,7 @@ export class RunMemory {
     return (this.#lastStarts.get(input.dest) ?? 0) > number;
   }
 
-  /** The only length that any election timer had in the run, if there was only one. */
+  /** The election timeout, if all timers in the run used the same value. Otherwise null. */
   get onlyTimeoutMs(): number | null {
     return this.#timeouts.size === 1 ? ([...this.#timeouts][0] ?? null) : null;
   }
@@ -75,7 +75,7 @@ export class RunMemory {
     return this.#votesGiven.get(`${node} ${term}`) ?? null;
   }
 
-  /** Itself included. */
+  /** Returns the nodes whose votes `node` received in `term`, including itself. */
   votersOf(node: string, term: number): string[] {
     return [node, ...(this.#votesGot.get(`${node} ${term}`) ?? [])].sort();
   }

@@ -72,7 +72,7 @@ export const serverRules: readonly PaperRule[] = [
     section: '5.3',
     check: ({ input: { body }, before, after }) =>
       after.commitIndex < before.commitIndex &&
-      // The formula of Figure 2 does that, without harm, when a request has only the first of its entries.
+      // Figure 2's min() formula harmlessly lowers commitIndex when an AppendEntries was truncated.
       !(body.type === 'AppendEntries' && body.leaderCommit > before.commitIndex) &&
       `lowered its commitIndex from ${before.commitIndex} to ${after.commitIndex}`,
   },

@@ -1,4 +1,4 @@
-/** The buttons for the whole cluster, and why one cannot be used at the moment. */
+/** The toolbar buttons that act on the whole cluster, and the reasons for disabling them. */
 
 import {
   type ClusterView,
@@ -10,7 +10,7 @@ import {
 
 export interface ClusterButton {
   readonly label: string;
-  /** The action of a key, except `restartAll`, which has none. */
+  /** The keyboard action that the button triggers. Only `restartAll` has no key. */
   readonly action: DirectAction | 'restartAll';
   /** Why the button is disabled. Null when it can be used. */
   readonly obstacle: string | null;

@@ -1,4 +1,4 @@
-/** Decides what a key does on the page. The command line, lessons and replays take their own keys. */
+/** Maps a key press to its effect on the page. The command line, lessons and replays handle their own keys. */
 
 import {
   actionOf,
@@ -14,7 +14,7 @@ export type KeyDecision =
   | { readonly type: 'select'; readonly node: string }
   | { readonly type: 'help' | 'back' | 'backgroundWrites' };
 
-/** Returns null for a key that means nothing now. */
+/** Returns null if the key has no effect in the current state. */
 export function decideKey(key: string, context: KeyContext, mayAct: boolean): KeyDecision | null {
   const action = actionOf(key, 'cluster', 'page');
   if (action === 'help' || action === 'back') return { type: action };

@@ -1,4 +1,4 @@
-/** The buttons of a node: the keys that make sense in its current state. */
+/** The buttons that apply to a node in its current state. */
 
 import {
   type ClusterView,

@@ -1,2 +1,2 @@
-/** What an element needs that scrolls, so that the arrow keys reach it. */
+/** Props for a scrollable element, so that it can be focused and scrolled with the keyboard. */
 export const scrolledByKeys = { tabIndex: 0, 'data-scrolls': '' } as const;

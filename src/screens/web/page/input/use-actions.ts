@@ -1,4 +1,4 @@
-/** Carries out what the user wants, and keeps what came of the last deed. */
+/** Runs user actions on the cluster, and keeps the result of the latest for display. */
 
 import { useState } from 'react';
 import { toErrorData } from '../../../../core/base/index.js';
@@ -13,18 +13,18 @@ import {
 import type { ShownCluster } from '../sources/shown-cluster.js';
 
 interface ActionNote {
-  /** The command line that does the same, or what went wrong. */
+  /** The equivalent CLI command, or the error message. */
   readonly text: string;
   readonly isFailure: boolean;
 }
 
 export interface Deeds {
   readonly act: (intent: Intent) => void;
-  /** Carries out a line such as `kill leader`. */
+  /** Parses and runs a command such as `kill leader`. */
   readonly actOn: (line: string) => void;
-  /** Shows why a key does nothing. */
+  /** Shows why an action was refused. */
   readonly refuse: (why: string) => void;
-  /** Null until something was done. */
+  /** The result of the latest action. Null before the first. */
   readonly note: ActionNote | null;
 }
 

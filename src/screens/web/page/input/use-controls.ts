@@ -1,4 +1,4 @@
-/** What the user has chosen on the page, and what keys and buttons do to it and to the cluster. */
+/** The page's UI state, such as the selected node, and the handlers for its keys and buttons. */
 
 import { useRef, useState } from 'react';
 import {
@@ -28,9 +28,9 @@ export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
     readonly isHelpOpen: (isOpen: boolean) => void;
     readonly isWriting: (isOn: boolean) => void;
   };
-  /** Like `act`, and keeps the node selected. */
+  /** Like `act`, but also pins the selection to the current node. */
   readonly actOnNode: Deeds['act'];
-  /** Does what the key of the action does. */
+  /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
 }
 
@@ -47,7 +47,7 @@ export function useControls(world: ShownCluster, view: ClusterView, mayAct: bool
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
   const { act, actOn, refuse, note } = useActions(world);
-  // If you break the leader's disk, you want to keep watching that node, not the next leader.
+  // Pin the selection, which otherwise follows the leader: the user wants to keep watching the affected node.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);
     act(intent);
@@ -82,7 +82,7 @@ export function useControls(world: ShownCluster, view: ClusterView, mayAct: bool
   };
 }
 
-/** Returns the leader, or who led last while there is none: that node is what everybody looks at then. */
+/** Returns the node to select by default: the leader, or the previous leader while there is none. */
 function latestLeader(view: ClusterView): NodeView | null {
   const led = view.events.findLast(({ event }) => event === 'becameLeader')?.node;
   return leaderOf(view) ?? view.nodes.find(({ id }) => id === led) ?? view.nodes[0] ?? null;

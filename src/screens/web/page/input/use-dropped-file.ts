@@ -1,4 +1,4 @@
-/** Takes a file that is dropped onto the page. */
+/** Calls `onFile` when a file is dropped onto the page. */
 
 import { useEffect, useRef } from 'react';
 

@@ -3,8 +3,8 @@
 import { useEffect, useRef } from 'react';
 
 /**
- * Calls `onKey` with the names of keys, unless they are typed into a field or go to the browser. A key for
- * which it returns true goes no further, except Escape, which closes everything. `first` goes before the others.
+ * Calls `onKey` for each key press, except typing in a field and browser shortcuts. Returning true consumes the key,
+ * but Escape always reaches every handler. Handlers registered as `first` run before the others.
  */
 export function useKeys(onKey: (key: string) => boolean, turn: 'first' | 'any' = 'any'): void {
   const latest = useRef(onKey);
@@ -22,7 +22,7 @@ export function useKeys(onKey: (key: string) => boolean, turn: 'first' | 'any' =
   }, [turn]);
 }
 
-/** Nothing happens to what a dialog covers. */
+/** While a dialog is open, all shortcuts except Escape and ? are disabled. */
 function isBehindDialog({ key }: KeyboardEvent): boolean {
   return key !== 'Escape' && key !== '?' && document.querySelector('dialog[open]') !== null;
 }
@@ -30,12 +30,12 @@ function isBehindDialog({ key }: KeyboardEvent): boolean {
 /** The keys that move a slider. */
 const sliderKeys = /^(?:Arrow|Page|Home|End)/;
 
-/** The keys that scroll a focused list. Up and down select a node there too. */
+/** The keys that scroll a focused list. Up and Down are excluded, because they still select a node. */
 const scrollKeys = /^(?:ArrowLeft|ArrowRight|Page|Home|End)/;
 
 /**
- * A focused button takes the keys that press it, and a field every key but Escape, those of a presenter's remote
- * that mean nothing in one line, and the one that left it.
+ * Whether the key belongs to the focused element instead of being a shortcut. Buttons take Space and Enter. Text fields
+ * take all but Escape, PageUp and PageDown (sent by presentation remotes), and a key that just blurred them.
  */
 function isTyping({ target, key }: KeyboardEvent): boolean {
   const hasFocus = target instanceof Element && target === document.activeElement;
@@ -50,8 +50,8 @@ function isTyping({ target, key }: KeyboardEvent): boolean {
 const clickable = 'button, select, summary, [role=button], input[type=range], [data-scrolls]';
 
 /**
- * What was clicked does not keep the keys: the next space is meant for the page and not for the last button, and a
- * presenter's remote for the lesson and not for the timeline.
+ * Blurs controls after a click, so that they do not capture shortcuts: Space should not press the last button again,
+ * and a presentation remote should advance the lesson instead of moving the timeline.
  */
 export function freeKeysAfterClicks(): void {
   let isClicking = false;
@@ -66,7 +66,7 @@ export function freeKeysAfterClicks(): void {
   addEventListener('pointerdown', () => {
     isClicking = true;
   });
-  // A click opens a list of choices, which is done when it has changed.
+  // A click only opens a <select>, so blur it on `change` instead.
   addEventListener('click', ({ target }) => {
     if (!(target instanceof HTMLSelectElement)) free();
   });

@@ -1,24 +1,24 @@
-/** Scrolls the logs sideways: by a wheel, a finger, or a click on a fold. */
+/** Scrolls the log table horizontally by wheel, by touch, or by a click on a collapsed range. */
 
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { type IndexRange, isFold, type LogGrid } from '../../../picture/index.js';
 
-/** How far a wheel or a finger moves for one entry. */
+/** The wheel or touch distance that scrolls by one entry. */
 const entryPixels = 24;
 
 interface LogScroll {
-  /** The index in the middle of what is shown. Null while the ends of the logs are followed. */
+  /** The log index at the centre of the table. Null while the table follows the newest entries. */
   readonly focus: number | null;
-  /** Must be told each grid that is drawn. */
+  /** Must be called with the grid after every render. */
   readonly shown: (grid: LogGrid) => void;
   readonly unfold: (fold: IndexRange) => void;
-  /** Null while the ends are followed. */
+  /** Scrolls back to the newest entries. Null if the table already follows them. */
   readonly follow: (() => void) | null;
 }
 
 export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   const [focus, setFocus] = useState<number | null>(null);
-  /** The last index that is folded while the ends are followed, and the end of the grid. */
+  /** The scroll bounds: the end of the last collapsed range, and the last index in the grid. */
   const limits = useRef({ folded: 0, end: 0 });
   useEffect(() => {
     const move = (by: number) =>
@@ -42,7 +42,7 @@ export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   };
 }
 
-/** Calls `move` with the number of entries to go forward. Returns a function that ends that. */
+/** Calls `move` with the number of entries for each horizontal scroll. Returns a function that stops listening. */
 function onSideways(element: HTMLElement, move: (by: number) => void): () => void {
   const ending = new AbortController();
   const options = { signal: ending.signal, passive: false };
@@ -56,7 +56,7 @@ function onSideways(element: HTMLElement, move: (by: number) => void): () => voi
   const onWheel = (event: WheelEvent) => {
     const { deltaX, deltaY, shiftKey } = event;
     if (!shiftKey && Math.abs(deltaX) <= Math.abs(deltaY)) return;
-    // A browser would take the gesture for "back".
+    // Keep the browser from treating the swipe as back navigation.
     event.preventDefault();
     add(deltaX || deltaY);
   };

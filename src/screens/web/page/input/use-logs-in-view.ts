@@ -1,11 +1,11 @@
-/** On a low phone the answer of a lesson covers the logs that it speaks of. */
+/** On short phone screens, a lesson's answer can cover the logs that it explains. */
 
 import { useEffect } from 'react';
 import type { LessonCard } from '../../../lesson/index.js';
 import { prefersStillness } from '../stage/use-flights.js';
 import { hiddenShareMax } from './use-stage-in-view.js';
 
-/** Scrolls the logs out from behind an answer about them, and back when the lesson goes on. */
+/** On phones, scrolls the logs out from behind a lesson's answer about them, and back at the next step. */
 export function useLogsInView(card: LessonCard | null | undefined): void {
   const answered = card?.phase === 'answered' && (card.look ?? 'logs') === 'logs' && card.step;
   useEffect(() => {
@@ -17,7 +17,7 @@ export function useLogsInView(card: LessonCard | null | undefined): void {
   }, [answered]);
 }
 
-/** Returns 0 where the lesson stands beside the logs. */
+/** Returns the scroll position that uncovers the logs, or 0 if the lesson is laid out beside them. */
 function scrollForLogs(): number {
   const [lesson, logs, stage] = ['.lesson', '.history .logs table', '.stage'].map((selector) =>
     document.querySelector(selector),

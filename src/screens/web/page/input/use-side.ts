@@ -1,4 +1,4 @@
-/** What the column beside the stage shows. A lesson and the welcome fold it away until somebody asks for it. */
+/** The state of the sidebar. During a lesson or the welcome screen, it is collapsed until the user opens it. */
 
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -7,7 +7,7 @@ import type { DeskState } from '../../../lesson/index.js';
 import { useKeys } from './use-keys.js';
 
 export type SideContent =
-  /** The selected node, and what happened. */
+  /** The panel of the selected node, and the event list. */
   | { readonly type: 'details' }
   | { readonly type: 'legend' }
   /** The history of the entry at an index. */
@@ -15,13 +15,13 @@ export type SideContent =
 
 export interface Side {
   readonly ref: RefObject<HTMLElement | null>;
-  /** Null when nothing was asked for: then the details are shown where there is no lesson. */
+  /** Null if the user has opened nothing. Outside lessons, the sidebar then shows the details. */
   readonly content: SideContent | null;
-  /** True once the details or an entry were asked for. */
+  /** True once the user has opened the details or an entry history. */
   readonly wasWanted: boolean;
-  /** Shows it, also on a phone, where the column is further down. */
+  /** Shows the content and scrolls to the sidebar, which on a phone is further down. */
   readonly open: (content: SideContent) => void;
-  /** Shows the details, and leaves a phone where it is. */
+  /** Shows the details without scrolling. */
   readonly unfold: () => void;
   readonly close: () => void;
 }
@@ -36,7 +36,7 @@ export function useSide(lessons: DeskState | null): Side {
   useEffect(() => {
     if (lesson !== null) setContent(null);
   }, [lesson]);
-  // The history of an entry covers the lesson, which must not go on unseen.
+  // Close the entry history when the lesson advances, because it covers the lesson.
   useEffect(() => {
     if (step !== null) setContent((shown) => (shown?.type === 'entry' ? null : shown));
   }, [step]);

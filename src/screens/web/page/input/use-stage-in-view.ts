@@ -1,11 +1,11 @@
-/** On a phone the page scrolls, so a lesson's button can be pressed while the stage is out of view. */
+/** Keeps the node drawing visible on phones, where a lesson's button can be pressed after scrolling past it. */
 
 import { useEffect } from 'react';
 
-/** The share of the stage's height that may be above the screen, as it is while somebody reads the logs. */
+/** The fraction of the node drawing that may be scrolled off the top, such as while the user reads the logs. */
 export const hiddenShareMax = 0.5;
 
-/** Scrolls back to the stage when a lesson goes on. */
+/** Scrolls back to the node drawing when a lesson button is clicked. */
 export function useStageInView(): void {
   useEffect(() => {
     const follow = ({ target }: MouseEvent) => {
@@ -13,7 +13,7 @@ export function useStageInView(): void {
       const stage = document.querySelector('.stage')?.getBoundingClientRect();
       if (stage && -stage.top > hiddenShareMax * stage.height) scrollTo({ top: 0 });
     };
-    // Before React, which may replace the button.
+    // Use the capture phase to run before React, which may replace the button.
     addEventListener('click', follow, { capture: true });
     return () => removeEventListener('click', follow, { capture: true });
   }, []);

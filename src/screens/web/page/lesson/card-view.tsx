@@ -1,4 +1,4 @@
-/** The texts of a lesson's card, around its choices. */
+/** Renders the text, question and result of a lesson step around its list of choices. */
 
 import type { ReactNode } from 'react';
 import type { LessonCard } from '../../../lesson/index.js';
@@ -7,7 +7,7 @@ import { ProseLine, ProseView } from './prose-view.js';
 interface CardViewProps {
   /** Null while the cluster starts. */
   readonly card: LessonCard | null;
-  /** The choices. */
+  /** The rendered list of choices. */
   readonly children: ReactNode;
 }
 

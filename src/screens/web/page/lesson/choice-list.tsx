@@ -1,4 +1,4 @@
-/** The choices of a step: buttons while one can choose, and afterwards the chosen one, the right one and the votes. */
+/** The choices of a lesson question. Once answered, marks the chosen and the correct one, and shows the votes. */
 
 import type { ReactNode } from 'react';
 import type { CardChoice, LessonCard } from '../../../lesson/index.js';
@@ -18,7 +18,7 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
       {card.choices.map((choice, at) => {
         const { text, isChosen, isRight, votes } = choice;
         const note = noteOf(choice);
-        // The answer needs the room of the wrong choices that nobody made.
+        // Hide wrong choices that nobody picked, to make room for the explanation.
         if (isRight === false && !isChosen && !votes) return null;
         return (
           <button

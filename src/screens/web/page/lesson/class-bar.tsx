@@ -1,4 +1,4 @@
-/** What a presenter has for a class: the number of votes, their tally on request, and the invitation. */
+/** The presenter's classroom controls: the vote count, a toggle for the tally, and the invitation dialog. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { encode } from 'uqr';
@@ -19,7 +19,7 @@ interface ClassBarProps {
 export function ClassBar({ audience, card, showsVotes, onShowVotes }: ClassBarProps): ReactNode {
   const [isInviting, setInviting] = useState(false);
   const votes = votesIn(card);
-  // Who has voted and left still counts.
+  // Viewers who voted and then disconnected still count.
   const voters = Math.max(votes, audience.viewers);
   return (
     <>
@@ -55,10 +55,10 @@ function Invitation({
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
-    // Otherwise the link has the focus, and the Enter that is meant to go on opens it.
+    // Focus the Close button. Otherwise the link gets the focus, and Enter would open it.
     dialog.current?.querySelector('button')?.focus();
   }, []);
-  // The page's other keys take Escape from the dialog.
+  // Handle Escape here, because the page's key handlers prevent the dialog's default handling.
   useKeys((key) => {
     const isBack = actionOf(key, 'cluster', 'page') === 'back';
     if (isBack) onClose();
@@ -113,7 +113,7 @@ function LoopbackAdvice(): ReactNode {
   );
 }
 
-/** The blank margin that the standard asks for, in modules. */
+/** The blank margin that the QR standard requires, in modules (squares). */
 const quietZone = 4;
 
 function QrCode({ text }: { text: string }): ReactNode {

@@ -1,4 +1,4 @@
-/** Takes the place of a lesson while an earlier moment is shown: its card tells of what has not happened yet. */
+/** Replaces the lesson panel while the user has rewound, because the lesson describes events that come later. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
 import type { TeachingCluster } from '../sources/shown-cluster.js';

@@ -18,25 +18,25 @@ import type {
 import { replyLines } from '../../../picture/index.js';
 import { requestAll } from '../sources/world-client.js';
 
-/** Where the world of a lesson is shown. */
+/** Callbacks into the page that hosts the lesson's simulation. */
 interface LessonPlace {
-  /** The world as it is now, also while an earlier moment is shown. */
+  /** Returns the simulation at its latest time, even while the user has rewound. */
   readonly world: () => World;
   readonly replaceWorld: (world: World) => void;
-  /** Resolves when the world may have changed: soon when something is expected. */
+  /** Resolves when it is time to poll the simulation again, sooner if a change is expected. */
   readonly untilChange: (isExpected: boolean) => Promise<void>;
   /** Returns what the student has done since the last call. */
   readonly takeStudentActions: () => readonly StudentAction[];
 }
 
-/** Everybody sees the same, and with this seed each lesson goes as its text says. */
+/** A fixed seed, so that everyone sees the same run and each lesson unfolds as its text describes. */
 const seed = 2;
-/** By then a leader is elected. */
+/** Enough simulated time for the first election to complete. */
 const electionMs = 1000;
 
 export class SimulatedLessonCluster implements LessonCluster {
   readonly #place: LessonPlace;
-  /** The commands that wait for their replies. */
+  /** Commands in flight: maps the function that polls for their replies to the promise's `resolve`. */
   readonly #waiting = new Map<
     ReturnType<typeof requestAll>,
     (replies: readonly string[]) => void
@@ -79,7 +79,7 @@ export class SimulatedLessonCluster implements LessonCluster {
     return { arrived: Promise.resolve(), replies };
   }
 
-  /** Called whenever time may have passed, so that a reply arrives at the same event at any pace. */
+  /** Call whenever time may have advanced, so that a reply resolves at the same event at any playback speed. */
   #deliverReplies(): void {
     for (const [arrived, resolve] of this.#waiting) {
       const replies = arrived();
@@ -94,7 +94,10 @@ export class SimulatedLessonCluster implements LessonCluster {
     this.#deliverReplies();
   }
 
-  /** The leases of a world outlast steps and forced timeouts anyway. It is given no lesson that needs Redis. */
+  /**
+   * Starts a new simulation. Ignores `trustClocks`, because simulated leases survive stepping and forced timeouts
+   * anyway, and `engine`, because lessons that need a real Redis are never simulated.
+   */
   async renew({
     trustClocks: _trustClocks,
     engine: _engine,

@@ -1,4 +1,4 @@
-/** A lesson beside the stage: its card, the buttons that go on, and the notes of a presenter. */
+/** The lesson panel: the current step, its navigation buttons, and the presenter's notes. */
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react';
 import { actionOf, keyTip } from '../../../../core/control/index.js';
@@ -38,7 +38,7 @@ function Panel({ lessons, world }: { lessons: DeskState; world: TeachingCluster 
     else if (name === 'notes') setNotes(!hasNotes);
     else if (name === 'predict' && card?.isOpen && card.choices[Number(key) - 1])
       choose(Number(key) - 1);
-    // A key that has nothing to do now, as while time runs, must not go to the timeline instead.
+    // Consume lesson keys even when they do nothing, such as during playback, so they do not move the timeline.
     return name !== null && (mayAct || name === 'predict');
   });
   const notes = untoldNotes(lessons);
@@ -87,7 +87,7 @@ function Panel({ lessons, world }: { lessons: DeskState; world: TeachingCluster 
   );
 }
 
-/** The length up to which a text without choices is one statement, which is shown large. */
+/** A step with no choices and at most this many characters is shown in a larger font. */
 const statementLengthMax = 200;
 
 function scaleOf(card: LessonCard | null): number {
@@ -98,7 +98,7 @@ function scaleOf(card: LessonCard | null): number {
   return isStatement ? 1.45 : 1.1;
 }
 
-/** The question of a step is on its card anyway, and later its answer too. */
+/** Returns the presenter's notes, minus those already on screen. None remain once the answer is shown. */
 function untoldNotes({ card, notes }: DeskState): DeskState['notes'] {
   const told = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
   const isAnswered = card?.phase === 'answered';
@@ -150,7 +150,7 @@ interface ButtonsProps {
 }
 
 function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
-  // Until something is chosen, the choices are what to click.
+  // Highlight the continue button only after a choice has been made.
   const isUndecided =
     card?.isOpen && card.choices.every(({ isChosen, votes }) => !isChosen && votes === null);
   const goClass = isUndecided ? 'go' : 'go primary';
@@ -177,7 +177,7 @@ function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
   );
 }
 
-/** How long a browser may take to begin a download. */
+/** How long the blob URL is kept alive for the browser to start the download. */
 const downloadMsMax = 60_000;
 
 function ReportButton({ name, text }: { name: string; text: string }): ReactNode {

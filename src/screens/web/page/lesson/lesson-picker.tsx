@@ -1,4 +1,4 @@
-/** Chooses a lesson, where lessons can be given. */
+/** A drop-down for starting or leaving a lesson. Hidden if no lessons are available. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
 import type { TeachingCluster } from '../sources/shown-cluster.js';

@@ -1,4 +1,4 @@
-/** Finds the lessons that the server has put into the document, for a page that gives them by itself. */
+/** Parses the lessons embedded in the HTML document, which the page runs on a simulated cluster. */
 
 import { type Lesson, parseLesson } from '../../../lesson/index.js';
 import { lessonsId } from '../../lessons-id.js';

@@ -24,7 +24,7 @@ function tagOf({ marker }: ProseBlock): 'p' | 'ul' | 'ol' {
 
 type Group = [ProseBlock, ...ProseBlock[]];
 
-/** The items of one list are a group, and so is each paragraph. */
+/** Groups consecutive items of the same list. Each paragraph is a separate group. */
 function groupsOf(blocks: readonly ProseBlock[]): Group[] {
   const groups: Group[] = [];
   for (const block of blocks) {

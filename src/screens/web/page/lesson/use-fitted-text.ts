@@ -1,22 +1,22 @@
-/** Makes a text as large as its box allows: nobody scrolls what a projector shows. */
+/** Scales text to the largest size that fits its box, because an audience cannot scroll a projected page. */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
-/** A text that does not fit at this size scrolls. */
+/** The minimum font size. Text that still does not fit scrolls. */
 const pixelsMin = 13;
 const scaleStep = 0.04;
 
-/** Returns the ref for a box that scrolls. `content` changes when its text does. */
+/** Returns a ref for the scrollable box. Pass a new `content` whenever the text changes, to refit it. */
 export function useFittedText(scaleMax: number, content: string): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another text needs another size.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refit whenever `content` changes.
   useLayoutEffect(() => {
     const box = ref.current;
     if (!box) return undefined;
     const refit = () => fit(box, scaleMax);
     refit();
     box.scrollTop = 0;
-    // The next frame, because a box that grows with its text would be resized by its own observer.
+    // Refit in the next frame, because resizing the box inside the callback would cause a ResizeObserver loop.
     let frame = 0;
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(frame);

@@ -1,4 +1,4 @@
-/** Lets a page that only looks vote, under a random name that outlasts a reconnect and a reload. */
+/** Lets a read-only viewer vote in a lesson, under a random id that survives reconnects and reloads. */
 
 import { useEffect } from 'react';
 import type { DeskState } from '../../../lesson/index.js';
@@ -8,12 +8,12 @@ const storageKey = 'leto-cluster voter';
 const nameBytes = 16;
 let voter: string | null = null;
 
-/** Returns the function that votes, or null for a page that is not a viewer's. */
+/** Returns a function that casts a vote, or null unless this page is a viewer. */
 export function useVoter(
   world: TeachingCluster,
   { audience, card }: DeskState,
 ): ((choice: number) => void) | null {
-  // Each message of a new connection has another `audience`, until the server knows the voter.
+  // `audience` is a new object in every message, so after a reconnect this retries until the server confirms.
   useEffect(() => {
     if (audience?.role === 'viewer' && !audience.hasJoined)
       world.teach({ type: 'join', voter: voterName() });
@@ -31,7 +31,7 @@ function voterName(): string {
     voter = localStorage.getItem(storageKey)?.match(/^[0-9a-f]{32}$/)?.[0] ?? voter;
     localStorage.setItem(storageKey, voter);
   } catch {
-    // A browser that stores nothing keeps the name until it reloads the page.
+    // Without localStorage, the id only lasts until the page is reloaded.
   }
   return voter;
 }

@@ -1,4 +1,4 @@
-/** A line that speaks Redis to one node, as a client would, and takes verbs such as `kill leader`. */
+/** An input that sends Redis commands to one node, and also accepts cluster commands such as `kill leader`. */
 
 import { type FormEvent, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import {
@@ -14,7 +14,7 @@ import type { ShownCluster } from '../sources/shown-cluster.js';
 
 interface Exchange {
   readonly number: number;
-  /** The line with its node in front. */
+  /** The command as displayed, prefixed with its node. */
   readonly command: string;
   /** Null while the node has not answered. */
   readonly lines: readonly string[] | null;
@@ -26,7 +26,7 @@ const exchangesShownMax = 3;
 interface CommandLineProps {
   readonly node: string;
   readonly world: ShownCluster;
-  /** Carries out a verb line. */
+  /** Runs a cluster command such as `kill leader`. */
   readonly actOn: (line: string) => void;
 }
 
@@ -37,7 +37,7 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
     setExchanges((all) => all.map((one) => (one.number === number ? { ...one, ...change } : one)));
   };
   const field = useRef<HTMLInputElement>(null);
-  // As in the terminal, a key opens it for one line. Who clicked it may write many.
+  // If a shortcut focused the input, it blurs after one command, as in the terminal UI. After a click it stays.
   const isForOneLine = useRef(false);
   useKeys((key) => {
     const action = actionOf(key, 'cluster', 'page');
@@ -105,7 +105,7 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
   );
 }
 
-/** Tab completes a verb line. When there is nothing to add, it moves the focus as usual. */
+/** Tab completes a cluster command. If there is nothing to complete, it moves the focus as usual. */
 function afterTab(event: KeyboardEvent, line: string, world: ShownCluster): string {
   const { view } = world.state();
   const completed =
@@ -114,7 +114,7 @@ function afterTab(event: KeyboardEvent, line: string, world: ShownCluster): stri
   return completed;
 }
 
-/** An answer that nobody can be sure of is neither a success nor a failure. */
+/** Renders a reply. UNCERTAIN (the write may have happened) is classed as neither success nor failure. */
 function ReplyText({ exchange: { lines, isFailure } }: { exchange: Exchange }): ReactNode {
   if (!lines) return <span className="pending">waiting for an answer …</span>;
   const isUncertain = lines.some((text) => text.startsWith('(error) UNCERTAIN'));

@@ -1,4 +1,4 @@
-/** Copies a link to what the page shows, and says so when that link would not reach other people. */
+/** A button that copies a link to the current view, and warns if the link may not work for other people. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../../core/base/index.js';
@@ -8,7 +8,7 @@ import { linkBaseOf } from '../sources/link-base.js';
 
 interface CopyLinkProps {
   readonly title: string;
-  /** Resolves with the end of the address, from `#` on. */
+  /** Resolves with the link's URL fragment, including the `#`. */
   readonly fragment: () => Promise<string>;
   readonly onProblem: (text: string) => void;
 }
@@ -20,7 +20,7 @@ interface MadeLink {
   readonly isLong: boolean;
 }
 
-/** How long to say that the link was copied. Then another moment can be. */
+/** How long the button reads "Copied". */
 const copiedMs = 2000;
 
 export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNode {
@@ -57,11 +57,11 @@ async function copyLink(fragment: Promise<string>): Promise<MadeLink> {
   return { link, isCopied, isLocal, isLong: link.length > linkLimits.mailedLengthMax };
 }
 
-/** Safari opens the clipboard only during the click, so it gets the promise. Plain HTTP has no clipboard. */
+/** Takes a promise, because Safari only allows clipboard access during the click. Returns false on plain HTTP. */
 async function toClipboard(text: Promise<string>): Promise<boolean> {
   const type = 'text/plain';
   const blob = text.then((link) => new Blob([link], { type }));
-  // The caller reports why there is no link.
+  // Avoid an unhandled rejection. The caller reports the error.
   blob.catch(() => {});
   try {
     await navigator.clipboard.write([new ClipboardItem({ [type]: blob })]);

@@ -1,4 +1,4 @@
-/** The biography of the entries at one index: what happened to each, and why. */
+/** The panel with the history of the entries at one log index: what happened to each, and why. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import type { Biography, EntryBiography } from '../../../../core/control/index.js';
@@ -13,7 +13,7 @@ interface EntryHistoryPanelProps {
   readonly onClose: () => void;
 }
 
-/** What happens to an entry may go on while its biography is read. */
+/** The polling interval. An entry's history can grow while the panel is open. */
 const askEveryMs = 1000;
 
 export function EntryHistoryPanel({ world, index, onClose }: EntryHistoryPanelProps): ReactNode {

@@ -1,4 +1,4 @@
-/** The space-time diagram and the timeline of roles. src/screens/picture draws both, for the report too. */
+/** Renders the space-time diagram and the role timeline, whose drawing code (screens/picture) the report shares. */
 
 import { createElement, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
@@ -16,9 +16,9 @@ import type { ShownCluster } from '../sources/shown-cluster.js';
 import { useSize } from '../use-size.js';
 
 const columnsMax = 150;
-/** A drawing has its own size at this size of the page's font, and grows with it for a projector. */
+/** The font size at which drawings are rendered 1:1. They scale with the font, such as in the projector theme. */
 const fontPx = 14;
-/** The timeline of roles is drawn again when it has grown by this share, or by this time if that is shorter. */
+/** The role timeline is redrawn when its time span has grown by `share`, and at least every `msMax`. */
 const growth = { share: 0.004, msMax: 1000 };
 
 interface FigureViewProps {
@@ -55,11 +55,11 @@ export function RolesView({ view, world }: FigureViewProps): ReactNode {
   return <div ref={ref}>{figure}</div>;
 }
 
-/** Follows the end of a drawing that is wider than the page, unless somebody looks at an earlier part. */
+/** Keeps a wide drawing scrolled to its right end, unless the user has scrolled back. */
 function FigureView({ label, names, drawing, legend }: Figure): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new drawing has a new end.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again whenever the drawing changes.
   useLayoutEffect(() => {
     if (ref.current && isAtEnd.current) ref.current.scrollLeft = ref.current.scrollWidth;
   }, [drawing]);

@@ -1,4 +1,4 @@
-/** The top of the page: who leads, whether clients are served, what is broken, and the pace of time. */
+/** The page header: the leader, whether clients are served, active faults, and the speed controls. */
 
 import type { ReactNode } from 'react';
 import {
@@ -27,7 +27,7 @@ interface HeaderProps {
 export function Header(props: HeaderProps): ReactNode {
   const { view, nowMs, press, mayAct, isPlayed, children } = props;
   const status = toStatus(view, nowMs);
-  // Stopped time is no fault, and the controls of time already show it.
+  // Pass speed 1 so that stopped time is not reported as an outage. The time controls already show it.
   const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   const [leader = '', ...others] = describeLeader(status, view).split('; ');
   return (

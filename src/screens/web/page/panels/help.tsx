@@ -1,4 +1,4 @@
-/** The keys and the signs of the page, in a dialog. */
+/** The help dialog, which lists the keyboard shortcuts and explains the symbols. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import {
@@ -44,7 +44,7 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
-    // The button at the end gets the focus, which would scroll a low window down.
+    // Scroll back to the top: focusing the Close button at the bottom scrolls the dialog in a short window.
     dialog.current?.scrollTo(0, 0);
   }, []);
   return (
@@ -67,7 +67,7 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
 }
 
 interface KeysProps {
-  /** What the keys act on. */
+  /** The heading of this group of shortcuts. */
   readonly title: string;
   readonly bindings: readonly KeyBinding[];
 }

@@ -1,7 +1,4 @@
-/**
- * What has come of all that happened: the logs side by side, the space-time diagram, or the roles over time. While
- * time stands still also what comes next.
- */
+/** Tabs for the logs, the space-time diagram and the role timeline. Also lists pending events while time is stopped. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import {
@@ -18,18 +15,18 @@ import { WaitingList } from './waiting-list.js';
 interface HistoryProps {
   readonly view: ClusterView;
   readonly world: ShownCluster;
-  /** Called with the index of an entry whose biography is wanted. */
+  /** Called with a log index when the user opens that entry's history. */
   readonly onOpen: (index: number) => void;
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
-  /** Stands beside the tabs. */
+  /** Rendered beside the tabs. */
   readonly children: ReactNode;
 }
 
 const tabs = ['Logs', 'Space and time', 'Roles'] as const;
 type Tab = (typeof tabs)[number];
 
-/** The figures are drawn from the events that nodes report, and the roles to scale, which needs time to pass. */
+/** The capabilities that each tab needs. Diagrams use node events, and the role timeline also needs a clock. */
 const needs: Readonly<Record<Tab, readonly Capability[]>> = {
   Logs: ['log'],
   'Space and time': ['messages'],
@@ -43,7 +40,7 @@ export function History(props: HistoryProps): ReactNode {
   const offered = tabs.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
   const chosen = offered.includes(wanted) ? wanted : offered[0];
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
-  // A step that says where to look was written for the page as it opens.
+  // Reset to the default tab, which lesson steps assume when they point at a panel.
   useEffect(() => {
     if (lookingStep !== null) setChosen('Logs');
   }, [lookingStep]);

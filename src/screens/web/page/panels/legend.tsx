@@ -1,4 +1,4 @@
-/** What the colours and marks of the page mean. It takes the place of the details, so it covers nothing. */
+/** The legend of colours and symbols. It replaces the details in the sidebar, so it does not cover the cluster. */
 
 import type { ReactNode } from 'react';
 import { isSupported, type Supporting } from '../../../../core/control/index.js';
@@ -6,7 +6,7 @@ import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { StageLegend } from '../stage/stage-legend.js';
 
-/** The classes are those of the cells of log-table-row.tsx. */
+/** `classes` must match the CSS classes that log-table-row.tsx gives its cells. */
 const logMarks = [
   { classes: 'committed', meaning: 'committed' },
   { classes: 'uncommitted', meaning: 'not known to be committed' },

@@ -1,4 +1,4 @@
-/** The line below the logs: it names what the picture shows at the moment, and nothing else. */
+/** The key below the log table. It lists only the symbols that are currently in use. */
 
 import type { ReactNode } from 'react';
 import { joinNames } from '../../../../core/base/index.js';
@@ -8,7 +8,7 @@ interface LogKeyProps {
   readonly grid: LogGrid;
   readonly commandOf: CommandOf;
   readonly onOpen: ((index: number) => void) | null;
-  /** Goes back to the ends of the logs. Null while they are followed. */
+  /** Scrolls back to the newest entries. Null if the table already follows them. */
   readonly onFollow: (() => void) | null;
 }
 

@@ -1,4 +1,4 @@
-/** Shares the width of the table of logs among its columns. All widths are in em. */
+/** Computes the column widths of the log table. All widths are in em. */
 
 import type { ClusterView } from '../../../../core/control/index.js';
 import {
@@ -10,7 +10,7 @@ import {
   termDigitsOf,
 } from '../../../picture/index.js';
 
-/** A column includes the gap in which its marks stand. `digit` and `char` follow from the fonts in logs.css. */
+/** A column's width includes the gap for its markers. `digit` and `char` depend on the fonts in logs.css. */
 export const logWidths = {
   name: 2.8,
   numbers: 12.6,
@@ -19,12 +19,12 @@ export const logWidths = {
   digit: 0.65,
   char: 0.53,
 };
-/** The gap before a cell grows by `wider` before commands get any room, so that its marks can be seen. */
+/** The gap before a cell. Spare width first adds `wider`, to keep markers visible, and only then goes to commands. */
 const gaps = { least: 0.4, wider: 0.35 };
-/** The characters of a usual command. */
+/** The length of a typical command. */
 const commandChars = 12;
 const columnCounts = { min: 6, max: 48 };
-/** From this width on matchIndex and nextIndex always have columns. Below it they get what the cells leave. */
+/** A table this wide always has matchIndex and nextIndex columns. A narrower one only if space is left over. */
 const numbersAlwaysWidthMin = 52;
 
 interface LogTableLayout {
@@ -83,7 +83,7 @@ export interface LogBlock {
   readonly isNamed: boolean;
 }
 
-/** One block stands for the entries that a snapshot has replaced. It is parted where a mark needs an edge to point at. */
+/** Merges compacted entries into one cell, split wherever a marker such as nextIndex needs a cell boundary. */
 export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): LogBlock[] {
   const isCompacted = (at: number) => cells[at]?.type === 'compacted';
   const isJoined = (at: number) =>

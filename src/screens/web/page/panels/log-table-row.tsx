@@ -18,12 +18,12 @@ import { blocksOf, type LogBlock } from './log-table-layout.js';
 interface RowProps {
   readonly grid: LogGrid;
   readonly row: LogRow;
-  /** What each cell has room for after its term. */
+  /** The command text of each cell, shortened to fit after the term. */
   readonly texts: readonly string[];
   readonly commandOf: CommandOf;
   /** True when matchIndex and nextIndex have columns. */
   readonly hasNumbers: boolean;
-  /** Null where entries have no history. */
+  /** Opens an entry's history. Null if the cluster does not support entry histories. */
   readonly onOpen: ((index: number) => void) | null;
   readonly onUnfold: (fold: IndexRange) => void;
 }
@@ -67,7 +67,7 @@ function Cell(props: RowProps & LogBlock): ReactNode {
     >
       <button
         type="button"
-        // The keyboard has the button above the column.
+        // Keyboard users have the equivalent button in the column header.
         tabIndex={-1}
         title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
         disabled={!isFolded && !onOpen}

@@ -71,10 +71,10 @@ export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode 
   );
 }
 
-/** Asks for the commands that the grid shows. A recording has only those that the page knew before. */
+/** Fetches the commands of the visible entries. During a replay, only already cached commands are available. */
 function useLearning(world: ShownCluster, grid: LogGrid): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  // A live world has a new map for each cluster.
+  // A memo dependency, because `LiveCluster` replaces this cache when the server switches clusters.
   const known = world.commands;
   const commands = useMemo(
     () => new EntryCommands(known, (question) => world.ask(question), redraw),

@@ -1,4 +1,4 @@
-/** What happened, one sentence an event, with its reason. */
+/** The event list: one sentence per event, with its reason. */
 
 import { memo, type ReactNode } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
@@ -10,14 +10,14 @@ const runsShownMax = 120;
 
 interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly timeText: ShownCluster['timeText'];
-  /** What is about to happen. Null unless time was stopped before a turning point. */
+  /** The predicted next events. Null unless "What next?" has stopped time just before them. */
   readonly foretold: readonly string[] | null;
   readonly onForetell: ShownCluster['foretell'];
-  /** Shows an earlier moment, which is given as a date in milliseconds. */
+  /** Rewinds to the given timestamp, in milliseconds. */
   readonly onGoBack: (dateMs: number) => void;
 }
 
-/** Most changes of a view bring no event, and then the list stays as it is. */
+/** Memoized, because most changes of the cluster view add no event. */
 export const Narration = memo(function Narration({
   events,
   timeText,
@@ -72,7 +72,7 @@ export const Narration = memo(function Narration({
   );
 });
 
-/** The step in which events are dated. */
+/** The resolution of event timestamps. */
 const dateStepMs = 1;
 
 interface EventLineProps extends Pick<NarrationProps, 'timeText' | 'onGoBack'> {
@@ -80,7 +80,7 @@ interface EventLineProps extends Pick<NarrationProps, 'timeText' | 'onGoBack'> {
   readonly isLatest: boolean;
 }
 
-/** A sentence says what happened, and after a colon why. Only the latest reason is unfolded. */
+/** Renders an event's text, of the form "what: why". Only the latest event has its reason expanded. */
 function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): ReactNode {
   const { last } = run;
   const { text, times } = runWords(run);
@@ -96,11 +96,11 @@ function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): React
       <button
         type="button"
         className="moment"
-        // The keyboard has the timeline.
+        // Keyboard users can rewind with the timeline instead.
         tabIndex={-1}
         title="Show the moment before this"
         onClick={({ currentTarget }) => {
-          // What had happened until then ends where the list ends.
+          // After rewinding, the relevant events are at the end of the list, which is top 0 with column-reverse.
           currentTarget.closest('.stories')?.scrollTo({ top: 0 });
           onGoBack(Date.parse(last.at) - dateStepMs);
         }}

@@ -1,4 +1,4 @@
-/** The selected node: what it says of itself, and everything that can be done to it. */
+/** The panel of the selected node: its reported state, and the actions available on it. */
 
 import { type ReactNode, useState } from 'react';
 import {
@@ -24,9 +24,9 @@ interface NodePanelProps {
   readonly world: ShownCluster;
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
-  /** Does what the key of the action does. */
+  /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
-  /** Carries out a line such as `kill leader`. */
+  /** Runs a cluster command such as `kill leader`. */
   readonly actOn: (line: string) => void;
 }
 
@@ -103,7 +103,7 @@ function ReconnectButton({ view, node, act }: ButtonProps): ReactNode {
   );
 }
 
-/** It asks first, because Undo does not bring a member back. */
+/** Needs a second click to confirm, because Undo does not restore a removed member. */
 function RemoveButton({ node: { id }, act }: Omit<ButtonProps, 'view'>): ReactNode {
   const [isAsking, setAsking] = useState(false);
   const press = () => {

@@ -1,4 +1,4 @@
-/** Says why something could not be opened, until it is read and closed. */
+/** A dismissible error banner. */
 
 import type { ReactNode } from 'react';
 import { useKeys } from '../input/use-keys.js';

@@ -1,4 +1,4 @@
-/** The page on a simulated cluster: its timeline goes back to any moment, and a link takes it elsewhere. */
+/** The page for a simulated cluster, with a timeline that rewinds to any time and a button that copies a link. */
 
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
@@ -15,11 +15,11 @@ import { Problem } from './problem.js';
 
 interface SimulatedPageProps {
   readonly world: SimulatedCluster;
-  /** Why the world is not the one that the address asks for. Null when it is. */
+  /** Why the simulation in the URL could not be opened as requested, or null. */
   readonly problem: string | null;
 }
 
-/** The world waits while a recording is shown in its place. */
+/** Shows the simulation, or pauses it while a dropped recording plays. */
 export function SimulatedPage({ world, problem: firstProblem }: SimulatedPageProps): ReactNode {
   const { recorded, problem, leave, showProblem, closeProblem } = useRecording(firstProblem);
   return (

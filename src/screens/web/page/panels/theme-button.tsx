@@ -1,4 +1,4 @@
-/** Changes the colours: as the system has them, light, dark, or with a high contrast for a projector. */
+/** The theme selector: system, light, dark, or high contrast for a projector. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 
@@ -39,7 +39,7 @@ function storedTheme(): Theme {
   return names.find((theme) => theme === stored) ?? 'system';
 }
 
-/** Null where the browser allows none, as in some private windows. */
+/** Returns null if the browser blocks localStorage, as in some private windows. */
 function storage(): Storage | null {
   try {
     return localStorage;

@@ -38,7 +38,7 @@ export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
         <button
           key={button.action}
           type="button"
-          // Unlike `disabled`, it can still be tapped to learn why: a phone shows no tooltips.
+          // Unlike `disabled`, this lets a tap show why the button is unavailable. Phones have no tooltips.
           aria-disabled={button.obstacle !== null}
           title={inEngineWords(view, button.obstacle ?? tipOf(button))}
           onClick={() => use(button)}

@@ -1,6 +1,6 @@
 /**
- * What waits while time stands still, in the order in which it would happen. It is one line beside the tabs, so that it
- * takes no room from the logs. Unfolded, it lets each event happen out of its turn.
+ * Lists the pending messages and timers while time is stopped, earliest first. Collapsed, it is one line beside the
+ * tabs and takes no room from the logs. Expanded, it lets the user run events out of order.
  */
 
 import type { ReactNode } from 'react';
@@ -23,7 +23,7 @@ interface WaitingListProps {
 
 export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode {
   const { held, speed } = view;
-  // It stays in the document while time runs, so that it stays folded or unfolded.
+  // Stay mounted while time runs, so that <details> keeps its open state.
   return (
     <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
       <summary title="the messages and timers that wait, the next one first">
@@ -72,7 +72,7 @@ function detailsOf({ term, details }: MessageNote): string {
 
 type ChoicesProps = Omit<WaitingListProps, 'mayAct'> & { readonly event: HeldEvent };
 
-/** A timer can only be run. */
+/** The buttons for a pending event. A message can be delivered, lost or delayed; a timer can only be fired. */
 function Choices({ view, event, act }: ChoicesProps): ReactNode {
   const change = (type: HeldIntent['type']) => () => act({ type, event: heldName(event) });
   if (event.type === 'timer') {

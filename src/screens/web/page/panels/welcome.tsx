@@ -1,4 +1,4 @@
-/** The way into a new simulated cluster: what Raft is, and two things to try. */
+/** The welcome panel of a new simulation: what Raft is, and two things to try. */
 
 import type { ReactNode } from 'react';
 import { challengesUrlName } from '../../lessons-id.js';

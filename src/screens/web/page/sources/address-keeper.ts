@@ -1,4 +1,4 @@
-/** Keeps the address of the page in step with its simulated world, so that a reload comes back to the same place. */
+/** Keeps the URL in sync with the simulation, so that a reload restores the same state. */
 
 import { thrownMessage } from '../../../../core/base/index.js';
 import { toLessonLink } from './lesson-link.js';
@@ -6,23 +6,21 @@ import type { SimulatedCluster } from './simulated-cluster.js';
 import { linkToShare } from './world-link.js';
 
 /**
- * The pause after a write. Safari refuses more than three a second. A long address costs time, and room in the
- * browser's history, so it is written less often.
+ * The delay between URL updates. Safari refuses more than three per second. A long URL is slow to build and takes space
+ * in the browser's history, so it is updated less often.
  */
 const pauseMs = { min: 400, perCharacter: 0.25, max: 10_000 };
 
-/**
- * Returns the fragment that leads to what a world shows.
- * @throws {LetoError} as `linkToShare` does
- */
+/** Returns the URL fragment for what the simulation currently shows. @throws {LetoError} as `linkToShare` does */
 export async function fragmentOf(world: SimulatedCluster): Promise<string> {
   const { bookmark, branch } = world;
   return bookmark ? toLessonLink(bookmark) : linkToShare(branch.world.recipe, shownMsOf(world));
 }
 
 /**
- * Returns the way to stop. The address stays as it is until the visitor has done something, so a new world stays
- * new, and a damaged link can still be mended. `onProblem` is called once when the address falls behind.
+ * Starts syncing the URL, and returns a function that stops. The URL is untouched until the user acts, so a reload
+ * still starts a new simulation and a broken link can still be fixed. Calls `onProblem` once when updates start
+ * failing.
  */
 export function keepAddress(
   world: SimulatedCluster,
@@ -36,7 +34,7 @@ export function keepAddress(
   let isStopped = false;
   const write = async () => {
     const fragment = await fragmentOf(world);
-    // An address that the visitor has entered meanwhile is being loaded.
+    // Do not overwrite a URL that the user has entered in the meantime.
     if (isStopped || location.hash !== hash) return;
     history.replaceState(null, '', fragment);
     hash = location.hash;
@@ -50,7 +48,7 @@ export function keepAddress(
   const look = () => {
     if (isPausing || isStopped) return;
     const deeds = deedsOf(world);
-    // Heartbeats are no events, so a quiet cluster leaves the address alone.
+    // Heartbeats do not count as events, so an idle cluster causes no URL updates.
     const news = world.bookmark ? deeds : `${deeds} ${lastEventOf(world)}`;
     if (written === null ? deeds === untouched : news === written) return;
     written = news;
@@ -71,7 +69,7 @@ export function keepAddress(
   };
 }
 
-/** Returns a text that changes with whatever the visitor does. */
+/** Returns a fingerprint that changes with every user action. */
 function deedsOf(world: SimulatedCluster): string {
   const { bookmark, branch, branches, isPast, sought } = world;
   if (bookmark) return toLessonLink(bookmark);

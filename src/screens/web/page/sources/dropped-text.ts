@@ -3,7 +3,7 @@
 import { decodeText, textFormOf } from '../../../../core/base/index.js';
 import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.js';
 
-/** Rejects with an error whose message completes the sentence "<file> ...". */
+/** Reads a dropped recording. Rejects with an error whose message completes the sentence "<file> ...". */
 export async function droppedText(file: Blob): Promise<string> {
   if (file.size > recordingInMemoryBytesMax) {
     const limit = `${recordingInMemoryBytesMax / 1024 ** 2} MiB`;

@@ -1,19 +1,19 @@
 /**
- * Looks ahead in a copy of a simulated world, and lets the world run until just before its next turning point. A real
- * cluster cannot do this: what its nodes will do is not decided.
+ * Implements "What next?": runs a copy of the simulation ahead to find the next notable event (a turning point), then
+ * advances the original to just before it. This needs determinism, so a real cluster cannot do it.
  */
 
 import { predictEvent } from '../../../../core/control/index.js';
 import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.js';
 import { SlicedReplay } from './sliced-replay.js';
 
-/** How far to look, in election timeouts and at least. A cluster that is calm for so long stays calm. */
+/** Look ahead this many election timeouts, and at least `msMin`. A cluster that is idle that long stays idle. */
 const horizon = { timeouts: 4, msMin: 3000 };
-/** How far the copy advances at a time. */
+/** The step by which the look-ahead copy of the simulation advances. */
 const lookStepMs = 50;
-/** The longest time that a viewer waits for the turning point, however slowly time runs. */
+/** The longest real time that reaching the predicted event may take, however slow the simulation speed is. */
 const wayMsMax = 1200;
-/** Events are dated in whole milliseconds, and a world stops this long before one begins. */
+/** The simulation stops this long before the predicted event's timestamp, which is in whole milliseconds. */
 const marginMs = 0.001;
 
 /** The events of one simulated millisecond. */
@@ -23,17 +23,17 @@ interface TurningPoint {
   readonly texts: readonly string[];
 }
 
-/** A world in one state, which ends when something is done to it. */
+/** A simulation and its count of user actions, to detect when a further action invalidates a prediction. */
 interface Standpoint {
   readonly world: World;
   readonly acts: number;
 }
 
 interface Way extends Standpoint {
-  /** The time before which all was foretold already. */
+  /** Events before this time are ignored, because they were already predicted. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
-  /** Null while the copy is made. The world then advances by `msPerMs` for each millisecond of the viewer. */
+  /** The predicted event, or null while copying. `msPerMs` is the speed towards it, in simulated ms per real ms. */
   goal: (TurningPoint & { readonly msPerMs: number }) | null;
 }
 
@@ -41,14 +41,14 @@ export class Foresight {
   #way: Way | null = null;
   #forecast: (Standpoint & TurningPoint) | null = null;
 
-  /** Returns what is about to happen in a world that was stopped before it, and null for any other. */
+  /** Returns the predicted events if `world` is stopped just before them, and otherwise null. */
   forecastFor(world: World): readonly string[] | null {
     return this.#forecastOf(world)?.texts ?? null;
   }
 
-  /** Lets what was foretold happen, and sets out for the turning point after it. */
+  /** Starts running towards the next notable event, past any that was already predicted. */
   setOut(world: World): void {
-    // Time must be started and stopped again.
+    // Starting and stopping the clock takes two actions, which must fit within `actsMax`.
     if (this.isUnderWayIn(world) || world.recipe.acts.length + 2 > actsMax) return;
     const told = this.#forecastOf(world);
     if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
@@ -56,21 +56,21 @@ export class Foresight {
     this.#forecast = null;
   }
 
-  /** Stopping time gives up the way. */
+  /** Whether `world` is running towards a predicted event. Cancels that if the user has stopped time. */
   isUnderWayIn(world: World): boolean {
     if (this.#way?.world === world && world.view.speed === 0) this.#way = null;
     return this.#way?.world === world;
   }
 
-  /** Takes the place of `World.advance` while under way. */
+  /** Call instead of `World.advance` while running towards a predicted event. */
   advance(ms: number): void {
     if (!this.#way) return;
     const { world, fromMs } = this.#way;
-    // What was done meanwhile may have changed what comes next.
+    // Predict again if the user has acted in the meantime.
     if (!isCurrent(this.#way)) this.#way = wayFrom(world, fromMs);
     this.#way.goal ??= goalOf(this.#way);
     const { goal } = this.#way;
-    // The world waits for its copy, or it could pass a turning point.
+    // Do not advance until the prediction is ready, or the event could be missed.
     if (!goal) return;
     const leftMs = Math.max(0, goal.atMs - marginMs - world.nowMs);
     const stepMs = Math.min(leftMs, ms * goal.msPerMs);
@@ -99,7 +99,7 @@ function wayFrom(world: World, fromMs: number): Way {
   return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
 }
 
-/** Returns null while the copy is not complete. */
+/** Continues copying the simulation, and predicts the next event from the copy. Null until the copy is complete. */
 function goalOf({ world, fromMs, copying }: Way): Way['goal'] {
   const copy = copying.proceed();
   if (!copy) return null;
@@ -107,12 +107,12 @@ function goalOf({ world, fromMs, copying }: Way): Way['goal'] {
   return { ...point, msPerMs: Math.max(world.view.speed, (point.atMs - world.nowMs) / wayMsMax) };
 }
 
-/** Advances the world until it has met one, or has reached the horizon. */
+/** Advances `world` to its next notable event. Returns null if there is none within `horizon`. */
 function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
   const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
   const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
   const met: { readonly atMs: number; readonly text: string }[] = [];
-  // The millisecond of the first event must be over, since others may share it.
+  // Run past the first event's millisecond, because other events may have the same timestamp.
   while (world.nowMs < (met[0] ? met[0].atMs + 1 : endMs)) {
     world.advance(lookStepMs / world.view.speed);
     for (const change of world.takeChanges()) {

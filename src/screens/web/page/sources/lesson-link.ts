@@ -1,6 +1,6 @@
 /**
- * A place in a lesson as the fragment of an address, which people can also write by hand:
- * `#lesson=election&step=3&predictions=1b-2a`. Without a field `v` it has version 1.
+ * Encodes a position in a lesson as a URL fragment, which can also be written by hand:
+ * `#lesson=election&step=3&predictions=1b-2a`. The version field `v` defaults to 1.
  */
 
 import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.js';
@@ -14,14 +14,14 @@ const firstLetter = 'a'.charCodeAt(0);
 
 export interface LessonBookmark {
   readonly name: string;
-  /** From 1 on. */
+  /** The step number, starting at 1. */
   readonly step: number;
   readonly predictions: DeskState['predictions'];
 }
 
 interface LinkedLesson {
   readonly bookmark: LessonBookmark;
-  /** What the link asks for, and the lesson does not have. Null when it has everything. */
+  /** A warning if the link names a step or choice that the lesson lacks, otherwise null. */
   readonly problem: string | null;
 }
 

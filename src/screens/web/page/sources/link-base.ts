@@ -8,7 +8,7 @@ interface LinkBase {
 
 const loopback = /^(?:127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\]|(?:.+\.)?localhost\.?)$/;
 
-/** `own` is the address of the page, and `baseUrl` the one at which its maker has published it, if any. */
+/** `own` is the page's current URL. If that is local, links use `baseUrl`, where the page is published, if any. */
 export function linkBaseOf(own: string, baseUrl: string | null): LinkBase {
   const url = new URL(baseUrl !== null && isLocal(new URL(own)) ? baseUrl : own);
   url.hash = '';

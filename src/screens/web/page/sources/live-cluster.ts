@@ -1,4 +1,4 @@
-/** A cluster behind the WebSocket of the server that served this page. */
+/** The browser's client for a live cluster, over a WebSocket to the server that served this page. */
 
 import { fromErrorData, LetoError } from '../../../../core/base/index.js';
 import {
@@ -29,7 +29,7 @@ import { Tape } from './tape.js';
 /** How long to wait before the page connects again. */
 const reconnectMs = 1000;
 
-/** Why the server will not have this page, by the code with which it closes. */
+/** The error messages for the close codes with which the server rejects this page. */
 const refusals: Readonly<Partial<Record<number, string>>> = {
   [badTokenCode]: 'This address is incomplete or no longer valid.',
   [otherVersionCode]: 'This address belongs to another version of leto-cluster.',
@@ -43,7 +43,7 @@ interface Pending {
   readonly reject: (error: LetoError) => void;
 }
 
-/** A request before it has its number. */
+/** A request before its sequence number is assigned. */
 type Numberless<T> = T extends unknown ? Omit<T, 'number'> : never;
 
 export class LiveCluster implements ShownCluster, TeachingCluster {
@@ -55,11 +55,11 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   #socket: WebSocket | null = null;
   #requests = 0;
   #frame: number | null = null;
-  /** What the cluster's clock is ahead of this page's. */
+  /** The offset from this page's `performance.now()` to the cluster's clock. */
   #aheadMs = 0;
-  /** What the cluster's date is ahead of this page's. */
+  /** The offset from this page's `Date.now()` to the cluster's wall clock. */
   #dateAheadMs = 0;
-  /** The time of this page at which the cluster was lost. Its clocks stand still from then on. */
+  /** The local time at which the cluster ended or disconnected. The displayed clocks freeze at this time. */
   #lostAt: { readonly nowMs: number; readonly dateMs: number } | null = null;
   #isPresenter = false;
   #clusters = 0;
@@ -92,7 +92,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   readonly timeText = timeOfDay;
   readonly dateMs = () => (this.#lostAt?.dateMs ?? Date.now()) + this.#dateAheadMs;
 
-  /** Null until the first view has arrived. */
+  /** The in-memory recording used for rewinding. Null until the first view has arrived. */
   get tape(): Tape | null {
     return this.#tape;
   }
@@ -101,7 +101,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     return this.#request({ type: 'act', line: verbLineOf(intent) });
   }
 
-  /** Once the cluster is lost, its last view still tells something about entries. */
+  /** After a disconnect, entry history queries (`why`) are answered from the last known view. */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     const { view } = this.#state;
     if (this.#lostAt && view && question.type === 'why') {
@@ -114,7 +114,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     return this.#request({ type: 'command', node, line });
   }
 
-  /** What fails is a lost connection, which the page shows anyway. */
+  /** Sends a lesson request. Errors are ignored, because the page already reports a lost connection. */
   teach(wish: DeskRequest): void {
     this.#request({ type: 'lesson', wish }).catch(() => {});
   }
@@ -142,7 +142,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     return this.#state.view?.events.some(isEndOfCluster) ?? false;
   }
 
-  /** Stops all that moves or invites a click. */
+  /** Freezes the clocks and animations, and disables the controls, once the cluster has ended or disconnected. */
   #lose(trouble: string): void {
     this.#lostAt ??= { nowMs: performance.now(), dateMs: Date.now() };
     this.#tape?.stop();
@@ -156,7 +156,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     switch (message.type) {
       case 'welcome':
         this.#isPresenter = message.mayAct;
-        // A viewer's address stays whole, so that it can be passed on.
+        // Hide only the presenter's token. A viewer's stays in the URL, so that the link can be shared.
         if (message.mayAct) hideToken(this.#token);
         return;
       case 'view':
@@ -184,7 +184,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     }
   }
 
-  /** Another cluster has other entries, and the past of the one before is not its past. */
+  /** Shows a full view. If it belongs to a different cluster, discards the cached commands and the recording. */
   #showAfresh(view: ClusterView, nowMs: number): void {
     const latest = this.#state.view?.events.at(-1);
     if (
@@ -211,12 +211,12 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     });
   }
 
-  /** Where lessons are given, the end of one cluster is the start of the next. */
+  /** Reports that the cluster has ended, except with lessons, where a new cluster follows. */
   #noticeEnd(): void {
     if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
   }
 
-  /** A full view comes where changes are missing. */
+  /** Starts a new part of the recording, because a full view means that changes may have been missed. */
   #record(first: ClusterView): void {
     this.#tape ??= new Tape({
       view: () => this.#state.view ?? first,

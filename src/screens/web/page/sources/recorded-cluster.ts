@@ -11,8 +11,8 @@ export class RecordedCluster implements ShownCluster {
   #state: ShownState;
 
   /**
-   * Plays from `t` on, in milliseconds since the recording began. It holds no commands: `commands` are those
-   * that are known from elsewhere.
+   * Starts playing `t` milliseconds into the recording. A recording does not contain the commands of log entries, so
+   * `commands` supplies any that are already known.
    * @throws {LetoError} LETO_DATA_FOREIGN, LETO_DATA_DAMAGED
    */
   constructor(name: string, text: string, t = 0, commands = new Map<string, string>()) {
@@ -41,7 +41,7 @@ export class RecordedCluster implements ShownCluster {
     };
   };
 
-  /** Shows the moment of a date, and waits there. */
+  /** Seeks to a wall-clock time and pauses there. */
   readonly pauseAtDate = (dateMs: number) => {
     const { player } = this;
     player.pauseAt(player.positionMs + dateMs - player.dateMs());

@@ -1,4 +1,4 @@
-/** What the page shows and acts on: a running cluster, or something that behaves like one. */
+/** The interface through which the page shows and controls a live, recorded or simulated cluster. */
 
 import type { ClusterHandle, ClusterView } from '../../../../core/control/index.js';
 import type { DeskRequest, DeskState } from '../../../lesson/index.js';
@@ -7,52 +7,49 @@ import type { LineReply } from '../../../picture/index.js';
 export interface ShownState {
   /** Null until the first view has arrived. */
   readonly view: ClusterView | null;
-  /** False for a page that only looks, and for a recording. */
+  /** False for a read-only viewer, and for a recording. */
   readonly mayAct: boolean;
-  /** Why nothing new arrives: the cluster has ended, or cannot be reached. Null while all is well. */
+  /** An error message if the cluster has ended or is unreachable, otherwise null. */
   readonly trouble: string | null;
-  /**
-   * False where election timers stand still: at an earlier moment, and in a recording, which leaves out most of
-   * what refills them.
-   */
+  /** Whether to animate election timers. False after rewinding, and in recordings, which omit most timer resets. */
   readonly timersRun: boolean;
-  /** Changes when what was shown before is not the past of what is shown now: after going back, or in another cluster. */
+  /** Identifies the timeline being shown. Changes after a rewind or a switch of cluster, to reset stale UI state. */
   readonly course: string;
-  /** Null while the page shows the present. */
+  /** Null unless a recording is being shown. */
   readonly playback: PlaybackState | null;
-  /** Null where no lessons can be given. */
+  /** Null if no lessons are available. */
   readonly lessons: DeskState | null;
-  /** What is about to happen, after `foretell` has stopped time: empty when nothing is. Null at any other moment. */
+  /** The upcoming events once `predict` has stopped time, or empty if there are none. Null at any other time. */
   readonly foretold: readonly string[] | null;
 }
 
-/** How a recording is played at the moment. */
+/** The state of the recording player. */
 export interface PlaybackState {
-  /** Both in milliseconds since the recording began. */
+  /** The position and the duration are in milliseconds from the start of the recording. */
   readonly positionMs: number;
   readonly durationMs: number;
   readonly isPlaying: boolean;
   readonly speed: number;
 }
 
-/** A world in which lessons are given. */
+/** A cluster that can run lessons. */
 export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe'> {
   teach(wish: DeskRequest): void;
 }
 
-/** Adds to a cluster the state that React renders, which includes its view. */
+/** A cluster handle, extended with the state that React renders. */
 export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' | 'ask'> {
   /** Returns the same object until something has changed. */
   readonly state: () => ShownState;
   /** Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;
-  /** The commands of entries, by `index term`. An entry never changes (3.5). */
+  /** A cache of log entries' commands, keyed by `index term`, which identifies an entry for good (3.5). */
   readonly commands: Map<string, string>;
-  /** Writes the time of an event, which is an ISO time. */
+  /** Formats an event's ISO timestamp for display. */
   readonly timeText: (at: string) => string;
   /** The current date, in milliseconds. */
   readonly dateMs: () => number;
-  /** Lets time run until just before the next turning point. Absent where nobody can look ahead. */
+  /** Runs until just before the next notable event, and predicts it. Only simulations support this. */
   readonly foretell?: () => void;
   /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
   send(node: string, line: string): Promise<LineReply>;

@@ -1,7 +1,4 @@
-/**
- * A cluster inside this tab, in simulated time. Any earlier moment can be shown again, and what is then done
- * begins another branch.
- */
+/** A simulated cluster that runs in the browser. It can rewind to any time, and acting in the past starts a branch. */
 
 import {
   type AnswerTo,
@@ -26,20 +23,20 @@ import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
-/** How often the page moves on, and the longest step: a hidden tab does not catch up. */
+/** The interval between simulation ticks, and the most that one tick advances, so a hidden tab does not catch up. */
 const frameMs = 40;
 const stepMsMax = 200;
 
-/** A new world has elected its leader before one looks, and is then slow enough to be seen. */
+/** A new simulation first runs this long to elect a leader, then slows to `firstSpeed` so that it can be followed. */
 const introductionMs = 2000;
 const firstSpeed = 0.1;
 
-/** How often a lesson looks at the world while something happens, and while a student reads. */
+/** How often a lesson polls the simulation: while a change is expected, and while the student is reading. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
-/** The number of deeds that wait for the lesson to look at them. */
+/** The maximum number of student actions queued for the lesson to check. */
 const studentActionsMax = 1000;
 
-/** One course of events. The first begins with the world, and each other at a moment of another one. */
+/** One timeline of the simulation. The first starts at time 0, and each later one forks from another at `fromMs`. */
 interface Branch {
   readonly world: World;
   readonly fromMs: number;
@@ -50,21 +47,21 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   readonly #listeners = new Set<() => void>();
   #branches: readonly Branch[];
   #branch: Branch;
-  /** An earlier moment of the branch. Null while its end is shown. */
+  /** The earlier state being shown after a rewind. Null while the branch's latest state is shown. */
   #past: World | null = null;
-  /** The earlier moment that is being rebuilt, to be shown next. */
+  /** The replay that is rebuilding an earlier state for `seek`, if one is in progress. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
-  /** How often another moment or branch was shown. */
+  /** Counts rewinds and branch switches. */
   #jumps = 0;
   readonly #foresight = new Foresight();
   readonly #desk: LessonDesk | null;
   #deeds: StudentAction[] = [];
-  /** The act with which a new world begins. Null for the world of a link. */
+  /** A new simulation's setup action, to detect whether the user has acted since. Null if opened from a link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
-  /** `shared` is the world of a link, or null for a new one. `lessons` are those that can be given. */
+  /** `shared` is a simulation restored from a link, or null to start a new one. */
   constructor(shared: World | null, lessons: readonly Lesson[]) {
     this.#desk = lessons.length === 0 ? null : this.#newDesk(lessons);
     this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
@@ -104,7 +101,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return this.#branch;
   }
 
-  /** True for a new world, until something is done to it or a lesson is chosen. */
+  /** True for a new simulation until the user acts on it or starts a lesson. */
   get isUntouched(): boolean {
     const isAsNew = this.#firstAct !== null && this.#branch.world.view.lastAct === this.#firstAct;
     return isAsNew && this.#branches.length === 1 && this.#desk?.state().current == null;
@@ -114,19 +111,19 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return this.#past !== null;
   }
 
-  /** Null unless an earlier moment is still being rebuilt. */
+  /** The progress of a `seek` that is still replaying, or null. */
   get sought(): Pick<SlicedReplay, 'reachedMs' | 'untilMs'> | null {
     return this.#sought;
   }
 
-  /** Where the student is in a lesson, until it is left. Null without a lesson. */
+  /** The student's position in the current lesson, or null if no lesson is open. */
   get bookmark(): LessonBookmark | null {
     const lessons = this.#desk?.state();
     if (lessons?.current == null) return null;
     return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
   }
 
-  /** True while a lesson is given: it goes on at the end of its branch, whatever is shown. */
+  /** True while a lesson is in progress. It runs on the branch's latest state, even if the user has rewound. */
   get isTaught(): boolean {
     const lessons = this.#desk?.state();
     return lessons?.current != null && !lessons.isOver;
@@ -142,7 +139,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#desk?.take(wish);
   }
 
-  /** Shows an earlier moment of the branch, in simulated milliseconds. */
+  /** Rewinds the view to `ms` of simulated time on the current branch. */
   readonly seek = (ms: number) => {
     const { world } = this.#branch;
     this.#sought = ms < world.nowMs ? new SlicedReplay(forkInSteps(world, ms), ms) : null;
@@ -159,7 +156,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#sought = null;
   }
 
-  /** Goes on from the shown moment, in a branch of its own if it is an earlier one. */
+  /** Continues from the time being shown, starting a new branch if that time is in the past. */
   goOn(): void {
     this.#sought = null;
     if (!this.#past) return;
@@ -171,7 +168,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#changed();
   }
 
-  /** Shows the end of a branch. */
+  /** Switches to the latest state of a branch. */
   show(branch: Branch): void {
     if (branch !== this.#branch) this.commands.clear();
     this.#jumps += 1;
@@ -182,7 +179,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   }
 
   async dispatch(intent: Intent): Promise<readonly string[]> {
-    // What cannot be done begins no branch.
+    // Act first, so that an action that throws does not start a new branch.
     const nodes = this.#shown.act(intent);
     this.goOn();
     this.#addStudentAction(commandLineOf(intent, this.#shown.view.cluster), null);
@@ -194,7 +191,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return this.#shown.ask(question);
   }
 
-  /** Resolves once simulated time has brought the reply. */
+  /** Resolves once the simulation has advanced far enough to produce the reply. */
   async send(node: string, line: string): Promise<LineReply> {
     const world = this.#shown;
     const { node: to, text, commands } = readClientLine(line, node, world.view);
@@ -273,7 +270,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   #current(): ShownState {
     const lessons = this.#desk?.state() ?? null;
-    // What is changed in the past begins another branch, where the lesson would not be.
+    // The past is read-only during a lesson, because acting there would branch away from the lesson.
     const mayAct = !this.#past || !this.isTaught;
     const foretold = this.#foresight.forecastFor(this.#shown);
     return {
@@ -289,7 +286,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   }
 }
 
-/** Who opens a link sees the very moment that was sent, until time goes on. */
+/** Pauses a simulation restored from a link, so that the recipient sees exactly the moment that was shared. */
 function stopped(world: World): World {
   const mayAct = world.recipe.acts.length < actsMax;
   if (mayAct && world.view.speed > 0) world.act({ type: 'speed', factor: 0 });

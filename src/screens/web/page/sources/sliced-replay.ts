@@ -18,8 +18,8 @@ export class SlicedReplay {
   }
 
   /**
-   * Works for one slice. Returns the world once it is complete, and null before.
-   * @throws {LetoError} when an act of the recipe fails
+   * Replays for one time slice. Returns the simulation once it is complete, and null until then.
+   * @throws {LetoError} if a replayed action fails
    */
   proceed(): World | null {
     const endMs = performance.now() + sliceMs;

@@ -1,8 +1,8 @@
-/** The token of a live page. It arrives as the fragment of the address, which browsers send to no server. */
+/** The access token for a live cluster. It is passed in the URL fragment, which browsers never send to a server. */
 
 const storageKey = 'leto-cluster token';
 
-/** Returns the token in the address, or else the one that this tab has kept. */
+/** Returns the token from the URL, or else from sessionStorage. */
 export function tokenOfTab(): string {
   try {
     return location.hash.slice(1) || (sessionStorage.getItem(storageKey) ?? '');
@@ -17,6 +17,6 @@ export function hideToken(token: string): void {
     sessionStorage.setItem(storageKey, token);
     history.replaceState(null, '', location.pathname + location.search);
   } catch {
-    // Where storage is forbidden, a reload needs the address as it is.
+    // Without sessionStorage, leave the token in the URL so that a reload still works.
   }
 }

@@ -1,12 +1,12 @@
 /**
- * Records what the page receives, as `up --record` does, so that one can go back while the cluster runs.
- * It keeps the latest parts in memory and forgets the oldest.
+ * Records what the page receives, in the format of `up --record`, so that the user can rewind a live cluster. The
+ * recording is kept in memory in parts, and the oldest part is discarded.
  */
 
 import type { ClusterView, Telemetry } from '../../../../core/control/index.js';
 import { Recorder } from '../../../../engines/recording/index.js';
 
-/** The size from which on a part is followed by a new one, and how many parts are kept. */
+/** The size at which a new part of the recording starts, and how many parts are kept. */
 const partCharsMax = 4 * 1024 ** 2;
 const partsMax = 4;
 
@@ -16,10 +16,10 @@ interface TapeSource {
   watch(listener: (telemetry: Telemetry) => void): () => void;
 }
 
-/** Keeps times from falling between two parts, each of which rounds them. */
+/** Offsets the start of each part, so that rounding cannot make timestamps go backwards between parts. */
 const partGapMs = 1;
 
-/** What one recorder writes: it begins with a head and a full view. */
+/** One part of the recording. It starts with a header line and a full view. */
 interface Part {
   text: string;
 }
@@ -45,7 +45,7 @@ export class Tape {
     return this.#startDateMs;
   }
 
-  /** Begins a part with the present view: at the start, and where changes may be missing. */
+  /** Starts a new part with a full view. Call at the start, and whenever changes may have been missed. */
   cut(): void {
     this.#stoppedMs = null;
     void this.#recorder?.close();
@@ -64,14 +64,14 @@ export class Tape {
     );
   }
 
-  /** Ends the tape here, until the next `cut`. */
+  /** Stops recording until the next `cut`. */
   stop(): void {
     this.#stoppedMs ??= performance.now();
     void this.#recorder?.close();
     this.#recorder = null;
   }
 
-  /** Returns a whole recording: only its first part keeps its head. */
+  /** Joins the parts into one recording, keeping only the first part's header line. */
   text(): string {
     return this.#parts
       .filter(({ text }) => text !== '')

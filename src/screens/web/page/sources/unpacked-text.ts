@@ -1,4 +1,4 @@
-/** Reads a text that a document holds compressed and in base64. */
+/** Decodes gzipped base64 text that is embedded in the document. */
 
 export async function unpackedText(base64: string): Promise<string> {
   const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));

@@ -1,4 +1,4 @@
-/** Opens recordings in place of what the page shows: those that are dropped onto it, and its own. */
+/** Opens a recording in place of the current cluster: either a dropped file, or the page's own for rewinding. */
 
 import { useCallback, useState } from 'react';
 import { useDroppedFile } from '../input/use-dropped-file.js';
@@ -6,11 +6,11 @@ import { droppedText } from './dropped-text.js';
 import { RecordedCluster } from './recorded-cluster.js';
 
 interface OpenRecording {
-  /** Null while the page shows something else. */
+  /** The open recording, or null. */
   readonly recorded: RecordedCluster | null;
-  /** Why the last one could not be opened. Null when it could, and once that is read. */
+  /** Why the last recording failed to open. Null after a success, or once dismissed. */
   readonly problem: string | null;
-  /** Returns null when it cannot be opened. It stays the same function. */
+  /** Opens a recording, or returns null on failure. The function is stable across renders. */
   readonly open: (
     ...recording: ConstructorParameters<typeof RecordedCluster>
   ) => RecordedCluster | null;
@@ -19,7 +19,7 @@ interface OpenRecording {
   readonly closeProblem: () => void;
 }
 
-/** `firstProblem` is one that the page begins with. */
+/** `firstProblem` is an error message to show initially. */
 export function useRecording(firstProblem: string | null = null): OpenRecording {
   const [recorded, setRecorded] = useState<RecordedCluster | null>(null);
   const [problem, setProblem] = useState(firstProblem);

@@ -6,8 +6,8 @@ import type { RequestOptions, World, WorldRequest } from '../../../../engines/wo
 type Request = Pick<WorldRequest, 'reply'>;
 
 /**
- * Sends the commands, and returns a function for their replies, which are null until all have arrived.
- * RAFT READS and RAFT SESSION concern the connection, and are options in a world.
+ * Sends the commands, and returns a function that polls for the replies: null until all have arrived. The simulation
+ * has no connections, so RAFT READS and RAFT SESSION become options of the requests that follow.
  * @throws {LetoError} as `World.request` does
  */
 export function requestAll(
@@ -37,7 +37,7 @@ export function requestAll(
   };
 }
 
-/** A world takes single words as text, and only a quoted line has room for any byte. */
+/** Quotes and escapes an argument, because `World.request` accepts arbitrary bytes only in a quoted line. */
 function quoted(word: ByteString): string {
   const hex = (byte: string) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
   return `"${word.replace(/[^ -~]|["\\]/g, hex)}"`;

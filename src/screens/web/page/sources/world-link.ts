@@ -1,7 +1,7 @@
 /**
- * A simulated world as the fragment of an address: all that is needed to make it again.
- * Version 1 is `#world=<recipe>`, with the JSON in base64url. Version 2 is `#world=2.<recipe>&at=<ms>`, with the
- * JSON in zlib's format, whose checksum reveals damage.
+ * Encodes a simulation's recipe (its options and timed actions) as a URL fragment. Version 1 is `#world=<recipe>`, with
+ * the JSON in base64url. Version 2 is `#world=2.<recipe>&at=<ms>`, with the JSON compressed by zlib, whose checksum
+ * detects corruption.
  */
 
 import { badOption, checkFormatVersion, LetoError, toUtf8 } from '../../../../core/base/index.js';
@@ -20,23 +20,23 @@ import {
 const worldLinkVersion = 2;
 
 interface LinkedWorld {
-  /** `replayOfLink` checks it. */
+  /** The simulation's options and timed actions. Not validated until `replayOfLink`. */
   readonly recipe: WorldRecipe;
-  /** The moment to show. Null for the end of the recipe. */
+  /** The simulated time to show. Null means the end of the run. */
   readonly atMs: number | null;
 }
 
-/** Returns a link of version 1, which a browser without compression can make too. */
+/** Returns an uncompressed version 1 link, the fallback for browsers without CompressionStream. */
 export function toWorldLink(recipe: WorldRecipe): string {
   return `#world=${toBase64Url(toUtf8(JSON.stringify(recipe)))}`;
 }
 
 /**
- * Returns a link to a run, which shows its moment `atMs`.
- * @throws {LetoError} LETO_BAD_OPTION when the link would not open
+ * Returns a link that opens the run at simulated time `atMs`.
+ * @throws {LetoError} LETO_BAD_OPTION if the link could not be opened again
  */
 export async function linkToShare(recipe: WorldRecipe, atMs = recipe.nowMs): Promise<string> {
-  // This checks the recipe, and replays nothing until it is iterated.
+  // Called only for validation: nothing is replayed unless the result is iterated.
   replayOfLink(recipe);
   const start = 'CompressionStream' in globalThis ? await packedLink(recipe) : toWorldLink(recipe);
   const link = `${start}&at=${atMs}`;
@@ -45,9 +45,8 @@ export async function linkToShare(recipe: WorldRecipe, atMs = recipe.nowMs): Pro
 }
 
 /**
- * Returns null for a fragment without a recipe.
- * @throws {LetoError} LETO_BAD_OPTION for a link that is too long, or was damaged on its way;
- * LETO_DATA_FOREIGN when a newer build made it
+ * Decodes a link. Returns null if the fragment holds no simulation.
+ * @throws {LetoError} LETO_BAD_OPTION if the link is too long or corrupt; LETO_DATA_FOREIGN if a newer build made it
  */
 export async function fromWorldLink(fragment: string): Promise<LinkedWorld | null> {
   const fields = fieldsOfLink(fragment);
@@ -79,7 +78,7 @@ async function packedLink(recipe: WorldRecipe): Promise<string> {
   return `#world=${worldLinkVersion}.${toBase64Url(chars)}`;
 }
 
-/** A browser unpacks each piece in one go, to at most a thousand times its size. */
+/** Small input chunks limit decompression bombs: a browser inflates each chunk whole, by up to 1000 times. */
 const pieceBytes = 4096;
 
 async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<string> {

@@ -1,12 +1,12 @@
-/** Which requests of clients the stage shows, out of those that the nodes report. */
+/** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
 import type { ClusterView, RequestNote } from '../../../../core/control/index.js';
 
 export interface ShownRequest extends RequestNote {
   readonly node: string;
-  /** Unique on the stage. */
+  /** A key that is unique across all nodes. */
   readonly name: string;
-  /** True when the node has answered an earlier request with this subject. */
+  /** True if the node has already answered an earlier request with the same `subject` (command and key). */
   readonly isRepeat: boolean;
 }
 
@@ -26,9 +26,8 @@ export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
 }
 
 /**
- * Returns the latest request or reply, then those that wait, then earlier replies, as far as there is
- * room. They are in the order in which they were sent, so that a reply moves no line. Where a write `mayBeLost`, the
- * last one that was acknowledged comes second.
+ * Picks up to `linesMax` requests by priority: the latest, then pending ones, then earlier replies. If acknowledged
+ * writes `mayBeLost`, the last of them ranks second. The result is in send order, so that a reply never moves a line.
  */
 export function chooseLines(
   requests: readonly ShownRequest[],

@@ -1,7 +1,7 @@
 /**
- * The messages that travel on the stage while time runs. A message is too fast to be seen, so it is shown
- * for a moment after it was sent. What is sent meanwhile on the same way is left out, so that twenty
- * heartbeats a second become one pulse.
+ * Schedules the message animations ("flights") while time runs. Real messages are too fast to see, so each is animated
+ * after it was sent. Others on the same link are skipped meanwhile, so that twenty heartbeats a second appear as one
+ * pulse.
  */
 
 import type { MessageNote } from '../../../../core/control/index.js';
@@ -12,21 +12,21 @@ export interface Flight {
   readonly note: MessageNote;
   readonly startMs: number;
   readonly endMs: number;
-  /** Where the message has waited, and its number. Absent when it comes straight from its sender. */
+  /** The position and number of a message that was held while time was stopped. Absent for other messages. */
   readonly waited?: { readonly spot: Spot; readonly number: number };
 }
 
-/** How many messages travel at once. */
+/** The maximum number of concurrent message animations. */
 export const flightsMax = 48;
 const flightMs = { real: 550, slowest: 900 } as const;
-/** The rest between two pulses of heartbeats in real time. */
+/** The pause between two heartbeat animations, in real time. */
 const restMs = 550;
-/** What a node sends within this time counts as one round. */
+/** Messages that a node sends within this interval are animated together as one broadcast. */
 const roundMs = 120;
 /** Above this speed, the acknowledgements of heartbeats are left out. */
 const detailedSpeedMax = 0.25;
 
-/** Returns the notes that were added to a list that grows at its end. Null when it is another list. */
+/** Returns the messages appended since `before`, or null if `after` does not continue that list. */
 export function newNotes(
   before: readonly MessageNote[],
   after: readonly MessageNote[],
@@ -40,7 +40,7 @@ export function isDetailed(speed: number): boolean {
   return speed <= detailedSpeedMax;
 }
 
-/** Returns the flights to begin for new messages. `recent` are the latest that were begun. */
+/** Returns the animations to start for new messages, given the `recent` animations. */
 export function flightsFor(
   recent: readonly Flight[],
   notes: readonly MessageNote[],
@@ -49,7 +49,7 @@ export function flightsFor(
 ): Flight[] {
   const lastingMs = flightMs.real + (flightMs.slowest - flightMs.real) * (1 - Math.min(1, speed));
   const begun: Flight[] = [];
-  // A reply follows its request, and a heartbeat gives way to entries.
+  // Schedule heartbeats after other requests, which take priority, and replies last.
   const rank = (note: MessageNote) => (isReply(note) ? 2 : Number(kindOf(note) === 'heartbeat'));
   for (const note of [...notes].sort((a, b) => rank(a) - rank(b))) {
     const startOf = isReply(note) ? replyStartMs : requestStartMs;
@@ -59,7 +59,7 @@ export function flightsFor(
   return begun;
 }
 
-/** A node begins a round when its last one of that kind has arrived. Returns null for a message that is left out. */
+/** Returns when to animate a request, or null to skip it while the sender's previous one is still being shown. */
 function requestStartMs(
   flights: readonly Flight[],
   note: MessageNote,
@@ -77,7 +77,7 @@ function requestStartMs(
   return isBusy ? null : nowMs;
 }
 
-/** A reply leaves when the request that is shown arrives. Returns null for one that is left out. */
+/** Returns when to animate a reply, which is when its request's animation ends, or null to skip it. */
 function replyStartMs(
   flights: readonly Flight[],
   note: MessageNote,

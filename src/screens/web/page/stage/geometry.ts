@@ -1,4 +1,4 @@
-/** Points, lines and boxes on the stage. Lengths are in CSS pixels. */
+/** Geometry helpers for the cluster drawing. Lengths are in CSS pixels. */
 
 export interface Point {
   readonly x: number;
@@ -10,7 +10,7 @@ export interface Segment {
   readonly to: Point;
 }
 
-/** `x` and `y` are its middle. */
+/** A rectangle centred on `x` and `y`. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;
@@ -20,7 +20,7 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** Returns the point of a line at a share from 0 to 1. */
+/** Returns the point at fraction `share` (0 to 1) along a segment. */
 export function pointOn({ from, to }: Segment, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
@@ -30,7 +30,7 @@ export function towards(from: Point, to: Point, length: number): Point {
   return pointOn({ from, to }, length / (distance(from, to) || 1));
 }
 
-/** Returns a parallel line, to the right of one who goes along it. */
+/** Returns a parallel segment, offset to the right when facing from `from` to `to`. */
 export function shifted({ from, to }: Segment, by: number): Segment {
   const scale = by / (distance(from, to) || 1);
   const [x, y] = [(from.y - to.y) * scale, (to.x - from.x) * scale];
@@ -61,7 +61,7 @@ export function distanceToBox(point: Point, box: Box): number {
   return Math.hypot(x, y);
 }
 
-/** Returns the shares of a line between which none of the linear functions is positive, or null. */
+/** Clips a segment to where all the linear `excesses` are <= 0. Returns the start and end fractions, or null. */
 export function sharesWhere(
   { from, to }: Segment,
   excesses: readonly ((point: Point) => number)[],
@@ -76,7 +76,7 @@ export function sharesWhere(
   return first < last ? [first, last] : null;
 }
 
-/** Returns the shares of a line between which it is in a box, or null. */
+/** Returns the fractions along `line` at which it enters and leaves the box, or null if it misses. */
 export function sharesIn(line: Segment, box: Box): readonly [number, number] | null {
   return sharesWhere(line, [
     ({ x }) => x - box.x - box.width / 2,
@@ -86,7 +86,7 @@ export function sharesIn(line: Segment, box: Box): readonly [number, number] | n
   ]);
 }
 
-/** Returns the share of `line` at which it crosses `other`, or null. */
+/** Returns the fraction along `line` at which it crosses `other`, or null. */
 export function crossingShare(line: Segment, other: Segment): number | null {
   const side = ({ from, to }: Segment, { x, y }: Point) =>
     (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);

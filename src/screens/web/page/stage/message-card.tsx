@@ -1,4 +1,4 @@
-/** The fields of one message. While it waits, it can be delivered or lost from here. */
+/** A popup with the fields of one message, and buttons to deliver or drop it while it is pending. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { HeldIntent, MessageNote } from '../../../../core/control/index.js';
@@ -7,16 +7,16 @@ import { messageName } from './travelling-message.js';
 
 interface MessageCardProps {
   readonly note: MessageNote;
-  /** The side of the stage on which it stands. */
+  /** The side of the cluster drawing on which the popup appears. */
   readonly side: 'left' | 'right';
-  /** Null unless the message waits and may be acted on. */
+  /** Delivers or drops the message. Null if it is not pending, or the page is read-only. */
   readonly onChange: ((type: HeldIntent['type']) => void) | null;
   readonly onClose: () => void;
 }
 
 export function MessageCard({ note, side, onChange, onClose }: MessageCardProps): ReactNode {
   const ref = useRef<HTMLElement>(null);
-  // One who opened it with the keyboard goes on in it, and afterwards where they were.
+  // If the popup was opened by keyboard, move the focus into it, and restore the focus on close.
   useEffect(() => {
     const opener = document.activeElement;
     if (!(opener instanceof HTMLElement) || !opener.matches('.message:focus-visible')) return;

@@ -1,4 +1,4 @@
-/** A message as it is drawn: its shape and label tell its kind, and its colour its term. */
+/** The icon of a message. Its shape and label show the kind of message, and its colour shows the term. */
 
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../../picture/index.js';
@@ -15,7 +15,7 @@ const paths: Readonly<Record<MessageKind | 'lost', string>> = {
 
 interface MessageMarkProps {
   readonly kind: MessageKind | 'lost';
-  /** Empty for the shape alone. */
+  /** An empty label draws only the icon. */
   readonly label: string;
 }
 

@@ -1,4 +1,4 @@
-/** Where the messages wait while time is stopped: on their links, covering neither each other nor a node. */
+/** Positions pending messages on their links while time is stopped, without overlapping each other or a node. */
 
 import type { HeldEvent } from '../../../../core/control/index.js';
 import { messageWords } from '../../../picture/index.js';
@@ -8,19 +8,19 @@ import { laneBetween, type StageLayout } from './stage-layout.js';
 export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
 
 export interface Spot extends Box {
-  /** As much of the message's label as there is room for. */
+  /** The longest version of the message's label that fits. */
   readonly label: string;
 }
 
-/** The places on a lane that are tried, and how far beside it, in em. */
+/** The positions to try: `shares` are fractions along the link, and `sideways` are offsets from it in em. */
 const shares = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1];
 const sideways = [0, 0.7, -0.7];
-/** The end of a lane stays free, because its arrow tells where the message goes. */
+/** The space kept free for the arrowhead, which shows the message's direction. */
 const arrowEms = 0.5;
-/** These agree with stage.css, in em. */
+/** The dimensions of a message icon, in em. Must match messages.css. */
 const markEms = { char: 0.5, labelled: 1.9, bare: 1.1, height: 1.45 } as const;
 
-/** Returns the spots by the numbers of the messages. A message that has one in `before` keeps it. */
+/** Returns the positions by message number. Messages that have a position in `before` keep it. */
 export function spotsOf(
   layout: StageLayout,
   waiting: readonly MessageOnHold[],

@@ -1,4 +1,4 @@
-/** The words beside a node: its role, its votes during an election, and its keys and values. */
+/** The label beside a node: its role, its votes during an election, and its keys and values. */
 
 import type { ReactNode } from 'react';
 import {
@@ -23,13 +23,13 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const { labelLines } = layout;
   const phase = phaseOf(node);
   const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  // An offset is always there, so it must not take the only line from the keys.
+  // Without Raft, the replication offset is always shown here, so require a second line for the keys.
   const hasRoom = labelLines > Number(!isSupported(view, 'raft'));
   const votes = hasRoom ? votesText(view, node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);
   const keys = lines > 0 ? shownKeys(view, node, lines) : null;
   const { x, y, width, height } = box;
-  // A label that needs less than its room stays close to its node.
+  // Align the text towards its node when it does not fill the box.
   const near = (gap: number, length: number) =>
     Math.abs(gap) < length / 2 ? 'center' : gap > 0 ? 'flex-end' : 'flex-start';
   const style = {
@@ -53,7 +53,7 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   );
 }
 
-/** Returns how a node's election stands, or its offset where there are none. Null while it has none to talk about. */
+/** Returns the node's vote status, or its replication offset if the cluster is not Raft. Null if there is none. */
 function votesText(
   view: ClusterView,
   { id, state, report }: NodeView,

@@ -1,4 +1,4 @@
-/** The stage: the nodes in a ring with their keys, their links and messages, and the client. */
+/** The stage, which is the main drawing: a ring of nodes with their keys, links and messages, and the client. */
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
@@ -32,7 +32,7 @@ export function NodeStage(props: NodeStageProps): ReactNode {
   );
 }
 
-/** Returns a number that changes when the view goes back in time or is another cluster's: nothing may stay then. */
+/** Returns a React key that changes after a rewind or a switch of cluster, to reset all of the drawing's state. */
 function useRun({ events }: ClusterView): number {
   const seen = useRef({ order: 0, run: 0 });
   const order = events.at(-1)?.order ?? 0;

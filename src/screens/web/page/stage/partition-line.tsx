@@ -1,4 +1,4 @@
-/** A line that is drawn through the ring cuts the links that it crosses: a partition. */
+/** Lets the user partition the cluster by dragging a line between the nodes. */
 
 import { type PointerEvent, type ReactNode, useState } from 'react';
 import type { Point, Segment } from './geometry.js';
@@ -9,7 +9,7 @@ interface PartitionLineProps {
   readonly onPartition: (groups: readonly (readonly string[])[]) => void;
 }
 
-/** A shorter line was a click. */
+/** A drag shorter than this many pixels is ignored as a click. */
 const lengthMin = 60;
 
 export function PartitionLine({ layout, onPartition }: PartitionLineProps): ReactNode {
@@ -25,7 +25,7 @@ export function PartitionLine({ layout, onPartition }: PartitionLineProps): Reac
   };
   const groups = line ? groupsBeside(layout, line) : [];
   const end = (event: PointerEvent) => {
-    // The last moves may not have been drawn yet.
+    // Use the event's position, because `line` may not reflect the latest pointer moves yet.
     const parted = line ? groupsBeside(layout, { ...line, to: pointOf(event) }) : [];
     if (parted.length === 2) onPartition(parted);
     setLine(null);

@@ -1,6 +1,6 @@
 import type { KeyboardEvent, SVGAttributes } from 'react';
 
-/** Returns the attributes that make a part of a drawing a button, which SVG does not have. */
+/** Returns the attributes that make an SVG group act as an accessible button. */
 export function pressable(
   label: string,
   onPress: () => void,

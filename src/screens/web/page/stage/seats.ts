@@ -1,14 +1,14 @@
-/** Which node stands where in the ring. A node that leaves makes none of the others move. */
+/** Assigns nodes to positions in the ring, so that removing a node does not move the others. */
 
-/** Clockwise from the top. Null is the place of a node that has left. */
+/** Node ids, clockwise from the top. Null is the vacant position of a removed node. */
 export type Seats = readonly (string | null)[];
 
-/** Returns the same array while the nodes are the same. A new node takes a free place first. */
+/** Updates the positions, giving a new node the first vacancy. Returns the same array if nothing changed. */
 export function seatsAfter(seats: Seats, ids: readonly string[]): Seats {
   const left = seats.filter((id) => id !== null && !ids.includes(id));
   const joined = ids.filter((id) => !seats.includes(id));
   if (left.length + joined.length === 0) return seats;
-  // Members change one at a time, so this is another cluster.
+  // Membership changes one node at a time, so several changes mean a different cluster.
   if (left.length + joined.length > 1) return ids;
   const kept = seats.map((id) => (left.includes(id) ? null : id));
   const free = kept.includes(null) ? kept.indexOf(null) : kept.length;

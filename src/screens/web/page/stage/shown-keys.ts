@@ -6,23 +6,23 @@ export interface ShownKey {
   readonly key: string;
   /** Null when this node does not have the key. */
   readonly value: string | null;
-  /** True when a node that has applied more of the log has something else. */
+  /** True if a node that has applied more of the log has a different value. */
   readonly isStale: boolean;
 }
 
 export interface ShownKeys {
   readonly keys: readonly ShownKey[];
-  /** How many other keys the node has. */
+  /** How many of the node's keys are not shown. */
   readonly moreCount: number;
 }
 
 /**
- * Returns the keys of a node for `lines` lines, of which the number of the others takes one if there are
- * two. Null when its keys are not known.
+ * Picks the keys to show in `lines` lines. If not all fit and there are at least two lines, one is reserved for the
+ * count of the rest. Returns null if the node's keys are unknown.
  */
 export function shownKeys(view: ClusterView, node: NodeView, lines: number): ShownKeys | null {
   if (!node.store) return null;
-  // Without a log, the data of the latest epoch is the one that will stay.
+  // Redis with Sentinel has no log, so the node with the latest epoch (`term`) has the authoritative data.
   const progress = isSupported(view, 'raft') ? 'lastApplied' : 'term';
   const applied = ({ report }: NodeView) => report?.[progress] ?? 0;
   const nodes = view.nodes.filter(({ store }) => store).sort((a, b) => applied(b) - applied(a));
@@ -43,7 +43,7 @@ export function shownKeys(view: ClusterView, node: NodeView, lines: number): Sho
   return { keys, moreCount: node.store.count - keys.filter(({ value }) => value !== null).length };
 }
 
-/** Returns null when the node lacks the key, and undefined when its sample does not tell. */
+/** Returns null if the node lacks the key, and undefined if its partial sample of keys leaves that unknown. */
 function valueAt({ store }: NodeView, key: string): string | null | undefined {
   const value = store?.pairs.find((pair) => pair.key === key)?.value;
   return value ?? (store && store.pairs.length >= store.count ? null : undefined);

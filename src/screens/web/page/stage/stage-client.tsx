@@ -71,7 +71,7 @@ export function ClientReply({ state, reply }: Pick<RequestNote, 'state' | 'reply
   );
 }
 
-/** Returns true once the name has stayed the same for `patienceMs`. */
+/** Returns true once `name` has been unchanged for `patienceMs`. */
 function useLasting(name: string | null): boolean {
   const [lasting, setLasting] = useState<string | null>(null);
   useEffect(() => {
@@ -86,7 +86,7 @@ interface ClientArrowProps extends Pick<ShownRequest, 'node' | 'state'> {
   readonly layout: StageLayout;
 }
 
-/** It points at the node while the request waits, and then back. Around obstacles it bends through the ring. */
+/** Points at the node while a request is pending, and back once answered. Curves via the centre to avoid obstacles. */
 function ClientArrow({ layout, node, state }: ClientArrowProps): ReactNode {
   const { client, places, labels, middle, reach, em } = layout;
   const place = places.get(node);
@@ -101,7 +101,7 @@ function ClientArrow({ layout, node, state }: ClientArrowProps): ReactNode {
   const bend = isClear ? towards(start, place, em) : middle;
   const end = towards(place, bend, reach + 4);
   const isWaiting = state === 'waiting';
-  // The line ends inside the head, whose point it would blunt.
+  // End the line inside the arrowhead, so that it does not blunt the tip.
   const from = isWaiting ? start : towards(start, bend, em / 2);
   const to = isWaiting ? towards(end, bend, em / 2) : end;
   return (

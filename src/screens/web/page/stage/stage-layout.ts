@@ -1,6 +1,6 @@
 /**
- * Where everything stands on the stage. The nodes form a ring, and messages travel inside it. Each node's
- * label, with its role and keys, is outside, where nothing crosses it. The client is below.
+ * Computes the layout of the cluster drawing (the stage). The nodes form a ring, and messages travel inside it. Each
+ * node's label, with its role and keys, is outside the ring, where nothing crosses it. The client is below.
  */
 
 import {
@@ -24,33 +24,33 @@ export interface PixelSize {
 
 export interface StageLayout {
   readonly size: PixelSize;
-  /** The size of the stage's text in pixels. It follows the stage, so that all parts keep their proportions. */
+  /** The font size in pixels. It scales with the drawing, so that all parts keep their proportions. */
   readonly em: number;
   readonly radius: number;
-  /** The radius with the election timer. */
+  /** A node's radius including its election timer arc. */
   readonly reach: number;
   readonly middle: Point;
   readonly places: ReadonlyMap<string, Point>;
   readonly labels: ReadonlyMap<string, Box>;
   /** How many lines a label has below the role. */
   readonly labelLines: number;
-  /** Whether the labels are too narrow for words. */
+  /** Whether the labels are so narrow that their texts must be abbreviated. */
   readonly isCramped: boolean;
-  /** Whether the labels are too narrow for the long words of a pre-candidate. */
+  /** Whether the labels are too narrow for a pre-candidate's longer texts. */
   readonly isNarrow: boolean;
-  /** Whether there are so many nodes that the words of one's messages would cover it. */
+  /** Whether there are so many nodes that the labels of moving messages would cover their sender. */
   readonly isCrowded: boolean;
   readonly client: Box;
   readonly clientLines: number;
 }
 
 const emRange = { min: 12, max: 19 } as const;
-/** The least stage for text of a size, in em. */
+/** The font is scaled so that the drawing measures at least this many em. */
 const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
-/** How far apart neighbours are if there is room, in radii. */
+/** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
-/** How much wider than high the ring may be. In a flatter crowd, links would run through nodes. */
+/** The ring's maximum aspect ratio. With many nodes, a flatter ring would make links run through nodes. */
 const stretchMax = { few: 3, crowd: 2.2 } as const;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
@@ -58,8 +58,8 @@ const crowdMin = 5;
 const crowdScale = 0.85;
 
 /**
- * The sizes of labels, best first, in em. A smaller one is taken before neighbours come closer than `apart`,
- * because messages wait between them.
+ * Label sizes in em, largest first. A size is only used if neighbouring nodes stay at least `apart`, which leaves room
+ * for the messages between them.
  */
 const labelSizes = [
   { lines: 4, width: 8, apart: 12.5 },
@@ -69,11 +69,11 @@ const labelSizes = [
   { lines: 1, width: 5, apart: 3.8 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
-/** On a phone, wider labels would leave the ring no room for messages. In em. */
+/** Drawings up to `stageMax` em wide (phones) limit labels to `label` em, to leave room for messages. */
 const narrow = { stageMax: 33, label: 7 } as const;
-/** These agree with stage.css. */
+/** Line heights in em. Must match stage.css. */
 const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
-/** How far the ring may give way to labels, in shares of a label. */
+/** The margins to try around the ring to make room for labels, as fractions of a label's size. */
 const insets = [0, 0.25, 0.5, 0.75, 1] as const;
 const sideInsets = Array.from({ length: 9 }, (_, at) => at / 8);
 /** The directions in which a label is tried, in degrees from straight outwards. */
@@ -84,11 +84,11 @@ interface Ring {
   readonly middle: Point;
   readonly radius: number;
   readonly reach: number;
-  /** The distance of the nearest neighbours. */
+  /** The smallest distance between neighbouring nodes. */
   readonly apart: number;
 }
 
-/** `seats` go clockwise from the top. Null keeps the place of a node that has left. */
+/** `seats` lists the node ids clockwise from the top. Null keeps a removed node's position vacant. */
 export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
   const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
   const isCrowded = seats.length > crowdMin;
@@ -143,7 +143,7 @@ function arrange(count: number, room: Box, em: number) {
   return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
 }
 
-/** Returns what may be left for the ring when it gives way to labels of this size. */
+/** Returns candidate boxes for the ring, each leaving different margins for labels of this size. */
 function roomsWithin(room: Box, label: PixelSize): Box[] {
   const heights = insets.flatMap((top) =>
     [0, 0.5, 1].map((bottom) => ({
@@ -162,7 +162,7 @@ function ringIn(count: number, room: Box, em: number): Ring {
   const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)));
   const fit = (radius: number) =>
     Math.min(radiusMax, nearestNeighbours(pointsFor(radius)) / spacing);
-  // Smaller nodes make a wider ring, which has room for larger ones: two rounds come close enough.
+  // The node radius and the ring size depend on each other. Two iterations come close enough.
   const radius = Math.max(radiusEms.min * em, Math.min(fit(fit(radiusMax)), room.height / 3));
   const points = pointsFor(radius);
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -170,7 +170,7 @@ function ringIn(count: number, room: Box, em: number): Ring {
   return { points, middle, radius, reach: reachOf(radius), apart: nearestNeighbours(points) };
 }
 
-/** The ring always has a gap at the bottom, through which the client reaches every node. */
+/** Places the nodes on an ellipse, always with a gap at the bottom for the client's arrows. */
 function ringPoints(count: number, box: Box): Point[] {
   const height = Math.max(1, Math.min(box.height, box.width * 1.1));
   const width = Math.max(
@@ -205,7 +205,7 @@ function nearestNeighbours(points: readonly Point[]): number {
   return Math.min(...points.map((point, at) => distance(point, points.at(at - 1) ?? point)));
 }
 
-/** Returns null when a label finds no free place. */
+/** Places a label beside each node. Returns null if any label does not fit. */
 function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[] | null {
   const { points, middle, reach } = ring;
   const ways = points.flatMap((from, at) => points.slice(at + 1).map((to) => ({ from, to })));
@@ -228,13 +228,13 @@ function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[]
   return boxes;
 }
 
-/** Returns a box in a direction from a point, with a gap between them. */
+/** Returns a box placed in direction `angle` from `point`, with its nearest edge `gap` away. */
 function boxBeside(point: Point, gap: number, angle: number, { width, height }: PixelSize): Box {
   const [x, y] = [Math.cos(angle), Math.sin(angle)];
   const [alongX, alongY] = [Math.abs(x), Math.abs(y)];
   const bySide = (width / 2 + gap) / alongX;
   const byTop = (height / 2 + gap) / alongY;
-  // Otherwise a corner is nearest, and the box goes as far as a circle around that corner.
+  // If a corner of the box is nearest to the point, solve for that corner being exactly `gap` away.
   const toCorner = (alongX * width + alongY * height) / 2;
   const byCorner = toCorner + Math.sqrt(gap ** 2 - ((alongX * height - alongY * width) / 2) ** 2);
   const length =
@@ -242,7 +242,7 @@ function boxBeside(point: Point, gap: number, angle: number, { width, height }: 
   return { x: point.x + length * x, y: point.y + length * y, width, height };
 }
 
-/** Returns the nearest place for a box that is in the room, if it fits at all. */
+/** Moves `box` by the least distance that puts it inside `room`, if it fits. */
 function movedInto(box: Box, room: Box): Box {
   const bound = (value: number, middle: number, play: number) =>
     Math.max(middle - play / 2 + 0.01, Math.min(middle + play / 2 - 0.01, value));
@@ -254,7 +254,7 @@ function movedInto(box: Box, room: Box): Box {
   };
 }
 
-/** Returns the line between two nodes, from edge to edge. Null when one is not on the stage. */
+/** Returns the line between two nodes, from edge to edge. Null if either node is not drawn. */
 export function linkBetween(
   { places, reach }: StageLayout,
   from: string,

@@ -1,4 +1,4 @@
-/** What the marks on the stage mean. It draws them with the stage's own parts. */
+/** The legend for the cluster drawing. Its samples are rendered by the drawing's own components. */
 
 import type { ReactNode } from 'react';
 import {

@@ -1,4 +1,4 @@
-/** The links between the nodes on the stage, what is wrong with them, and the wall of a partition. */
+/** Draws the links between nodes, their faults, and the brick wall that represents a partition. */
 
 import type { ReactNode } from 'react';
 import type { ClusterView, LinkFault } from '../../../../core/control/index.js';
@@ -12,17 +12,17 @@ interface ShownLink {
   readonly line: Segment;
   readonly kind: 'healthy' | 'cut' | 'faulty';
   readonly isOneWay: boolean;
-  /** Says what is wrong, where the line alone does not. */
+  /** A label for packet loss or delay. Empty if the line's style says enough. */
   readonly words: string;
 }
 
 interface StageLinksProps {
   readonly view: ClusterView;
   readonly layout: StageLayout;
-  /** The wall stands for the links between these nodes. */
+  /** The partitioned pairs of nodes. The wall is drawn instead of their links. */
   readonly separated: readonly NodePair[];
   readonly wall: readonly Segment[];
-  /** Null for one who only looks. */
+  /** Null for a read-only viewer. */
   readonly onHeal: ((pairs: readonly NodePair[]) => void) | null;
 }
 
@@ -60,7 +60,7 @@ export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinks
   );
 }
 
-/** Two rows of bricks. */
+/** Draws one segment of a partition's wall as two rows of bricks. */
 export function WallPiece({ line }: { readonly line: Segment }): ReactNode {
   return (
     <>
@@ -71,7 +71,7 @@ export function WallPiece({ line }: { readonly line: Segment }): ReactNode {
   );
 }
 
-/** A cut link has a short wall across it. A fault in one direction has an arrow. */
+/** Draws a faulty link, with a bar across it if it is cut, and an arrow if the fault is one-way. */
 export function BrokenLink({ line, kind, isOneWay, words }: Omit<ShownLink, 'ends'>): ReactNode {
   const middle = pointOn(line, 0.5);
   const across = { from: pointOn(shifted(line, 9), 0.5), to: pointOn(shifted(line, -9), 0.5) };
@@ -105,7 +105,7 @@ export function ArrowHead({
   );
 }
 
-/** A link is one line, unless its directions differ. Then each has its own, as its messages do. */
+/** Returns one line per pair of nodes, or one per direction if the two directions have different faults. */
 function linksOf(view: ClusterView, layout: StageLayout): readonly ShownLink[] {
   const ids = [...layout.places.keys()];
   const pairs = ids.flatMap((from) => ids.map((to): NodePair => [from, to]));
@@ -128,7 +128,7 @@ function stateOf(
   return fault.cut ? { kind: 'cut', words: '' } : { kind: 'faulty', words: faultText(fault) };
 }
 
-/** The link says between whom, so a few words do. */
+/** A short label such as "loses 10%, +50 ms". It is drawn on the link, so it need not name the nodes. */
 function faultText({ drop, delayMs, jitterMs }: LinkFault): string {
   const loss = drop > 0 ? [`loses ${Math.round(drop * 100)}%`] : [];
   const delay = delayMs + jitterMs > 0 ? [`+${delayMs + jitterMs} ms`] : [];

@@ -1,4 +1,4 @@
-/** The messages on the stage: those that wait while time is stopped, those that travel, and the one that is open. */
+/** Draws the messages: pending ones while time is stopped, moving ones, and the popup of the selected one. */
 
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import {
@@ -37,7 +37,7 @@ interface StageMessagesProps {
   readonly layout: StageLayout;
   readonly wall: readonly Segment[];
   readonly isPresent: boolean;
-  /** Null for one who only looks. */
+  /** Null for a read-only viewer. */
   readonly act: ((intent: HeldIntent) => void) | null;
 }
 
@@ -80,7 +80,7 @@ export function StageMessages({
           onChange={changeOf(number)}
         />
       ))}
-      {/* The newest comes first, so that Tab leaves them behind instead of chasing new ones. */}
+      {/* Newest first, so that newly added messages cannot trap the Tab key in this list. */}
       {[...courses].reverse().map((course) => (
         <TravellingMessage
           key={course.flight.key}
@@ -102,7 +102,7 @@ export function StageMessages({
   );
 }
 
-/** Returns how a flight is drawn. A lost message gets as far as the wall, the cut or the dead node. */
+/** Returns the path and look of a message's animation. A lost message stops at the partition, cut or dead node. */
 function courseOf(
   { note, waited }: Flight,
   view: ClusterView,
@@ -116,7 +116,7 @@ function courseOf(
   const isDropped =
     waited && view.lastAct?.verb === verbLineOf({ type: 'lose', event: String(waited.number) });
   const crossings = wall.flatMap((piece) => crossingShare(lane, piece) ?? []);
-  // The cross is red as the wall is, so it keeps clear of it.
+  // Stop short of the partition's wall, because the cross for a lost message is the same red.
   const clearance = (1.2 * layout.em) / (distance(lane.from, lane.to) || 1);
   const cut = pointOn(
     lane,
@@ -132,7 +132,7 @@ function courseOf(
   };
 }
 
-/** Words can be read only in slow motion and among few nodes, and heartbeats are too many for them. */
+/** Labels a moving message only in slow motion, and never routine acknowledgements, which are too frequent. */
 function flightLabel(note: MessageNote, speed: number): string {
   const { kind, short } = messageWords(note);
   const isRoutine = kind === 'yes' && note.type === 'AppendEntriesReply';
@@ -146,11 +146,11 @@ function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 
 
 interface LanesProps {
   readonly layout: StageLayout;
-  /** `end` is where the message is lost, and null for one that waits. */
+  /** `end` is the point where the message is lost, or null for a pending message. */
   readonly arrows: readonly { readonly note: MessageNote; readonly end: Point | null }[];
 }
 
-/** While time is stopped, an arrow on each link with a message tells where it is going, and how far it gets. */
+/** While time is stopped, draws an arrow on each link with a message, showing its direction and how far it gets. */
 function Lanes({ layout, arrows }: LanesProps): ReactNode {
   const byLink = new Map(arrows.map((arrow) => [`${arrow.note.from} ${arrow.note.to}`, arrow]));
   return (
@@ -187,7 +187,7 @@ function WaitingMark(props: WaitingMarkProps): ReactNode {
   const { number, message, start, spot, isNext, isOpen, onOpen, onChange } = props;
   const ref = useRef<HTMLButtonElement>(null);
   const first = useRef({ translate: translation(start), opacity: 0, offset: 0 });
-  // It leaves its sender when the message that caused it has nearly arrived.
+  // Slide in from the sender, delayed until the message that caused this one has nearly arrived.
   useLayoutEffect(() => {
     if (prefersStillness()) return;
     const timing = {

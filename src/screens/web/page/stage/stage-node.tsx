@@ -1,4 +1,4 @@
-/** One node on the stage: its shape tells its role, and its colour its term. node-label.tsx has the words. */
+/** Draws one node. Its shape shows its role, and its colour its term. The text beside it is in node-label.tsx. */
 
 import type { ReactNode } from 'react';
 import { inEngineWords, type NodeView, type Supporting } from '../../../../core/control/index.js';
@@ -13,7 +13,7 @@ interface StageNodeProps {
   readonly node: NodeView;
   readonly place: Point;
   readonly layout: StageLayout;
-  /** At 0 the election timer stands still. */
+  /** The speed of the election timer's animation. 0 freezes it. */
   readonly timerSpeed: number;
   readonly isSelected: boolean;
   readonly onSelect: (id: string) => void;

@@ -9,7 +9,7 @@ interface TimerArcProps {
   readonly speed: number;
 }
 
-/** The shares are of the whole way round. The browser moves the arc between two reports. */
+/** The arc shows the fraction of the timeout that is left, and is animated between updates from the node. */
 export function TimerArc({ timer, radius, speed }: TimerArcProps): ReactNode {
   const ref = useRef<SVGCircleElement>(null);
   const share = Math.max(0, Math.min(1, timer.leftMs / timer.timeoutMs));

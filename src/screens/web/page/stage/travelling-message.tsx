@@ -1,4 +1,4 @@
-/** A message on its way to its receiver, or to the place where it is lost. */
+/** Animates a message to its receiver, or to the point where it is lost. */
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { MessageNote } from '../../../../core/control/index.js';
@@ -12,7 +12,7 @@ interface TravellingMessageProps {
   readonly way: Segment;
   readonly kind: MessageKind;
   readonly label: string;
-  /** How long a cross marks the end of the way. Null for a message that arrives. */
+  /** How long a cross marks the point where the message was lost. Null if the message arrives. */
   readonly crossMs: number | null;
   readonly onOpen: () => void;
   readonly onLanded: () => void;
@@ -55,7 +55,7 @@ export function TravellingMessage(props: TravellingMessageProps): ReactNode {
       aria-label={messageName(flight.note)}
       onPointerDown={onOpen}
       onClick={onOpen}
-      // It waits for one who reaches it with the keyboard.
+      // Pause the animation while the message has the keyboard focus.
       onFocus={() => {
         for (const animation of animations()) animation.pause();
       }}

@@ -1,4 +1,4 @@
-/** Follows the messages from one view to the next: which of them wait, and which have begun to travel. */
+/** Compares successive cluster views to find the pending messages, and the messages to start animating. */
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type ClusterView, isCutFrom, type MessageNote } from '../../../../core/control/index.js';
@@ -6,7 +6,7 @@ import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
 import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
 import type { StageLayout } from './stage-layout.js';
 
-/** How long a message takes to or from the place where it waits. Lessons step a few times a second. */
+/** The time to animate a message into or out of its pending position. Short, as lessons step a few times a second. */
 export const hopMs = 380;
 
 export interface NumberedFlight extends Flight {
@@ -16,11 +16,11 @@ export interface NumberedFlight extends Flight {
 interface Traffic {
   readonly waiting: readonly (MessageOnHold & { readonly spot: Spot })[];
   readonly flights: readonly NumberedFlight[];
-  /** Must be called when a flight is no longer to be seen. */
+  /** Must be called when a message's animation has finished. */
   readonly land: (key: number) => void;
 }
 
-/** `isPresent` is false where the view may jump: at an earlier moment, and in a recording. */
+/** `isPresent` is false after a rewind and in recordings, where the view may jump in time. */
 export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
   const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
   const last = useRef({ view, layout, spots: new Map<number, Spot>() });
@@ -67,7 +67,7 @@ function waitingIn({ held }: ClusterView): MessageOnHold[] {
   return held.filter((event) => event.type === 'message');
 }
 
-/** Returns the rest of the way of the messages that have stopped waiting. */
+/** Returns the animations for the messages that were pending in `before` and no longer are. */
 function releasedFlights(
   before: ClusterView,
   spots: ReadonlyMap<number, Spot>,
@@ -92,13 +92,13 @@ function lostCount({ notes }: ClusterView): number {
   return notes.filter(({ isLost }) => isLost).length;
 }
 
-/** The lab notes a waiting message again when it is lost. */
+/** Whether `lost` reports the loss of `note`. The lab reports a pending message again when it is dropped. */
 function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
   const fields = ['from', 'to', 'type', 'term', 'details'] as const;
   return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
 }
 
-/** While time is stopped, a message that will not arrive does not wait either. One is shown for each link. */
+/** While time is stopped, undeliverable messages never become pending. Animates one such loss per link. */
 function lostFlights(view: ClusterView, notes: readonly MessageNote[], startMs: number): Flight[] {
   const lost = notes.filter(({ isLost, to }) => isLost || isDead(view, to));
   const byLink = new Map(lost.map((note) => [`${note.from} ${note.to}`, note]));

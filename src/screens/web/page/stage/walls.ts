@@ -1,4 +1,4 @@
-/** A partition as a wall: it runs halfway between the nodes that cannot reach each other. */
+/** Computes the wall that represents a partition, halfway between the nodes that cannot reach each other. */
 
 import {
   type ClusterView,
@@ -19,7 +19,7 @@ import {
 import type { StageLayout } from './stage-layout.js';
 
 const wallWidth = 10;
-/** In how many directions a straight wall is tried. */
+/** How many angles are tried when searching for a straight line that separates a partition. */
 const directionCount = 72;
 
 export type NodePair = readonly [string, string];
@@ -43,13 +43,13 @@ export function hasPair(pairs: readonly NodePair[], from: string, to: string): b
   return pairs.some((pair) => pair.includes(from) && pair.includes(to));
 }
 
-/** Returns the intents that heal these links, and leave the faults of all others. */
+/** Returns the actions that heal the given links, leaving all other faults in place. */
 export function healIntents({ links }: ClusterView, pairs: readonly NodePair[]): Intent[] {
   const isEverything = links.every(({ from, to }) => hasPair(pairs, from, to));
   return isEverything ? [{ type: 'heal' }] : pairs.map((between) => ({ type: 'heal', between }));
 }
 
-/** Returns the intents that end the isolation of one node. Other isolated nodes stay so, unless all are. */
+/** Returns the actions that reconnect an isolated node. Other isolated nodes stay isolated, unless all are. */
 export function reconnectIntents(view: ClusterView, node: NodeView['id']): Intent[] {
   const others = view.nodes.map(({ id }) => id).filter((id) => id !== node);
   const connected = others.filter((id) => !isIsolated(view, id));
@@ -60,7 +60,7 @@ export function reconnectIntents(view: ClusterView, node: NodeView['id']): Inten
   );
 }
 
-/** Returns the straight pieces of the wall: one if that can do it, and otherwise the borders of Voronoi cells. */
+/** Returns the segments of a partition's wall: one straight line if possible, otherwise Voronoi cell borders. */
 export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Segment[] {
   const points = [...layout.places.values()];
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
@@ -79,7 +79,7 @@ export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Seg
   });
 }
 
-/** Returns the line with the most room between two groups. Null for more groups, or when it would touch a node. */
+/** Returns the widest-margin line between two groups of nodes. Null for more groups, or if it would touch a node. */
 function straightWall(
   { places, reach, size }: StageLayout,
   pairs: readonly NodePair[],
@@ -124,7 +124,7 @@ function part(line: Segment, shares: readonly [number, number] | null): Segment 
   return shares && { from: pointOn(line, shares[0]), to: pointOn(line, shares[1]) };
 }
 
-/** On its way out of the ring, a wall ends at the first label. */
+/** Shortens the outer end of a wall segment, so that it does not cross a node's label. */
 function beforeLabels({ labels, middle }: StageLayout, piece: Segment): Segment {
   let line = piece;
   for (const label of labels.values()) {

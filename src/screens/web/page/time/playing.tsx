@@ -1,4 +1,4 @@
-/** A recording that plays where there is no running cluster. */
+/** The page for playing a recording when there is no live cluster. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';

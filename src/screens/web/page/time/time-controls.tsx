@@ -11,10 +11,10 @@ import {
 
 interface TimeControlsProps {
   readonly speed: number;
-  /** Does what the key of the action does. */
+  /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
   readonly mayAct: boolean;
-  /** True while a lesson lets time pass in steps, for which the clock itself stays stopped. */
+  /** True while a lesson advances time step by step, during which the speed stays 0. */
   readonly isPlayed: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The bottom of the page: where in the run one is. One can go back while the cluster runs. */
+/** The timeline slider at the bottom of the page. It can rewind the view while the cluster keeps running. */
 
 import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../../../core/control/index.js';
@@ -7,16 +7,16 @@ import { isFaultOrLoss, termColour } from '../../../picture/index.js';
 import { ThemeButton } from '../panels/theme-button.js';
 
 interface TimelineProps {
-  /** Both in milliseconds since the run began. */
+  /** The position and the duration are in milliseconds from the start of the run. */
   readonly positionMs: number;
   readonly durationMs: number;
   /** The date at which the run began. */
   readonly startDateMs: number;
   readonly events: readonly ClusterEvent[];
   readonly onSeek: (t: number) => void;
-  /** Writes a time, by default in minutes and seconds. */
+  /** Formats a position. The default is minutes and seconds. */
   readonly format?: (ms: number) => string;
-  /** The buttons beside it. */
+  /** The controls beside the slider. */
   readonly children: ReactNode;
 }
 
@@ -51,7 +51,7 @@ export function Timeline(props: TimelineProps): ReactNode {
   );
 }
 
-/** What is worth finding again. */
+/** The events that get a tick mark on the timeline. */
 const markedEvents: ReadonlySet<string> = new Set([
   'becameLeader',
   'killed',
@@ -62,7 +62,7 @@ const markedEvents: ReadonlySet<string> = new Set([
   'linkChanged',
 ]);
 
-/** `events` are those of the moment that is shown, so that the past gives nothing away. */
+/** Draws the tick marks. `events` ends at the time being shown, so a rewind does not reveal later events. */
 function Marks({ events, startDateMs, durationMs }: TimelineProps): ReactNode {
   return events
     .filter(({ event }) => markedEvents.has(event))
